@@ -60,7 +60,7 @@ export class GrpcPair implements CallHost {
     const deps = { clock, logger: silentLogger };
     this.server = new ServerSession(methods, client, options, deps, this.#deadlines, {
       onOutput: nothing,
-      onPatientOutput: nothing,
+      onPingOwed: nothing,
       onReady: nothing,
       onError: nothing,
       onCallOver: nothing,

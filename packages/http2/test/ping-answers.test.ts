@@ -1,58 +1,95 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { SimulatedClock, systemClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
-import { Connection } from '../src/core.js';
-import { FrameType, preface } from '../src/frames/frame.js';
+import { FrameFlag, FrameType, preface } from '../src/frames/frame.js';
 import { createHttp2Listener } from '../src/server/http2/http2-listener.js';
-import { frame, framesOf } from './frames.js';
+import { frame, framesOf, plainBlock } from './frames.js';
+import type { SentFrame } from './frames.js';
 
-const ping = frame(FrameType.PING, 0, 0, Buffer.alloc(8, 7));
-const settings = frame(FrameType.SETTINGS, 0, 0);
+const [go, java, other] = ['02041010090e0707', '00000000000004d2', '0707070707070707'];
+const ping = (payload: string): Buffer => frame(FrameType.PING, 0, 0, Buffer.from(payload, 'hex'));
 
-test('the answer to a ping asks for no write of its own, and leaves with the next one', () => {
-  const asked: string[] = [];
-  const connection = new Connection(
-    { isServer: true, now: 0, windowBytes: 65_535, keptBytes: 1000, maxConcurrentStreams: 1, maxHeaderListBytes: 1000 },
-    {
-      onOutput: () => asked.push('now'),
-      onPatientOutput: () => asked.push('later'),
-      onSettings() {},
-      onGoaway() {},
-      onError() {},
-      onStreamOver() {},
-      accept() {
-        throw new Error('nobody opens a stream');
-      },
-    },
+/** A client by hand, of a server that answers with as many KiB as the request says. */
+async function connected() {
+  const unary = { '/x': (request: Uint8Array) => new Uint8Array(request[0]! * 1024) };
+  const clock = new SimulatedClock();
+  const setTimer = clock.setTimer.bind(clock);
+  const server = await createHttp2Listener({ clock: { ...systemClock, setTimer } }).listen(
+    { unary },
+    { address: '127.0.0.1:0' },
   );
-  connection.receive(Buffer.concat([preface, settings]), 0);
-  connection.sender.take();
-  asked.length = 0;
-  connection.receive(ping, 0);
-  connection.ping(() => {});
-  connection.receive(ping, 0);
-  expect(asked, 'the last one has company already').toEqual(['later', 'now']);
-  // 1: an answer.
-  expect(framesOf(Buffer.concat(connection.sender.take())).map(({ flags }) => flags)).toEqual([1, 0, 1]);
-  connection.receive(frame(FrameType.PING, 0, 0, Buffer.alloc(8)), 0);
-  expect(asked, 'who only asks whether anybody is there waits for it').toEqual(['later', 'now', 'now']);
+  const socket = connect(Number(server.address.split(':')[1]), '127.0.0.1');
+  let received = Buffer.alloc(0);
+  let seen = 0;
+  let streamId = -1;
+  socket.on('data', (bytes) => (received = Buffer.concat([received, bytes])));
+  socket.write(Buffer.concat([preface, frame(FrameType.SETTINGS, 0, 0)]));
+  /** The payloads of the pings that are answered until a frame ends the wait. */
+  const answersUntil = async (ends: (frame: SentFrame) => boolean): Promise<string[]> => {
+    while (!framesOf(received).slice(seen).some(ends)) await once(socket, 'data');
+    const frames = framesOf(received).slice(seen);
+    seen += frames.length;
+    return frames.filter(isPing).map(({ payload }) => payload.toString('hex'));
+  };
+  const headers = plainBlock(
+    [':method', 'POST'],
+    [':scheme', 'http'],
+    [':path', '/x'],
+    ['content-type', 'application/grpc'],
+  );
+  return {
+    send: (...frames: Buffer[]) => void socket.write(Buffer.concat(frames)),
+    clock,
+    answersUntil,
+    call(kibibytes: number): Promise<string[]> {
+      streamId += 2;
+      socket.write(frame(FrameType.HEADERS, FrameFlag.END_HEADERS, streamId, headers));
+      socket.write(frame(FrameType.DATA, FrameFlag.END_STREAM, streamId, Uint8Array.of(0, 0, 0, 0, 1, kibibytes)));
+      return answersUntil(({ type, flags }) => type === FrameType.HEADERS && (flags & FrameFlag.END_STREAM) !== 0);
+    },
+    async close() {
+      socket.destroy();
+      await server.close();
+    },
+  };
+}
+
+function isPing({ type }: SentFrame): boolean {
+  return type === FrameType.PING;
+}
+
+test.each([go, java])('a ping that measures (%s) is answered with the data that fills 16 KiB', async (payload) => {
+  const client = await connected();
+  client.send(ping(payload));
+  expect([await client.call(1), await client.call(14), await client.call(1)]).toEqual([[], [], [payload]]);
+  client.send(ping(payload));
+  expect(await client.call(1), 'counted anew').toEqual([]);
+  await client.close();
 });
 
-test('a client that does nothing but ping is answered', async () => {
-  const server = await createHttp2Listener().listen({}, { address: '127.0.0.1:0' });
-  const socket = connect(Number(server.address.split(':')[1]), '127.0.0.1');
-  socket.write(Buffer.concat([preface, settings, ping]));
-  let received = Buffer.alloc(0);
-  const isAnswer = ({ type, flags }: { readonly type: number; readonly flags: number }): boolean =>
-    type === FrameType.PING && flags === 1;
-  while (!framesOf(received).some(isAnswer)) {
-    const [bytes] = (await once(socket, 'data')) as [Buffer];
-    received = Buffer.concat([received, bytes]);
-  }
-  // By itself now: nothing else is to be sent.
-  socket.write(ping);
-  const [answer] = (await once(socket, 'data')) as [Buffer];
-  expect(framesOf(answer).map(isAnswer)).toEqual([true]);
-  socket.destroy();
-  await server.close();
+test('after a long answer it is answered at once: the window may be too small', async () => {
+  const client = await connected();
+  await client.call(20);
+  client.send(ping(go));
+  expect(await client.call(0)).toEqual([go]);
+  await client.close();
+});
+
+test('all other pings are answered at once, and none before an earlier one', async () => {
+  const client = await connected();
+  client.send(ping(other));
+  expect(await client.call(0)).toEqual([other]);
+  client.send(ping(go), ping(other), ping(go), ping(go));
+  expect(await client.call(0)).toEqual([go, other, go, go]);
+  await client.close();
+});
+
+test('a client that gets no data is answered after a second', async () => {
+  const client = await connected();
+  client.send(ping(go));
+  expect(await client.call(0)).toEqual([]);
+  await client.clock.advance(1_000);
+  expect(await client.answersUntil(isPing)).toEqual([go]);
+  await client.close();
 });

@@ -29,8 +29,11 @@ export interface ConnectionOptions {
 export interface ConnectionEvents {
   /** There is something to send: `sender.take` is wanted soon. Called once until it is taken. */
   onOutput(): void;
-  /** The answer to a ping is to be sent, and may wait some milliseconds for company. @default as `onOutput` */
-  onPatientOutput?(): void;
+  /**
+   * The answer to a ping that only measures the connection waits for data to leave with: `answerOwedPing` is wanted in a second or so.
+   * @default all pings are answered at once
+   */
+  onPingOwed?(): void;
   /** The peer's SETTINGS have come. The first ones say that the connection stands, later ones may allow more streams. */
   onSettings(): void;
   /** The peer opens a stream. Servers only. */
@@ -92,7 +95,6 @@ export class Connection extends FrameReader {
     );
     this.sender = new Sender({
       onOutput: () => events.onOutput(),
-      onPatientOutput: () => (events.onPatientOutput === undefined ? events.onOutput() : events.onPatientOutput()),
       onSentEnd: (stream) => this.#onSentEnd(stream),
     });
     const streamWindowBytes = Math.min(windowBytes, firstStreamWindowBytes);
@@ -186,6 +188,11 @@ export class Connection extends FrameReader {
     this.#pings.push(onAnswer);
     const at = this.sender.frame(FrameType.PING, 0, 0, 8);
     this.sender.bytes.fill(0, at, at + 8);
+  }
+
+  /** Sends the answer that `onPingOwed` has told of, unless it has left by now. */
+  answerOwedPing(): void {
+    if (!this.stopped) this.sender.answerOwedPing();
   }
 
   /**
@@ -369,11 +376,13 @@ export class Connection extends FrameReader {
     }
     this.#spendFrame();
     if ((flags & FrameFlag.ACK) !== 0) return;
-    // Without a word in it, as ours and those that Go sends to keep a connection, it asks whether this side is there: somebody waits.
-    const isEmpty = readUint32(bytes, start) === 0 && readUint32(bytes, start + 4) === 0;
-    const at = isEmpty
-      ? this.sender.frame(FrameType.PING, FrameFlag.ACK, 0, 8)
-      : this.sender.patientFrame(FrameType.PING, FrameFlag.ACK, 8);
+    if (this.#events.onPingOwed !== undefined && this.sender.owePing(bytes, start)) {
+      this.#events.onPingOwed();
+      return;
+    }
+    // Some peers count on answers in the order of their pings.
+    this.sender.answerOwedPing();
+    const at = this.sender.frame(FrameType.PING, FrameFlag.ACK, 0, 8);
     bytes.copy(this.sender.bytes, at, start, end);
   }
 

@@ -2,6 +2,7 @@ import { ConnectionError, ErrorCode } from '../frames/connection-error.js';
 import { FrameFlag, FrameType, frameHeaderBytes, writeFrameHeader, writeUint32 } from '../frames/frame.js';
 import { HpackEncoder } from '../hpack/hpack-encoder.js';
 import type { HeaderPair, HeaderTemplate } from '../hpack/hpack-encoder.js';
+import { MeasuringPings } from './measuring-pings.js';
 import { Output } from './output.js';
 import type { Stream, StreamEnd } from './stream.js';
 
@@ -18,8 +19,6 @@ const copiedBytes = 2048;
 export interface SenderEvents {
   /** There is something to take. Called once until it is taken. */
   onOutput(): void;
-  /** There is something to take that may wait until more comes. */
-  onPatientOutput(): void;
   /** This side of the stream is finished. */
   onSentEnd(stream: Stream): void;
 }
@@ -29,6 +28,7 @@ export class Sender {
   readonly #events: SenderEvents;
   readonly #output = new Output();
   readonly #encoder = new HpackEncoder();
+  readonly #pings = new MeasuringPings();
   #window = defaultWindow;
   #streamWindow = defaultWindow;
   #maxFrameBytes = defaultFrameBytes;
@@ -81,12 +81,18 @@ export class Sender {
     return at + frameHeaderBytes;
   }
 
-  /** As `frame`, of the connection and for what may wait: it leaves with whatever is sent next. */
-  patientFrame(type: number, flags: number, length: number): number {
-    const at = this.#output.reserve(frameHeaderBytes + length);
-    writeFrameHeader(this.#output.bytes, at, length, type, flags, 0);
-    if (!this.#isAsked) this.#events.onPatientOutput();
-    return at + frameHeaderBytes;
+  /** Takes on the answer to the ping whose payload begins at `start`, if it may wait. False: it has to be answered now. */
+  owePing(bytes: Buffer, start: number): boolean {
+    return this.#pings.owe(bytes, start);
+  }
+
+  /** Sends the answer that was left to `owePing`, unless it has gone with data. */
+  answerOwedPing(): void {
+    const payload = this.#pings.take();
+    if (payload === undefined) return;
+    const at = this.frame(FrameType.PING, FrameFlag.ACK, 0, 8);
+    writeUint32(this.#output.bytes, at, payload[0]);
+    writeUint32(this.#output.bytes, at + 4, payload[1]);
   }
 
   /** A control frame whose payload is one 32-bit number. */
@@ -242,6 +248,7 @@ export class Sender {
     stream.sendWindow -= bytes;
     this.#window -= bytes;
     this.#dataFrames += 1;
+    if (this.#pings.sending(bytes)) this.answerOwedPing();
   }
 
   #lineUp(stream: Stream): void {

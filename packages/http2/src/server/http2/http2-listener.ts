@@ -23,11 +23,8 @@ export function createHttp2Listener(deps: PortListenerDeps = {}): Listener {
   return createPortListener((handlers, options, servingDeps) => new Front(handlers, options, servingDeps), deps);
 }
 
-/**
- * So long the answer to a ping may wait for other bytes to its client, in milliseconds. Go's clients ping with nearly every answer they get:
- * under load every second write to them carried nothing else.
- */
-const patienceMs = 50;
+/** So long the answer to a ping that only measures may wait for data to its client, in milliseconds. */
+const owedPingMs = 1_000;
 
 class Front implements Http2Front {
   readonly #methods: Methods;
@@ -35,9 +32,9 @@ class Front implements Http2Front {
   readonly #deps: FrontDeps;
   readonly #deadlines: DeadlineWheel<ServerCall>;
   readonly #served = new Set<ServedSocket>();
-  /** They have something to send that waits for company. */
-  #patient = new Set<ServedSocket>();
-  #patience: Timer | undefined;
+  /** They have owed the answer to a ping, and may still. */
+  #owing = new Set<ServedSocket>();
+  #owingTimer: Timer | undefined;
 
   constructor(handlers: Handlers, options: SettledServerOptions, deps: FrontDeps) {
     this.#methods = {
@@ -56,9 +53,12 @@ class Front implements Http2Front {
       const client = { peer, clientName: clientNameOf(socket), isSecure: socket instanceof TLSSocket };
       return new ServerSession(this.#methods, client, this.#options, this.#deps, this.#deadlines, events);
     };
-    const served = new ServedSocket(socket, this.#options, this.#deps, open, () => this.#wakeLater(served));
+    const served = new ServedSocket(socket, this.#options, this.#deps, open, () => this.#answerLater(served));
     this.#served.add(served);
-    socket.once('close', () => this.#served.delete(served));
+    socket.once('close', () => {
+      this.#served.delete(served);
+      this.#owing.delete(served);
+    });
   }
 
   drain(): void {
@@ -67,16 +67,16 @@ class Front implements Http2Front {
 
   close(): void {
     this.#deadlines.close();
-    this.#patience?.cancel();
+    this.#owingTimer?.cancel();
   }
 
-  #wakeLater(served: ServedSocket): void {
-    this.#patient.add(served);
-    this.#patience ??= this.#deps.clock.setTimer(patienceMs, () => {
-      const patient = this.#patient;
-      this.#patient = new Set();
-      this.#patience = undefined;
-      for (const one of patient) one.wake();
+  #answerLater(served: ServedSocket): void {
+    this.#owing.add(served);
+    this.#owingTimer ??= this.#deps.clock.setTimer(owedPingMs, () => {
+      const owing = this.#owing;
+      this.#owing = new Set();
+      this.#owingTimer = undefined;
+      for (const one of owing) one.answerOwedPing();
     });
   }
 }
@@ -96,14 +96,14 @@ class ServedSocket {
     options: SettledServerOptions,
     { clock, logger, arrivals }: FrontDeps,
     open: (peer: string, events: Events) => ServerSession,
-    onPatientOutput: () => void,
+    onPingOwed: () => void,
   ) {
     const peer = formatAddress(socket.remoteAddress ?? 'unknown', socket.remotePort ?? 0);
     this.#link = new SocketLink(socket, clock, undefined, arrivals);
     this.#handshake = clock.setTimer(options.handshakeTimeoutMs, () => socket.destroy());
     this.#session = open(peer, {
       onOutput: () => this.#link.wake(),
-      onPatientOutput,
+      onPingOwed,
       onReady: () => this.#handshake.cancel(),
       onError: (reason) => {
         logger.warn('an HTTP/2 client was disconnected', { peer, reason });
@@ -139,9 +139,8 @@ class ServedSocket {
     );
   }
 
-  /** Sends what there is, if it has not left by now. */
-  wake(): void {
-    this.#link.wake();
+  answerOwedPing(): void {
+    this.#session.connection.answerOwedPing();
   }
 
   drain(): void {

@@ -12,7 +12,7 @@ import type { AnswerHeads, ServerCallHost } from './server-call.js';
 export interface ServerSessionEvents {
   onOutput(): void;
   /** As in `ConnectionEvents`. */
-  onPatientOutput(): void;
+  onPingOwed(): void;
   /** The client's SETTINGS have come. */
   onReady(): void;
   /** The client broke the protocol, or asked for too much. */
@@ -92,7 +92,7 @@ export class ServerSession implements ServerCallHost {
       },
       {
         onOutput: () => events.onOutput(),
-        onPatientOutput: () => events.onPatientOutput(),
+        onPingOwed: () => events.onPingOwed(),
         onSettings: () => events.onReady(),
         accept: () => new ServerCall(this),
         onGoaway: (code, reason) => {
