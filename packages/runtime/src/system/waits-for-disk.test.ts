@@ -7,8 +7,18 @@ test('the event loop waits for a disk that was quick the last time, and not for 
   expect(waits.mayWait(0)).toBe(false);
   waits.took(0.2, 10);
   expect(waits.mayWait(10)).toBe(true);
-  waits.took(10.3, 20);
+  waits.took(11, 20);
   expect([21, 219, 221].map((now) => waits.mayWait(now))).toEqual([false, false, true]);
+});
+
+test('a millisecond is forgiven a disk that is quick in between, and not one that never is', () => {
+  const waits = new WaitsForDisk();
+  const mayWaitAfter = (ms: number, at: number): boolean => {
+    waits.took(ms, 100 * at);
+    return waits.mayWait(100 * at + 1);
+  };
+  const times = [0.9, 0.2, ...Array.from({ length: 8 }, () => 0.9)];
+  expect(times.map(mayWaitAfter)).toEqual([false, ...Array.from({ length: 8 }, () => true), false]);
 });
 
 test('slow writes hold the event loop up for a twentieth of the time at most, and one write', () => {
@@ -23,8 +33,8 @@ test('slow writes hold the event loop up for a twentieth of the time at most, an
         const isHeldUp = waits.mayWait(now);
         now += ms;
         waits.took(ms, now);
-        // Up to 0.3 ms is what another thread would cost as well.
-        if (isHeldUp) heldUp += Math.max(ms - 0.3, 0);
+        // So long a write to a quick disk may seem to take.
+        if (isHeldUp) heldUp += Math.max(ms - 1, 0);
         slowest = Math.max(slowest, ms);
         now += pauseMs;
       }

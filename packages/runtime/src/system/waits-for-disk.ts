@@ -1,5 +1,9 @@
 /** A write that takes no longer than this costs less than another thread would. In milliseconds. */
 const quickMs = 0.3;
+/** What a write to a quick disk may seem to take: the core goes to other programs meanwhile, and a thread would have to wait for them too. */
+const seemingMs = 1;
+/** A disk is quick while one of so many writes was. */
+const rememberedWrites = 8;
 /** Of the time, slow writes hold the event loop up for at most a twentieth. */
 const partHeldUp = 1 / 20;
 
@@ -10,6 +14,7 @@ const partHeldUp = 1 / 20;
  */
 export class WaitsForDisk {
   #notBefore: number | undefined;
+  #writesSinceQuick = Infinity;
 
   /** Not before anything is known of the disk. */
   mayWait(now: number): boolean {
@@ -18,7 +23,9 @@ export class WaitsForDisk {
 
   /** A write has ended at `now`. */
   took(ms: number, now: number): void {
-    const until = now + Math.max(ms - quickMs, 0) / partHeldUp;
+    this.#writesSinceQuick = ms <= quickMs ? 0 : this.#writesSinceQuick + 1;
+    const freeMs = this.#writesSinceQuick < rememberedWrites ? seemingMs : quickMs;
+    const until = now + Math.max(ms - freeMs, 0) / partHeldUp;
     this.#notBefore = Math.max(this.#notBefore ?? until, until);
   }
 }
