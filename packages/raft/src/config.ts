@@ -78,6 +78,11 @@ export interface RaftConfig {
    * perhaps without its own last writes, and even if it was removed and that voter leads by now.
    */
   readonly earlySingletonReads?: boolean | undefined;
+  /**
+   * A follower that asks for a read says which term it is in, and that counts as its confirmation of the leader. Where the two are a
+   * majority, as of three voters, the read takes one round trip instead of two, and is as safe. Takes effect where both have it set.
+   */
+  readonly followersConfirmOwnReads?: boolean | undefined;
   /** Followers drop proposals instead of sending them to the leader. */
   readonly disableProposalForwarding?: boolean | undefined;
   /** The leader does not check configuration changes when they are proposed. Only for who serialises them above raft: applying a wrong one is fatal. */
@@ -124,6 +129,7 @@ const given = record({
   preVote: option,
   readOnlyOption: optional(oneOf(['safe', 'lease-based'])),
   earlySingletonReads: option,
+  followersConfirmOwnReads: option,
   disableProposalForwarding: option,
   disableConfChangeValidation: option,
   stepDownOnRemoval: option,
@@ -179,6 +185,7 @@ export function resolveConfig(config: RaftConfig, noLogger: RaftLogger): Resolve
     preVote: config.preVote ?? false,
     readOnlyOption,
     earlySingletonReads: config.earlySingletonReads ?? false,
+    followersConfirmOwnReads: config.followersConfirmOwnReads ?? false,
     disableProposalForwarding: config.disableProposalForwarding ?? false,
     disableConfChangeValidation: config.disableConfChangeValidation ?? false,
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,

@@ -80,7 +80,7 @@ export class MemoryStorage implements Storage {
       throw new RaftInvariantError(`missing log entry [last: ${this.#lastIndex}, append at: ${entries[0]!.index}]`);
     }
     const at = this.#position(entries[0]!.index);
-    this.#entries.length = Math.max(at, 0);
+    if (at < this.#entries.length) this.#entries.length = Math.max(at, 0);
     for (let from = Math.max(-at, 0); from < entries.length; from++) this.#entries.push(entries[from]!);
     this.#lastIndex = last.index;
   }

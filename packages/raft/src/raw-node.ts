@@ -10,7 +10,7 @@ import { noLogger } from './logger.js';
 import { sortedIds } from './quorum/majority.js';
 import { asV2, encodeConfChange } from './raftpb/conf-change.js';
 import { ConfChangeType, EntryType, MessageType } from './raftpb/enums.js';
-import { createMessage, emptyHardState } from './raftpb/messages.js';
+import { createMessage, draft, emptyHardState } from './raftpb/messages.js';
 import type { AnyConfChange, ConfState, Entry, HardState, Message, Snapshot } from './raftpb/messages.js';
 import { bytes, check, oneOf, shapes, uint64 } from './raftpb/shapes.js';
 import { isLocalMessage, isResponseMessage } from './raftpb/message-kinds.js';
@@ -264,15 +264,16 @@ export class RawNode {
 
   /** The write for the storage thread, with the messages that depend on it. */
   #storageAppend({ entries, hardState, snapshot }: Ready, responses: readonly Message[]): Message {
-    return createMessage({
-      type: MessageType.MsgStorageAppend,
-      to: localAppendThread,
-      from: this.#raft.id,
-      entries,
-      ...hardState,
-      snapshot,
-      responses,
-    });
+    const message = draft(MessageType.MsgStorageAppend, localAppendThread, this.#raft.id);
+    message.entries = entries;
+    message.snapshot = snapshot;
+    message.responses = responses;
+    if (hardState !== undefined) {
+      message.term = hardState.term;
+      message.vote = hardState.vote;
+      message.commit = hardState.commit;
+    }
+    return message;
   }
 
   /**
@@ -283,29 +284,27 @@ export class RawNode {
     const { log, id, term } = this.#raft;
     const unstable = log.unstable.entries.length > 0;
     if (!unstable && snapshot === undefined) return undefined;
-    return createMessage({
-      type: MessageType.MsgStorageAppendResp,
-      to: id,
-      from: localAppendThread,
-      term,
-      index: unstable ? log.lastIndex() : 0n,
-      logTerm: unstable ? log.lastTerm() : 0n,
-      snapshot,
-    });
+    const message = draft(MessageType.MsgStorageAppendResp, id, localAppendThread);
+    message.term = term;
+    message.snapshot = snapshot;
+    if (unstable) {
+      message.index = log.lastIndex();
+      message.logTerm = log.lastTerm();
+    }
+    return message;
   }
 
   #storageApply(entries: readonly Entry[]): Message {
-    return createMessage({
-      type: MessageType.MsgStorageApply,
-      to: localApplyThread,
-      from: this.#raft.id,
-      entries,
-      responses: [this.#applyResponse(entries)],
-    });
+    const message = draft(MessageType.MsgStorageApply, localApplyThread, this.#raft.id);
+    message.entries = entries;
+    message.responses = [this.#applyResponse(entries)];
+    return message;
   }
 
   #applyResponse(entries: readonly Entry[]): Message {
-    return createMessage({ type: MessageType.MsgStorageApplyResp, to: this.#raft.id, from: localApplyThread, entries });
+    const message = draft(MessageType.MsgStorageApplyResp, this.#raft.id, localApplyThread);
+    message.entries = entries;
+    return message;
   }
 
   /**

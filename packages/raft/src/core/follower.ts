@@ -5,6 +5,7 @@ import { protoText } from '../describe/describe.js';
 import { hup } from './campaign.js';
 import { restoreConfState } from './membership.js';
 import type { Raft } from './raft.js';
+import { forwardRead } from './read-index.js';
 
 export function stepFollower(raft: Raft, message: Message): void {
   const { name, logger, term, lead } = raft;
@@ -49,7 +50,7 @@ export function stepFollower(raft: Raft, message: Message): void {
       return;
     case MessageType.MsgReadIndex:
       if (lead === 0n) logger.info?.(`${name} no leader at term ${term}; dropping index reading msg`);
-      else raft.send({ ...message, to: lead, term: 0n });
+      else forwardRead(raft, message);
       return;
     case MessageType.MsgReadIndexResp: {
       const [request] = message.entries;
@@ -77,14 +78,13 @@ export function handleFromLeader(raft: Raft, message: Message): void {
 function handleAppend(raft: Raft, message: Message): void {
   const { log } = raft;
   const { from: to, index, logTerm } = message;
-  const type = MessageType.MsgAppResp;
   if (index < log.committed) {
-    raft.send({ type, to, index: log.committed });
+    raft.acknowledge(to, log.committed);
     return;
   }
   const last = log.maybeAppend(index, logTerm, message.entries, message.commit);
   if (last !== undefined) {
-    raft.send({ type, to, index: last });
+    raft.acknowledge(to, last);
     return;
   }
   raft.logger.debug?.(
@@ -94,7 +94,7 @@ function handleAppend(raft: Raft, message: Message): void {
   // The best guess where the logs part: whatever has a higher term here cannot be in the leader's log before `index`.
   const ownLast = log.lastIndex();
   const hint = log.findConflictByTerm(index < ownLast ? index : ownLast, logTerm);
-  raft.send({ type, to, index, reject: true, rejectHint: hint.index, logTerm: hint.term });
+  raft.send({ type: MessageType.MsgAppResp, to, index, reject: true, rejectHint: hint.index, logTerm: hint.term });
 }
 
 function handleSnapshot(raft: Raft, message: Message): void {
@@ -105,7 +105,7 @@ function handleSnapshot(raft: Raft, message: Message): void {
     `${raft.name} [commit: ${log.committed}] ${restored ? 'restored' : 'ignored'} snapshot ` +
       `[index: ${snapshot?.metadata.index ?? 0n}, term: ${snapshot?.metadata.term ?? 0n}]`,
   );
-  raft.send({ type: MessageType.MsgAppResp, to: message.from, index: restored ? log.lastIndex() : log.committed });
+  raft.acknowledge(message.from, restored ? log.lastIndex() : log.committed);
 }
 
 /** Replaces log and configuration by a snapshot. False when there is no need to, or it is not meant for this member. */

@@ -7,8 +7,8 @@ import { payloadSize } from '../raftpb/entry-size.js';
 import { RaftLog } from '../log/raft-log.js';
 import type { RaftLogger } from '../logger.js';
 import { EntryType, MessageType, nameOf } from '../raftpb/enums.js';
-import { createMessage } from '../raftpb/messages.js';
-import type { ConfState, Entry, HardState, Message } from '../raftpb/messages.js';
+import { createMessage, draft } from '../raftpb/messages.js';
+import type { ConfState, Draft, Entry, HardState, Message } from '../raftpb/messages.js';
 import { ProgressTracker } from '../tracker/tracker.js';
 import { ReadOnly } from './read-only.js';
 
@@ -129,8 +129,19 @@ export class Raft {
 
   /** Sends a message from this node, in its term unless the message brings one. */
   send(fields: Partial<Message> & Pick<Message, 'type' | 'to'>): void {
-    const message = createMessage(fields) as { -readonly [K in keyof Message]: Message[K] };
-    const { type } = fields;
+    this.sendDraft(createMessage(fields));
+  }
+
+  /** Says that this node's log is the leader's up to `index`. */
+  acknowledge(to: bigint, index: bigint): void {
+    const message = draft(MessageType.MsgAppResp, to);
+    message.index = index;
+    this.sendDraft(message);
+  }
+
+  /** As `send`. */
+  sendDraft(message: Draft): void {
+    const { type } = message;
     if (message.from === 0n) message.from = this.id;
     // Proposals and reads on their way to the leader belong to no term.
     if (message.term === 0n && type !== MessageType.MsgProp && type !== MessageType.MsgReadIndex) {
@@ -229,7 +240,7 @@ export class Raft {
     }
     this.log.append(appended);
     // The leader's own copy counts once it is written, like everybody else's.
-    this.send({ type: MessageType.MsgAppResp, to: this.id, index });
+    this.acknowledge(this.id, index);
     return true;
   }
 }

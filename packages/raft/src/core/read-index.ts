@@ -1,8 +1,15 @@
 import { noBytes } from '@tikv-client/wire';
+import { jointCommittedIndex } from '../quorum/joint.js';
 import { MessageType } from '../raftpb/enums.js';
 import type { Message } from '../raftpb/messages.js';
 import type { Raft } from './raft.js';
 import { broadcastHeartbeat } from './replication.js';
+
+/** Sends a follower's read to its leader. `logTerm`, which reads leave empty otherwise, is the term of the member that it began on. */
+export function forwardRead(raft: Raft, { from, entries, logTerm }: Message): void {
+  const confirms = from === 0n && raft.config.followersConfirmOwnReads;
+  raft.send({ type: MessageType.MsgReadIndex, to: raft.lead, from, entries, logTerm: confirms ? raft.term : logTerm });
+}
 
 /** Answers a leader's reader, or lets it wait. */
 export function handleReadIndex(raft: Raft, request: Message): void {
@@ -30,7 +37,7 @@ function committedInTerm({ log, term }: Raft): boolean {
 
 function confirmRead(raft: Raft, request: Message): void {
   const { readOnly, log } = raft;
-  if (needsNobody(raft) || raft.config.readOnlyOption === 'lease-based') {
+  if (needsNobody(raft) || isConfirmedByReader(raft, request) || raft.config.readOnlyOption === 'lease-based') {
     answerRead(raft, request, log.committed);
     return;
   }
@@ -42,6 +49,16 @@ function confirmRead(raft: Raft, request: Message): void {
 /** The only voter asks itself. A leader that was removed is not that voter, who may lead a newer term by now. */
 function needsNobody({ tracker, config, id }: Raft): boolean {
   return tracker.isSingleton && (config.earlySingletonReads || tracker.configuration.voters.incoming.has(id));
+}
+
+/**
+ * The answer to a heartbeat would show no more than that the member was still in this term after the read began, and its request shows
+ * that. If it is a majority with the leader, no later leader can have answered a write before.
+ */
+function isConfirmedByReader({ config, tracker, id, term }: Raft, { from, logTerm }: Message): boolean {
+  if (!config.followersConfirmOwnReads || logTerm !== term) return false;
+  const confirmed = (voter: bigint): bigint => (voter === id || voter === from ? 1n : 0n);
+  return jointCommittedIndex(tracker.configuration.voters, confirmed) > 0n;
 }
 
 /** A member has answered a heartbeat that asked for the confirmation of reads. */

@@ -1,6 +1,7 @@
 import { RaftError, RaftInvariantError } from '../errors.js';
 import { payloadSize } from '../raftpb/entry-size.js';
 import { MessageType } from '../raftpb/enums.js';
+import { draft } from '../raftpb/messages.js';
 import type { Entry, Snapshot } from '../raftpb/messages.js';
 import type { Progress } from '../tracker/progress.js';
 import type { Raft } from './raft.js';
@@ -24,7 +25,12 @@ export function maybeSendAppend(raft: Raft, to: bigint, progress: Progress, send
   if ((entries === undefined || entries.length === 0) && !sendIfEmpty) return false;
   if (entries === undefined) return maybeSendSnapshot(raft, to, progress);
   const commit = log.committed;
-  raft.send({ type: MessageType.MsgApp, to, index, logTerm, entries, commit });
+  const append = draft(MessageType.MsgApp, to);
+  append.index = index;
+  append.logTerm = logTerm;
+  append.entries = entries;
+  append.commit = commit;
+  raft.sendDraft(append);
   progress.sentEntries(entries.at(-1)?.index, payloadSize(entries));
   progress.sentCommit(commit);
   return true;

@@ -64,11 +64,11 @@ function putBigint(out: Buffer, at: number, value: bigint): number {
   const number = Number(value);
   if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) return putNumber(out, at, number);
   if (BigInt.asUintN(64, value) !== value) throw new WireError('range', `${value} does not fit uint64`);
-  let rest = value;
+  // The ids of etcd's members use all bits, and each step on a bigint makes a new one.
+  let low = Number(value & 0xfff_ffffn);
   let next = at;
-  for (; rest > 0x7fn; rest >>= 7n) out[next++] = Number(rest & 0x7fn) | 0x80;
-  out[next++] = Number(rest);
-  return next;
+  for (; next < at + 4; low >>>= 7) out[next++] = (low & 0x7f) | 0x80;
+  return putNumber(out, next, Number(value >> 28n));
 }
 
 function putId(out: Buffer, at: number, tag: number, value: bigint): number {

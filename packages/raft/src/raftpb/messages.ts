@@ -121,6 +121,29 @@ export function createMessage(fields: Partial<Message> & Pick<Message, 'type'>):
   };
 }
 
+/** A message that is still being made. */
+export type Draft = { -readonly [K in keyof Message]: Message[K] };
+
+/** As `createMessage`, to be filled in: for the messages of every write. Reading fields from objects of many shapes costs more than all else. */
+export function draft(type: MessageType, to: bigint, from = 0n): Draft {
+  return {
+    type,
+    to,
+    from,
+    term: 0n,
+    logTerm: 0n,
+    index: 0n,
+    entries: none,
+    commit: 0n,
+    vote: 0n,
+    snapshot: undefined,
+    reject: false,
+    rejectHint: 0n,
+    context: noBytes,
+    responses: none,
+  };
+}
+
 /** Nothing was ever stored. */
 export function isEmptyHardState(state: HardState): boolean {
   return state.term === 0n && state.vote === 0n && state.commit === 0n;

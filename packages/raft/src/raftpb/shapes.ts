@@ -1,5 +1,5 @@
 import { RaftArgumentError } from '../errors.js';
-import type { Entry } from './messages.js';
+import type { Entry, Message } from './messages.js';
 import { ConfChangeTransition, ConfChangeType } from './enums.js';
 
 /** Where a value differs from what it has to be. `path` begins below the value itself: `.voters[1]`. */
@@ -45,11 +45,11 @@ export function optional(one: Shape): Shape {
   return (value) => (value === undefined ? undefined : one(value));
 }
 
-const limit = 2n ** 64n;
-export const uint64 = shape(
-  'a bigint from 0n to 2n ** 64n - 1n',
-  (value) => typeof value === 'bigint' && value >= 0n && value < limit,
-);
+function isUint64(value: unknown): boolean {
+  return typeof value === 'bigint' && BigInt.asUintN(64, value) === value;
+}
+
+export const uint64 = shape('a bigint from 0n to 2n ** 64n - 1n', isUint64);
 export const bytes = shape('a Uint8Array', (value) => value instanceof Uint8Array || isForeignBytes(value));
 export const flag = shape('true or false', (value) => typeof value === 'boolean');
 export const callable = shape('a function', (value) => typeof value === 'function');
@@ -83,7 +83,7 @@ const transition = optional(oneOf(Object.values(ConfChangeTransition)));
 const confChangeV2 = record({ transition, changes: listOf(record(single)), context });
 
 const entries = listOf(entry);
-const message: Shape = record({
+const anyMessage = record({
   type: number,
   to: uint64,
   from: uint64,
@@ -99,6 +99,29 @@ const message: Shape = record({
   context: bytes,
   responses: listOf((value) => message(value)),
 });
+/** Every write is a dozen messages, and looking their fields up by name was a fiftieth of what it costs. */
+const message: Shape = (value) => (isUsualMessage((value ?? {}) as Message) ? undefined : anyMessage(value));
+
+function isUsualMessage(given: Message): boolean {
+  const { type, to, from, term, logTerm, index, commit, vote, rejectHint, responses } = given;
+  return (
+    typeof type === 'number' &&
+    isUint64(to) &&
+    isUint64(from) &&
+    isUint64(term) &&
+    isUint64(logTerm) &&
+    isUint64(index) &&
+    isUint64(commit) &&
+    isUint64(vote) &&
+    isUint64(rejectHint) &&
+    given.snapshot === undefined &&
+    typeof given.reject === 'boolean' &&
+    given.context instanceof Uint8Array &&
+    Array.isArray(responses) &&
+    responses.length === 0 &&
+    entries(given.entries) === undefined
+  );
+}
 
 /** The types of `messages.ts`. */
 export const shapes = {

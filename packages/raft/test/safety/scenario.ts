@@ -56,6 +56,7 @@ function drawDangers(random: World['random']): Dangers {
     elections: pick(0, 20, 80),
     changes: pick(0, 20, 60),
     cuts: pick(0, 6, 20),
+    followersConfirmOwnReads: pick(false, true),
   };
 }
 

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { MemoryStorage, MessageType, RawNode } from '../src/index.js';
+import type { Message, RaftConfig } from '../src/index.js';
+
+const { MsgHeartbeat, MsgReadIndex, MsgReadIndexResp } = MessageType;
+const context = Uint8Array.of(7);
+
+/** A group that member 1 leads, whose messages arrive when the test says so. */
+function group(voters: readonly bigint[], learners: readonly bigint[] = [], lacksOption: readonly bigint[] = []) {
+  const confState = { voters, learners, votersOutgoing: [], learnersNext: [], autoLeave: false };
+  const members = new Map(
+    [...voters, ...learners].map((id) => {
+      const storage = new MemoryStorage();
+      storage.applySnapshot({ data: new Uint8Array(), metadata: { confState, index: 1n, term: 1n } });
+      const config: RaftConfig = { id, storage, random: { below: () => 0 } };
+      return [id, { storage, node: new RawNode({ ...config, followersConfirmOwnReads: !lacksOption.includes(id) }) }];
+    }),
+  );
+  const node = (id: bigint): RawNode => members.get(id)!.node;
+  const sentBy = (id: bigint): Message[] => {
+    const sent: Message[] = [];
+    while (node(id).hasReady()) {
+      const ready = node(id).ready();
+      members.get(id)!.storage.save(ready);
+      sent.push(...ready.messages);
+      node(id).advance(ready);
+    }
+    return sent;
+  };
+  const settle = (among: readonly bigint[]): void => {
+    for (let sent = among.flatMap(sentBy); sent.length > 0; sent = among.flatMap(sentBy)) {
+      for (const message of sent) if (among.includes(message.to)) node(message.to).step(message);
+    }
+  };
+  const question = (reader: bigint): Message => {
+    node(reader).readIndex(context);
+    const [sent] = sentBy(reader);
+    expect(sent?.type).toBe(MsgReadIndex);
+    return sent!;
+  };
+  /** What member 1 does about a question. */
+  const reaction = (message: Message): readonly MessageType[] => {
+    node(1n).step(message);
+    return [...new Set(sentBy(1n).map(({ type }) => type))];
+  };
+  node(1n).campaign();
+  settle([...members.keys()]);
+  return { node, settle, question, reaction };
+}
+
+test('of three voters the leader answers a follower at once', () => {
+  const { question, reaction } = group([1n, 2n, 3n]);
+  expect(reaction(question(2n))).toEqual([MsgReadIndexResp]);
+});
+
+test.each([
+  ['of four voters', group([1n, 2n, 3n, 4n]), 2n],
+  ['a learner', group([1n, 2n, 3n], [4n]), 4n],
+  ['a follower without the option', group([1n, 2n, 3n], [], [2n]), 2n],
+  ['a leader without the option', group([1n, 2n, 3n], [], [1n]), 2n],
+])('a majority is asked as ever: %s', (_name, { question, reaction }, reader) => {
+  expect(reaction(question(reader))).toEqual([MsgHeartbeat]);
+});
+
+test('a leader that does not know yet of its successor is not confirmed by a follower who does', () => {
+  const { node, settle, question, reaction } = group([1n, 2n, 3n]);
+  node(3n).campaign();
+  settle([2n, 3n]);
+  expect(node(1n).status().raftState).toBe('StateLeader');
+  expect(reaction({ ...question(2n), to: 1n })).toEqual([MsgHeartbeat]);
+});
+
+test('who passes on the question of another member does not put its own term to it', () => {
+  const { node, settle, question } = group([1n, 2n, 3n]);
+  const early = question(2n);
+  node(1n).transferLeader(3n);
+  settle([1n, 2n, 3n]);
+  node(1n).step(early);
+  expect(node(1n).ready().messages).toMatchObject([{ type: MsgReadIndex, to: 3n, from: 2n, logTerm: early.logTerm }]);
+  expect(early.logTerm).toBeLessThan(node(1n).status().term);
+});
