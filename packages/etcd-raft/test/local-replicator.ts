@@ -34,6 +34,8 @@ export class LocalReplicator<Result> implements Replicator<Result> {
     };
   }
 
+  attend(): undefined {}
+
   /** As when the disk fails. */
   fail(failure: Error): void {
     this.#failure = failure;

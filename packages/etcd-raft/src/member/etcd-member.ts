@@ -149,7 +149,7 @@ export class EtcdMember {
     const node = await openRaftNode(
       seams?.stateMachine?.(store) ?? store,
       async () => planBeginning((await discover?.(initialCluster)) ?? initialCluster, { transport, clock, addressOf }),
-      { peerUrls: ownPeerUrls(initialCluster), ...options.node, name: initialCluster.name },
+      { peerUrls: ownPeerUrls(initialCluster), batchAppends: true, ...options.node, name: initialCluster.name },
       { disk, logDisk, transport, clock, random, logger },
     ).catch(async (error: unknown) => {
       await store.close();

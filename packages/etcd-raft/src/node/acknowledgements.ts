@@ -52,6 +52,6 @@ export class Acknowledgements {
   }
 }
 
-function isAcknowledgement({ type, reject }: Message): boolean {
+export function isAcknowledgement({ type, reject }: Message): boolean {
   return type === MessageType.MsgAppResp && !reject;
 }

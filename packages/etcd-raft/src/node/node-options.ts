@@ -32,6 +32,11 @@ export interface RaftNodeOptions {
   readonly initialElectionTickAdvance?: boolean | undefined;
   /** Entries that are applied together and take longer have a line in the log. Milliseconds. @default Infinity */
   readonly warningApplyMs?: number | undefined;
+  /**
+   * In a burst of writes the leader may send this member entries some milliseconds late, several at once, while no write waits for it: fewer
+   * messages, and fewer writes to its disk. Whoever reads its state without `linearize` calls `attend` before. @default false
+   */
+  readonly batchAppends?: boolean | undefined;
   /** @default 1 */
   readonly maxLearners?: number | undefined;
   /** Largest proposal, in bytes. @default 1.5 MiB */
@@ -79,6 +84,7 @@ export function resolveNodeOptions(options: RaftNodeOptions): ResolvedNodeOption
     preVote: options.preVote ?? true,
     initialElectionTickAdvance: options.initialElectionTickAdvance ?? true,
     warningApplyMs: options.warningApplyMs ?? Infinity,
+    batchAppends: options.batchAppends ?? false,
     maxLearners: count('maxLearners', options.maxLearners ?? 1, 0),
     maxProposalBytes: count('maxProposalBytes', options.maxProposalBytes ?? 1.5 * 1024 * 1024, 1),
     maxPendingBytes: count('maxPendingBytes', options.maxPendingBytes ?? 256 * 1024 * 1024, 1),

@@ -154,9 +154,12 @@ export class Proposals<Result> {
 
   /** Without those that are for a term which this member does not lead, or not any more: who sent them knows when to repeat them. */
   #takeForwarded(leads: bigint | undefined): Entry[] {
-    const forwarded = this.#forwarded;
+    const taken: Entry[] = [];
+    for (const { entries, logTerm } of this.#forwarded) {
+      if (logTerm === 0n || logTerm === leads) for (const entry of entries) taken.push(entry);
+    }
     this.#forwarded = [];
-    return forwarded.flatMap(({ entries, logTerm }) => (logTerm === 0n || logTerm === leads ? entries : []));
+    return taken;
   }
 
   settle(request: number, result: Result): void {

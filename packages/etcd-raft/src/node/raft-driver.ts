@@ -1,7 +1,6 @@
 import { createMessage, localAppendThread, localApplyThread, MessageType, RaftError, RawNode } from '@tikv-client/raft';
 import type { ConfState, Entry, MemoryStorage, Message, Snapshot } from '@tikv-client/raft';
 import type { Logger } from '@tikv-client/runtime';
-import { Acknowledgements } from './acknowledgements.js';
 import { Applier } from './applier.js';
 import type { Identity } from './identity-file.js';
 import type { RaftLog } from './log/raft-log.js';
@@ -9,6 +8,7 @@ import type { MemberChange } from './membership/member-change.js';
 import type { Membership } from './membership/membership.js';
 import type { ResolvedNodeOptions, RaftNodeDeps } from './node-options.js';
 import type { NodeTallies } from './node-tallies.js';
+import { Outbox } from './outbox.js';
 import type { ReplicationErrorCode } from './replication-error.js';
 import type { SnapshotHead } from './snapshot/snapshot-head.js';
 import type { SnapshotStore } from './snapshot/snapshot-store.js';
@@ -78,7 +78,7 @@ export class RaftDriver<Result> {
   readonly #writer: StorageWriter;
   readonly #applier: Applier<Result>;
   readonly #snapshots: Snapshots;
-  readonly #acknowledgements = new Acknowledgements();
+  readonly #outbox: Outbox;
   /** The state machine is on disk itself. */
   readonly #keepsState: boolean;
   #confState: ConfState;
@@ -92,6 +92,8 @@ export class RaftDriver<Result> {
   /** To come when all is applied. */
   #candidacy: { readonly ifAlone: boolean } | undefined;
   #pumpIsDue = false;
+  /** Its `then` costs a fraction of `queueMicrotask`. */
+  readonly #settled = Promise.resolve();
   #hurryTicks: number;
   /** Members that have been sent a snapshot and have not said yet that they have it. */
   readonly #installing = new Map<bigint, { readonly index: bigint; ticks: number }>();
@@ -129,6 +131,7 @@ export class RaftDriver<Result> {
       // Callers give up, their proposals stay: without a bound they would fill the memory while a majority's disks stand still.
       maxUncommittedEntriesSize: options.maxPendingBytes,
       checkQuorum: true,
+      followersConfirmOwnReads: true,
       preVote: options.preVote,
       logger: {
         debug: (line) => logger.debug(line),
@@ -137,6 +140,12 @@ export class RaftDriver<Result> {
         warn: (line) => logger.warn(line),
         error: (line) => logger.error(line),
       },
+    });
+    this.#outbox = new Outbox(options.batchAppends, {
+      clock: deps.clock,
+      voters: () => this.#confState.voters,
+      send: events.send,
+      onDropped: (to) => this.tell((raft) => raft.reportUnreachable(to)),
     });
     this.#snapshots = new Snapshots(
       {
@@ -169,7 +178,10 @@ export class RaftDriver<Result> {
         });
       },
       requestOf: (data) => events.requestOf(data),
-      applyConfChange: (change) => (this.#confState = this.#raft.applyConfChange(change)),
+      applyConfChange: (change) => {
+        this.#outbox.reset();
+        this.#confState = this.#raft.applyConfChange(change);
+      },
       onResult: (request, result) => events.onResult(request, result),
       onAttributes: (request) => events.onAttributes(request),
       onMemberChange: (request, change, refusal) => events.onMemberChange(request, change, refusal),
@@ -215,6 +227,10 @@ export class RaftDriver<Result> {
     return this.#writer.isIdle;
   }
 
+  get outbox(): Pick<Outbox, 'heard' | 'attend'> {
+    return this.#outbox;
+  }
+
   /** The part of the log that each member has, as far as this one knows: only a leader does. */
   matchOf(member: bigint): bigint | undefined {
     return this.#raft.status().progress.get(member)?.match;
@@ -242,16 +258,16 @@ export class RaftDriver<Result> {
   propose(entries: readonly Entry[]): Taken | undefined {
     const { lead, term } = this.#raft.basicStatus();
     if (!this.#isRunning || lead === 0n) return undefined;
-    const proposal = { type: MessageType.MsgProp, from: this.#self, entries };
+    const proposal = (to: bigint, logTerm: bigint): Message =>
+      createMessage({ type: MessageType.MsgProp, to, from: this.#self, logTerm, entries });
     if (lead !== this.#self) {
       // Raft would send it on as well, for whatever term it arrives in.
       const isForTerm = this.#events.keepsToTerms(lead);
-      const message = createMessage({ ...proposal, to: lead, logTerm: isForTerm ? term : 0n });
-      return this.#events.send(lead, [message]) ? { term, isForTerm } : undefined;
+      return this.#events.send(lead, [proposal(lead, isForTerm ? term : 0n)]) ? { term, isForTerm } : undefined;
     }
     let taken: Taken | undefined;
     this.tell((raft) => {
-      raft.step(createMessage(proposal));
+      raft.step(proposal(0n, 0n));
       taken = { term, isForTerm: true };
     });
     return taken;
@@ -270,7 +286,7 @@ export class RaftDriver<Result> {
     if (this.#installing.size > 0) this.#lookAfterSnapshots();
     if (!this.#isRunning) return;
     this.#writer.tick();
-    for (const [to, message] of this.#acknowledgements.tick()) this.#send(to, [message]);
+    this.#outbox.tick();
   }
 
   /** The log is kept for whoever got a snapshot until he has installed it, while this member leads and for some minutes at most. */
@@ -336,6 +352,7 @@ export class RaftDriver<Result> {
   /** Takes in nothing more, and resolves when what was begun is done. */
   async stop(): Promise<void> {
     this.#isRunning = false;
+    this.#outbox.reset(false);
     await this.#writer.settle();
     await this.#applier.settle();
     await this.#snapshots.settle();
@@ -344,15 +361,17 @@ export class RaftDriver<Result> {
   #pumpSoon(): void {
     if (this.#pumpIsDue) return;
     this.#pumpIsDue = true;
-    queueMicrotask(() => {
-      this.#pumpIsDue = false;
-      try {
-        while (this.#isRunning && this.#raft.hasReady()) this.#handleReady();
-      } catch (error) {
-        this.#fail(error);
-      }
-    });
+    void this.#settled.then(this.#pump);
   }
+
+  readonly #pump = (): void => {
+    try {
+      while (this.#isRunning && this.#raft.hasReady()) this.#handleReady();
+    } catch (error) {
+      this.#fail(error);
+    }
+    this.#pumpIsDue = false;
+  };
 
   #handleReady(): void {
     const { softState, hardState, messages, readStates } = this.#raft.ready();
@@ -360,7 +379,10 @@ export class RaftDriver<Result> {
       this.#term = hardState.term;
       this.#committed = hardState.commit;
     }
-    if (softState !== undefined) this.#lead = softState.lead;
+    if (softState !== undefined) {
+      this.#lead = softState.lead;
+      this.#outbox.reset(softState.raftState === 'StateLeader');
+    }
     if (softState !== undefined || hardState !== undefined) this.#events.onLeader(this.#lead, this.#term);
     for (const { requestContext, index } of readStates) this.#events.onRead(requestContext, index);
     this.#deliver(messages);
@@ -382,9 +404,7 @@ export class RaftDriver<Result> {
         else queue.push(message);
       }
     }
-    if (others !== undefined) {
-      for (const [to, queue] of others) this.#send(to, this.#acknowledgements.pass(to, queue));
-    }
+    if (others !== undefined) this.#outbox.send(others);
     // At last: a member that is removed here must have been told of it before.
     for (const message of toApply) this.#applier.push(message);
   }
@@ -392,13 +412,8 @@ export class RaftDriver<Result> {
   #write(message: Message): void {
     const last = message.entries.at(-1);
     if (last !== undefined && last.data.length > 0) this.#appended = last.index;
+    if (last !== undefined) this.#outbox.appended(last.index);
     this.#writer.push(message);
-  }
-
-  #send(to: bigint, messages: readonly Message[]): void {
-    if (messages.length === 0 || this.#events.send(to, messages)) return;
-    this.#acknowledgements.forget(to);
-    this.tell((raft) => raft.reportUnreachable(to));
   }
 
   async #sendSnapshot(message: Message): Promise<void> {

@@ -1,6 +1,7 @@
 import { MessageType, RaftInvariantError } from '@tikv-client/raft';
 import type { Timer } from '@tikv-client/runtime';
 import type { Handlers } from '@tikv-client/transport';
+import { behindMs } from './batching/consent.js';
 import { toJson } from './bigint-json.js';
 import { KnownLeader } from './known-leader.js';
 import type { LeaderListener } from './known-leader.js';
@@ -57,6 +58,7 @@ export class RaftNode<Result> implements Replicator<Result> {
   #ticking: Timer | undefined;
   #tickedAt = Infinity;
   #readIsDue = false;
+  #catchingUp: Promise<void> | undefined;
   #failure: Error | undefined;
   #closing: Promise<void> | undefined;
 
@@ -152,6 +154,7 @@ export class RaftNode<Result> implements Replicator<Result> {
       // One by one: raft may refuse any of them, and the others count.
       receive: (messages) => {
         for (const message of messages) {
+          this.#driver.outbox.heard(message);
           if (message.type === MessageType.MsgReadIndex && this.#isRemoved) continue;
           if (message.type === MessageType.MsgProp && (message.logTerm !== 0n || this.#driver.lead === self)) {
             this.#proposals.forward(message);
@@ -227,11 +230,21 @@ export class RaftNode<Result> implements Replicator<Result> {
     } catch (error) {
       return Promise.reject(error as Error);
     }
+    // The question makes the leader send what it holds.
+    void this.attend();
     const reads = call.mayBeBehind === true ? this.#confirmations : this.#reads;
     reads.add(pending, call.endsWithLeader);
     if (reads === this.#reads) this.#readSoon();
     else reads.flush();
     return pending.promise;
+  }
+
+  attend(): Promise<void> | undefined {
+    if (this.#driver.outbox.attend()) {
+      const over = (): void => (this.#catchingUp = undefined);
+      this.#catchingUp = this.linearize({ deadline: this.#deps.clock.monotonic() + behindMs }).then(over, over);
+    }
+    return this.#catchingUp;
   }
 
   onLeaderChange(listener: LeaderListener): () => void {

@@ -63,6 +63,11 @@ export interface Replicator<Result> {
   propose(data: Uint8Array, call?: ReplicatorCall): Promise<Result>;
   /** Resolves when this member has applied everything that was committed anywhere before the call. Calls share round trips. */
   linearize(call?: ReadCall): Promise<void>;
+  /**
+   * Somebody is about to see this member's state as it is, or is watching it: for the next second it takes no batches (`batchAppends`).
+   * Gives a promise if its leader may have held one back, which resolves when that is applied, or after some milliseconds. It never rejects.
+   */
+  attend(): Promise<void> | undefined;
 
   /** Calls `listener` after each change of the known leader or of the term; returns what takes it away again. */
   onLeaderChange(listener: (leader: bigint | undefined, term: bigint) => void): () => void;

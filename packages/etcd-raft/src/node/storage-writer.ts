@@ -101,7 +101,8 @@ export class StorageWriter {
 
   async #write(work: readonly Work[]): Promise<void> {
     const { log, storage, clock, install, deliver } = this.#deps;
-    const batches = work.flatMap(({ batch }) => batch ?? []);
+    const batches: LogBatch[] = [];
+    for (const { batch } of work) if (batch !== undefined) batches.push(batch);
     if (this.#unwritten !== undefined && (batches.length > 0 || work.length === 0)) {
       batches.push({ entries: [], hardState: this.#unwritten });
       this.#unwritten = undefined;

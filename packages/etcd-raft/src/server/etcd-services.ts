@@ -75,6 +75,7 @@ export function createEtcdServices(deps: EtcdServicesDeps, options: EtcdServiceO
   const quota = new Quota(member);
   const unobserve = store.observe({
     changed: (revision, changes) => {
+      if (hub.watcherCount > 0) void replicator.attend();
       hub.changed(revision, changes);
       quota.changed(changes);
     },

@@ -32,6 +32,8 @@ export interface ServedMethod<Request, Response> {
 export interface UnaryOptions<Request> {
   /** Which requests a learner answers. @default none */
   readonly onLearner?: ((request: Request) => boolean) | undefined;
+  /** Which requests wait for the leader by themselves before they show anything of this member's state. @default none */
+  readonly isLinearizable?: ((request: Request) => boolean) | undefined;
 }
 
 /** Sends and takes messages instead of bytes. */
@@ -75,10 +77,8 @@ export class Gate {
     handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
     options: UnaryOptions<Request> = {},
   ): Record<string, UnaryHandler> {
-    const admitted = this.#admitted(method.request, options);
-    return {
-      [method.path]: async (bytes, call) => method.response.encode(await handle(admitted(bytes, call), call)),
-    };
+    const serve = this.#admitting(method.request, handle, options);
+    return { [method.path]: async (bytes, call) => method.response.encode(await serve(bytes, call)) };
   }
 
   /** As `unary`, for answers that are encoded by hand. */
@@ -87,8 +87,8 @@ export class Gate {
     handle: (request: Request, call: ServerCall) => Promise<Uint8Array>,
     options: UnaryOptions<Request> = {},
   ): Record<string, UnaryHandler> {
-    const admitted = this.#admitted(codec, options);
-    return { [path]: async (bytes, call) => handle(admitted(bytes, call), call) };
+    const serve = this.#admitting(codec, handle, options);
+    return { [path]: async (bytes, call) => await serve(bytes, call) };
   }
 
   stream<Request, Response>(
@@ -117,7 +117,8 @@ export class Gate {
       this.#streams.add(fail);
       if (wantsLeader(call)) this.#needLeader.add(fail);
       return {
-        onMessage: (bytes) => answers.room()?.then(() => take(bytes)) ?? take(bytes),
+        onMessage: (bytes) =>
+          (answers.room() ?? this.#member.replicator.attend())?.then(() => take(bytes)) ?? take(bytes),
         onHalfClose: () => handlers.onHalfClose?.(),
         onDrain: () => {
           answers.drained();
@@ -135,15 +136,20 @@ export class Gate {
     return { [method.path]: serve };
   }
 
-  /** The request of a call that may be served now. */
-  #admitted<Request>(
+  /** Serves a call that may be served now. */
+  #admitting<Request, Response>(
     codec: Pick<Codec<Request>, 'decode'>,
-    { onLearner }: UnaryOptions<Request>,
-  ): (bytes: Uint8Array, call: ServerCall) => Request {
+    handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
+    { onLearner, isLinearizable }: UnaryOptions<Request>,
+  ): (bytes: Uint8Array, call: ServerCall) => Promise<Response> | Response {
+    const member = this.#member;
     return (bytes, call) => {
       const request = decodeRequest(codec, bytes);
       this.#admit(call, onLearner?.(request) ?? false);
-      return request;
+      // Who calls is looked up in the state, too.
+      const seesState = isLinearizable?.(request) !== true || member.mayHaveCaller(call);
+      const behind = seesState ? member.replicator.attend() : undefined;
+      return behind === undefined ? handle(request, call) : behind.then(() => handle(request, call));
     };
   }
 

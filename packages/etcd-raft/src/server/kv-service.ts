@@ -36,6 +36,8 @@ const putMethod = {
   },
 };
 
+const writes = { isLinearizable: (): boolean => true };
+
 /** `etcdserverpb.KV`, also for the lock and election services, which are made of it. */
 export class KvService {
   readonly #member: ServedMember;
@@ -54,10 +56,13 @@ export class KvService {
       unary: {
         ...gate.encoded(kvMethods.Range, (request, call) => this.#rangeBytes(request, call), {
           onLearner: ({ serializable }) => serializable,
+          isLinearizable: ({ serializable }) => !serializable,
         }),
-        ...gate.unary(putMethod, (request, call) => this.put(request, call)),
-        ...gate.encoded(kvMethods.DeleteRange, (request, call) => this.#deleteBytes(request, call)),
-        ...gate.encoded(kvMethods.Txn, (request, call) => this.#txnBytes(request, call)),
+        ...gate.unary(putMethod, (request, call) => this.put(request, call), writes),
+        ...gate.encoded(kvMethods.DeleteRange, (request, call) => this.#deleteBytes(request, call), writes),
+        ...gate.encoded(kvMethods.Txn, (request, call) => this.#txnBytes(request, call), {
+          isLinearizable: (request) => !isReadOnly(request) || !isSerializable(request),
+        }),
         ...gate.unary(kvMethods.Compact, (request, call) => this.compact(request, call)),
       },
       stream: gate.stream(kvMethods.RangeStream, (stream, call) => {

@@ -80,7 +80,7 @@ export class ServedMember {
     const { auth } = this.store.state;
     if (!auth.enabled) return undefined;
     if (call.user !== undefined) return { user: call.user, authRevision: auth.revision };
-    const sent = metadataValue(call, 'token') ?? metadataValue(call, 'authorization');
+    const sent = tokenOf(call);
     if (sent === undefined) return this.#certified(call);
     const token = sent.startsWith('Bearer ') ? sent.slice('Bearer '.length) : sent;
     if (this.signedTokens !== undefined) {
@@ -95,6 +95,11 @@ export class ServedMember {
     }
     if (user === undefined) throw new Refusal('invalid-auth-token');
     return { user, authRevision: auth.revision };
+  }
+
+  /** Authentication is on, or a caller thinks so. */
+  mayHaveCaller(call: CallContext): boolean {
+    return this.store.state.auth.enabled || tokenOf(call) !== undefined;
   }
 
   /** The user that the certificate names, who need not exist. */
@@ -191,6 +196,10 @@ export class ServedMember {
       throw refusalFor(error);
     }
   }
+}
+
+function tokenOf(call: CallContext): string | undefined {
+  return metadataValue(call, 'token') ?? metadataValue(call, 'authorization');
 }
 
 function rethrowAsRefusal(error: unknown): never {

@@ -24,6 +24,8 @@ export class LedgerCluster {
   readonly random: SeededRandom;
   /** Names of members (`m1`) that no packet reaches or leaves. */
   readonly cutOff = new Set<string>();
+  /** How long a packet is on its way. */
+  linkMs = 1;
   readonly network: MemoryNetwork;
   /** What members have warned of, and how often. */
   readonly warnings = new Map<string, number>();
@@ -44,7 +46,8 @@ export class LedgerCluster {
     this.#disk = disk;
     this.network = new MemoryNetwork({
       clock: this.clock,
-      link: (from, to) => (this.cutOff.has(nameOf(from)) || this.cutOff.has(nameOf(to)) ? 'stall' : { delayMs: 1 }),
+      link: (from, to) =>
+        this.cutOff.has(nameOf(from)) || this.cutOff.has(nameOf(to)) ? 'stall' : { delayMs: this.linkMs },
     });
     this.members = Array.from({ length: count }, (_, at) => this.#member(`m${at + 1}`));
   }

@@ -114,7 +114,7 @@ test.each([
     );
   const early = reads();
   // The question is on its way to the leader.
-  await cluster.clock.advance(1);
+  await cluster.clock.advance(cluster.linkMs / 2);
   cluster.cutOff.add(old.member.name);
   await leaderOf(cluster);
   await cluster.run(other!.node!.propose(bytes('b')));

@@ -18,9 +18,13 @@ export type LedgerBug = 'read-without-asking' | 'sync-forgotten' | 'state-not-sy
 /** Where the state machine is: the log is cut behind a snapshot of one in memory, and behind what one on disk has synced. */
 export type LedgerPlace = 'memory' | 'disk';
 
+/** Eight sessions that call now and then, or one that writes as fast as it can around each fault: then followers get batches. */
+export type LedgerPace = 'steady' | 'bursts';
+
 const faultsWithinMs = 20_000;
 const sessions = 8;
 const operationsPerSession = 45;
+const burstMs = 150;
 
 interface Running {
   readonly node: RaftNode<number>;
@@ -32,8 +36,8 @@ interface Running {
  * how many there are. In the end all members have the same lines, those that were confirmed where that was said, and no answer was older
  * than an earlier one.
  */
-export function ledgerScenario(place: LedgerPlace = 'memory', bug?: LedgerBug): Scenario {
-  return { name: 'ledger', limitMs: 1_200_000, run: (world) => new LedgerRun(world, place, bug).run() };
+export function ledgerScenario(place: LedgerPlace = 'memory', bug?: LedgerBug, pace: LedgerPace = 'steady'): Scenario {
+  return { name: 'ledger', limitMs: 1_200_000, run: (world) => new LedgerRun(world, place, bug).run(pace) };
 }
 
 class LedgerRun implements MachineProgram {
@@ -57,7 +61,9 @@ class LedgerRun implements MachineProgram {
     this.#faults = new MachineFaults(world, this.#names, this);
   }
 
-  async run(): Promise<void> {
+  async run(pace: LedgerPace): Promise<void> {
+    // Nothing is held back where answers take long.
+    if (pace === 'bursts') this.#world.links.setDefault({ latency: { kind: 'uniform', fromMs: 0.2, toMs: 0.8 } });
     await this.#faults.startAll();
     const plan = this.#faults.plan(this.#random.fork('faults'), { durationMs: faultsWithinMs, count: 12 });
     const transfers = randomSchedule(this.#random.fork('transfers'), {
@@ -72,7 +78,11 @@ class LedgerRun implements MachineProgram {
       ]);
       await this.#faults.heal();
     };
-    await Promise.all([disturb(), ...Array.from({ length: sessions }, (_, at) => this.#session(`s${at}`))]);
+    const callers = (): readonly Promise<void>[] =>
+      pace === 'steady'
+        ? Array.from({ length: sessions }, (_, at) => this.#session(`s${at}`))
+        : [this.#bursts([...plan, ...transfers].map(({ atMs }) => atMs))];
+    await Promise.all([disturb(), ...callers()]);
     const members = Array.from(this.#running.values());
     for (const { node } of members) await settled(node);
     judgeLedgers(
@@ -104,7 +114,7 @@ class LedgerRun implements MachineProgram {
     const node = await openRaftNode(
       ledger,
       () => ({ kind: 'bootstrap', members, identity }),
-      { name, snapshotCount: 25, snapshotCatchUpEntries: 5, fsync: this.#bug !== 'sync-forgotten' },
+      { name, snapshotCount: 25, snapshotCatchUpEntries: 5, batchAppends: true, fsync: this.#bug !== 'sync-forgotten' },
       { disk, transport: network, clock, random, logger: silentLogger },
     );
     const { peerHandlers } = node;
@@ -137,35 +147,57 @@ class LedgerRun implements MachineProgram {
   }
 
   async #session(name: string): Promise<void> {
-    const { clock } = this.#world;
     const random = this.#random.fork(name);
     for (let number = 0; number < operationsPerSession; number++) {
-      await clock.sleep(random.below(700));
-      const running = Array.from(this.#running.values());
-      if (running.length === 0) continue;
-      const { node, ledger } = running[random.below(running.length)]!;
-      const deadline = clock.monotonic() + 500 + random.below(3_000);
-      const line = random.below(3) === 0 ? undefined : `${name}-${number}`;
-      const operation: LedgerOperation = { line, began: clock.monotonic(), ended: Infinity, count: undefined };
-      this.#operations.push(operation);
-      const answered = (count: number): void => {
-        operation.count = count;
-        operation.ended = clock.monotonic();
-      };
-      const call =
-        line === undefined
-          ? (this.#bug === 'read-without-asking' ? Promise.resolve() : node.linearize({ deadline })).then(() =>
-              answered(ledger.lines.length),
-            )
-          : node.propose(Buffer.from(line), { deadline }).then(answered);
-      // A member that has died never answers.
-      const ended = call.catch((error: unknown) => {
-        if (!(error instanceof ReplicationError)) throw error;
-      });
-      await Promise.race([ended, clock.sleep(deadline + 100 - clock.monotonic())]);
-      this.#world.countOperations();
-      this.#world.note(`${name} ${line ?? 'read'}: ${operation.count ?? 'unknown'}`);
+      await this.#world.clock.sleep(random.below(700));
+      await this.#call(name, random, () => (random.below(3) === 0 ? undefined : `${name}-${number}`));
     }
+  }
+
+  /** Each goes on until a little after one of the moments, and ends with a read. */
+  async #bursts(moments: readonly number[]): Promise<void> {
+    const { clock } = this.#world;
+    const random = this.#random.fork('bursts');
+    const began = clock.monotonic();
+    let number = 0;
+    for (const atMs of moments.toSorted((one, other) => one - other)) {
+      const until = began + atMs + 20;
+      await clock.sleep(until - burstMs - clock.monotonic());
+      while (clock.monotonic() < until) {
+        await this.#call('burst', random, () => `burst-${number++}`);
+        await clock.sleep(0.1);
+      }
+      await this.#call('burst', random, () => undefined);
+    }
+  }
+
+  /** Writes a line through any member, or reads where there is none. */
+  async #call(name: string, random: SeededRandom, nextLine: () => string | undefined): Promise<void> {
+    const { clock } = this.#world;
+    const running = Array.from(this.#running.values());
+    if (running.length === 0) return;
+    const { node, ledger } = running[random.below(running.length)]!;
+    const deadline = clock.monotonic() + 500 + random.below(3_000);
+    const line = nextLine();
+    const operation: LedgerOperation = { line, began: clock.monotonic(), ended: Infinity, count: undefined };
+    this.#operations.push(operation);
+    const answered = (count: number): void => {
+      operation.count = count;
+      operation.ended = clock.monotonic();
+    };
+    const call =
+      line === undefined
+        ? (this.#bug === 'read-without-asking' ? Promise.resolve() : node.linearize({ deadline })).then(() =>
+            answered(ledger.lines.length),
+          )
+        : node.propose(Buffer.from(line), { deadline }).then(answered);
+    // A member that has died never answers.
+    const ended = call.catch((error: unknown) => {
+      if (!(error instanceof ReplicationError)) throw error;
+    });
+    await Promise.race([ended, clock.sleep(deadline + 100 - clock.monotonic())]);
+    this.#world.countOperations();
+    this.#world.note(`${name} ${line ?? 'read'}: ${operation.count ?? 'unknown'}`);
   }
 }
 

@@ -1,5 +1,6 @@
 import { describeSeed, runSeed } from '@tikv-client/simulator';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { FollowerWay } from '../../src/node/batching/follower-way.js';
 import { LedgerBroken } from './judge-ledgers.js';
 import { ledgerScenario } from './ledger-scenario.js';
 
@@ -21,6 +22,16 @@ test.each(['memory', 'disk'] as const)(
     console.log(`ledger (${place}): ${operations} operations, ${faults} faults in ${seeds} seeds`);
   },
 );
+
+test('they do so too when it happens while followers get batches', { timeout: 600_000 }, async () => {
+  const hold = vi.spyOn(FollowerWay.prototype, 'hold');
+  for (let seed = 0; seed < seeds / 2; seed += 1) {
+    const result = await runSeed(seed, ledgerScenario('memory', undefined, 'bursts'));
+    if (!result.ok) expect.fail(describeSeed(result));
+  }
+  expect(hold.mock.calls.length).toBeGreaterThan(100 * seeds);
+  hold.mockRestore();
+});
 
 test('a member that reads without asking the leader is found out', { timeout: 600_000 }, async () => {
   const { error } = await runSeed(0, ledgerScenario('memory', 'read-without-asking'));

@@ -2,14 +2,23 @@ import type { Clock, Disk, DiskFile } from '@tikv-client/runtime';
 import { Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
 
+const toldTogether = 256;
+
 /** The disk, and how long it takes until the log of raft is safe there: files whose appends are durable are the log's. */
 export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk {
   const registers = [registry];
-  const seconds = new Histogram({
+  // One by one, each between the work of other programs, they were a hundredth of what a lone put costs.
+  let untold: number[] = [];
+  const tell = (): void => {
+    for (const ms of untold) seconds.observe(ms / 1_000);
+    untold = [];
+  };
+  const seconds: Histogram = new Histogram({
     name: 'etcd_disk_wal_fsync_duration_seconds',
     help: 'How long it took until what was written to the log survived a power failure.',
     buckets: exponentialBuckets(0.001, 2, 14),
     registers,
+    collect: tell,
   });
   let bytes = 0;
   const written: Gauge = new Gauge({
@@ -22,7 +31,7 @@ export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk
     append: async (added) => {
       const begun = clock.monotonic();
       await file.append(added);
-      seconds.observe((clock.monotonic() - begun) / 1_000);
+      if (untold.push(clock.monotonic() - begun) >= toldTogether) tell();
       bytes += added.length;
     },
     size: () => file.size(),

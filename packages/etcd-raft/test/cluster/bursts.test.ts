@@ -1,0 +1,58 @@
+import { kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { bytes, ServedCluster } from './clients.js';
+
+// In a burst of writes followers get entries in batches. No client may be able to tell.
+
+let served: ServedCluster;
+beforeEach(async () => {
+  served = await ServedCluster.start({ members: 3 });
+  await served.run(served.cluster.transferLeader('etcd-1'));
+  await served.clock.advance(2_000);
+});
+afterEach(() => served.close());
+
+/** Through the leader, a write each millisecond. Gives the revision of the last. */
+async function burst(): Promise<bigint> {
+  let revision = 0n;
+  for (let at = 1; at <= 100; at += 1) {
+    await served.clock.advance(1);
+    revision = (await served.run(served.put(0, 'key', String(at)))).header!.revision;
+  }
+  await served.clock.settle();
+  return revision;
+}
+
+const read = { key: bytes('key'), serializable: true };
+
+test.each([
+  ['a serializable read', (member: number) => served.call(member, kvMethods.Range, read)],
+  [
+    'a serializable transaction',
+    (member: number) =>
+      served.call(member, kvMethods.Txn, { success: [{ request: { $case: 'requestRange', requestRange: read } }] }),
+  ],
+  ['the status', (member: number) => served.call(member, maintenanceMethods.Status, {})],
+])('%s of a follower is of the last write', async (_name, ask) => {
+  const revision = await burst();
+  for (const member of [1, 2]) {
+    const { header } = await served.run<{ readonly header?: { readonly revision: bigint } | undefined }>(ask(member));
+    expect(header?.revision).toBe(revision);
+  }
+});
+
+test('a watch that begins after a burst is told nothing of it', async () => {
+  await burst();
+  const events: string[] = [];
+  for (const member of [1, 2]) await served.watch(member, 'key', (event) => events.push(event));
+  await served.clock.advance(200);
+  expect(events).toEqual([]);
+});
+
+test('watchers hear of each write of a burst at once, however long they have been silent', async () => {
+  let events = 0;
+  await served.watch(1, 'key', () => (events += 1));
+  await served.clock.advance(5_000);
+  await burst();
+  expect(events).toBe(100);
+});
