@@ -1,5 +1,7 @@
-import { expect, test } from 'vitest';
+import type { RpcInterceptor } from 'tikv-client';
+import { describe, expect, test } from 'vitest';
 import { values, withTxn } from '../txn/txn-setup.js';
+import { Simulated, expectSuccess } from './simulated.js';
 
 const timeoutMs = 30_000;
 
@@ -19,3 +21,77 @@ test('a store that needs longer than an attempt for every request is heard all t
     },
     { timeoutMs },
   ));
+
+/** One region on three stores, and a client that knows who leads it. */
+async function start(interceptors: readonly RpcInterceptor[] = []) {
+  const sim = await Simulated.start({ stores: 3, regions: 1 });
+  const { cluster } = sim;
+  const { raw } = await sim.client({ timeoutMs: 60_000 }, 'client', interceptors);
+  await sim.run(raw.put('k', 'v'));
+  const { id = 0n, leaderStoreId: storeId = 0n } = cluster.regions()[0] ?? {};
+  const moveLeader = () => cluster.transferLeader(id, (storeId % 3n) + 1n);
+  const slowDown = (delayMs: number) =>
+    cluster.addFault({ method: 'RawPut', storeId, on: 'request', action: 'delay', delayMs });
+  return { sim, cluster, raw, storeId, moveLeader, slowDown };
+}
+
+const passing: RpcInterceptor = { name: 'passing', intercept: (call, next) => next(call) };
+const holding: RpcInterceptor = {
+  name: 'holding',
+  async intercept(call, next) {
+    try {
+      return await next(call);
+    } catch (error) {
+      if (String(error).includes('cancelled')) await new Promise(() => undefined);
+      throw error;
+    }
+  },
+};
+
+describe.each([
+  ['without interceptors', []],
+  ['through an interceptor', [passing]],
+  ['through an interceptor that does not tell of attempts that are ended', [holding]],
+])('once another one leads, %s', (_, interceptors) => {
+  test('a store that was busy and is cut off costs no more than one usual attempt', async () => {
+    const { sim, cluster, raw, storeId, slowDown } = await start(interceptors);
+    slowDown(25_000);
+    expectSuccess(await sim.timed(() => raw.put('k', 'slow', { timeoutMs: 120_000 })), 120_000);
+    cluster.partitionStore(storeId);
+    expectSuccess(await sim.timed(() => raw.put('k', 'next')), 5100);
+  });
+
+  test('so does a store that hangs and says that it is healthy', async () => {
+    const { sim, cluster, raw, storeId, moveLeader } = await start(interceptors);
+    cluster.addFault({ method: 'RawPut', storeId, on: 'request', action: 'drop' });
+    moveLeader();
+    expectSuccess(await sim.timed(() => raw.put('k', 'next')), 5200);
+  });
+});
+
+test('a busy leader is heard while the placement driver takes another for the leader', async () => {
+  const { sim, cluster, raw, moveLeader, storeId } = await start();
+  cluster.freezePdHeartbeats(true);
+  moveLeader();
+  await sim.run(sim.clock.sleep(100));
+  const leader = cluster.regions()[0]?.leaderStoreId;
+  expect(leader).not.toBe(storeId);
+  cluster.addFault({ method: 'RawPut', storeId: leader, on: 'request', action: 'delay', delayMs: 7000 });
+  expectSuccess(await sim.timed(() => raw.put('k', 'slow')), 12_300);
+});
+
+test('a busy leader is heard while the placement driver is away', async () => {
+  const { sim, cluster, raw, slowDown } = await start();
+  await sim.run(cluster.stopPd(0));
+  slowDown(7000);
+  expectSuccess(await sim.timed(() => raw.put('k', 'slow')), 12_200);
+});
+
+test('who waits for a busy store can be aborted', async () => {
+  const { sim, raw, slowDown } = await start();
+  slowDown(7000);
+  const caller = new AbortController();
+  sim.clock.setTimer(6000, () => caller.abort('enough'));
+  const { error, tookMs } = await sim.timed(() => raw.put('k', 'slow', { signal: caller.signal }));
+  expect([error, Math.round(tookMs)]).toEqual(['enough', 6000]);
+});

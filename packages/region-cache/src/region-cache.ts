@@ -202,6 +202,11 @@ export class RegionCache {
     if ((region.buckets?.version ?? 0n) < version && !this.#closed) void this.#lookups.byId(region.id);
   }
 
+  /** The id of the store that the placement driver takes for the region's leader; undefined when it does not say. Never rejects. */
+  askForLeader(region: Region): Promise<bigint | undefined> {
+    return this.#lookups.leaderOf(region.id);
+  }
+
   invalidate(region: Region, reason: InvalidReason): void {
     this.index.invalidate(region, reason);
   }

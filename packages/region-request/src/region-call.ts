@@ -12,13 +12,14 @@ import { deadlineError, redacted, serverError } from './decide/call-errors.js';
 import { mayBeApplied } from './decide/may-be-applied.js';
 import { regionBackoffKinds } from './decide/region-backoff.js';
 import { regionUnavailable } from './decide/region-unavailable.js';
-import { leaderTarget, selectOptions } from './decide/select-options.js';
+import { isReplaceable, leaderTarget, selectOptions } from './decide/select-options.js';
 import { sendVerdict } from './decide/send-failure.js';
 import { learnFromAnswer, settleRegionError } from './effects.js';
 import { leaderWay, wayTo } from './context.js';
 import { startIntercepted } from './interceptors/intercepted.js';
 import type { Abandonment } from './interceptors/interceptor-wait.js';
 import { rpcTarget } from './interceptors/rpc-call.js';
+import { LeaderWatch } from './leader-watch.js';
 import { cachedRegion, lookedUpRegion } from './lookup.js';
 import { newBackoffer } from './new-backoffer.js';
 import { attemptTimeout, longestAttemptMs } from './options.js';
@@ -58,6 +59,10 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #patient = false;
   /** To whom the first attempt went: see `wayTo`. */
   #firstWay = leaderWay;
+  /** Of the attempt, where its store is waited for longer than usual. */
+  #watch: LeaderWatch | undefined;
+  /** See `WatchedAttempt`. */
+  #leftFor: bigint | undefined;
 
   constructor(
     parts: RequesterParts,
@@ -138,7 +143,9 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const { replica, proxy } = target;
     const { address, patience } = (proxy ?? replica).store;
     const wanted = this.#patient ? undefined : this.#options.attemptTimeoutMs;
-    const timeout = attemptTimeout(rest, wanted ?? patience.of(options.attemptTimeoutMs), this.#repeatable);
+    const waitsLonger = patience.isRaised && wanted === undefined && this.#repeatable && !isReplaceable(target);
+    const usual = waitsLonger ? patience.of(options.attemptTimeoutMs) : (wanted ?? options.attemptTimeoutMs);
+    const timeout = attemptTimeout(rest, usual, this.#repeatable);
     // Without a selector it goes to the leader.
     const isPlain = this.#attempt === 1 && this.#selector === undefined && this.#options.context === undefined;
     const isUsual = isPlain && timeout === contexts.usualMs;
@@ -149,7 +156,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     if (codec !== undefined) request = codec.mapRequest(this.#command, request);
     this.#address = address;
     const forwardTo = proxy === undefined ? undefined : replica.store.address;
-    const attempt = { deadline, silenceMs: timeout, signal, answer: values?.answer ?? 'small', forwardTo };
+    const ends = waitsLonger ? this.#startWatch(region, replica.store.id) : signal;
+    const attempt = { deadline, silenceMs: timeout, signal: ends, answer: values?.answer ?? 'small', forwardTo };
     const own = this.#options.interceptors;
     if (interceptors === undefined && own === undefined) {
       rpc.send(address, this.#command, request, attempt, (error, answer) => {
@@ -178,6 +186,24 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     );
   }
 
+  /** Returns the signal for the attempt. */
+  #startWatch(region: Region, storeId: bigint): AbortSignal {
+    const { signal } = this.#options;
+    const attempt = { region, storeId, isRetry: this.#attempt > 1, leftFor: this.#leftFor, signal };
+    this.#watch = new LeaderWatch(this.#parts, attempt);
+    return this.#watch.signal;
+  }
+
+  /** Whether the attempt was ended because another store leads. */
+  #endWatch(): boolean {
+    const watch = this.#watch;
+    if (watch === undefined) return false;
+    this.#watch = undefined;
+    watch.end();
+    this.#leftFor = watch.successor ?? this.#leftFor;
+    return watch.successor !== undefined && this.#options.signal?.aborted !== true;
+  }
+
   #contextFor(region: Region, target: Target, timeout: number): kvrpcpb.Context {
     const way = wayTo(region, target);
     if (this.#attempt === 1) this.#firstWay = way;
@@ -196,8 +222,10 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #abandon(why: Abandonment, names: readonly string[], unheard: boolean): void {
     this.#unheard ||= unheard;
     this.#tellUnheard();
+    const hasLeft = this.#endWatch();
     if (why === 'aborted') {
-      this.#fail(this.#options.signal?.reason);
+      if (hasLeft) this.#recover(this.#handUp());
+      else this.#fail(this.#options.signal?.reason);
       return;
     }
     const error =
@@ -213,6 +241,11 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     if (region === undefined || target === undefined) return;
     if (this.#options.replicaRead === 'preferLeader') {
       target.replica.store.health.record(this.#parts.clock.monotonic() - this.#startedAt);
+    }
+    if (this.#endWatch() && error !== undefined) {
+      this.#tellUnheard();
+      this.#recover(this.#handUp());
+      return;
     }
     if (error !== undefined || answer === undefined) {
       this.#recover(this.#afterFailure(region, target, error ?? new BodyMissingError(this.#command.name)));
@@ -371,9 +404,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     });
     if (verdict.action === 'undetermined') throw new UndeterminedError(this.#operation, { cause: error });
     if (verdict.action === 'fail') throw serverError(this.#command.name, error);
-    // Another replica can stand in for one that was to serve a read, and nobody for the leader.
-    const isReplaceable = target.replicaRead || target.staleRead === true;
-    if (verdict.timedOut && error.sent && !isReplaceable) store.patience.gaveUp(now - this.#startedAt);
+    if (verdict.timedOut && error.sent && !isReplaceable(target)) store.patience.gaveUp(now - this.#startedAt);
     const { closePool } = verdict;
     if (closePool !== 'no') rpc.closeAddress(error.address, error.poolVersion, closePool === 'unconnected');
     if (now >= deadline) throw this.#deadlineError(error);

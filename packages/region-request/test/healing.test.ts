@@ -71,6 +71,31 @@ describe('while the placement driver lags behind the stores', () => {
   });
 });
 
+describe('a store that has let an attempt run out', () => {
+  test('is waited for no longer than usual by a read that another replica can serve', async () => {
+    const { cluster, cache, get, outcome } = setUp();
+    await outcome(get('a'));
+    cache.stores.get(2n).patience.gaveUp(15_000);
+    cluster.respond = ({ address }) => (address === 'store-2:1' ? 'silent' : { response: {} });
+    expect(await outcome(get('a', { deadline: 60_000, replicaRead: 'follower', matchStores: [2n] }))).toBe('served');
+    expect(cluster.seen.map(({ address }) => address)).toContain('store-2:1');
+    expect(cluster.clock.monotonic()).toBeLessThan(5200);
+  });
+
+  test('costs one question to the placement driver for all who wait in a region, and leaves no timer', async () => {
+    const { cluster, cache, get, outcome } = setUp();
+    await outcome(get('a'));
+    cache.stores.get(1n).patience.gaveUp(5000);
+    const asked = cache.debugSnapshot().lookups;
+    cluster.latencyMs = 7000;
+    const calls = ['a', 'b', 'c'].map((key) => get(key, { deadline: 60_000 }));
+    expect(await outcome(Promise.all(calls))).toEqual(['served', 'served', 'served']);
+    expect(cache.debugSnapshot().lookups - asked).toBe(1);
+    await cluster.clock.advance(10_000);
+    expect([cache.debugSnapshot().lookups - asked, cluster.clock.pendingTimers]).toEqual([1, 0]);
+  });
+});
+
 describe('closing', () => {
   test('ends calls in their pauses at once', async () => {
     const { cluster, cache, get, outcome } = setUp();

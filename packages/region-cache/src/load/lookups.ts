@@ -39,6 +39,7 @@ export class Lookups {
   readonly #closing: AbortSignal;
   readonly #flights: Flights;
   readonly #idFlights = new Map<bigint, Promise<Region>>();
+  readonly #leaderFlights = new Map<bigint, Promise<bigint | undefined>>();
   #count = 0;
 
   constructor(options: LookupOptions, { loader, clock, index, stores, closing }: LookupDeps) {
@@ -57,7 +58,7 @@ export class Lookups {
   }
 
   get inFlight(): number {
-    return this.#flights.size + this.#idFlights.size;
+    return this.#flights.size + this.#idFlights.size + this.#leaderFlights.size;
   }
 
   /** Every region. Resolves to how many there are. */
@@ -127,6 +128,23 @@ export class Lookups {
       this.#idFlights.set(id, load);
     }
     return load;
+  }
+
+  /** The store of a region's leader. Nothing is taken in: stores may have told of a newer one. */
+  leaderOf(id: bigint): Promise<bigint | undefined> {
+    let load = this.#leaderFlights.get(id);
+    if (load === undefined) {
+      load = this.#fetchLeader(id).finally(() => this.#leaderFlights.delete(id));
+      this.#leaderFlights.set(id, load);
+    }
+    return load;
+  }
+
+  async #fetchLeader(id: bigint): Promise<bigint | undefined> {
+    this.#count += 1;
+    const info = await this.#loader.getRegionById(id, { ...this.#bounds(), leaderOnly: true }).catch(() => undefined);
+    const storeId = info?.leader?.storeId;
+    return storeId === 0n ? undefined : storeId;
   }
 
   async #fetchById(id: bigint): Promise<Region> {

@@ -36,6 +36,11 @@ function isHealthy({ store, storeEpoch }: Replica): boolean {
   return store.liveness === 'reachable' && store.state !== 'tombstone' && store.failEpoch === storeEpoch;
 }
 
+/** Another replica can stand in for one that is to serve a read, and nobody for the leader. */
+export function isReplaceable({ replicaRead, staleRead }: Target): boolean {
+  return replicaRead || staleRead === true;
+}
+
 /** What the selector has to know of a call. */
 export function selectOptions(access: 'read' | 'write', options: RouteOptions, forwarding: boolean): SelectOptions {
   if (access === 'write') return { read: false, forwarding };
