@@ -1,5 +1,5 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
-import type { BeginPipelinedOptions, PipelinedTransaction, TikvClient } from 'tikv-client';
+import type { BeginPipelinedOptions, CallOptions, PipelinedTransaction, TikvClient } from 'tikv-client';
 import { KeyExistsError, WriteConflictError } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { failure, put, text, values, withTxn } from './txn-setup.js';
@@ -278,6 +278,62 @@ describe('pipelined transactions', () => {
       const txn = await client.beginPipelined();
       expect(await txn.commit()).toEqual({ commitTs: undefined });
       expect(setup.sent).toHaveLength(0);
+    }));
+
+  test.each(['put', 'insert', 'delete'] as const)(
+    'the wait of %s for room ends with its time or its signal, and the write is kept',
+    async (method) =>
+      withTxn(
+        async ({ setup, client, cluster }) => {
+          const keys = ['b-aborted', 'b-late', 'b-unlimited'];
+          if (method === 'delete') await put(client, Object.fromEntries(keys.map((key) => [key, 'old'])));
+          const txn = await client.beginPipelined({ ...small, maxBufferedBytes: 1 });
+          const write = (key: string, options?: CallOptions): Promise<void> =>
+            method === 'delete' ? txn.delete(key, options) : txn[method](key, 'new', options);
+          cluster.addFault({ method: 'KvFlush', on: 'request', action: 'delay', delayMs: 900, times: 1 });
+          await txn.put('a', 'first');
+
+          const caller = new AbortController();
+          const aborted = failure(write('b-aborted', { signal: caller.signal }));
+          const reason = new Error('enough');
+          caller.abort(reason);
+          expect(await aborted).toBe(reason);
+          const { clock } = setup.sim;
+          const before = clock.monotonic();
+          expect(await failure(write('b-late', { timeoutMs: 100 }))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+          expect(await failure(write('b-unlimited'))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+          expect(clock.monotonic() - before).toBeCloseTo(100 + 500);
+
+          await txn.commit({ timeoutMs: 5000 });
+          expect(await values(client, ...keys)).toEqual(keys.map(() => (method === 'delete' ? undefined : 'new')));
+        },
+        { timeoutMs: 500 },
+      ),
+  );
+
+  test('a write whose signal is aborted already, or whose options are wrong, is not made', async () =>
+    withTxn(async ({ client }) => {
+      const txn = await client.beginPipelined();
+      const reason = new Error('enough');
+      expect(await failure(txn.put('a', 'v', { signal: AbortSignal.abort(reason) }))).toBe(reason);
+      expect((await failure(txn.put('a', 'v', { timeoutMs: 0 }))).message).toContain('timeoutMs');
+      expect((await failure(txn.put('a', 'v', { ttl: 1 } as object))).message).toContain('options.ttl');
+      expect([txn.state, txn.written.keys]).toEqual(['active', 0]);
+    }));
+
+  test('the wait for what goes on after its commit ends with its time or its signal, and that goes on', async () =>
+    withTxn(async ({ setup, client, cluster }) => {
+      cluster.addFault({ method: 'KvResolveLock', on: 'request', action: 'delay', delayMs: 2000 });
+      const txn = await client.beginPipelined(small);
+      await fill(txn, 0, 30);
+      await txn.commit();
+      expect(await failure(client.txn.backgroundIdle({ timeoutMs: 100 }))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+      const caller = new AbortController();
+      const aborted = failure(client.txn.backgroundIdle({ signal: caller.signal }));
+      caller.abort();
+      expect(await aborted).toBe(caller.signal.reason);
+      await quiet(client);
+      expect(setup.locks()).toEqual([]);
     }));
 
   test('what it does not go with is refused by name', async () =>

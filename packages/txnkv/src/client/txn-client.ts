@@ -18,6 +18,7 @@ import { BackgroundWork } from '../lock/background-work.js';
 import { LockResolver } from '../lock/lock-resolver.js';
 import { ObservedLockResolver } from '../lock/observed-lock-resolver.js';
 import { maxTs } from '../lock/status-query.js';
+import { until } from '../lock/until.js';
 import { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import type { BeginOptions } from './begin-options.js';
 import { beginOptionNames } from './begin-options.js';
@@ -286,9 +287,12 @@ export class TxnClient {
     return readHistory(this.#components, toKey(key, 'key', this.#options.maxKeyBytes), this.#limits(options));
   }
 
-  /** Resolves once no commit of secondaries and no clean-up runs any more. */
-  async backgroundIdle(): Promise<void> {
-    await this.#components.background.idle();
+  /** Resolves once no commit of secondaries and no clean-up runs any more: without a `timeoutMs`, however long that takes. Only the wait is ended. */
+  async backgroundIdle(options?: CallOptions): Promise<void> {
+    checkOptions(options, callOptionNames);
+    const { background, clock } = this.#components;
+    const limits = resolveCall(clock, options, Infinity, InvalidArgumentError.of);
+    await until(background.idle(), 'work in the background', clock, limits);
   }
 
   /**

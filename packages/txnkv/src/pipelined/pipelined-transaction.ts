@@ -3,7 +3,7 @@ import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, textOf, toKey, toKeys, toValue } from '../arguments/bytes.js';
-import { callOptionNames, checkOptions, refuseOptions } from '../arguments/call-options.js';
+import { callOptionNames, checkOptions } from '../arguments/call-options.js';
 import type { CommitOptions } from '../commit/commit-options.js';
 import { commitOptionNames, resolveCommitDemands } from '../commit/commit-options.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
@@ -66,22 +66,22 @@ export class PipelinedTransaction {
     return this.#writes.written;
   }
 
-  /** Writes a value of at least one byte. Key and value are copied. Resolves once there is room for more. */
-  put(key: Bytes, value: Bytes): Promise<void>;
-  put(key: Bytes, value: Bytes, options?: unknown): Promise<void> {
-    return this.#write(key, options, (bytes) => this.#writes.put(bytes, toValue(value, 'value')));
+  /**
+   * Writes a value of at least one byte. Key and value are copied. Resolves once there is room for more. The write is made at once, unless
+   * the signal is aborted already: a deadline or a later abort ends only the wait, and the transaction goes on with the write in it.
+   */
+  put(key: Bytes, value: Bytes, options?: CallOptions): Promise<void> {
+    return this.#write(key, options, (bytes, limits) => this.#writes.put(bytes, toValue(value, 'value'), limits));
   }
 
   /** As `put`, for a key that must be absent: `KeyExistsError`, from here if the key was written lately, or from a later call. */
-  insert(key: Bytes, value: Bytes): Promise<void>;
-  insert(key: Bytes, value: Bytes, options?: unknown): Promise<void> {
-    return this.#write(key, options, (bytes) => this.#writes.insert(bytes, toValue(value, 'value')));
+  insert(key: Bytes, value: Bytes, options?: CallOptions): Promise<void> {
+    return this.#write(key, options, (bytes, limits) => this.#writes.insert(bytes, toValue(value, 'value'), limits));
   }
 
-  /** Deletes `key`, whether or not it exists. */
-  delete(key: Bytes): Promise<void>;
-  delete(key: Bytes, options?: unknown): Promise<void> {
-    return this.#write(key, options, (bytes) => this.#writes.delete(bytes));
+  /** Deletes `key`, whether or not it exists. Waits as `put` does. */
+  delete(key: Bytes, options?: CallOptions): Promise<void> {
+    return this.#write(key, options, (bytes, limits) => this.#writes.delete(bytes, limits));
   }
 
   /** The value of `key`: the transaction's own, flushed or not, or that of the snapshot; undefined when absent. */
@@ -146,11 +146,15 @@ export class PipelinedTransaction {
     if (this.state === 'active') await this.rollback();
   }
 
-  #write(key: Bytes, options: unknown, work: (key: Uint8Array) => Promise<void>): Promise<void> {
+  #write(
+    key: Bytes,
+    options: CallOptions | undefined,
+    work: (key: Uint8Array, limits: CallLimits) => Promise<void>,
+  ): Promise<void> {
     try {
-      refuseOptions(options);
+      const limits = this.#limits(options);
       this.#writes.demandActive();
-      return work(toKey(key, 'key', this.#components.settings.maxKeyBytes));
+      return work(toKey(key, 'key', this.#components.settings.maxKeyBytes), limits);
     } catch (error) {
       return Promise.reject(error as Error);
     }

@@ -124,25 +124,25 @@ export class PipelinedWrites {
     return first !== undefined && last !== undefined && compareBytes(first, key) <= 0 && compareBytes(key, last) <= 0;
   }
 
-  /** Key and value are kept. Resolves once there is room for more. */
-  put(key: Uint8Array, value: Uint8Array): Promise<void> {
+  /** Key and value are kept. Resolves once there is room for more; `limits` bound that wait alone. */
+  put(key: Uint8Array, value: Uint8Array, limits: CallLimits): Promise<void> {
     this.#gathering.set(key, value);
-    return this.#room();
+    return this.#room(limits);
   }
 
-  insert(key: Uint8Array, value: Uint8Array): Promise<void> {
+  insert(key: Uint8Array, value: Uint8Array, limits: CallLimits): Promise<void> {
     const there = this.local(key);
     if (there !== undefined && there.length > 0) {
       throw new KeyExistsError({ key }, { redact: this.#components.settings.redactKeys });
     }
     if (there === undefined) this.#gathering.set(key, value, 'setPresumeNotExists', 'setNewlyInserted');
     else this.#gathering.set(key, value);
-    return this.#room();
+    return this.#room(limits);
   }
 
-  delete(key: Uint8Array): Promise<void> {
+  delete(key: Uint8Array, limits: CallLimits): Promise<void> {
     this.#gathering.delete(key);
-    return this.#room();
+    return this.#room(limits);
   }
 
   async commit(demands: CommitDemands, limits: CallLimits): Promise<bigint | undefined> {
@@ -227,11 +227,13 @@ export class PipelinedWrites {
     return new MemBuffer({ ...this.#components.settings, maxTxnBytes: Infinity });
   }
 
-  #room(): Promise<void> {
+  #room(limits: CallLimits): Promise<void> {
+    this.#flushIfDue();
+    const room = this.#isFull ? this.#waitForRoom(limits) : ready;
     this.#sinceTurn += 1;
-    if (this.#sinceTurn < writesPerTurn) return this.#flushIfDue();
+    if (this.#sinceTurn < writesPerTurn) return room;
     this.#sinceTurn = 0;
-    return this.#afterTurn(this.#flushIfDue());
+    return this.#afterTurn(room);
   }
 
   async #afterTurn(room: Promise<void>): Promise<void> {
@@ -239,18 +241,22 @@ export class PipelinedWrites {
     await new Promise<void>((resolve) => this.#components.clock.nextTurn(resolve));
   }
 
-  #flushIfDue(): Promise<void> {
-    const { flushKeys, flushBytes, maxBufferedBytes } = this.#settings;
-    const taken = memoryOf(this.#gathering);
-    const isFull = taken >= maxBufferedBytes;
-    if (!isFull && (this.#gathering.count < flushKeys || taken < flushBytes)) return ready;
-    if (this.#flush !== undefined) return isFull ? this.#waitForRoom() : ready;
-    this.#startFlush();
-    return ready;
+  get #isFull(): boolean {
+    return memoryOf(this.#gathering) >= this.#settings.maxBufferedBytes;
   }
 
-  async #waitForRoom(): Promise<void> {
-    while (this.#flush !== undefined && memoryOf(this.#gathering) >= this.#settings.maxBufferedBytes) await this.#flush;
+  #flushIfDue(): void {
+    if (this.#flush !== undefined) return;
+    const { flushKeys, flushBytes } = this.#settings;
+    const isEnough = this.#gathering.count >= flushKeys && memoryOf(this.#gathering) >= flushBytes;
+    if (isEnough || this.#isFull) this.#startFlush();
+  }
+
+  async #waitForRoom(limits: CallLimits): Promise<void> {
+    const { clock, trouble } = this.#components;
+    while (this.#flush !== undefined && this.#isFull) {
+      await until(this.#flush, 'room for more writes', clock, limits, trouble);
+    }
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
@@ -277,7 +283,7 @@ export class PipelinedWrites {
       .then(() => {
         this.#flushing = undefined;
         this.#flush = undefined;
-        if (this.core.state.kind === 'active') void this.#flushIfDue();
+        if (this.core.state.kind === 'active') this.#flushIfDue();
       });
   }
 
