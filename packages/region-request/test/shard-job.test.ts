@@ -47,6 +47,23 @@ describe('sendShards', () => {
     expect(most()).toBe(3);
   });
 
+  test('a long job leaves the event loop its turns, also where all its batches have room; a short one takes none', async () => {
+    const mostInOneTurn = async (count: number): Promise<number> => {
+      const { cluster, run } = setUp([], keys);
+      await run();
+      let [most, seen] = [0, 0];
+      const key = (): Uint8Array => {
+        if (seen === 0) cluster.clock.nextTurn(() => (seen = 0));
+        most = Math.max(most, (seen += 1));
+        return Buffer.from('k');
+      };
+      expect(await run({ count, key, maxItems: 1000, concurrency: 128 })).toBeUndefined();
+      return most;
+    };
+    expect(await mostInOneTurn(4096)).toBe(4096);
+    expect(await mostInOneTurn(50_000)).toBe(4096);
+  });
+
   test('bytes bound a batch, and an item above the bound travels alone', async () => {
     const { batches, run } = setUp([], ['a', 'bb', 'c'.repeat(50), 'dd', 'e'], { maxBytes: 3 });
     await run();

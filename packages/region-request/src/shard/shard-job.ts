@@ -48,6 +48,9 @@ export interface ShardJob {
 /** Open batches whose regions are tried before the cache is asked, which needs each key as text. */
 const nearBatches = 8;
 
+/** After so many items the event loop gets a turn: their requests leave, and other calls go on. */
+const itemsPerTurn = 4096;
+
 interface OpenBatch {
   readonly region: Region;
   indexes: number[];
@@ -124,6 +127,11 @@ class ShardRun {
     const open = new Map<Region, OpenBatch>();
     const near: OpenBatch[] = [];
     for (let position = 0; position < count; position += 1) {
+      if (position > 0 && position % itemsPerTurn === 0) {
+        await new Promise<void>((resolve) => clock.nextTurn(resolve));
+        now = clock.monotonic();
+        if (this.#stopped) return;
+      }
       const index = part?.[position] ?? position;
       if (skip?.(index) === true) continue;
       const at = key(index);

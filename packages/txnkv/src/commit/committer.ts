@@ -18,6 +18,7 @@ import { demandOwnPrimary, leavesLock, planMutations } from './mutation-plan.js'
 import type { MutationPlan } from './mutation-plan.js';
 import type { TransactionOutcome } from './outcome.js';
 import { askOutcome } from './outcome.js';
+import { entriesPerTurn, planInTurns } from './plan-in-turns.js';
 import type { Prewritten } from './prewrite.js';
 import { Prewrite } from './prewrite.js';
 import { splitFirst } from './split-first.js';
@@ -88,14 +89,19 @@ export class Committer {
    */
   async commit(demands: CommitDemands, limits: CallLimits): Promise<CommitResult> {
     const core = this.#core;
-    const { latches, safePoint } = this.#components;
+    const { clock, latches, safePoint } = this.#components;
     core.moveTo({ kind: 'committing' });
     let latch: LatchGuard | undefined;
     let done: Committed = nothingCommitted;
     try {
       if (core.ageMs > youngMs && core.buffer.count > 0) await safePoint.checkFresh(core.startTs, limits);
       if (this.#locks !== undefined) await this.#lockWrites(this.#locks, limits);
-      const plan = this.#plan();
+      const plan =
+        core.buffer.count > entriesPerTurn
+          ? await planInTurns(core.buffer.entries(), core, clock)
+          : planMutations(core.buffer.entries(), core);
+      demandOwnPrimary(plan);
+      core.primary ??= plan.mutations[Math.max(0, plan.primary)]?.key;
       if (plan.mutations.length > 0) {
         if (latches !== undefined && !core.pessimistic) latch = await this.#latch(latches, plan, limits);
         done = await this.#commitPlan(plan, demands, limits);
@@ -156,15 +162,6 @@ export class Committer {
     this.#core.moveTo(outcome);
     if (outcome.kind === 'rolledBack') this.#cleanUp();
     else if (outcome.commitTs !== undefined) void this.#finish(this.#keys, outcome.commitTs, false);
-  }
-
-  #plan(): MutationPlan {
-    const core = this.#core;
-    const { pessimistic, primary } = core;
-    const plan = planMutations(core.buffer.entries(), { pessimistic, primary });
-    demandOwnPrimary(plan);
-    core.primary ??= plan.mutations[Math.max(0, plan.primary)]?.key;
-    return plan;
   }
 
   /**

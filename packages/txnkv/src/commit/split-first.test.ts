@@ -35,7 +35,7 @@ async function borders(
     },
   } as unknown as Components;
   const mutations = Array.from(keys, (key) => kvrpcpb.Mutation.fromPartial({ key: utf8(key), value: utf8('v') }));
-  await splitFirst(components, { mutations }, limits);
+  await splitFirst(components, { mutations, bytes: 2 * keys.length }, limits);
   return { asked, warnings, deadlines };
 }
 

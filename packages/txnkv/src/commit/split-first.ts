@@ -17,13 +17,13 @@ const nothing = new Uint8Array(0);
  */
 export function splitFirst(
   components: ReadComponents & { readonly splitRegions?: SplitRegions | undefined },
-  { mutations }: Pick<MutationPlan, 'mutations'>,
+  { mutations, bytes }: Pick<MutationPlan, 'mutations' | 'bytes'>,
   limits: CallLimits,
 ): Promise<void> | undefined {
   const { settings, splitRegions } = components;
-  const { splitFromKeys } = settings;
+  const { splitFromKeys, splitBytes } = settings;
   if (splitRegions === undefined || splitFromKeys === 0 || mutations.length < splitFromKeys) return undefined;
-  return split(components, splitRegions, mutations, limits);
+  return bytes < splitBytes ? undefined : split(components, splitRegions, mutations, limits);
 }
 
 async function split(

@@ -25,3 +25,9 @@ test('distinct keys that differ in a few bytes at any place are told apart', () 
     expect(lists.filter((list) => mayRepeat(list))).toHaveLength(0);
   }
 });
+
+test('so are so many that some of their hashes are equal, and one that comes twice among them is found', () => {
+  const keys = Array.from({ length: 300_000 }, (_, index) => Buffer.from(`user/${index}/profile`));
+  expect(mayRepeat(keys)).toBe(false);
+  expect(mayRepeat([...keys, Buffer.from('user/77/profile')])).toBe(true);
+});

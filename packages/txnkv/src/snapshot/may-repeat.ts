@@ -1,5 +1,7 @@
-/** Steps from the slot of a hash after which the table is taken for crowded: somebody may have chosen the keys to make it so. */
-const mostSteps = 16;
+import { equalBytes } from '@tikv-client/codec';
+
+/** Steps from the slots of their hashes, for each key, after which the table is taken for crowded: somebody may have chosen the keys to make it so. */
+const stepsPerKey = 4;
 
 /**
  * Whether two of the keys may be equal; false is certain. It compares hashes and makes nothing of the keys, for they hardly ever are.
@@ -8,24 +10,25 @@ export function mayRepeat(keys: readonly Uint8Array[]): boolean {
   if (keys.length < 2) return false;
   let size = 16;
   while (size < 2 * keys.length) size *= 2;
-  // 0: free.
-  const hashes = new Uint32Array(size);
-  for (const key of keys) {
+  // 0: free. The bits of a hash that choose the slot need not stand in it: the index of its key does, plus one.
+  const slots = new Int32Array(size);
+  const low = size - 1;
+  let steps = stepsPerKey * keys.length;
+  for (let index = 0; index < keys.length; index += 1) {
+    const key = keys[index] as Uint8Array;
     const hash = hashOf(key);
-    for (let step = 0; ; step += 1) {
-      const slot = (hash + step) & (size - 1);
-      const other = hashes[slot];
-      if (other === 0) {
-        hashes[slot] = hash;
-        break;
-      }
-      if (other === hash || step === mostSteps) return true;
+    let slot = hash & low;
+    for (let other = slots[slot] as number; other !== 0; other = slots[slot] as number) {
+      // Among 100,000 keys most likely two have the same hash.
+      if (((other ^ hash) & ~low) === 0 && equalBytes(key, keys[(other & low) - 1] as Uint8Array)) return true;
+      if ((steps -= 1) < 0) return true;
+      slot = (slot + 1) & low;
     }
+    slots[slot] = (hash & ~low) | (index + 1);
   }
   return false;
 }
 
-/** Never 0. */
 function hashOf(key: Uint8Array): number {
   const { length } = key;
   let hash = length;
@@ -43,5 +46,5 @@ function hashOf(key: Uint8Array): number {
   // As murmur3 ends: every bit has a part in the lower ones, which choose the slot.
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return (hash ^ (hash >>> 16)) >>> 0 || 1;
+  return hash ^ (hash >>> 16);
 }

@@ -78,7 +78,11 @@ export class SortedNodes<T extends Keyed> {
   /** All nodes in order, until the next one comes or goes. */
   all(): readonly T[] {
     const [first = []] = this.#chunks;
-    return this.#chunks.length === 1 ? first : this.#chunks.flat();
+    if (this.#chunks.length === 1) return first;
+    // Many times faster than `flat`.
+    const all: T[] = [];
+    for (const nodes of this.#chunks) all.push(...nodes);
+    return all;
   }
 
   /**
