@@ -169,6 +169,37 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
+  test('splitKeys: many requests that are made ahead, as client-rust makes those of a batch, are not turned away over and over', async () => {
+    const sim = await SimCluster.start({ splitKeys: 10 });
+    let keys = Array.from({ length: 400 }, (_, i) => `k${String(i).padStart(3, '0')}`);
+    let rounds = 0;
+    for (; keys.length > 0; rounds += 1) {
+      const made = keys.map((key) => ({ key, context: sim.context(key) }));
+      keys = [];
+      for (const { key, context } of made) {
+        const request = { context, key: utf8(key), value: utf8('v') };
+        const { regionError } = await sim.call(commands.RawPut, context.peer?.storeId ?? 0n, request);
+        if (regionError !== undefined) keys.push(key);
+      }
+    }
+    expect(rounds).toBeLessThanOrEqual(3);
+    await sim.clock.advance(1000);
+    const sizes = sim.cluster.regions().map((region) => region.keys);
+    expect(Math.max(...sizes)).toBeLessThanOrEqual(10);
+    expect(sizes.reduce((sum, size) => sum + size)).toBe(400);
+    await sim.close();
+  });
+
+  test('splitKeys: parts that are still too large split again, also where their leaders take time to be elected', async () => {
+    const sim = await SimCluster.start({ splitKeys: 10, replicationDelay: { minMs: 1, maxMs: 8 } });
+    const context = sim.context('k');
+    const pairs = Array.from({ length: 200 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
+    await sim.call(commands.RawBatchPut, context.peer?.storeId ?? 0n, { context, pairs });
+    await sim.clock.advance(2000);
+    expect(Math.max(...sim.cluster.regions().map((region) => region.keys))).toBeLessThanOrEqual(10);
+    await sim.close();
+  });
+
   test('slow replication: a transfer waits until the heir has everything', async () => {
     const sim = await SimCluster.start({ replicationDelay: { minMs: 1, maxMs: 8 } });
     for (let i = 0; i < 20; i += 1) {

@@ -1,16 +1,26 @@
-import type { Clock } from '@tikv-client/runtime';
+import type { Clock, Timer } from '@tikv-client/runtime';
 import type { RegionPeer } from '../region/region-peer.js';
 import { borderOf } from '../region/split-region.js';
 
 /** Where the keys of a region are: raw ones in one family, transactional ones in the other (and their long values in the first). */
 const countedFamilies = ['default', 'write'] as const;
 
-/** Splits regions with too many keys in half, on the store that leads them. */
+/** A split waits so long for each request that the one before has turned away, and no longer than TiKV takes to look at sizes, ms. */
+const pausePerRefusalMs = 1;
+const longestPauseMs = 10_000;
+
+/**
+ * Splits regions with too many keys in half, on the store that leads them. At once, but where a client has thousands of requests made for
+ * one state of a region: each split would turn all of them away, and let only a few more through before the next.
+ */
 export class SizeSplits {
   readonly #maxKeys: number | undefined;
   readonly #clock: Clock;
   readonly #split: (regionId: bigint, middleOf: (peer: RegionPeer) => Uint8Array | undefined) => void;
-  readonly #due = new Set<bigint>();
+  /** Regions that are about to split; those that pause before it, with their timers. */
+  readonly #due = new Map<bigint, Timer | undefined>();
+  /** Requests that each region has refused for their epoch since it last split here. */
+  readonly #refusals = new Map<bigint, number>();
 
   /** `maxKeys` undefined: regions stay as they are. `split` may find that the region is led elsewhere by now. */
   constructor(
@@ -23,23 +33,33 @@ export class SizeSplits {
     this.#split = split;
   }
 
-  /** To be called after a write, and for the parts after a split. */
+  /** The region has turned a request away that was made for another epoch. */
+  refused({ region: { id } }: RegionPeer): void {
+    if (this.#maxKeys !== undefined) this.#refusals.set(id, (this.#refusals.get(id) ?? 0) + 1);
+  }
+
+  /** To be called after a write or a split, and when a peer comes to lead. */
   check({ data, region }: RegionPeer): void {
     const maxKeys = this.#maxKeys;
     // Counting exactly is work; it waits until the region may have grown too large.
     if (maxKeys === undefined || this.#due.has(region.id)) return;
     if (!countedFamilies.some((family) => data.countKeysAtMost(family) > maxKeys)) return;
     if (data.countKeys({}, largerFamily(data)) <= maxKeys) return;
-    this.#due.add(region.id);
-    // Not from within the write that has just been applied.
-    this.#clock.nextTurn(() => {
+    const split = (): void => {
+      this.#refusals.delete(region.id);
       if (this.#due.delete(region.id)) this.#split(region.id, middleOf);
-    });
+    };
+    const pauseMs = Math.min(longestPauseMs, (this.#refusals.get(region.id) ?? 0) * pausePerRefusalMs);
+    this.#due.set(region.id, pauseMs > 0 ? this.#clock.setTimer(pauseMs, split) : undefined);
+    // Not from within the write that has just been applied.
+    if (pauseMs === 0) this.#clock.nextTurn(split);
   }
 
   /** The store went down. */
   clear(): void {
+    for (const timer of this.#due.values()) timer?.cancel();
     this.#due.clear();
+    this.#refusals.clear();
   }
 }
 

@@ -240,7 +240,9 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (!peer.initialized) return regionErrors.regionNotInitialized(regionId);
     const term = context?.term ?? 0n;
     if (term !== 0n && BigInt(peer.replica.term) > term + 1n) return regionErrors.staleCommand();
-    return peer.checkEpoch(context?.regionEpoch) ?? peer;
+    const epochError = peer.checkEpoch(context?.regionEpoch);
+    if (epochError !== undefined) this.#sizeSplits.refused(peer);
+    return epochError ?? peer;
   }
 
   /** Splits the region of a peer at keys in any order. */
@@ -325,6 +327,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
 
   roleChanged(peer: RegionPeer): void {
     this.#txn.roleChanged(peer);
+    if (peer.replica.isLeader) this.#sizeSplits.check(peer);
   }
 
   beforeTransfer(peer: RegionPeer): void {
@@ -408,8 +411,9 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (peer === undefined || !this.#running || !peer.replica.isLeader) return;
     const border = borderIn(peer);
     if (border === undefined) return;
+    // The other part is looked at when it has a leader.
     this.split(peer, [border], () => {
-      for (const one of this.#peers.values()) if (one.replica.isLeader) this.wrote(one);
+      if (peer.replica.isLeader) this.#sizeSplits.check(peer);
     });
   }
 
