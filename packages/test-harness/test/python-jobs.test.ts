@@ -7,7 +7,7 @@ import { pythonJob } from '../src/run/tests/python-job.js';
 import type { PythonJobOptions } from '../src/run/tests/python-job.js';
 import { runJobs } from '../src/run/tests/run-jobs.js';
 import type { TestResult } from '../src/suite/result.js';
-import type { TargetFaults } from '../src/target/target.js';
+import { KillSwitch } from './sql/kill-switch.js';
 import { failure, ScriptedServer } from './sql/scripted-server.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-python-jobs-'));
@@ -57,20 +57,8 @@ async function run(server: ScriptedServer, more: Partial<PythonJobOptions> = {})
 }
 
 test('each handler has a schema of its own, and one that hurts the server comes last and alone', async () => {
-  let isDown = false;
-  const server = new ScriptedServer(() => (isDown ? failure(2013) : undefined));
-  const faults: TargetFaults = {
-    names: ['kill-server'],
-    draw: (name) => ({
-      name,
-      text: 'the server is killed',
-      lasts: true,
-      perform: async () => {
-        isDown = true;
-        return () => void (isDown = false);
-      },
-    }),
-  };
+  const faults = new KillSwitch();
+  const server = new ScriptedServer(() => (faults.isDown ? failure(2013) : undefined));
   const results = await run(server, { trouble: { server, faults } });
   expect(results.map(({ title, outcome, reason }) => [title, outcome, reason])).toEqual([
     ['Undeclared', 'failed', 'ValueError in execute: the test does not have kill-server among its faults (line 16)'],

@@ -1,7 +1,8 @@
 import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { defineTest, runTest, SqlError } from '../../src/index.js';
-import type { TargetFaults, TestContext, TestDefinition, TestResult } from '../../src/index.js';
+import type { TestContext, TestDefinition, TestResult } from '../../src/index.js';
+import { KillSwitch } from '../sql/kill-switch.js';
 import { ScriptedServer } from '../sql/scripted-server.js';
 
 const refusal = (errno: number): SqlError =>
@@ -184,26 +185,14 @@ test('statements are told with their sessions, times and errors', async () => {
 });
 
 test('a fault that a test leaves is over before its schema is dropped, on a new connection where the old one broke', async () => {
-  let isDown = false;
+  const faults = new KillSwitch();
   const server = new ScriptedServer((statement, serverId) =>
-    isDown || (statement.startsWith('DROP') && serverId === 1) ? refusal(2013) : undefined,
+    faults.isDown || (statement.startsWith('DROP') && serverId === 1) ? refusal(2013) : undefined,
   );
-  const faults: TargetFaults = {
-    names: ['kill-server'],
-    draw: (name) => ({
-      name,
-      text: 'the server is killed',
-      lasts: true,
-      perform: async () => {
-        isDown = true;
-        return () => void (isDown = false);
-      },
-    }),
-  };
   const test_ = testOf(
     async (t) => {
       await t.fault('kill-server');
-      t.expect.equal(isDown, true, 'the fault happened');
+      t.expect.equal(faults.isDown, true, 'the fault happened');
       await expect(t.fault('lost-answers')).rejects.toThrow('does not have lost-answers among its faults');
     },
     { faults: ['kill-server'] },
