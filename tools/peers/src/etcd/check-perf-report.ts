@@ -28,11 +28,14 @@ export function compareCheckPerf(
   ours: CheckPerfOutcome,
   theirs: CheckPerfOutcome,
 ): { readonly verdict: Verdict; readonly note: string } {
-  const said = ({ passed, figures }: CheckPerfOutcome): string => `${passed ? 'passed' : 'failed'} (${figures})`;
-  const note = `${id}: etcd-raft ${said(ours)}; etcd ${said(theirs)}`;
+  const note = `${id}: etcd-raft ${describeCheckPerf(ours)}; etcd ${describeCheckPerf(theirs)}`;
   if (ours.passed) return { note, verdict: { id, outcome: 'passed' } };
   if (theirs.passed) return { note, verdict: { id, outcome: 'failed', detail: 'etcd passes here' } };
   return { note, verdict: { id, outcome: 'skipped', reason: 'etcd does not pass here either' } };
+}
+
+export function describeCheckPerf({ passed, figures }: CheckPerfOutcome): string {
+  return `${passed ? 'passed' : 'failed'} (${figures})`;
 }
 
 function milliseconds(seconds: string): string {

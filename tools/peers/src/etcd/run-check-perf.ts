@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process';
+import { createGrpcListener } from '@tikv-client/transport';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { summary } from '../runner/peer-result.js';
 import { buildEtcd } from '../runner/toolchains.js';
-import { compareCheckPerf, readCheckPerf } from './check-perf-report.js';
+import { compareCheckPerf, describeCheckPerf, readCheckPerf } from './check-perf-report.js';
 import type { CheckPerfOutcome } from './check-perf-report.js';
 import { EtcdServers } from './etcd-servers.js';
 import type { EtcdProgram } from './etcd-servers.js';
@@ -32,6 +33,9 @@ export async function runCheckPerf(length: 'short' | 'long'): Promise<PeerResult
       verdicts.push(verdict);
       notes.push(note);
     }
+    if (theirs.passed) continue;
+    const most = describeCheckPerf(await checkPerfOfNothing(etcdctl, load));
+    notes.push(`${load}: a server that stores nothing and answers at once ${most}`);
   }
   return { ...summary({ name: '', about: '' }, '3.7.1', verdicts), notes };
 }
@@ -39,13 +43,29 @@ export async function runCheckPerf(length: 'short' | 'long'): Promise<PeerResult
 async function checkPerf(program: EtcdProgram, etcdctl: string, load: string): Promise<CheckPerfOutcome> {
   const servers = await EtcdServers.start(program, 1);
   try {
-    const args = ['check', 'perf', `--load=${load}`, '--endpoints', servers.endpoints.join(',')];
-    return await new Promise((resolve) => {
-      const child = execFile(etcdctl, args, (error, stdout, stderr) =>
-        resolve(readCheckPerf(stdout || stderr || (error?.message ?? ''), child.exitCode ?? 1)),
-      );
-    });
+    return await check(etcdctl, load, servers.endpoints);
   } finally {
     await servers.stop();
   }
+}
+
+/** What the tool itself can do on this machine: it paces its writes by timers, and has a connection for each of its clients. */
+async function checkPerfOfNothing(etcdctl: string, load: string): Promise<CheckPerfOutcome> {
+  const paths = ['Range', 'Put', 'DeleteRange'].map((method) => `/etcdserverpb.KV/${method}`);
+  const unary = Object.fromEntries(paths.map((path) => [path, () => new Uint8Array()]));
+  const server = await createGrpcListener().listen({ unary }, { address: '127.0.0.1:0' });
+  try {
+    return await check(etcdctl, load, [server.address]);
+  } finally {
+    await server.close();
+  }
+}
+
+function check(etcdctl: string, load: string, endpoints: readonly string[]): Promise<CheckPerfOutcome> {
+  const args = ['check', 'perf', `--load=${load}`, '--endpoints', endpoints.join(',')];
+  return new Promise((resolve) => {
+    const child = execFile(etcdctl, args, (error, stdout, stderr) =>
+      resolve(readCheckPerf(stdout || stderr || (error?.message ?? ''), child.exitCode ?? 1)),
+    );
+  });
 }
