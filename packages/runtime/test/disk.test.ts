@@ -151,3 +151,20 @@ describe.each(disks)('the %s disk', (_name, make) => {
     await expect(disk.remove(path)).rejects.toThrow(RangeError);
   });
 });
+
+test('who appends to a log without end lets the event loop go round', async () => {
+  const file = await (await disks[1]![1]()).open('log', { durable: true, zerosAhead: 1 << 20 });
+  let [appends, mostInOneTurn] = [0, 0];
+  const turn = (): void => {
+    appends = 0;
+    next = setImmediate(turn);
+  };
+  let next = setImmediate(turn);
+  for (let all = 0; all < 200; all += 1) {
+    await file.append(bytes('entry'));
+    mostInOneTurn = Math.max(mostInOneTurn, (appends += 1));
+  }
+  clearImmediate(next);
+  await file.close();
+  expect(mostInOneTurn).toBeLessThanOrEqual(9);
+});

@@ -9,12 +9,15 @@ import { WaitsForDisk } from './waits-for-disk.js';
 const smallAppend = 1 / 8;
 /** Longer writes take longer than the disk's answer alone. */
 const shortWrite = 16 * 1024;
+/** The event loop makes no more writes itself without a turn in between. */
+const writesPerTurn = 8;
 
 /** A file with zeros behind its end, which its next appends replace. Each append is durable when it resolves. */
 export class PaddedFile implements DiskFile {
   readonly #handle: FileHandle;
   readonly #syncsAppends: boolean;
   readonly #waits = new WaitsForDisk();
+  #ownWrites = 0;
   #zerosAhead: number;
   #size: number;
   /** With the zeros. */
@@ -102,24 +105,28 @@ export class PaddedFile implements DiskFile {
   }
 
   async #write(bytes: Uint8Array, position: number): Promise<void> {
-    for (let start = 0; start < bytes.length;) start += await this.#writeOnce(bytes, start, position + start);
-  }
-
-  async #writeOnce(bytes: Uint8Array, start: number, position: number): Promise<number> {
-    const length = bytes.length - start;
-    if (length > shortWrite) return this.#writeByThread(bytes, start, position);
-    const waits = this.#waits.mayWait(performance.now());
-    // What else this turn receives and sends goes first.
-    if (waits) await new Promise((resolve) => setImmediate(resolve));
-    const begunAt = performance.now();
-    try {
-      if (waits) return writeSync(this.#handle.fd, bytes, start, length, position);
-      return await this.#writeByThread(bytes, start, position);
-    } finally {
+    for (let start = 0; start < bytes.length;) {
+      const length = bytes.length - start;
+      const waits = length <= shortWrite && this.#waits.mayWait(performance.now());
+      if (waits) await new Promise<void>(this.#afterSending);
+      const begunAt = performance.now();
+      start += waits
+        ? writeSync(this.#handle.fd, bytes, start, length, position + start)
+        : await this.#writeByThread(bytes, start, position + start);
       const now = performance.now();
-      this.#waits.took(now - begunAt, now);
+      if (length <= shortWrite) this.#waits.took(now - begunAt, now);
     }
   }
+
+  /**
+   * What is being sent goes first: sockets write in the tick after the promises that are settled now. A whole turn of the event loop costs
+   * more, and is needed only so that who appends without end does not keep all else waiting.
+   */
+  readonly #afterSending = (then: () => void): void => {
+    this.#ownWrites += 1;
+    if (this.#ownWrites % writesPerTurn === 0) setImmediate(then);
+    else process.nextTick(then);
+  };
 
   /** The handle's own `write` takes a tenth of what a small append costs. */
   #writeByThread(bytes: Uint8Array, start: number, position: number): Promise<number> {

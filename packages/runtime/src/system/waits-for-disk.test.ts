@@ -7,18 +7,27 @@ test('the event loop waits for a disk that was quick the last time, and not for 
   expect(waits.mayWait(0)).toBe(false);
   waits.took(0.2, 10);
   expect(waits.mayWait(10)).toBe(true);
-  waits.took(11, 20);
+  waits.took(11.5, 20);
   expect([21, 219, 221].map((now) => waits.mayWait(now))).toEqual([false, false, true]);
 });
 
 test('a millisecond is forgiven a disk that is quick in between, and not one that never is', () => {
-  const waits = new WaitsForDisk();
-  const mayWaitAfter = (ms: number, at: number): boolean => {
-    waits.took(ms, 100 * at);
-    return waits.mayWait(100 * at + 1);
+  const mayWaitAfter = (usualMs: number, everyEighthMs: number): boolean => {
+    const waits = new WaitsForDisk();
+    for (let now = 0; now < 100; now += 1) waits.took(now % 8 === 0 ? everyEighthMs : usualMs, now);
+    return waits.mayWait(100);
   };
-  const times = [0.9, 0.2, ...Array.from({ length: 8 }, () => 0.9)];
-  expect(times.map(mayWaitAfter)).toEqual([false, ...Array.from({ length: 8 }, () => true), false]);
+  expect([mayWaitAfter(0.9, 0.2), mayWaitAfter(0.9, 0.9)]).toEqual([true, false]);
+});
+
+test('a slow write now and then changes nothing, several in a row do', () => {
+  const waits = new WaitsForDisk();
+  waits.took(0.2, 0);
+  const mayWaitAfter = (now: number): boolean => {
+    waits.took(4, now);
+    return waits.mayWait(now);
+  };
+  expect([1_000, 1_100, 1_104].map(mayWaitAfter)).toEqual([true, true, false]);
 });
 
 test('slow writes hold the event loop up for a twentieth of the time at most, and one write', () => {

@@ -6,6 +6,8 @@ const seemingMs = 1;
 const rememberedWrites = 8;
 /** Of the time, slow writes hold the event loop up for at most a twentieth. */
 const partHeldUp = 1 / 20;
+/** The twentieth of so much time without a slow write is saved for the next: every disk has one now and then. */
+const savedMs = 100;
 
 /**
  * Whether the event loop itself may wait for a short write. Handing it to a thread and hearing of its end costs 60 µs of CPU, and on a quick
@@ -25,7 +27,9 @@ export class WaitsForDisk {
   took(ms: number, now: number): void {
     this.#writesSinceQuick = ms <= quickMs ? 0 : this.#writesSinceQuick + 1;
     const freeMs = this.#writesSinceQuick < rememberedWrites ? seemingMs : quickMs;
-    const until = now + Math.max(ms - freeMs, 0) / partHeldUp;
-    this.#notBefore = Math.max(this.#notBefore ?? until, until);
+    const pauseMs = Math.max(ms - freeMs, 0) / partHeldUp;
+    const before = this.#notBefore ?? now;
+    // Writes of threads hold nobody up, so their pauses do not add up.
+    this.#notBefore = before > now ? Math.max(before, now + pauseMs) : Math.max(before, now - savedMs) + pauseMs;
   }
 }
