@@ -46,6 +46,8 @@ export class Gathering {
   #timer: Timer | undefined;
   #heldUntil = Infinity;
   #flushIsDue = false;
+  /** Its `then` costs a fraction of `queueMicrotask`. */
+  readonly #settled = Promise.resolve();
   /** When the first of those arrived that have gathered. */
   #firstAt: number | undefined;
   #flushedAt = -Infinity;
@@ -75,7 +77,7 @@ export class Gathering {
     // Never at once: what has come with this one, in the same bytes, is to go with it.
     this.#flushIsDue = true;
     if (this.#lastFlushed > 1 || hasUnanswered()) this.#flushWhenQuiet();
-    else queueMicrotask(() => this.#flushIfDue());
+    else void this.#settled.then(this.#flushIfDue);
   }
 
   /** So many callers were answered at once, as far as this member knows. */
@@ -146,9 +148,9 @@ export class Gathering {
     this.#heldUntil = Infinity;
   }
 
-  #flushIfDue(): void {
+  readonly #flushIfDue = (): void => {
     if (this.#flushIsDue) this.#deps.flush();
-  }
+  };
 
   /** As soon as a turn brings no more. */
   #flushWhenQuiet(): void {

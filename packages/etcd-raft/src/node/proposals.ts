@@ -22,6 +22,7 @@ export interface Leadership {
 }
 
 interface Proposal<Result> {
+  readonly request: number;
   readonly call: PendingCall<Result>;
   readonly entry: Entry;
   /** Undefined while it waits here. */
@@ -61,7 +62,7 @@ export class Proposals<Result> {
   readonly session: Session;
   readonly #pending = new Map<number, Proposal<Result>>();
   /** Not with raft yet. */
-  #outbox: number[] = [];
+  #outbox: Proposal<Result>[] = [];
   /** Of other members. */
   #forwarded: Message[] = [];
   readonly #gathering: Gathering;
@@ -101,9 +102,10 @@ export class Proposals<Result> {
     call.awaits = 'leader';
     const request = this.nextRequest();
     const entry = this.session.propose(kind, request, data);
-    this.#pending.set(request, { call, entry, taken: undefined });
+    const proposal = { request, call, entry, taken: undefined };
+    this.#pending.set(request, proposal);
     this.#bytes += entry.data.length;
-    this.#outbox.push(request);
+    this.#outbox.push(proposal);
     this.flushSoon();
   }
 
@@ -122,34 +124,31 @@ export class Proposals<Result> {
   flush(): void {
     const leadership = this.#deps.leadership();
     if (leadership?.isHandingOver === true) return this.#gathering.flushed(0);
-    const own: Proposal<Result>[] = [];
-    const requests = this.#outbox.filter((request) => {
-      const proposal = this.#pending.get(request);
-      if (proposal === undefined) return false;
-      if (proposal.call.isOver) {
-        this.#forget(request, proposal);
-        return false;
-      }
-      own.push(proposal);
-      return true;
-    });
     const entries = this.#takeForwarded(leadership?.term);
     const forwarded = entries.length;
-    for (const { entry } of own) entries.push(entry);
-    this.#gathering.flushed(
-      entries.length,
-      entries.length === 0 ? 0 : this.#answered.countOthers(own.map(({ call }) => call)),
-    );
-    for (let start = 0, end = 0; start < entries.length; start = end) {
-      end = endOfMessage(entries, start);
-      const taken = this.#deps.propose(entries.slice(start, end));
-      if (taken === undefined) break;
-      for (const proposal of own.slice(Math.max(start - forwarded, 0), Math.max(end - forwarded, 0))) {
-        proposal.taken = taken;
-        proposal.call.awaits = 'answer';
+    const own: Proposal<Result>[] = [];
+    const calls: PendingCall<Result>[] = [];
+    for (const proposal of this.#outbox) {
+      if (proposal.call.isOver) this.#forget(proposal);
+      else {
+        own.push(proposal);
+        calls.push(proposal.call);
+        entries.push(proposal.entry);
       }
     }
-    this.#outbox = requests.filter((_request, at) => own[at]!.taken === undefined);
+    this.#gathering.flushed(entries.length, entries.length === 0 ? 0 : this.#answered.countOthers(calls));
+    let sent = 0;
+    while (sent < entries.length) {
+      const end = endOfMessage(entries, sent);
+      const taken = this.#deps.propose(end - sent === entries.length ? entries : entries.slice(sent, end));
+      if (taken === undefined) break;
+      for (let at = Math.max(sent - forwarded, 0); at < end - forwarded; at++) {
+        own[at]!.taken = taken;
+        calls[at]!.awaits = 'answer';
+      }
+      sent = end;
+    }
+    this.#outbox = own.slice(Math.max(sent - forwarded, 0));
   }
 
   /** Without those that are for a term which this member does not lead, or not any more: who sent them knows when to repeat them. */
@@ -165,7 +164,7 @@ export class Proposals<Result> {
   settle(request: number, result: Result): void {
     const proposal = this.#pending.get(request);
     if (proposal === undefined) return;
-    this.#forget(request, proposal);
+    this.#forget(proposal);
     this.#answered.add(proposal.call.caller);
     proposal.call.resolve(result);
   }
@@ -182,12 +181,12 @@ export class Proposals<Result> {
    */
   termBegun(term: bigint, lostAt: number): void {
     this.#begun = { term, lostAt };
-    for (const [request, proposal] of this.#pending) {
+    for (const proposal of this.#pending.values()) {
       const { call, taken } = proposal;
       if (taken === undefined || !taken.isForTerm || taken.term >= term) continue;
       proposal.taken = undefined;
       call.awaits = 'leader';
-      this.#outbox.push(request);
+      this.#outbox.push(proposal);
     }
     if (this.hasUnsent) this.flushSoon();
   }
@@ -204,20 +203,19 @@ export class Proposals<Result> {
     const begun = this.#begun;
     const lostBefore = begun !== undefined && now >= begun.lostAt ? begun.term : 0n;
     if (lostBefore > 0n) this.#begun = undefined;
-    for (const [request, proposal] of this.#pending) {
+    for (const proposal of this.#pending.values()) {
       const { call, taken } = proposal;
       if (taken !== undefined && taken.term < lostBefore) {
         call.reject(
           new ReplicationError('timeout-leader-lost', 'the leader was lost with the proposal, or before it had it'),
         );
       }
-      if (call.isOver) this.#forget(request, proposal);
+      if (call.isOver) this.#forget(proposal);
     }
   }
 
-  #forget(request: number, { entry }: Proposal<Result>): void {
-    this.#pending.delete(request);
-    this.#bytes -= entry.data.length;
+  #forget({ request, entry }: Proposal<Result>): void {
+    if (this.#pending.delete(request)) this.#bytes -= entry.data.length;
   }
 }
 

@@ -60,6 +60,8 @@ export class StorageWriter {
       this.#unwritten = mustWrite ? undefined : batch.hardState;
     }
     if (!mustWrite && message.responses.length === 0) return;
+    // Such as the answer to a leader that only tells what is committed.
+    if (!mustWrite && this.isIdle && !this.#failed) return this.#deps.deliver(message.responses);
     this.#queue.push({ message, batch: mustWrite ? batch : undefined });
     this.#start();
   }

@@ -129,7 +129,7 @@ export class KvService {
   async put(request: rpc.PutRequest, call: CallContext): Promise<rpc.PutResponse> {
     if (this.#quota.isExceededBy(putCost(request))) await this.#quota.refuse(call);
     checkPutRequest(request);
-    return this.#member.propose(command('put', request), call);
+    return await this.#member.propose(command('put', request), call);
   }
 
   async deleteRange(request: rpc.DeleteRangeRequest, call: CallContext): Promise<rpc.DeleteRangeResponse> {
