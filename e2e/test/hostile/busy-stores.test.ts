@@ -1,7 +1,7 @@
 import type { RpcInterceptor } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { values, withTxn } from '../txn/txn-setup.js';
-import { Simulated, expectSuccess } from './simulated.js';
+import { Simulated, expectSuccess, textOf } from './simulated.js';
 
 const timeoutMs = 30_000;
 
@@ -67,6 +67,16 @@ describe.each([
     moveLeader();
     expectSuccess(await sim.timed(() => raw.put('k', 'next')), 5200);
   });
+
+  test.each([false, true])('a batch leaves such a store too; the region has split: %s', async (splits) => {
+    const { sim, cluster, raw, storeId, moveLeader } = await start(interceptors);
+    cluster.addFault({ method: 'RawBatchPut', storeId, on: 'request', action: 'drop' });
+    moveLeader();
+    await sim.run(sim.clock.sleep(100));
+    if (splits) await sim.run(cluster.splitRegion('m'));
+    expectSuccess(await sim.timed(() => raw.batchPut(['a', 'z'].map((key) => ({ key, value: 'next' })))), 5200);
+    expect((await sim.run(raw.batchGet(['a', 'z']))).map(textOf)).toEqual(['next', 'next']);
+  });
 });
 
 test('a busy leader is heard while the placement driver takes another for the leader', async () => {
@@ -78,6 +88,23 @@ test('a busy leader is heard while the placement driver takes another for the le
   expect(leader).not.toBe(storeId);
   cluster.addFault({ method: 'RawPut', storeId: leader, on: 'request', action: 'delay', delayMs: 7000 });
   expectSuccess(await sim.timed(() => raw.put('k', 'slow')), 12_300);
+});
+
+test('so is it by a batch, which is sent there no more often than a put', async () => {
+  const sentTo: bigint[] = [];
+  const counting: RpcInterceptor = {
+    name: 'counting',
+    intercept: (call, next) => (sentTo.push(call.target.storeId), next(call)),
+  };
+  const { sim, cluster, raw, moveLeader } = await start([counting]);
+  cluster.freezePdHeartbeats(true);
+  moveLeader();
+  await sim.run(sim.clock.sleep(100));
+  const leader = cluster.regions()[0]?.leaderStoreId;
+  cluster.addFault({ method: 'RawBatchPut', storeId: leader, on: 'request', action: 'delay', delayMs: 7000 });
+  const outcome = await sim.timed(() => raw.batchPut([{ key: 'k', value: 'slow' }]));
+  expect(sentTo.filter((storeId) => storeId === leader).length).toBeLessThanOrEqual(4);
+  expectSuccess(outcome, 12_300);
 });
 
 test('a busy leader is heard while the placement driver is away', async () => {

@@ -4,8 +4,8 @@ import { BodyMissingError, ClosedError, UndeterminedError } from '@tikv-client/e
 import type { DeadlineExceededError } from '@tikv-client/errors';
 import { chain } from '@tikv-client/interceptor';
 import type { Command, errorpb, kvrpcpb } from '@tikv-client/kvproto';
-import type { PendingBackoff, Region, Target } from '@tikv-client/region-cache';
-import { ReplicaSelector } from '@tikv-client/region-cache';
+import type { LocateOptions, PendingBackoff, Region, Target } from '@tikv-client/region-cache';
+import { ReplicaSelector, sameVerId } from '@tikv-client/region-cache';
 import { RpcError } from '@tikv-client/rpc';
 import { AskedValues } from './decide/asked-values.js';
 import { deadlineError, redacted, serverError } from './decide/call-errors.js';
@@ -224,7 +224,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     this.#tellUnheard();
     const hasLeft = this.#endWatch();
     if (why === 'aborted') {
-      if (hasLeft) this.#recover(this.#handUp());
+      if (hasLeft) this.#recover(this.#follow());
       else this.#fail(this.#options.signal?.reason);
       return;
     }
@@ -244,7 +244,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     }
     if (this.#endWatch() && error !== undefined) {
       this.#tellUnheard();
-      this.#recover(this.#handUp());
+      this.#recover(this.#follow());
       return;
     }
     if (error !== undefined || answer === undefined) {
@@ -328,10 +328,22 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   async #locate(): Promise<void> {
-    const { key, deadline, signal } = this.#options;
-    if (key === undefined) return;
-    const retry = async (reason: Error): Promise<void> => this.#backoff().backoff(backoffKinds.pdRpc, reason);
-    this.#send(await lookedUpRegion(this.#parts.cache, this.#options, key, { deadline, signal, retry }));
+    const { key } = this.#options;
+    if (key !== undefined) this.#send(await lookedUpRegion(this.#parts.cache, this.#options, key, this.#lookup()));
+  }
+
+  #lookup(): LocateOptions {
+    const { deadline, signal } = this.#options;
+    return { deadline, signal, retry: async (reason) => this.#backoff().backoff(backoffKinds.pdRpc, reason) };
+  }
+
+  /** Goes on at the store that leads now. A batch is not grouped anew for that: its next call would not know whom this one has left for. */
+  async #follow(): Promise<void> {
+    const { region: given } = this.#options;
+    if (given === undefined) return this.#handUp();
+    const region = await this.#parts.cache.locateKey(given.startKey, this.#lookup());
+    if (sameVerId(region, given)) this.#send(region);
+    else await this.#handUp();
   }
 
   /** Ends work on this region: looks the key up again, or leaves the regrouping to the caller. */
