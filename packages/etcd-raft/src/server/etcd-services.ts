@@ -74,8 +74,10 @@ export function createEtcdServices(deps: EtcdServicesDeps, options: EtcdServiceO
   const keeper = new LeaseKeeper(member);
   const quota = new Quota(member);
   const unobserve = store.observe({
-    changed: (revision, changes) => {
+    applied: () => {
       if (hub.watcherCount > 0) void replicator.attend();
+    },
+    changed: (revision, changes) => {
       hub.changed(revision, changes);
       quota.changed(changes);
     },

@@ -32,6 +32,8 @@ export type StoreResult = object;
 /** Told what each member has to do for itself. `restored`: a snapshot has replaced everything. */
 export interface StoreObserver extends ApplyEvents {
   restored(): void;
+  /** Entries were applied, whether or not they have changed anything. */
+  applied?(): void;
 }
 
 export interface StoreDeps {
@@ -354,6 +356,7 @@ export class EtcdStore implements StateMachine<StoreResult> {
   #publish(): void {
     for (const act of this.#afterWrite) act();
     this.#afterWrite.length = 0;
+    for (const observer of this.#observers) observer.applied?.();
   }
 
   #fanOut(): ApplyEvents {

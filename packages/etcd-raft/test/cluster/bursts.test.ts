@@ -56,3 +56,16 @@ test('watchers hear of each write of a burst at once, however long they have bee
   await burst();
   expect(events).toBe(100);
 });
+
+test('watchers hear at once of a write that follows a burst which has changed no key', async () => {
+  let events = 0;
+  for (const member of [1, 2]) await served.watch(member, 'key', () => (events += 1));
+  await served.clock.advance(5_000);
+  for (let at = 0; at < 100; at += 1) {
+    await served.clock.advance(1);
+    await served.run(served.delete(0, 'absent'));
+  }
+  await served.run(served.put(0, 'key', 'value'));
+  await served.clock.settle();
+  expect(events).toBe(2);
+});
