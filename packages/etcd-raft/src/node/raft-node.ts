@@ -1,7 +1,7 @@
 import { MessageType, RaftInvariantError } from '@tikv-client/raft';
 import type { Timer } from '@tikv-client/runtime';
 import type { Handlers } from '@tikv-client/transport';
-import { behindMs } from './batching/consent.js';
+import { catchUpMs } from './batching/consent.js';
 import { toJson } from './bigint-json.js';
 import { KnownLeader } from './known-leader.js';
 import type { LeaderListener } from './known-leader.js';
@@ -242,7 +242,7 @@ export class RaftNode<Result> implements Replicator<Result> {
   attend(): Promise<void> | undefined {
     if (this.#driver.outbox.attend()) {
       const over = (): void => (this.#catchingUp = undefined);
-      this.#catchingUp = this.linearize({ deadline: this.#deps.clock.monotonic() + behindMs }).then(over, over);
+      this.#catchingUp = this.linearize({ deadline: this.#deps.clock.monotonic() + catchUpMs }).then(over, over);
     }
     return this.#catchingUp;
   }

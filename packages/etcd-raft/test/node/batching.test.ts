@@ -111,6 +111,22 @@ test('who attends a follower sees all that was answered, and the follower is kep
   expect(await behind()).toBeGreaterThan(0);
 });
 
+test('so does who attends one whose consent has reached the leader late', async () => {
+  const { leader, followers, write } = await started(3);
+  await write(100, [leader]);
+  const last = leader.node!.propose(Buffer.from('last'));
+  await cluster.clock.advance(linkMs / 2);
+  cluster.cutOff.add(leader.member.name);
+  await cluster.clock.advance(50);
+  cluster.heal();
+  await cluster.run(last);
+  const seen = followers.map(async (follower) => {
+    await follower.node!.attend();
+    return follower.ledger.lines.length;
+  });
+  expect(await cluster.run(Promise.all(seen))).toEqual([101, 101]);
+});
+
 test('who attends a follower that has lost its leader waits for some milliseconds', async () => {
   const { leader, followers, write } = await started(3);
   await write(100, [leader]);

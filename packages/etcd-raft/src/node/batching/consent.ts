@@ -3,11 +3,13 @@ import type { Message } from '@tikv-client/raft';
 
 /** For how long a leader holds appends back for a follower that lets it, in milliseconds. */
 export const holdMs = 4;
-/** For how long after it was given that counts. */
+/** For how long after the leader has heard it that counts. */
 export const consentMs = 10;
-/** So long after its last consent a follower may lack what others have been answered, if timers are a little late. */
-export const behindMs = consentMs + 2 * holdMs;
+/** So long a follower waits for what its leader may have held back. */
+export const catchUpMs = consentMs + 2 * holdMs;
 
+/** So long after its last consent a follower may lack what others have been answered: a leader that stood still hears of it late. */
+const behindMs = 1_000;
 /** After somebody has looked at a member's state, somebody may well do it again. */
 const attendedMs = 1_000;
 /** Appends that came close behind one another before a follower takes them for a burst, and what one that came late takes off that. */
