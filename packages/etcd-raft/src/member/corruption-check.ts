@@ -39,9 +39,15 @@ const answerMs = 30_000;
 const { AlarmRequest_AlarmAction: AlarmAction, AlarmType } = etcdserverpb;
 
 /** What members ask each other, as anybody may ask them who is allowed to. For the port of members. */
-export function hashHandlers(store: CorruptionCheckDeps['store'], self: bigint): Pick<Handlers, 'unary'> {
+export function hashHandlers(
+  store: CorruptionCheckDeps['store'],
+  self: bigint,
+  replicator: Pick<Replicator<unknown>, 'attend'>,
+): Pick<Handlers, 'unary'> {
   const method = maintenanceMethods.HashKV;
   const answer = async ({ revision: asked }: etcdserverpb.HashKVRequest) => {
+    // The leader asks for its newest revision, which it may still be holding back.
+    await replicator.attend();
     const { hash, compactRevision, revision } = await store.hashKeys(asked);
     const header = { clusterId: 0n, memberId: self, revision: BigInt(store.state.keys.revision), raftTerm: 0n };
     return { header, hash, compactRevision: BigInt(compactRevision), hashRevision: BigInt(revision) };

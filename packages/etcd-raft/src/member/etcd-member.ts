@@ -237,7 +237,7 @@ export class EtcdMember {
     });
     const http = withMetrics(pages, this.#registry);
     const { peerHandlers, status } = this.node;
-    const { unary } = hashHandlers(this.store, status.memberId);
+    const { unary } = hashHandlers(this.store, status.memberId, this.node);
     const toMembers = {
       ...peerHandlers,
       unary: { ...peerHandlers.unary, ...unary },
