@@ -1,5 +1,5 @@
 import { electionMethods, leaseMethods, watchMethods } from '@tikv-client/etcd-proto';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ServedStore } from './served-store.js';
 
 const most = 60_000;
@@ -33,6 +33,24 @@ test('who watches more and more and reads no answer has to wait', async () => {
     return () => stream.send({ requestUnion: { $case: 'createRequest', createRequest } });
   });
   expect(sent).toBeLessThan(most);
+});
+
+test('a request that had to wait lets the member catch up, as any other', async () => {
+  const served = await ServedStore.start();
+  const attend = vi.spyOn(served.replicator, 'attend');
+  let [sent, answers, readOn] = [0, 0, (): void => undefined];
+  const stream = served.open(watchMethods.Watch, undefined, () =>
+    (answers += 1) > 1 ? undefined : new Promise<void>((resolve) => (readOn = resolve)),
+  );
+  const createRequest = { key: Buffer.alloc(1_000, 'k'), startRevision: -1n };
+  for (let hasRoom = true; hasRoom; sent += 1) {
+    hasRoom = stream.send({ requestUnion: { $case: 'createRequest', createRequest } });
+    if (sent % 100 === 0) await served.clock.advance(1);
+  }
+  readOn();
+  await served.clock.runUntil(() => answers === sent, { limitMs: 10_000 });
+  expect(attend.mock.calls.length).toBe(sent);
+  await served.close();
 });
 
 test('who observes an election and stops reading for a while misses nothing', async () => {

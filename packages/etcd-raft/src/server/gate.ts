@@ -114,11 +114,12 @@ export class Gate {
       let isOver = false;
       const take = (bytes: Uint8Array): void | Promise<void> =>
         isOver ? undefined : handlers.onMessage(decodeRequest(method.request, bytes));
+      const catchUpAndTake = (bytes: Uint8Array): void | Promise<void> =>
+        this.#member.replicator.attend()?.then(() => take(bytes)) ?? take(bytes);
       this.#streams.add(fail);
       if (wantsLeader(call)) this.#needLeader.add(fail);
       return {
-        onMessage: (bytes) =>
-          (answers.room() ?? this.#member.replicator.attend())?.then(() => take(bytes)) ?? take(bytes),
+        onMessage: (bytes) => answers.room()?.then(() => catchUpAndTake(bytes)) ?? catchUpAndTake(bytes),
         onHalfClose: () => handlers.onHalfClose?.(),
         onDrain: () => {
           answers.drained();
