@@ -190,6 +190,18 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
+  test('splitKeys: a region that has become small enough while it paused stays whole', async () => {
+    const sim = await SimCluster.start({ splitKeys: 10 });
+    const context = sim.context('k', undefined, { regionEpoch: { confVer: 0n, version: 0n } });
+    const storeId = context.peer?.storeId ?? 0n;
+    for (let i = 0; i < 200; i += 1) await sim.call(commands.RawGet, storeId, { context, key: utf8('k') });
+    for (let i = 0; i <= 10; i += 1) await sim.put(`k${i}`, 'v');
+    await sim.run(sim.cluster.splitRegion('k4'));
+    await sim.clock.advance(1000);
+    expect(sim.cluster.regions().map((region) => region.keys)).toEqual([5, 6]);
+    await sim.close();
+  });
+
   test('splitKeys: parts that are still too large split again, also where their leaders take time to be elected', async () => {
     const sim = await SimCluster.start({ splitKeys: 10, replicationDelay: { minMs: 1, maxMs: 8 } });
     const context = sim.context('k');

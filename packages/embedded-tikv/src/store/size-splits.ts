@@ -39,15 +39,14 @@ export class SizeSplits {
   }
 
   /** To be called after a write or a split, and when a peer comes to lead. */
-  check({ data, region }: RegionPeer): void {
-    const maxKeys = this.#maxKeys;
-    // Counting exactly is work; it waits until the region may have grown too large.
-    if (maxKeys === undefined || this.#due.has(region.id)) return;
-    if (!countedFamilies.some((family) => data.countKeysAtMost(family) > maxKeys)) return;
-    if (data.countKeys({}, largerFamily(data)) <= maxKeys) return;
+  check(peer: RegionPeer): void {
+    const { region } = peer;
+    if (this.#due.has(region.id) || !this.#isTooLarge(peer)) return;
     const split = (): void => {
       this.#refusals.delete(region.id);
-      if (this.#due.delete(region.id)) this.#split(region.id, middleOf);
+      if (!this.#due.delete(region.id)) return;
+      // During a pause keys may have been deleted, or somebody else has split it.
+      this.#split(region.id, (now) => (this.#isTooLarge(now) ? middleOf(now) : undefined));
     };
     const pauseMs = Math.min(longestPauseMs, (this.#refusals.get(region.id) ?? 0) * pausePerRefusalMs);
     this.#due.set(region.id, pauseMs > 0 ? this.#clock.setTimer(pauseMs, split) : undefined);
@@ -60,6 +59,14 @@ export class SizeSplits {
     for (const timer of this.#due.values()) timer?.cancel();
     this.#due.clear();
     this.#refusals.clear();
+  }
+
+  #isTooLarge({ data }: RegionPeer): boolean {
+    const maxKeys = this.#maxKeys;
+    // Counting exactly is work; it waits until the region may have grown too large.
+    if (maxKeys === undefined || !countedFamilies.some((family) => data.countKeysAtMost(family) > maxKeys))
+      return false;
+    return data.countKeys({}, largerFamily(data)) > maxKeys;
   }
 }
 
