@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { MemoryDisk, createSystemDisk } from '../src/index.js';
+import { MemoryDisk, createSystemDisk, systemClock } from '../src/index.js';
 import type { Disk } from '../src/index.js';
 
 const folders: string[] = [];
@@ -155,16 +155,16 @@ describe.each(disks)('the %s disk', (_name, make) => {
 test('who appends to a log without end lets the event loop go round', async () => {
   const file = await (await disks[1]![1]()).open('log', { durable: true, zerosAhead: 1 << 20 });
   let [appends, mostInOneTurn] = [0, 0];
+  let left = 200;
   const turn = (): void => {
     appends = 0;
-    next = setImmediate(turn);
+    if (left > 0) systemClock.nextTurn(turn);
   };
-  let next = setImmediate(turn);
-  for (let all = 0; all < 200; all += 1) {
+  turn();
+  for (; left > 0; left -= 1) {
     await file.append(bytes('entry'));
     mostInOneTurn = Math.max(mostInOneTurn, (appends += 1));
   }
-  clearImmediate(next);
   await file.close();
   expect(mostInOneTurn).toBeLessThanOrEqual(9);
 });
