@@ -1,6 +1,5 @@
 import { createMessage, localAppendThread, localApplyThread, MessageType, RaftError, RawNode } from '@tikv-client/raft';
 import type { ConfState, Entry, MemoryStorage, Message, Snapshot } from '@tikv-client/raft';
-import type { Logger } from '@tikv-client/runtime';
 import { Applier } from './applier.js';
 import type { Identity } from './identity-file.js';
 import type { RaftLog } from './log/raft-log.js';
@@ -13,6 +12,7 @@ import type { ReplicationErrorCode } from './replication-error.js';
 import type { SnapshotHead } from './snapshot/snapshot-head.js';
 import type { SnapshotStore } from './snapshot/snapshot-store.js';
 import type { Leadership, Taken } from './proposals.js';
+import { SnapshotSender } from './snapshot-sender.js';
 import { Snapshots } from './snapshots.js';
 import type { LentSnapshot } from './snapshots.js';
 import type { StateMachine } from './state-machine.js';
@@ -61,8 +61,6 @@ export interface RaftDriverEvents<Result> {
 
 /** Of entries that stay in memory, whatever their number; more only while the state itself is larger. */
 const logBytes = 64 * 1024 * 1024;
-/** Heartbeats until the log is kept no longer for a member that installs a snapshot: ten minutes by default. */
-const longestInstallTicks = 6_000;
 
 /**
  * Runs raft: carries out what it asks for (writing, sending, applying, reading) and tells it what came of it. Everything that happens
@@ -71,13 +69,13 @@ const longestInstallTicks = 6_000;
 export class RaftDriver<Result> {
   readonly #raft: RawNode;
   readonly #self: bigint;
-  readonly #logger: Logger;
   readonly #storage: MemoryStorage;
   readonly #snapshotStore: SnapshotStore;
   readonly #events: RaftDriverEvents<Result>;
   readonly #writer: StorageWriter;
   readonly #applier: Applier<Result>;
   readonly #snapshots: Snapshots;
+  readonly #snapshotSender: SnapshotSender;
   readonly #outbox: Outbox;
   /** The state machine is on disk itself. */
   readonly #keepsState: boolean;
@@ -95,8 +93,6 @@ export class RaftDriver<Result> {
   /** Its `then` costs a fraction of `queueMicrotask`. */
   readonly #settled = Promise.resolve();
   #hurryTicks: number;
-  /** Members that have been sent a snapshot and have not said yet that they have it. */
-  readonly #installing = new Map<bigint, { readonly index: bigint; ticks: number }>();
 
   constructor(
     opened: OpenedMember<Result>,
@@ -109,7 +105,6 @@ export class RaftDriver<Result> {
     const { hardState } = storage.initialState();
     const fail = (error: unknown): void => this.#fail(error);
     this.#self = identity.memberId;
-    this.#logger = logger;
     this.#hurryTicks = options.initialElectionTickAdvance ? Math.ceil(options.electionMs / options.heartbeatMs) - 2 : 0;
     this.#storage = storage;
     this.#snapshotStore = snapshots;
@@ -156,6 +151,14 @@ export class RaftDriver<Result> {
       },
       { clusterId: identity.clusterId, stateMachine, store: snapshots, storage, log, logger, fail },
     );
+    this.#snapshotSender = new SnapshotSender({
+      snapshots: this.#snapshots,
+      logger,
+      snapshotFor: (member) => this.#snapshotFor(member),
+      send: events.sendSnapshot,
+      report: (member, status) => this.tell((raft) => raft.reportSnapshot(member, status)),
+      matchOf: (member) => this.matchOf(member),
+    });
     this.#writer = new StorageWriter({
       log,
       storage,
@@ -283,21 +286,10 @@ export class RaftDriver<Result> {
 
   #tick(): void {
     this.tell((raft) => raft.tick());
-    if (this.#installing.size > 0) this.#lookAfterSnapshots();
+    this.#snapshotSender.tick();
     if (!this.#isRunning) return;
     this.#writer.tick();
     this.#outbox.tick();
-  }
-
-  /** The log is kept for whoever got a snapshot until he has installed it, while this member leads and for some minutes at most. */
-  #lookAfterSnapshots(): void {
-    for (const [member, one] of Array.from(this.#installing)) {
-      const match = this.matchOf(member);
-      one.ticks += 1;
-      if (match !== undefined && match < one.index && one.ticks < longestInstallTicks) continue;
-      this.#installing.delete(member);
-      this.#snapshots.letGo(member);
-    }
   }
 
   /**
@@ -396,7 +388,7 @@ export class RaftDriver<Result> {
       if (to === localAppendThread) this.#write(message);
       else if (to === localApplyThread) toApply.push(message);
       else if (to === this.#self) this.tell((raft) => raft.step(message));
-      else if (type === MessageType.MsgSnap) void this.#sendSnapshot(message);
+      else if (type === MessageType.MsgSnap) void this.#snapshotSender.send(message);
       else {
         others ??= new Map();
         const queue = others.get(to);
@@ -414,26 +406,6 @@ export class RaftDriver<Result> {
     if (last !== undefined && last.data.length > 0) this.#appended = last.index;
     if (last !== undefined) this.#outbox.appended(last.index);
     this.#writer.push(message);
-  }
-
-  async #sendSnapshot(message: Message): Promise<void> {
-    const { to } = message;
-    const { data, metadata } = message.snapshot!;
-    this.#installing.delete(to);
-    // Raft goes on after the one that it has heard of, whichever is sent.
-    this.#snapshots.hold(to, metadata.index);
-    try {
-      const snapshot = await this.#snapshotFor(to);
-      const { index, term, confState } = snapshot.head;
-      const announced = { ...message, snapshot: { data, metadata: { index, term, confState } } };
-      await this.#events.sendSnapshot(createMessage(announced), snapshot);
-      this.#installing.set(to, { index, ticks: 0 });
-      this.tell((raft) => raft.reportSnapshot(to, 'finish'));
-    } catch (error) {
-      this.#snapshots.letGo(to);
-      this.#logger.warn('could not send a snapshot', { peer: to.toString(16), reason: String(error) });
-      this.tell((raft) => raft.reportSnapshot(to, 'failure'));
-    }
   }
 
   async #snapshotFor(member: bigint): Promise<LentSnapshot> {
