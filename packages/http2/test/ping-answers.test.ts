@@ -10,8 +10,8 @@ import type { SentFrame } from './frames.js';
 const [go, java, other] = ['02041010090e0707', '00000000000004d2', '0707070707070707'];
 const ping = (payload: string): Buffer => frame(FrameType.PING, 0, 0, Buffer.from(payload, 'hex'));
 
-/** A client by hand, of a server that answers with as many KiB as the request says. */
-async function connected() {
+/** A client by hand, of a server that answers with as many KiB as the request says. It has measured `pings` times before. */
+async function connected(pings = 9) {
   const unary = { '/x': (request: Uint8Array) => new Uint8Array(request[0]! * 1024) };
   const clock = new SimulatedClock();
   const setTimer = clock.setTimer.bind(clock);
@@ -32,6 +32,10 @@ async function connected() {
     seen += frames.length;
     return frames.filter(isPing).map(({ payload }) => payload.toString('hex'));
   };
+  for (let sent = 0; sent < pings; sent += 1) {
+    socket.write(Buffer.concat([ping(go), ping(other)]));
+    await answersUntil(({ payload }) => payload.toString('hex') === other);
+  }
   const headers = plainBlock(
     [':method', 'POST'],
     [':scheme', 'http'],
@@ -65,6 +69,17 @@ test.each([go, java])('a ping that measures (%s) is answered with the data that 
   expect([await client.call(1), await client.call(14), await client.call(1)]).toEqual([[], [], [payload]]);
   client.send(ping(payload));
   expect(await client.call(1), 'counted anew').toEqual([]);
+  await client.close();
+});
+
+test('the first nine are answered at once: a late one would keep the window of grpc-go small', async () => {
+  const client = await connected(0);
+  for (let sent = 0; sent < 9; sent += 1) {
+    client.send(ping(go));
+    expect(await client.call(0)).toEqual([go]);
+  }
+  client.send(ping(go));
+  expect(await client.call(0)).toEqual([]);
   await client.close();
 });
 

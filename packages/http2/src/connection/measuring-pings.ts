@@ -7,6 +7,11 @@ const payloads = [
 ] as const;
 /** A quarter of the first window. Who gets less between two pings has no need of a larger one. */
 const measuredBytes = 16 * 1024;
+/**
+ * For grpc-go a round trip is the mean of its first pings, and later little more than the last one. One late answer among the first makes
+ * the connection seem slower than it has been until they are over, and so long its window does not grow.
+ */
+const averagedPings = 9;
 
 export type PingPayload = readonly [high: number, low: number];
 
@@ -18,6 +23,7 @@ export class MeasuringPings {
   #owed: PingPayload | undefined;
   /** Since the last answer. */
   #sentBytes = 0;
+  #pings = 0;
 
   /** Takes the ping whose payload begins at `start`. False: it is to be answered now. */
   owe(bytes: Buffer, start: number): boolean {
@@ -25,7 +31,8 @@ export class MeasuringPings {
       ([high, low]) => readUint32(bytes, start) === high && readUint32(bytes, start + 4) === low,
     );
     if (payload === undefined || this.#owed !== undefined) return false;
-    if (this.#sentBytes < measuredBytes) this.#owed = payload;
+    this.#pings += 1;
+    if (this.#pings > averagedPings && this.#sentBytes < measuredBytes) this.#owed = payload;
     else this.#sentBytes = 0;
     return this.#owed !== undefined;
   }
