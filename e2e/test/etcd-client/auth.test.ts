@@ -22,7 +22,10 @@ describe('when authentication is switched on', () => {
   test('a watch that is not allowed ends with the words of etcd', async () => {
     await server.connect().auth.enable();
     await expect(server.connect('root', 'guess').watch('a')).rejects.toMatchObject({ kind: 'authenticationFailed' });
-    await expect(server.connect().watch('a')).rejects.toMatchObject({ text: 'etcdserver: user name is empty' });
+    await expect(server.connect().watch('a')).rejects.toMatchObject({
+      kind: 'unauthenticated',
+      text: 'etcdserver: user name is empty',
+    });
   });
 });
 

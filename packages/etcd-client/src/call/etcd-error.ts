@@ -17,6 +17,7 @@ export type EtcdErrorKind =
   | 'keyWithoutLease'
   | 'permissionDenied'
   | 'authenticationFailed'
+  | 'unauthenticated'
   | 'authNotEnabled'
   | 'userExists'
   | 'userNotFound'
@@ -77,6 +78,8 @@ const kinds: ReadonlyArray<readonly [text: string, kind: EtcdErrorKind]> = [
   ['too large lease TTL', 'leaseTtlTooLarge'],
   ['permission denied', 'permissionDenied'],
   ['authentication failed', 'authenticationFailed'],
+  ['user name is empty', 'unauthenticated'],
+  ['invalid auth token', 'unauthenticated'],
   ['authentication is not enabled', 'authNotEnabled'],
   ['user name already exists', 'userExists'],
   ['user name not found', 'userNotFound'],
