@@ -255,7 +255,7 @@ export class PipelinedWrites {
   async #waitForRoom(limits: CallLimits): Promise<void> {
     const { clock, trouble } = this.#components;
     while (this.#flush !== undefined && this.#isFull) {
-      await until(this.#flush, 'room for more writes', clock, limits, trouble);
+      await until(this.#flush, 'room for more writes (this one is kept)', clock, limits, trouble);
     }
     if (this.#failure !== undefined) throw this.#failure.error;
   }
