@@ -133,6 +133,10 @@ export const flags = {
   'tls-min-version': text('TLS1.2 or TLS1.3.', 'TLS1.2'),
   'tls-max-version': text('TLS1.2 or TLS1.3.'),
   'pre-vote': boolean('Members ask whether they could win before they stand for election.', true),
+  'batch-appends': boolean(
+    'In a burst of writes this member may get them some milliseconds late while nobody reads or watches here.',
+    true,
+  ),
   'enable-grpc-gateway': boolean('Serve the JSON gateway under /v3/.', true),
   cors: urls('Origins of pages that may ask over HTTP, separated by commas. *: all', '*'),
   'host-whitelist': text('Names under which the member may be asked over HTTP without TLS. *: all', '*'),

@@ -101,6 +101,11 @@ describe('flags', () => {
 describe('configuration', () => {
   const configure = (...args: string[]) => serverConfig(read(args));
 
+  test('a member takes batches unless it is told not to', () => {
+    const members = [configure(), configure('--batch-appends=false')].map(({ member }) => member);
+    expect(members.map(({ node }) => node?.batchAppends)).toEqual([true, false]);
+  });
+
   test('without flags it is a member of its own at the ports of etcd', () => {
     const { dataDir, member } = configure();
     expect(dataDir).toBe('default.etcd');

@@ -123,6 +123,7 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
         snapshotCatchUpEntries: integer('snapshot-catchup-entries') || undefined,
         snapshotCatchUpBytes: integer('snapshot-catchup-bytes') || undefined,
         strictReconfigCheck: isTrue(values['strict-reconfig-check']),
+        batchAppends: isTrue(values['batch-appends']),
         preVote: isTrue(values['pre-vote']),
         initialElectionTickAdvance: isTrue(values['initial-election-tick-advance']),
         warningApplyMs: durationMs(values['warning-apply-duration']),

@@ -45,7 +45,7 @@ const nodes = await Promise.all(
       () => ({ kind: 'bootstrap', identity, members }),
       { name: `node-${id}` },
       {
-        disk: new MemoryDisk(), // or createSystemDisk('/var/lib/counter')
+        disk: new MemoryDisk(), // or createSystemDisk('/var/lib/counter'), of a folder that is there
         transport: network.from(`node-${id}`),
         clock: systemClock,
         random: systemRandom,
