@@ -24,6 +24,12 @@ function sectionIn(html: string): Section {
 
 const selected = (page: Page): Promise<string> => page.locator('#selected').innerText();
 
+/** When the event that is selected happened, in milliseconds. */
+function timeIn(text: string): number {
+  const [, time, unit] = / at ([\d.]+) (m?s)/.exec(text) ?? [];
+  return Number(time) * (unit === 's' ? 1_000 : 1);
+}
+
 /** As much of a browser's types as is needed here. */
 interface Canvas {
   readonly width: number;
@@ -100,7 +106,10 @@ export const browserCases: readonly BrowserCase[] = [
       // The first look at a long run is at its beginning: search for the crash.
       await page.getByRole('searchbox').fill(`${nameOf(crash)} crashes`);
       match(await page.locator('#found').innerText(), /^[1-9]\d* found$/);
-      for (let tries = 0; !(await selected(page)).startsWith(`${nameOf(crash)} at`); tries++) {
+      // The same member may have crashed before, as a follower.
+      const isCrash = (text: string): boolean =>
+        text.startsWith(`${nameOf(crash)} at`) && Math.abs(timeIn(text) - events[crash]!.atMs) < 10;
+      for (let tries = 0; !isCrash(await selected(page)); tries++) {
         ok(tries < 20, 'the crash is not among what was found');
         await page.getByRole('searchbox').press('Enter');
       }
