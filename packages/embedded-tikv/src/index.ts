@@ -12,4 +12,6 @@ export type { DiskUsage } from './faults/disk-usage.js';
 export type { Fault, InjectedFault } from './faults/fault-table.js';
 export type { PeerSeededBugs } from './region/peer-options.js';
 export type { MvccKeyState, MvccLockState } from './store/inspect/keys-view.js';
+export { tikvVersions } from './version/release.js';
+export type { TikvVersion } from './version/release.js';
 export type { TxnSeededBugs } from './store/txn/txn-seeded-bugs.js';

@@ -9,6 +9,8 @@ describe('command line', () => {
     ['--pds 3 --stores 5 --regions 4', { pds: 3, stores: 5, regions: 4 }, false],
     ['--pd-addr 127.0.0.1:2379', { pdAddress: '127.0.0.1:2379', host: '127.0.0.1' }, false],
     ['--pd-addr [::1]:0', { pdAddress: '[::1]:0', host: '[::1]' }, false],
+    ['--tikv-version 7.5', { version: '7.5' }, false],
+    ['--tikv-version v8.5.7', { version: '8.5' }, false],
     ['--api-version 2', { apiVersion: 2 }, false],
     ['--gc-life-time-ms 10000', { gcLifeTimeMs: 10_000 }, false],
     ['--api-version v1ttl', { apiVersion: 'v1ttl' }, false],
@@ -33,6 +35,7 @@ describe('command line', () => {
     ['--pd-addr 2379', 'host:port is wanted'],
     ['--pd-addr 127.0.0.1:99999', 'host:port is wanted'],
     ['--api-version 3', 'v1, v1ttl or v2 is wanted'],
+    ['--tikv-version 8.5.0', 'Expected one of 6.5, 7.1, 7.5, 8.1, 8.5, main'],
     ['extra', 'too many arguments'],
   ])('%s is refused in one line', (line, text) => {
     const refusal = parse(line);

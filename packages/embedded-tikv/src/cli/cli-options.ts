@@ -1,5 +1,7 @@
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import type { EmbeddedClusterOptions } from '../cluster/cluster-options.js';
+import { findRelease, tikvVersions } from '../version/release.js';
+import type { TikvVersion } from '../version/release.js';
 
 /** What the command line asks for. */
 export interface CliOptions {
@@ -15,6 +17,7 @@ export interface CliRefusal {
 }
 
 interface Flags {
+  readonly tikvVersion?: TikvVersion;
   readonly pdAddr?: string;
   readonly advertiseHost?: string;
   readonly pds?: number;
@@ -52,6 +55,14 @@ function apiVersion(text: string): 'v1' | 'v1ttl' | 'v2' | 1 | 2 {
   throw new InvalidArgumentError('v1, v1ttl or v2 is wanted.');
 }
 
+function releaseName(text: string): TikvVersion {
+  const release = findRelease(text);
+  if (release === undefined) {
+    throw new InvalidArgumentError(`Expected one of ${tikvVersions.join(', ')}.`);
+  }
+  return release.name;
+}
+
 /** Reads the arguments after the program's name. Defaults are the cluster's own. */
 export function parseCli(args: readonly string[], version: string): CliOptions | CliRefusal {
   let text = '';
@@ -68,6 +79,11 @@ export function parseCli(args: readonly string[], version: string): CliOptions |
     .option(
       '--advertise-host <host>',
       "host that PD and stores name to clients (default: that of --pd-addr; for 0.0.0.0 this machine's first outside address)",
+    )
+    .option(
+      `--tikv-version <${tikvVersions.join('|')}>`,
+      'version of TiKV and PD to imitate (default: main)',
+      releaseName,
     )
     .option('--pds <n>', 'PD members (default: 1)', count)
     .option('--stores <n>', 'stores (default: 3)', count)
@@ -93,7 +109,7 @@ export function parseCli(args: readonly string[], version: string): CliOptions |
   return clusterOptions(command.opts<Flags>());
 }
 
-function clusterOptions({ pdAddr, admin, ...rest }: Flags): CliOptions {
+function clusterOptions({ pdAddr, admin, tikvVersion: version, ...rest }: Flags): CliOptions {
   const host = pdAddr?.slice(0, pdAddr.lastIndexOf(':'));
-  return { cluster: { ...rest, pdAddress: pdAddr, host, addressing: 'port' }, admin: admin === true };
+  return { cluster: { ...rest, version, pdAddress: pdAddr, host, addressing: 'port' }, admin: admin === true };
 }

@@ -3,9 +3,16 @@ import { ConfigError } from '@tikv-client/errors';
 import type { ServerTls } from '@tikv-client/transport';
 import { isWildcard, outsideAddress } from './advertised-listener.js';
 import type { ReplicationDelay } from '../store/store-links.js';
+import { findRelease, releases, tikvVersions } from '../version/release.js';
+import type { Release, TikvVersion } from '../version/release.js';
 
 /** Settings of an embedded cluster. Unknown names are refused. */
 export interface EmbeddedClusterOptions {
+  /**
+   * The version of TiKV and PD to imitate. A series stands for its last patch release, whose full number (`'8.5.7'`)
+   * is accepted too. @default 'main'
+   */
+  readonly version?: TikvVersion | `${'' | 'v'}${number}.${number}.${string}` | undefined;
   /** PD members. @default 1, at most 9 */
   readonly pds?: number | undefined;
   /** Stores. @default 3, at most 64 */
@@ -65,6 +72,7 @@ export interface EmbeddedClusterOptions {
 }
 
 export interface ResolvedClusterOptions {
+  readonly release: Release;
   readonly pds: number;
   readonly stores: number;
   readonly storeLabels: readonly Readonly<Record<string, string>>[];
@@ -93,6 +101,7 @@ export interface ResolvedClusterOptions {
 }
 
 const optionNames = {
+  version: true,
   pds: true,
   stores: true,
   storeLabels: true,
@@ -179,6 +188,7 @@ export function resolveClusterOptions(
   }
   const listensOn = (text('host', host) ?? '127.0.0.1').replace(/^\[(.*)\]$/, '$1');
   return {
+    release: releaseOf(options.version),
     pds: integer('pds', pds, 1, 1, 9),
     stores: integer('stores', stores, 3, 1, 64),
     storeLabels: labels(storeLabels),
@@ -205,6 +215,15 @@ export function resolveClusterOptions(
     maxLockWaiters: integer('maxLockWaiters', maxLockWaiters, 65_536, 1, 2 ** 24),
     maxMemoryLockBytes: integer('maxMemoryLockBytes', maxMemoryLockBytes, 512 * 1024, 0, 2 ** 30),
   };
+}
+
+function releaseOf(version: unknown): Release {
+  if (version === undefined) return releases.main;
+  const release = typeof version === 'string' ? findRelease(version) : undefined;
+  if (release === undefined) {
+    throw new ConfigError('version', `must be one of ${tikvVersions.map((name) => `'${name}'`).join(', ')}`);
+  }
+  return release;
 }
 
 /** `storage.api-version`, which has no word for TTL. */

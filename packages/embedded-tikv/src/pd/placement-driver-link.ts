@@ -2,6 +2,7 @@ import type { metapb } from '@tikv-client/kvproto';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import type { Listener } from '@tikv-client/transport';
 import type { GcSafePoints } from '../store/gc/gc-safe-points.js';
+import type { Release } from '../version/release.js';
 
 /** What a store tells PD about itself besides its `metapb.Store`. Sizes in bytes. */
 export interface StoreStats {
@@ -61,6 +62,8 @@ export interface PlacementDriver {
   allocId(): bigint;
   /** A fresh time stamp for a store's own use; undefined while PD has no leader. */
   timestamp(): bigint | undefined;
+  /** The highest timestamp that PD has ever issued, or 0. Issues none, works without a leader, and ignores `stepBackTso`. */
+  newestTimestamp?(): bigint;
   /** Moves the safe points of every GC there is up to `safePoint`, as far as barriers and service safe points allow. */
   collectBelow(safePoint: bigint): void;
   /** Versions below them that nobody can read any more may go. */
@@ -79,6 +82,8 @@ export interface PlacementDriver {
 }
 
 export interface PlacementDriverOptions {
+  /** @default main */
+  readonly release?: Release | undefined;
   readonly clusterId: bigint;
   /** Number of members, named `pd-0`, `pd-1`, ... */
   readonly pds: number;

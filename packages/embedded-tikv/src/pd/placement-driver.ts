@@ -1,3 +1,4 @@
+import { releases } from '../version/release.js';
 import type {
   CreatePlacementDriver,
   PlacementDriver,
@@ -33,6 +34,7 @@ function assemble(options: PlacementDriverOptions, deps: PlacementDriverDeps) {
     running: false,
   }));
   const state = new PdState({
+    release: options.release ?? releases.main,
     clusterId: options.clusterId,
     members,
     firstFreeId: options.firstFreeId,
@@ -76,6 +78,7 @@ function placementDriver(
     minResolvedTs: (storeId, ts) => state.resolved.report(storeId, ts),
     allocId: () => state.allocId(),
     timestamp: () => (state.members.leader === undefined ? undefined : state.freshTimestamp()),
+    newestTimestamp: () => state.oracle.newest,
     collectBelow: (safePoint) => state.gc.collectBelow(safePoint, state.now()),
     // Not the whole state: of that, anybody may have spoilt a part in etcd.
     gcSafePoints: () => state.gc.gcSafePoints(),

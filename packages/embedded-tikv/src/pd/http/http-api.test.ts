@@ -3,6 +3,7 @@ import type { HttpResponse } from '@tikv-client/transport';
 import { describe, expect, test } from 'vitest';
 import { bootstrap, testClusterId, nowMs } from '../../../test/pd/fixture.js';
 import { key, peer, region, report } from '../../../test/regions.js';
+import { releases } from '../../version/release.js';
 import { PdState } from '../state/pd-state.js';
 import { createHttpApi } from './http-api.js';
 
@@ -21,6 +22,7 @@ function pd({ empty = false, apiVersion = 1 as 1 | 2 } = {}) {
     running: true,
   }));
   const state = new PdState({
+    release: releases.main,
     clusterId: testClusterId,
     members,
     firstFreeId: 100n,

@@ -1,4 +1,5 @@
 import type { metapb } from '@tikv-client/kvproto';
+import type { Release } from '../../version/release.js';
 import type { InitialRegion, RegionReport, StoreStats } from '../placement-driver-link.js';
 import { GcStates } from './gc-states.js';
 import { KeyspaceTable } from './keyspaces.js';
@@ -12,6 +13,7 @@ import { StoreTable } from './store-table.js';
 import { composeTimestamp, TimestampOracle } from './timestamp-oracle.js';
 
 export interface PdStateOptions {
+  readonly release: Release;
   readonly clusterId: bigint;
   readonly members: readonly PdMember[];
   readonly firstFreeId: bigint;
@@ -23,6 +25,7 @@ export interface PdStateOptions {
 
 /** Everything the members know together. On a real PD it lies in etcd and in the leader; here all members share it. */
 export class PdState {
+  readonly release: Release;
   readonly clusterId: bigint;
   readonly apiVersion: 1 | 2;
   readonly maxReplicas: number;
@@ -46,6 +49,7 @@ export class PdState {
   #nextId: bigint;
 
   constructor(options: PdStateOptions) {
+    this.release = options.release;
     this.clusterId = options.clusterId;
     this.apiVersion = options.apiVersion;
     this.maxReplicas = options.maxReplicas;

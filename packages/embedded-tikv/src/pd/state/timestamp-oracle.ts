@@ -21,6 +21,7 @@ export class TimestampOracle {
   #offsetMs = 0;
   #physical = 0;
   #logical = 0;
+  #newest = 0n;
 
   /** `now`: wall time in milliseconds since the Unix epoch. */
   constructor(now: () => number) {
@@ -43,7 +44,15 @@ export class TimestampOracle {
       this.#logical = 0;
     }
     this.#logical += count;
-    return { physical: this.#physical, logical: this.#logical };
+    const last = this.last();
+    const composed = composeTimestamp(last);
+    if (composed > this.#newest) this.#newest = composed;
+    return last;
+  }
+
+  /** The highest timestamp ever issued, or 0. */
+  get newest(): bigint {
+    return this.#newest;
   }
 
   /** The last stamp handed out, zero before the first. */

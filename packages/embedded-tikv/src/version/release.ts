@@ -1,0 +1,131 @@
+/** The TiKV and PD versions that the cluster can imitate, oldest first. */
+export const tikvVersions = ['6.5', '7.1', '7.5', '8.1', '8.5', 'main'] as const;
+
+/** A release series, which stands for its last patch release, or the main branch. */
+export type TikvVersion = (typeof tikvVersions)[number];
+
+/** How one version of TiKV and PD behaves where the versions differ. Stores and PD read this, never the version number. */
+export interface Release {
+  readonly name: TikvVersion;
+  /** The version that stores and PD report. */
+  readonly version: string;
+
+  /** `PessimisticRollback` without keys removes the transaction's locks in the whole region. Otherwise it does nothing. */
+  readonly rollsBackWithoutKeys: boolean;
+  /** `ScanLock` returns in-memory pessimistic locks too. */
+  readonly scansMemoryLocks: boolean;
+  /** `Prewrite` checks `for_update_ts_constraints`. Otherwise it ignores the field. */
+  readonly checksForUpdateTsConstraints: boolean;
+  /** Stores remember recently committed transactions, to recognise a late duplicate of a prewrite. */
+  readonly hasTxnStatusCache: boolean;
+  /** Stores serve `BroadcastTxnStatus`. */
+  readonly hasBroadcastTxnStatus: boolean;
+  /** Stores attach health feedback to `BatchCommands` responses. */
+  readonly attachesHealthFeedback: boolean;
+  /** Stores serve `GetHealthFeedback`. */
+  readonly hasGetHealthFeedback: boolean;
+  /** Stores serve `Flush` and `BufferBatchGet`. */
+  readonly hasPipelinedTransactions: boolean;
+  readonly hasSharedLocks: boolean;
+  /** Stores reject a request whose context names another cluster. */
+  readonly checksClusterId: boolean;
+  /** What a store does by default when a request would raise `max_ts` above its limit. With `none` it accepts the timestamp. */
+  readonly onInvalidMaxTs: 'none' | 'error' | 'panic';
+
+  /** PD serves the resource manager, and stores read the resource group of a request. */
+  readonly hasResourceControl: boolean;
+  /** PD reports a missing resource group with an error code. Otherwise the text is "resource group not found". */
+  readonly hasResourceGroupErrorCodes: boolean;
+  /** PD serves GC states: `GetGCState`, the transaction safe point and GC barriers. */
+  readonly hasGcStates: boolean;
+  /** Scatter responses have `failed_regions_id`. */
+  readonly reportsFailedScatters: boolean;
+  /** How far ahead PD persists its time, in ms (`tso-save-interval`). A new leader starts at the end of that window. */
+  readonly tsoSaveIntervalMs: number;
+}
+
+const v6_5: Release = {
+  name: '6.5',
+  version: '6.5.12',
+  rollsBackWithoutKeys: false,
+  scansMemoryLocks: false,
+  checksForUpdateTsConstraints: false,
+  hasTxnStatusCache: false,
+  hasBroadcastTxnStatus: false,
+  attachesHealthFeedback: false,
+  hasGetHealthFeedback: false,
+  hasPipelinedTransactions: false,
+  hasSharedLocks: false,
+  checksClusterId: false,
+  onInvalidMaxTs: 'none',
+  hasResourceControl: false,
+  hasResourceGroupErrorCodes: false,
+  hasGcStates: false,
+  reportsFailedScatters: false,
+  tsoSaveIntervalMs: 3000,
+};
+
+const v7_1: Release = {
+  ...v6_5,
+  name: '7.1',
+  version: '7.1.6',
+  checksForUpdateTsConstraints: true,
+  hasResourceControl: true,
+};
+
+const v7_5: Release = {
+  ...v7_1,
+  name: '7.5',
+  version: '7.5.7',
+  hasTxnStatusCache: true,
+  tsoSaveIntervalMs: 5000,
+};
+
+const v8_1: Release = {
+  ...v7_5,
+  name: '8.1',
+  version: '8.1.2',
+  rollsBackWithoutKeys: true,
+  scansMemoryLocks: true,
+  attachesHealthFeedback: true,
+  hasPipelinedTransactions: true,
+  checksClusterId: true,
+  tsoSaveIntervalMs: 3000,
+};
+
+const v8_5: Release = {
+  ...v8_1,
+  name: '8.5',
+  version: '8.5.7',
+  hasBroadcastTxnStatus: true,
+  hasGetHealthFeedback: true,
+  hasSharedLocks: true,
+  onInvalidMaxTs: 'error',
+  reportsFailedScatters: true,
+  tsoSaveIntervalMs: 5000,
+};
+
+const main: Release = {
+  ...v8_5,
+  name: 'main',
+  version: '9.0.0-beta.2',
+  onInvalidMaxTs: 'panic',
+  hasResourceGroupErrorCodes: true,
+  hasGcStates: true,
+};
+
+/** Each row lists what changed since the row before it. */
+export const releases: Readonly<Record<TikvVersion, Release>> = {
+  '6.5': v6_5,
+  '7.1': v7_1,
+  '7.5': v7_5,
+  '8.1': v8_1,
+  '8.5': v8_5,
+  main,
+};
+
+/** Finds a release by its name (`8.5`) or by the version that it reports (`8.5.7`), with or without a leading `v`. */
+export function findRelease(text: string): Release | undefined {
+  const wanted = text.replace(/^v(?=\d)/, '');
+  return Object.values(releases).find(({ name, version }) => wanted === name || wanted === version);
+}
