@@ -19,8 +19,11 @@ export class MemberTable {
   readonly all: readonly PdMember[];
   #leader: PdMember | undefined;
   #leaderless = false;
+  /** The value of `leader` at the last call of `onLeaderChange`. */
+  #announced: PdMember | undefined;
   readonly #onLeaderChange: () => void;
 
+  /** `onLeaderChange` is called whenever `leader` has changed, also to `undefined`. */
   constructor(members: readonly PdMember[], onLeaderChange: () => void) {
     this.all = members;
     this.#onLeaderChange = onLeaderChange;
@@ -53,7 +56,7 @@ export class MemberTable {
       return false;
     }
     this.#leader = target;
-    this.#onLeaderChange();
+    this.#announce();
     return true;
   }
 
@@ -65,6 +68,13 @@ export class MemberTable {
       this.#leader = undefined;
       this.transferLeader(undefined);
     }
+    this.#announce();
+  }
+
+  #announce(): void {
+    if (this.#announced === this.leader) return;
+    this.#announced = this.leader;
+    this.#onLeaderChange();
   }
 
   #hasMajority(): boolean {

@@ -56,9 +56,10 @@ export class PdState {
     this.now = options.now;
     this.startedAt = options.now();
     this.#nextId = options.firstFreeId;
-    this.oracle = new TimestampOracle(options.now);
+    this.oracle = new TimestampOracle(options.now, options.release.tsoSaveIntervalMs);
     this.members = new MemberTable(options.members, () => {
-      this.oracle.leaderChanged();
+      if (this.members.leader === undefined) this.oracle.leaderLost();
+      else this.oracle.leaderChanged();
     });
     this.keyspaces = new KeyspaceTable(this.unixSeconds());
     this.gc = new GcStates(this.keyspaces, { meta: this.meta });

@@ -1,6 +1,8 @@
 /** Bits of a time stamp below its physical part. */
 const logicalBits = 18;
 const logicalLimit = 2 ** logicalBits;
+/** PD's `tso-update-physical-interval`. */
+const tickMs = 50;
 
 /** `physical` in milliseconds since the Unix epoch; composed, a time stamp is `physical << 18 | logical`. */
 export interface Timestamp {
@@ -13,35 +15,45 @@ export function composeTimestamp(timestamp: Timestamp): bigint {
 }
 
 /**
- * Hands out time stamps that never repeat and never go back, whatever the wall clock does, until a fault asks for just
- * that. One oracle serves all members, as the saved window does on a real PD.
+ * Issues timestamps that never repeat or decrease, whatever the wall clock does, unless `stepBack` injects that fault.
+ * One oracle serves all members.
+ *
+ * As on a real PD, the physical part follows the wall clock only every 50 ms, and the logical part counts in between.
+ * A leader persists a time window ahead of its physical time. Its successor starts at the end of that window, which
+ * can be seconds ahead of the wall clock, and stays there until the clock catches up.
  */
 export class TimestampOracle {
   readonly #now: () => number;
+  readonly #saveIntervalMs: number;
   #offsetMs = 0;
+  /** Wall time at which the leader took over; ticks count from here. `undefined` without a leader. */
+  #ledSince: number | undefined;
+  /** End of the persisted window: every issued physical time is below it. */
+  #saved = 0;
   #physical = 0;
   #logical = 0;
   #newest = 0n;
 
-  /** `now`: wall time in milliseconds since the Unix epoch. */
-  constructor(now: () => number) {
+  /** `now`: wall time in milliseconds since the Unix epoch. `saveIntervalMs`: length of the persisted window. */
+  constructor(now: () => number, saveIntervalMs: number) {
     this.#now = now;
+    this.#saveIntervalMs = saveIntervalMs;
   }
 
-  /** Reserves `count` (1 to 2^18 - 1) stamps and returns the last of them; `undefined` when more are asked for than a millisecond holds. */
+  /** The highest timestamp ever issued, or 0. */
+  get newest(): bigint {
+    return this.#newest;
+  }
+
+  /** Reserves `count` (1 to 2^18 - 1) timestamps and returns the last; `undefined` if they do not fit into one physical time. */
   next(count: number): Timestamp | undefined {
     if (count >= logicalLimit) {
       return undefined;
     }
-    const wall = Math.floor(this.#now()) + this.#offsetMs;
-    if (wall > this.#physical) {
-      this.#physical = wall;
-      this.#logical = 0;
-    }
+    this.#tick();
     if (this.#logical + count >= logicalLimit) {
-      // A real PD waits for the next tick; the next millisecond is taken in advance instead.
-      this.#physical += 1;
-      this.#logical = 0;
+      // A real PD may wait for its next tick; this one takes the next millisecond at once.
+      this.#moveTo(this.#physical + 1);
     }
     this.#logical += count;
     const last = this.last();
@@ -50,26 +62,53 @@ export class TimestampOracle {
     return last;
   }
 
-  /** The highest timestamp ever issued, or 0. */
-  get newest(): bigint {
-    return this.#newest;
-  }
-
-  /** The last stamp handed out, zero before the first. */
+  /** The current physical time and the last logical part issued in it. */
   last(): Timestamp {
     return { physical: this.#physical, logical: this.#logical };
   }
 
-  /** A new leader starts above everything its predecessors may have handed out. */
+  /** A new leader starts at the wall clock, or after the persisted window if that is later. */
   leaderChanged(): void {
-    this.#physical += 1;
+    this.#tick();
+    this.#ledSince = this.#wall();
+    this.#physical = Math.max(this.#ledSince, this.#saved + 1);
+    this.#logical = 0;
+    this.#saved = this.#physical + this.#saveIntervalMs;
+  }
+
+  /** Without a leader, the window is not extended. */
+  leaderLost(): void {
+    this.#tick();
+    this.#ledSince = undefined;
+  }
+
+  /** Fault: moves the oracle's time back by `ms`, so that the next timestamps repeat the past. */
+  stepBack(ms: number): void {
+    this.#tick();
+    this.#offsetMs -= ms;
+    if (this.#ledSince !== undefined) this.#ledSince -= ms;
+    this.#saved -= ms;
+    this.#physical = Math.max(0, this.#physical - ms);
     this.#logical = 0;
   }
 
-  /** Fault: from now on stamps lie `ms` before what they would have been, beginning with one that repeats the past. */
-  stepBack(ms: number): void {
-    this.#offsetMs -= ms;
-    this.#physical = Math.max(0, Math.min(this.#physical - ms, Math.floor(this.#now()) + this.#offsetMs));
+  #wall(): number {
+    return Math.floor(this.#now()) + this.#offsetMs;
+  }
+
+  /** Applies the ticks since the last call, so that the oracle needs no timer. */
+  #tick(): void {
+    if (this.#ledSince === undefined) return;
+    const lastTick = this.#ledSince + Math.floor((this.#wall() - this.#ledSince) / tickMs) * tickMs;
+    if (lastTick > this.#physical) this.#moveTo(lastTick);
+  }
+
+  #moveTo(physical: number): void {
+    this.#physical = physical;
     this.#logical = 0;
+    if (physical >= this.#saved) {
+      const windowsPassed = Math.floor((physical - this.#saved) / this.#saveIntervalMs) + 1;
+      this.#saved += windowsPassed * this.#saveIntervalMs;
+    }
   }
 }
