@@ -1,6 +1,9 @@
 import { encodeBytes } from '@tikv-client/codec';
 import { ConfigError } from '@tikv-client/errors';
+import { deposalErrors } from '../faults/deposal-error.js';
+import type { DeposalError } from '../faults/deposal-error.js';
 import { isWithin, versionOf } from '../region/merge-region.js';
+import { regionErrors } from '../region/region-errors.js';
 import type { RegionPeer } from '../region/region-peer.js';
 import { containsKey, hexKey } from '../region/region-range.js';
 import type { Store } from '../store/store.js';
@@ -93,6 +96,18 @@ export class ClusterMembers {
     const member = this.#all.get(id);
     if (member === undefined) throw new ConfigError('storeId', `there is no store ${id}`);
     return member;
+  }
+
+  /** See `EmbeddedCluster.deposeAfterCommit`. */
+  deposeAfterCommit(id: bigint, error: DeposalError | undefined): void {
+    if (error !== undefined && !deposalErrors.includes(error)) {
+      throw new ConfigError('error', `must be undefined or one of ${deposalErrors.join(', ')}`);
+    }
+    const { store } = this.get(id);
+    const kind = error !== undefined && store.options.peers.seededBugs.committedWritesRejected ? 'notLeader' : error;
+    for (const { deposal, region } of store.peers) {
+      deposal.error = kind === undefined ? undefined : regionErrors[kind](region.id, undefined);
+    }
   }
 
   /** All that the leader of its region has of a key of transactions (else the replica that has come furthest), decoded. */

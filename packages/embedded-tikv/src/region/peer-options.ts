@@ -17,6 +17,8 @@ export interface PeerOptions {
 export interface PeerSeededBugs {
   /** A replica that has led goes on answering reads when it leads no more. */
   readonly oldLeaderAnswers?: boolean | undefined;
+  /** A deposed leader fails committed writes with `NotLeader`, which clients take as proof that they were not applied. */
+  readonly committedWritesRejected?: boolean | undefined;
   /** A split loses the key it splits at. */
   readonly splitDropsBorderKey?: boolean | undefined;
   /** Replicas serve reads from what they have, without asking the leader. */

@@ -18,8 +18,14 @@ export const regionErrors = {
     });
   },
 
+  /** From the write path: before a proposal, or after one when the peer is removed. */
   regionNotFound(regionId: bigint): errorpb.Error {
     return errorpb.Error.fromPartial({ message: `region ${regionId} not found`, regionNotFound: { regionId } });
+  },
+
+  /** From the read path, which a command passes for its snapshot before it proposes anything. */
+  regionMissing(regionId: bigint): errorpb.Error {
+    return errorpb.Error.fromPartial({ message: `region ${regionId} is missing`, regionNotFound: { regionId } });
   },
 
   mismatchPeerId(requestPeerId: bigint, storePeerId: bigint): errorpb.Error {

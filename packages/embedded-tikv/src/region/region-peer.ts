@@ -9,6 +9,7 @@ import { Replica } from '../replication/replica.js';
 import type { ReplicaHost } from '../replication/replica.js';
 import { AppliedReads } from './applied-reads.js';
 import { applyCommand } from './apply-command.js';
+import { Deposal } from './deposal.js';
 import { LeaderContact } from './leader-contact.js';
 import { ParkedReads } from './parked-reads.js';
 import { PeerGroup, peerOn } from './peer-group.js';
@@ -37,6 +38,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   readonly replica: Replica<RegionCommand, RegionState>;
   readonly appliedReads = new AppliedReads();
   readonly safeTs = new SafeTs();
+  readonly deposal = new Deposal();
   #region: metapb.Region;
   #userSpan: KeySpan | undefined;
   #peer: metapb.Peer;
@@ -161,7 +163,8 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
    */
   write(batch: WriteBatch, diskFullOpt: kvrpcpb.DiskFullOpt | undefined, done: CommandDone, lost?: () => void): void {
     const command: RegionCommand = { kind: 'write', version: this.#version, write: new MemoryBatch(batch) };
-    if (this.#hasRoom(diskFullOpt, done)) this.#propose(command, commandBytes(batch), done, lost);
+    if (this.#hasRoom(diskFullOpt, done))
+      this.#propose(command, commandBytes(batch), this.deposal.intercept(done), lost);
   }
 
   /** Splits at ascending keys inside the region (see `refuseSplit`); the host supplies one set of ids per key. */
@@ -232,6 +235,10 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   /** Time passes: keep followers up to date, notice lost majorities and leaders, try what waits. */
   tick(): void {
     const now = this.#host.now();
+    if (this.deposal.isDue) {
+      if (this.replica.isLeader) this.replica.forgetRole();
+      this.deposal.finish();
+    }
     if (this.replica.isLeader) {
       this.replica.beat();
       if (this.#group.hasMajority) this.#contact.seen();
@@ -252,6 +259,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   /** The store went down: callers get no answer, the role is gone, log and data stay. */
   stop(): void {
     this.#proposals.abandon();
+    this.deposal.abandon();
     this.#parked.take();
     this.appliedReads.clear();
     this.safeTs.clear();
