@@ -6,6 +6,7 @@ import type { StorageMode } from '../store/storage-mode.js';
 import type { PeerSeededBugs } from '../region/peer-options.js';
 import { Store } from '../store/store.js';
 import type { TxnSeededBugs } from '../store/txn/txn-seeded-bugs.js';
+import type { ViolationLog } from '../store/violations.js';
 import { storeAddresses } from './addresses.js';
 import type { ClusterMembers, Member } from './cluster-members.js';
 import type { ResolvedClusterOptions } from './cluster-options.js';
@@ -26,6 +27,7 @@ export interface MemberDeps {
   readonly listener: Listener;
   readonly members: ClusterMembers;
   readonly seededBugs: SeededBugs;
+  readonly violations: ViolationLog;
   readonly allocId: () => bigint;
   /** The way to PD, once there is one. */
   readonly reports: () => StoreReports | undefined;
@@ -42,6 +44,7 @@ export function createMember(id: bigint, resolved: ResolvedClusterOptions, deps:
       id,
       clusterId,
       mode,
+      release: resolved.release,
       splitKeys: resolved.splitKeys,
       labels: resolved.storeLabels[Number(id) - 1] ?? {},
       safeTsIntervalMs: resolved.safeTsIntervalMs,
@@ -69,6 +72,8 @@ export function createMember(id: bigint, resolved: ResolvedClusterOptions, deps:
       allocId,
       onChanged: (peer) => reports()?.reportRegion(peer),
       timestamp: () => reports()?.timestampFor(id),
+      highestIssuedTs: () => reports()?.highestIssuedTs() ?? 0n,
+      violations: deps.violations,
       onSafeTs: (safeTs) => reports()?.reportSafeTs(id, safeTs),
       gcSafePoints: () => reports()?.gcSafePointsFor(id),
       detector: () => {

@@ -11,6 +11,8 @@ import { FaultyListener } from '../faults/faulty-listener.js';
 import { createPlacementDriver } from '../pd/placement-driver.js';
 import { defaultKeyspaceId, keyspaceBorders } from '../pd/state/keyspaces.js';
 import type { MvccKeyState, MvccLockState } from '../store/inspect/keys-view.js';
+import { ViolationLog } from '../store/violations.js';
+import type { ClusterViolation } from '../store/violations.js';
 import { pdAddresses } from './addresses.js';
 import { AdvertisedListener } from './advertised-listener.js';
 import { ClusterMembers } from './cluster-members.js';
@@ -50,6 +52,7 @@ export class EmbeddedCluster implements ClusterOperator {
   readonly #links: StoreLinks;
   readonly #faults: FaultTable;
   readonly #members: ClusterMembers;
+  readonly #violations: ViolationLog;
   /** Between stores and PD. */
   readonly reports: StoreReports;
   readonly #splits: RegionSplits;
@@ -69,6 +72,7 @@ export class EmbeddedCluster implements ClusterOperator {
     readonly links: StoreLinks;
     readonly faults: FaultTable;
     readonly members: ClusterMembers;
+    readonly violations: ViolationLog;
     readonly pd: PlacementDriver;
   }) {
     this.#options = parts.options;
@@ -76,6 +80,7 @@ export class EmbeddedCluster implements ClusterOperator {
     this.#links = parts.links;
     this.#faults = parts.faults;
     this.#members = parts.members;
+    this.#violations = parts.violations;
     this.#pd = parts.pd;
     this.reports = new StoreReports(parts.pd, parts.links);
     this.#gc = new GarbageCollector(parts.pd, parts.members, parts.options.gcLifeTimeMs);
@@ -106,6 +111,7 @@ export class EmbeddedCluster implements ClusterOperator {
     // What needs the cluster is only called once it is there.
     const self: { cluster?: EmbeddedCluster } = {};
     const members = new ClusterMembers();
+    const violations = new ViolationLog(logger);
     const ids = new LocalIds(layout.firstFreeId);
 
     for (const id of layout.storeIds) {
@@ -117,6 +123,7 @@ export class EmbeddedCluster implements ClusterOperator {
         faults,
         listener,
         members,
+        violations,
         seededBugs: deps.seededBugs ?? {},
         allocId: () => ids.next(),
         reports: () => self.cluster?.reports,
@@ -134,6 +141,7 @@ export class EmbeddedCluster implements ClusterOperator {
     const pd = await (deps.createPlacementDriver ?? createPlacementDriver)(
       {
         clusterId,
+        release: resolved.release,
         pds: resolved.pds,
         addresses: pdAddresses(resolved),
         firstFreeId: layout.firstFreeId,
@@ -144,7 +152,7 @@ export class EmbeddedCluster implements ClusterOperator {
       { clock, random, logger, listener: new FaultyListener(listener, pdGate), operator },
     );
     ids.follow(() => pd.allocId());
-    const cluster = new EmbeddedCluster({ options: resolved, clock, links, faults, members, pd });
+    const cluster = new EmbeddedCluster({ options: resolved, clock, links, faults, members, violations, pd });
     try {
       await Promise.all(members.all().map((member) => member.front.open()));
       for (const { store } of members.all()) store.start();
@@ -345,6 +353,19 @@ export class EmbeddedCluster implements ClusterOperator {
   /** All locks of transactions that leaders have, in memory or written, in key order. */
   locks(): MvccLockState[] {
     return ownCopy(this.#members.locks());
+  }
+
+  /**
+   * The requests so far that would have panicked a real store, or that carried a timestamp ahead of PD; oldest first. A test
+   * should expect none. The first 100 of each kind are kept and logged as errors.
+   */
+  violations(): ClusterViolation[] {
+    return this.#violations.list();
+  }
+
+  /** Empties `violations()`, for a test that has caused some on purpose. */
+  clearViolations(): void {
+    this.#violations.clear();
   }
 
   debugSnapshot(): Readonly<Record<string, unknown>> {

@@ -81,6 +81,11 @@ export class StoreReports {
     return this.#links.isCutOff(storeId) ? undefined : this.#pd.timestamp();
   }
 
+  /** The highest timestamp that PD has issued. With a custom PD that does not expose it, a fresh one is the nearest bound. */
+  highestIssuedTs(): bigint {
+    return this.#pd.newestTimestamp?.() ?? this.#pd.timestamp() ?? 0n;
+  }
+
   gcSafePointsFor(storeId: bigint): GcSafePoints | undefined {
     return this.#links.isCutOff(storeId) ? undefined : this.#pd.gcSafePoints();
   }
@@ -91,7 +96,7 @@ export function storeMeta({ store, front }: Member): metapb.Store {
     id: store.storeId,
     address: front.address,
     statusAddress: front.statusAddress,
-    version: '8.5.6',
+    version: store.options.release.name === 'main' ? '8.5.6' : store.options.release.version,
     labels: Object.entries(store.options.labels).map(([key, value]) => ({ key, value })),
     startTimestamp: BigInt(store.startedAtSeconds),
     state: metapb.StoreState.Up,

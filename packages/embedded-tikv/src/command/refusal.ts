@@ -1,5 +1,6 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { errorpb } from '@tikv-client/kvproto';
+import type { Store } from '../store/store.js';
 
 /** An error of the storage layer in TiKV's two forms: display text for `error` fields, debug text for `KeyError.abort`. */
 export interface StorageError {
@@ -37,6 +38,11 @@ export function byStorage(error: StorageError): Refusal {
 /** A storage error whose text has no kind of its own. */
 export function otherRefusal(text: string): Refusal {
   return byStorage({ display: text, debug: `Error(Other("${text}"))` });
+}
+
+/** Records a request that would end a real store's process. It fails with an error that clients do not retry. */
+export function byPanic(store: Store, command: string, cause: string): Refusal {
+  return otherRefusal(store.recordPanic(command, cause));
 }
 
 type Told = Exclude<Refusal, { readonly by: 'region' }>;

@@ -79,7 +79,7 @@ export const servedCommands: readonly ServedCommand[] = [
   serve(commands.RawCompareAndSwap, rawCompareAndSwap, inText),
   serve(commands.RawChecksum, rawChecksum, inText),
   serve(commands.KvDeleteRange, kvDeleteRange, inText),
-  serve(commands.UnsafeDestroyRange, unsafeDestroyRange, never),
+  serve(commands.UnsafeDestroyRange, unsafeDestroyRange, inText),
   serve(commands.SplitRegion, splitRegionCommand, inRegionError),
   serve(commands.KvGet, kvGet, inError),
   serve(commands.KvBatchGet, kvBatchGet, inErrorAndPair),

@@ -51,7 +51,7 @@ export class SafeTsAdvancer {
     if (isDue) this.#dueAt = now + this.#intervalMs;
     const { txn, peers } = this.#host;
     // From here on nothing here is committed at or below `ts` that was not under way before.
-    txn.maxTs.sync(ts);
+    txn.maxTs.raise(ts);
     const bound = txn.guarded.oldestStartTs(ts);
     for (const peer of peers) {
       if (!peer.replica.isLeader || !(isDue || this.#wanted.has(peer.region.id))) continue;

@@ -27,11 +27,14 @@ import type { ReadGuard, ReadIndex, ReplicaReadHost } from './replica-reads.js';
 import { isImpatient, SafeTsAdvancer } from './safe-ts-advancer.js';
 import type { SafeTsHost } from './safe-ts-advancer.js';
 import { SizeSplits } from './size-splits.js';
+import type { Release } from '../version/release.js';
+import type { ClusterViolation, ViolationLog } from './violations.js';
 
 export interface StoreOptions {
   readonly id: bigint;
   readonly clusterId: bigint;
   readonly mode: StorageMode;
+  readonly release: Release;
   /** A region with more keys splits in half; undefined: never. */
   readonly splitKeys: number | undefined;
   /** Labels that PD has of the store. */
@@ -51,6 +54,9 @@ export interface StoreDeps {
   readonly onChanged: (peer: RegionPeer) => void;
   /** A time stamp from PD; undefined while the store cannot get one. */
   readonly timestamp: () => bigint | undefined;
+  /** The highest timestamp that PD has issued to anyone. Known even while PD is unreachable: it only serves to find violations. */
+  readonly highestIssuedTs: () => bigint;
+  readonly violations: ViolationLog;
   /** The safe time stamp of the whole store has moved. */
   readonly onSafeTs: (safeTs: bigint) => void;
   /** PD's GC safe points; undefined while the store cannot learn them. */
@@ -88,6 +94,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   #startedAtSeconds = 0;
   #feedbackSequence = 0n;
   #hasNewSafeTs = false;
+  #highestIssuedTs = 0n;
   readonly #sizeSplits: SizeSplits;
 
   constructor(options: StoreOptions, deps: StoreDeps) {
@@ -126,6 +133,28 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   /** A time stamp from PD; undefined while the store cannot get one. */
   timestamp(): bigint | undefined {
     return this.#deps.timestamp();
+  }
+
+  /** Whether PD has issued `ts` or a higher timestamp. */
+  isIssued(ts: bigint): boolean {
+    return ts <= this.#highestIssuedTs || ts <= this.highestIssuedTs;
+  }
+
+  get highestIssuedTs(): bigint {
+    const issued = this.#deps.highestIssuedTs();
+    if (issued > this.#highestIssuedTs) this.#highestIssuedTs = issued;
+    return this.#highestIssuedTs;
+  }
+
+  recordViolation(kind: ClusterViolation['kind'], command: string, message: string): void {
+    this.#deps.violations.record({ kind, storeId: this.storeId, command, message });
+  }
+
+  /** Records a request that would end a real store's process, and returns the text of the error that it gets here. */
+  recordPanic(command: string, cause: string): string {
+    const message = `${command} would panic a real TiKV: ${cause}`;
+    this.recordViolation('panic', command, message);
+    return message;
   }
 
   get peers(): Iterable<RegionPeer> {

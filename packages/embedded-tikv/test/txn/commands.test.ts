@@ -59,7 +59,7 @@ describe('two-phase commit', () => {
   });
 
   test('the status of a transaction: alive, expired, committed', async () => {
-    const start = txn.ts();
+    const start = await txn.issuedTs();
     await txn.prewrite({ a: '1', b: '2' }, start);
     const ask = (lockTs: bigint, currentTs: bigint): Promise<kvrpcpb.CheckTxnStatusResponse> =>
       txn.ask(commands.KvCheckTxnStatus, 'a', {
@@ -70,9 +70,13 @@ describe('two-phase commit', () => {
         rollbackIfNotExist: true,
       });
     expect(await ask(start, start)).toMatchObject({ lockTtl: 3000n, commitVersion: 0n, action: 0 });
-    expect(await ask(start, txn.ts(3001))).toMatchObject({ lockTtl: 0n, action: kvrpcpb.Action.TTLExpireRollback });
-    await txn.put({ a: '3' }, txn.ts(1), txn.ts(2));
-    expect(await ask(txn.ts(1), txn.ts(5))).toMatchObject({ commitVersion: txn.ts(2) });
+    expect(await ask(start, await txn.issuedTs(3100))).toMatchObject({
+      lockTtl: 0n,
+      action: kvrpcpb.Action.TTLExpireRollback,
+    });
+    const [again, commitVersion] = [await txn.issuedTs(), await txn.issuedTs()];
+    await txn.put({ a: '3' }, again, commitVersion);
+    expect(await ask(again, await txn.issuedTs())).toMatchObject({ commitVersion });
   });
 
   test('a heartbeat prolongs a lock and finds none when it is gone', async () => {
@@ -217,7 +221,7 @@ describe('borders and modes', () => {
 
   test('a time stamp from the far future is a region error and changes nothing', async () => {
     const { regionError } = await txn.get('a', txn.ts(3_600_000));
-    expect(regionError?.message).toMatch(/^invalid max_ts update: \d+ exceeds the limit \d+$/);
+    expect(regionError?.message).toMatch(/invalid max_ts update: \d+ exceeds the limit \d+$/);
     expect((await txn.get('a', (1n << 64n) - 1n)).notFound).toBe(true);
   });
 });

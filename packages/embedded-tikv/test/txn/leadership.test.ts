@@ -41,7 +41,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
 
   test('a read of any key pushes async and one-phase commits of the store above itself', () =>
     withCluster(async (txn) => {
-      const [now, later] = [txn.ts(), txn.ts(50)];
+      const [now, later] = [txn.ts(), await txn.issuedTs(100)];
       await txn.get('other', later);
       expect((await txn.prewrite({ a: '1' }, now, onePc)).onePcCommitTs).toBe(later + 1n);
       const async = await txn.prewrite({ b: '1' }, now, { useAsyncCommit: true });
@@ -75,7 +75,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
     ],
   ])('%s raises it', (_name, read) =>
     withCluster(async (txn) => {
-      const [now, later] = [txn.ts(), txn.ts(50)];
+      const [now, later] = [txn.ts(), await txn.issuedTs(100)];
       await read(txn, later);
       expect((await txn.prewrite({ a: '1' }, now, onePc)).onePcCommitTs).toBe(later + 1n);
     }),
@@ -143,7 +143,7 @@ describe('locks of async and one-phase commits under way (§2.5)', () => {
     const reply = txn.send(commands.KvPrewrite, 'a', {
       mutations: [{ key: utf8('a'), value: utf8('1') }],
       primaryLock: utf8('a'),
-      startVersion: txn.ts(),
+      startVersion: await txn.issuedTs(),
       lockTtl: 3000n,
       tryOnePc: true,
     });
@@ -154,7 +154,7 @@ describe('locks of async and one-phase commits under way (§2.5)', () => {
   test('block reads of their keys until they are applied, and nobody else', () =>
     withCluster(async (txn) => {
       const { reply } = await inFlight(txn);
-      const version = txn.ts(5);
+      const version = await txn.issuedTs();
       const blocked = [
         (await txn.get('a', version)).error?.locked,
         (await txn.ask(commands.KvBatchGet, 'a', { keys: [utf8('b'), utf8('a')], version })).error?.locked,

@@ -88,7 +88,12 @@ describe('waiting for a lock (§5.3)', () => {
     ['KvResolveLock of a region', () => txn.ask(commands.KvResolveLock, 'a', { startVersion: 10n })],
     [
       'KvCheckTxnStatus of an expired one',
-      () => txn.ask(commands.KvCheckTxnStatus, 'a', { primaryKey: utf8('a'), lockTs: 10n, currentTs: txn.ts(10_000) }),
+      async () =>
+        txn.ask(commands.KvCheckTxnStatus, 'a', {
+          primaryKey: utf8('a'),
+          lockTs: 10n,
+          currentTs: await txn.issuedTs(),
+        }),
     ],
   ])('woken by %s', async (_name, end) => {
     await txn.prewrite({ a: '2' }, 10n);

@@ -132,9 +132,9 @@ describe('stale reads (§2.6)', () => {
 
   test('a stale read that the leader serves as any other lets nobody commit below it', async () => {
     await start({ safeTsIntervalMs: 60_000 });
-    const version = txn.ts(50);
+    const [begin, version] = [txn.ts(), await txn.issuedTs(100)];
     await get('a', version, leaderOf('a'), stale);
-    const { onePcCommitTs } = await txn.prewrite({ a: '1' }, txn.ts(), { tryOnePc: true });
+    const { onePcCommitTs } = await txn.prewrite({ a: '1' }, begin, { tryOnePc: true });
     expect(onePcCommitTs).toBe(version + 1n);
   });
 
@@ -220,7 +220,7 @@ describe('stale reads (§2.6)', () => {
         if (kind === 0) cluster.transferLeader(txn.sim.region(key).id, storeId);
         else if (kind < 8) writing.push(write(key, String(step)));
         else {
-          const version = txn.ts(-random.below(150));
+          const version = (await txn.issuedTs()) - (BigInt(random.below(150)) << 18n);
           const reply = await get(key, version, storeId, stale);
           if (reply.regionError !== undefined || reply.error !== undefined) continue;
           reads.push({ key, version, value: textOf(reply.value) });

@@ -24,6 +24,14 @@ export class TxnClient {
     return BigInt(Math.floor(this.sim.clock.now()) + ms) << 18n;
   }
 
+  /** A timestamp from PD, taken after the clock has moved by `afterMs`. Unlike `ts`, it may raise `max_ts`. */
+  async issuedTs(afterMs = 0): Promise<bigint> {
+    if (afterMs > 0) await this.sim.clock.advance(afterMs);
+    const ts = this.sim.cluster.reports.timestampFor(1n);
+    if (ts === undefined) throw new Error('PD is unreachable from store 1');
+    return ts;
+  }
+
   /** Sends to the leader of the region of `at` and waits for the answer. */
   ask<Req extends WithContext, Res>(command: Command<Req, Res>, at: string, request: DeepPartial<Req>): Promise<Res> {
     return this.sim.run(this.send(command, at, request));

@@ -5,7 +5,8 @@ import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
 import { byKey } from '../refusal.js';
 import type { RegionPeer } from '../../region/region-peer.js';
-import { keyOutside, raiseMaxTs, seekOutside, tryRead, viewOf } from './txn-request.js';
+import { raiseMaxTs } from './raise-max-ts.js';
+import { keyOutside, seekOutside, tryRead, viewOf } from './txn-request.js';
 
 /** What looks at locks and versions rather than at data. */
 export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLockResponse> = (
@@ -18,7 +19,7 @@ export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLoc
   const { guarded } = store.txn;
   const refused =
     checkBusy(store, context) ??
-    raiseMaxTs(store, maxVersion) ??
+    raiseMaxTs(store, 'KvScanLock', maxVersion, context) ??
     (guarded.isEmpty ? undefined : byKey(guarded.lockedInRange(startKey, endKey, maxVersion)));
   if (refused !== undefined) return refuse(refused);
   readRegion(

@@ -13,7 +13,8 @@ import { keyText } from '../../store/txn/key-text.js';
 import type { WaitOutcome } from '../../store/txn/wait/lock-waits.js';
 import { applyAction, wakeWaiters } from './apply-action.js';
 import { onlyAlmostFull } from './writes.js';
-import { keysOutside, raiseMaxTs, refusedMode, refusedSize, tryRead, viewOf } from './txn-request.js';
+import { raiseMaxTs } from './raise-max-ts.js';
+import { keysOutside, refusedMode, refusedSize, tryRead, viewOf } from './txn-request.js';
 
 type Request = kvrpcpb.PessimisticLockRequest;
 type Response = kvrpcpb.PessimisticLockResponse;
@@ -27,7 +28,7 @@ export const kvPessimisticLock: CommandHandler<Request, Response> = (store, requ
     refusedMode(store, context, { keys }, 'acquire_pessimistic_lock') ??
     refusedSize(keys) ??
     checkBusy(store, context) ??
-    (reads(request) ? raiseMaxTs(store, request.forUpdateTs) : undefined);
+    (reads(request) ? raiseMaxTs(store, 'KvPessimisticLock', request.forUpdateTs, context) : undefined);
   if (refused === undefined) new LockAttempt(store, request, keys, done, refuse).start();
   else refuse(refused);
 };

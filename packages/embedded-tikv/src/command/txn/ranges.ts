@@ -3,7 +3,7 @@ import { WriteBatch } from '@tikv-client/engine';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { checkBusy, checkTxnKeyMode } from '../admission.js';
 import type { CommandHandler } from '../read-region.js';
-import { byRegion } from '../refusal.js';
+import { byPanic, byRegion } from '../refusal.js';
 import { columnFamilies, refuseBatch } from '../../region/region-command.js';
 import { RegionPeer } from '../../region/region-peer.js';
 
@@ -43,17 +43,14 @@ export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.D
 
 /**
  * Deletes a range on this store alone, past regions and logs: everybody has to agree that nobody wants it any more. Its bounds
- * are keys as transactions have them. Without one of them TiKV's process ends; here that is an error.
+ * are keys as transactions have them.
  */
 export const unsafeDestroyRange: CommandHandler<
   kvrpcpb.UnsafeDestroyRangeRequest,
   kvrpcpb.UnsafeDestroyRangeResponse
-> = (store, { startKey, endKey }, done) => {
+> = (store, { startKey, endKey }, done, refuse) => {
   if (startKey.length === 0 || endKey.length === 0) {
-    return done({
-      regionError: undefined,
-      error: 'a range to destroy needs a start and an end: without one TiKV stops',
-    });
+    return refuse(byPanic(store, 'UnsafeDestroyRange', 'a range to destroy needs a start and an end'));
   }
   const batch = rangeDeletion(startKey, endKey);
   for (const peer of store.peers) {

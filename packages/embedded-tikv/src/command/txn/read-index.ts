@@ -5,7 +5,8 @@ import type { CommandHandler } from '../read-region.js';
 import { byKey, inRegionError } from '../refusal.js';
 import type { Refusal, Telling } from '../refusal.js';
 import type { Store } from '../../store/store.js';
-import { raiseMaxTs, scopeOf } from './txn-request.js';
+import { raiseMaxTs } from './raise-max-ts.js';
+import { scopeOf } from './txn-request.js';
 
 /**
  * How far the region's log is: who has applied as much may read at `start_ts`. As any read it raises `max_ts`, and commits under way
@@ -29,7 +30,7 @@ export const readIndex: CommandHandler<kvrpcpb.ReadIndexRequest, kvrpcpb.ReadInd
 };
 
 function lockedBy(store: Store, { context, startTs, ranges }: kvrpcpb.ReadIndexRequest): Refusal | undefined {
-  const refused = raiseMaxTs(store, startTs);
+  const refused = raiseMaxTs(store, 'ReadIndex', startTs, context);
   if (refused !== undefined) return refused;
   const scope = scopeOf(context, startTs);
   for (const { startKey, endKey } of ranges) {

@@ -11,7 +11,7 @@ import {
   guardedConflict,
   keyOutside,
   keysOutside,
-  raiseMaxTs,
+  raiseForRead,
   rangeOutside,
   refusedMode,
   replicaQuery,
@@ -26,7 +26,7 @@ export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (s
   const refused =
     refusedMode(store, context, { keys: [key] }, 'get') ??
     checkBusy(store, context) ??
-    raiseMaxTs(store, version, context) ??
+    raiseForRead(store, 'KvGet', version, context) ??
     (store.txn.guarded.isEmpty ? undefined : guardedConflict(store, context, [key], version));
   if (refused !== undefined) return refuse(refused);
   readRegion(
@@ -40,7 +40,7 @@ export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (s
       else refuse(outside);
     },
     refuse,
-    replicaQuery(context, version, (locks, scope) => locks.conflict([key], scope)),
+    replicaQuery(store, context, version, (locks, scope) => locks.conflict([key], scope)),
   );
 };
 
@@ -49,28 +49,28 @@ export const kvBatchGet: CommandHandler<kvrpcpb.BatchGetRequest, kvrpcpb.BatchGe
   request,
   done,
   refuse,
-) => readKeys(store, request, 'batch_get', (view) => batchGet(view, request), done, refuse);
+) => readKeys(store, request, 'KvBatchGet', (view) => batchGet(view, request), done, refuse);
 
 export const kvBufferBatchGet: CommandHandler<kvrpcpb.BufferBatchGetRequest, kvrpcpb.BufferBatchGetResponse> = (
   store,
   request,
   done,
   refuse,
-) => readKeys(store, request, 'buffer_batch_get', (view) => bufferBatchGet(view, request), done, refuse);
+) => readKeys(store, request, 'KvBufferBatchGet', (view) => bufferBatchGet(view, request), done, refuse);
 
 function readKeys<Res>(
   store: Store,
   request: Pick<kvrpcpb.BatchGetRequest, 'context' | 'keys' | 'version'>,
-  command: string,
+  command: 'KvBatchGet' | 'KvBufferBatchGet',
   read: (view: MvccView) => Res,
   done: (reply: Res) => void,
   refuse: Refuse,
 ): void {
   const { context, keys, version } = request;
   const refused =
-    refusedMode(store, context, { keys }, command) ??
+    refusedMode(store, context, { keys }, command === 'KvBatchGet' ? 'batch_get' : 'buffer_batch_get') ??
     checkBusy(store, context) ??
-    raiseMaxTs(store, version, context) ??
+    raiseForRead(store, command, version, context) ??
     guardedConflict(store, context, keys, version);
   if (refused !== undefined) return refuse(refused);
   readRegion(
@@ -82,7 +82,7 @@ function readKeys<Res>(
       else refuse(outside);
     },
     refuse,
-    replicaQuery(context, version, (locks, scope) => locks.conflict(keys, scope)),
+    replicaQuery(store, context, version, (locks, scope) => locks.conflict(keys, scope)),
   );
 }
 
@@ -93,7 +93,7 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
   const refused =
     refusedMode(store, context, { start: request.startKey, end: request.endKey }, 'scan') ??
     checkBusy(store, context) ??
-    raiseMaxTs(store, version, context) ??
+    raiseForRead(store, 'KvScan', version, context) ??
     (guarded.isEmpty || options.seededBugs.guardedLocksIgnored === true
       ? undefined
       : byKey(guarded.conflictInRange(lower, upper, scopeOf(context, version))));
@@ -110,6 +110,6 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
       else refuse(outside);
     },
     refuse,
-    replicaQuery(context, version, (locks, scope) => locks.conflictInRange(lower, upper, scope)),
+    replicaQuery(store, context, version, (locks, scope) => locks.conflictInRange(lower, upper, scope)),
   );
 };

@@ -14,6 +14,8 @@ import { compareKeys, containsKey, containsSeek } from '../../region/region-rang
 import type { ReadGuard } from '../../store/replica-reads.js';
 import type { Store } from '../../store/store.js';
 import type { GuardedLocks } from '../../store/txn/concurrency/guarded-locks.js';
+import { raiseMaxTs } from './raise-max-ts.js';
+import type { MaxTsCommand } from './raise-max-ts.js';
 
 type Context = kvrpcpb.Context | undefined;
 
@@ -34,12 +36,9 @@ export function refusedSize(keys: readonly Uint8Array[]): Refusal | undefined {
   return undefined;
 }
 
-/** Raises max_ts for a read; a region error if the time stamp cannot be. What is read stale cannot be committed below any more. */
-export function raiseMaxTs(store: Store, ts: bigint, context?: Context): Refusal | undefined {
-  const { txn } = store;
-  if (isStaleRead(context, ts) || txn.options.seededBugs.maxTsNotRaisedByRead === true) return undefined;
-  const refused = txn.maxTs.raise(ts);
-  return refused === undefined ? undefined : byRegion(regionErrors.message(refused));
+/** Raises `max_ts` for a read. A stale read does not: no transaction can commit below the safe timestamp. */
+export function raiseForRead(store: Store, command: MaxTsCommand, ts: bigint, context: Context): Refusal | undefined {
+  return isStaleRead(context, ts) ? undefined : raiseMaxTs(store, command, ts, context);
 }
 
 /** What a read may see, as its context says. */
@@ -68,6 +67,7 @@ export function guardedConflict(
 
 /** What a read brings along that a replica may serve; undefined if it is the leader's. `conflict`: of the locks of writes under way. */
 export function replicaQuery(
+  store: Store,
   context: Context,
   version: bigint,
   conflict: (guarded: GuardedLocks, scope: ReadScope) => kvrpcpb.KeyError | undefined,
@@ -77,7 +77,9 @@ export function replicaQuery(
   // Locks that the reader says it knows block it all the same: the leader does not ask what it knows.
   const scope = { ...scopeOf(context, version), bypass: [] };
   const guard: ReadGuard = (leader) => {
-    if (leader.options.seededBugs.maxTsNotRaisedByRead !== true) leader.maxTs.raise(version);
+    // The timestamp of a stale read has not been checked against PD's.
+    const raises = !isStaleRead(context, version) || store.isIssued(version);
+    if (raises && leader.options.seededBugs.maxTsNotRaisedByRead !== true) leader.maxTs.raise(version);
     return leader.options.seededBugs.guardedLocksIgnored === true ? undefined : conflict(leader.guarded, scope);
   };
   return { version, guard };

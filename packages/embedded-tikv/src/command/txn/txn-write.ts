@@ -10,7 +10,9 @@ import type { Store } from '../../store/store.js';
 import { keyText } from '../../store/txn/key-text.js';
 import type { TxnState } from '../../store/txn/txn-state.js';
 import { applyAction, wakeWaiters } from './apply-action.js';
-import { keysOutside, raiseMaxTs, refusedMode, refusedSize, tryRead } from './txn-request.js';
+import { raiseMaxTs } from './raise-max-ts.js';
+import type { MaxTsCommand } from './raise-max-ts.js';
+import { keysOutside, refusedMode, refusedSize, tryRead } from './txn-request.js';
 
 interface TxnRequest {
   readonly context: kvrpcpb.Context | undefined;
@@ -21,8 +23,8 @@ export interface TxnWrite<Req extends TxnRequest, Res> {
   /** TiKV's name for the command; given for those whose API version and keys are checked. */
   readonly checkedAs?: string | undefined;
   readonly keys: (request: Req) => readonly Uint8Array[];
-  /** The time stamp that the command reads at, as far as it does; 0: none. */
-  readonly readTs?: ((request: Req) => bigint) | undefined;
+  /** For a command that raises `max_ts`: its name, and the timestamp that a request reads at (0 if it reads nothing). */
+  readonly reads?: { readonly as: MaxTsCommand; readonly at: (request: Req) => bigint } | undefined;
   /** On which disks it may write, by what the request allows. @default those that are almost full too */
   readonly diskFullOpt?: ((asked: kvrpcpb.DiskFullOpt) => kvrpcpb.DiskFullOpt) | undefined;
   /** Why the region cannot take the request now. */
@@ -36,13 +38,13 @@ export function txnWrite<Req extends TxnRequest, Res>(command: TxnWrite<Req, Res
   return (store, request, done, refuse) => {
     const { context } = request;
     const keys = command.keys(request);
-    const readTs = command.readTs?.(request) ?? 0n;
+    const { reads } = command;
     const refused =
       (command.checkedAs === undefined
         ? undefined
         : (refusedMode(store, context, { keys }, command.checkedAs) ?? refusedSize(keys))) ??
       checkBusy(store, context) ??
-      (readTs === 0n ? undefined : raiseMaxTs(store, readTs));
+      (reads === undefined ? undefined : raiseMaxTs(store, reads.as, reads.at(request), context));
     if (refused === undefined) runLatched(store, request, keys, command, done, refuse);
     else refuse(refused);
   };

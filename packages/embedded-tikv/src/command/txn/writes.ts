@@ -19,7 +19,10 @@ const { AllowedOnAlmostFull, NotAllowedOnFull } = kvrpcpb.DiskFullOpt;
 export const kvPrewrite = txnWrite<kvrpcpb.PrewriteRequest, kvrpcpb.PrewriteResponse>({
   checkedAs: 'prewrite',
   keys: (request) => request.mutations.map((mutation) => mutation.key),
-  readTs: (request) => (request.mutations.some(({ op }) => mustNotExist(op)) ? request.startVersion : 0n),
+  reads: {
+    as: 'KvPrewrite',
+    at: (request) => (request.mutations.some(({ op }) => mustNotExist(op)) ? request.startVersion : 0n),
+  },
   diskFullOpt: (asked) => asked,
   act: (request, store, peer) =>
     prewrite(viewOf(store, peer), request, {
@@ -33,7 +36,10 @@ export const kvPrewrite = txnWrite<kvrpcpb.PrewriteRequest, kvrpcpb.PrewriteResp
 export const kvFlush = txnWrite<kvrpcpb.FlushRequest, kvrpcpb.FlushResponse>({
   checkedAs: 'flush',
   keys: (request) => request.mutations.map((mutation) => mutation.key),
-  readTs: (request) => (request.mutations.some(({ op }) => mustNotExist(op)) ? request.startTs : 0n),
+  reads: {
+    as: 'KvFlush',
+    at: (request) => (request.mutations.some(({ op }) => mustNotExist(op)) ? request.startTs : 0n),
+  },
   diskFullOpt: onlyAlmostFull,
   act: (request, store, peer) => flush(viewOf(store, peer), request),
 });
@@ -48,7 +54,7 @@ export const kvCommit = txnWrite<kvrpcpb.CommitRequest, kvrpcpb.CommitResponse>(
 
 export const kvCleanup = txnWrite<kvrpcpb.CleanupRequest, kvrpcpb.CleanupResponse>({
   keys: (request) => [request.key],
-  readTs: (request) => request.startVersion,
+  reads: { as: 'KvCleanup', at: (request) => request.startVersion },
   act: (request, store, peer) => withoutRecords(store, cleanup(viewOf(store, peer), request)),
 });
 
@@ -64,8 +70,11 @@ export const kvTxnHeartBeat = txnWrite<kvrpcpb.TxnHeartBeatRequest, kvrpcpb.TxnH
 
 export const kvCheckTxnStatus = txnWrite<kvrpcpb.CheckTxnStatusRequest, kvrpcpb.CheckTxnStatusResponse>({
   keys: (request) => [request.primaryKey],
-  readTs: ({ lockTs, callerStartTs, currentTs }) =>
-    [lockTs, callerStartTs, currentTs].reduce((most, ts) => (ts > most && ts !== newestTs ? ts : most), 0n),
+  reads: {
+    as: 'KvCheckTxnStatus',
+    at: ({ lockTs, callerStartTs, currentTs }) =>
+      [lockTs, callerStartTs, currentTs].reduce((most, ts) => (ts > most && ts !== newestTs ? ts : most), 0n),
+  },
   act: (request, store, peer) =>
     forgottenCommit(store, withoutRecords(store, checkTxnStatus(viewOf(store, peer), request))),
   applied: (request, reply, txn) => txn.committed.committed(request.lockTs, reply.commitVersion),
@@ -73,7 +82,7 @@ export const kvCheckTxnStatus = txnWrite<kvrpcpb.CheckTxnStatusRequest, kvrpcpb.
 
 export const kvCheckSecondaryLocks = txnWrite<kvrpcpb.CheckSecondaryLocksRequest, kvrpcpb.CheckSecondaryLocksResponse>({
   keys: (request) => request.keys,
-  readTs: (request) => request.startVersion,
+  reads: { as: 'KvCheckSecondaryLocks', at: (request) => request.startVersion },
   act: (request, store, peer) => withoutRecords(store, checkSecondaryLocks(viewOf(store, peer), request)),
   applied: (request, reply, txn) => txn.committed.committed(request.startVersion, reply.commitTs),
 });

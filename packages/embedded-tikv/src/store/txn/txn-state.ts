@@ -34,7 +34,7 @@ export interface TxnDeps {
 /** What the transactions on one store share beside their data. All of it is gone with a restart. */
 export class TxnState {
   readonly options: TxnOptions;
-  readonly maxTs: MaxTs;
+  readonly maxTs = new MaxTs();
   readonly guarded = new GuardedLocks();
   readonly committed: TxnStatusCache;
   readonly memoryLocks: MemoryLocks;
@@ -48,7 +48,6 @@ export class TxnState {
     const { clock } = deps;
     this.options = options;
     this.#deps = deps;
-    this.maxTs = new MaxTs(() => clock.now());
     this.committed = new TxnStatusCache(() => clock.monotonic());
     this.memoryLocks = new MemoryLocks({
       maxPeerBytes: options.maxPeerMemoryLockBytes,
@@ -95,7 +94,7 @@ export class TxnState {
     if (this.#sync.isSynced(peer) || this.options.seededBugs.maxTsSyncNotAwaited === true) return;
     const ts = this.#deps.timestamp();
     if (ts === undefined) return;
-    this.maxTs.sync(ts);
+    this.maxTs.raise(ts);
     this.#sync.synced(peer);
   }
 

@@ -1,0 +1,69 @@
+import { kvrpcpb } from '@tikv-client/kvproto';
+import { byRegion } from '../refusal.js';
+import type { Refusal } from '../refusal.js';
+import { regionErrors } from '../../region/region-errors.js';
+import type { Store } from '../../store/store.js';
+import { newestTs } from '../../store/txn/concurrency/max-ts.js';
+
+/** The commands that raise `max_ts`. `exact`: only TiDB's requests get the drift allowance. */
+const limits = {
+  KvGet: 'drift',
+  KvBatchGet: 'drift',
+  KvBufferBatchGet: 'drift',
+  KvScan: 'drift',
+  ReadIndex: 'drift',
+  KvPessimisticLock: 'drift',
+  KvPrewrite: 'drift',
+  KvFlush: 'drift',
+  KvCheckTxnStatus: 'exact',
+  KvCheckSecondaryLocks: 'exact',
+  KvCleanup: 'exact',
+  KvScanLock: 'exact',
+} as const;
+
+export type MaxTsCommand = keyof typeof limits;
+
+/** `storage.max-ts.max-drift`, 60 s, as a difference of timestamps. */
+const driftAllowance = 60_000n << 18n;
+
+/**
+ * Raises the store's `max_ts` to `ts`, or returns the region error of a store that rejects it. Whether it is rejected depends on
+ * the version. A timestamp that PD has not issued is recorded as a violation on every version.
+ */
+export function raiseMaxTs(
+  store: Store,
+  command: MaxTsCommand,
+  ts: bigint,
+  context: kvrpcpb.Context | undefined,
+): Refusal | undefined {
+  const { txn } = store;
+  if (ts === newestTs || txn.options.seededBugs.maxTsNotRaisedByRead === true) return undefined;
+  const refused = store.isIssued(ts) ? undefined : checkUnissued(store, command, ts, context);
+  if (refused === undefined) txn.maxTs.raise(ts);
+  return refused;
+}
+
+function checkUnissued(
+  store: Store,
+  command: MaxTsCommand,
+  ts: bigint,
+  context: kvrpcpb.Context | undefined,
+): Refusal | undefined {
+  const issued = store.highestIssuedTs;
+  store.recordViolation(
+    'timestampAhead',
+    command,
+    `${command} carries timestamp ${ts}, but the highest that PD has issued is ${issued}`,
+  );
+  const action = store.options.release.onInvalidMaxTs;
+  if (action === 'none') return undefined;
+  const isExact = limits[command] === 'exact' && context?.requestOrigin !== kvrpcpb.RequestOrigin.RequestOriginTiDB;
+  const allowance = isExact ? 0n : driftAllowance;
+  if (ts <= issued + allowance) return undefined;
+  // TiKV confirms with a fresh timestamp, and accepts the request if it cannot get one.
+  const fresh = store.timestamp();
+  if (fresh === undefined || ts <= fresh + allowance) return undefined;
+  const message = `invalid max_ts update: ${ts} exceeds the limit ${fresh + allowance}`;
+  if (action === 'error') return byRegion(regionErrors.message(message));
+  return byRegion(regionErrors.message(store.recordPanic(command, message)));
+}
