@@ -4,6 +4,7 @@ import type { Clock, Logger, Random, Timer } from '@tikv-client/runtime';
 import { createGrpcListener } from '@tikv-client/transport';
 import type { Listener } from '@tikv-client/transport';
 import { diskUsages } from '../faults/disk-usage.js';
+import type { DeposalError } from '../faults/deposal-error.js';
 import type { DiskUsage } from '../faults/disk-usage.js';
 import { FaultTable } from '../faults/fault-table.js';
 import type { Fault, InjectedFault } from '../faults/fault-table.js';
@@ -270,6 +271,15 @@ export class EmbeddedCluster implements ClusterOperator {
     if (!(ms >= 0 && Number.isFinite(ms))) throw new ConfigError('ms', 'must be a number of at least 0');
     this.#members.get(id);
     this.#links.setSlow(id, ms);
+  }
+
+  /**
+   * Makes each region that the store leads lose its leader at the next write. The write is committed, but the client
+   * receives the region error, as it does from a real leader that is replaced before it applies its proposal.
+   * `undefined` cancels the fault where it has not occurred yet.
+   */
+  deposeAfterCommit(id: bigint, error: DeposalError | undefined): void {
+    this.#members.deposeAfterCommit(id, error);
   }
 
   /** While it is busy, the store answers every command on keys with `ServerIsBusy`. */

@@ -262,7 +262,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     const peer = this.#peers.get(regionId);
     if (order === 'regionFirst' && peer === undefined) return regionErrors.regionNotFound(regionId);
     if (requestStore !== this.storeId) return regionErrors.storeNotMatch(requestStore, this.storeId);
-    if (peer === undefined) return regionErrors.regionNotFound(regionId);
+    if (peer === undefined) return regionErrors.regionMissing(regionId);
     const requestPeer = context?.peer?.id ?? 0n;
     if (requestPeer !== peer.peer.id) return regionErrors.mismatchPeerId(requestPeer, peer.peer.id);
     if (!anyReplica && peer.refusesAsLeader) return regionErrors.notLeader(regionId, peer.leaderPeer);
