@@ -15,3 +15,4 @@ export type { MvccKeyState, MvccLockState } from './store/inspect/keys-view.js';
 export { tikvVersions } from './version/release.js';
 export type { TikvVersion } from './version/release.js';
 export type { TxnSeededBugs } from './store/txn/txn-seeded-bugs.js';
+export type { ClusterViolation } from './store/violations.js';

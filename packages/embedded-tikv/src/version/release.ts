@@ -29,6 +29,8 @@ export interface Release {
   readonly hasSharedLocks: boolean;
   /** Stores reject a request whose context names another cluster. */
   readonly checksClusterId: boolean;
+  /** A `TxnHeartBeat` response has `exec_details_v2.ru_v2`, by which clients recognise a recent build of the main branch. */
+  readonly reportsRuV2: boolean;
   /** What a store does by default when a request would raise `max_ts` above its limit. With `none` it accepts the timestamp. */
   readonly onInvalidMaxTs: 'none' | 'error' | 'panic';
 
@@ -57,6 +59,7 @@ const v6_5: Release = {
   hasPipelinedTransactions: false,
   hasSharedLocks: false,
   checksClusterId: false,
+  reportsRuV2: false,
   onInvalidMaxTs: 'none',
   hasResourceControl: false,
   hasResourceGroupErrorCodes: false,
@@ -109,6 +112,7 @@ const main: Release = {
   ...v8_5,
   name: 'main',
   version: '9.0.0-beta.2',
+  reportsRuV2: true,
   onInvalidMaxTs: 'panic',
   hasResourceGroupErrorCodes: true,
   hasGcStates: true,

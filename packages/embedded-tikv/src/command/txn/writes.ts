@@ -65,7 +65,11 @@ export const kvBatchRollback = txnWrite<kvrpcpb.BatchRollbackRequest, kvrpcpb.Ba
 
 export const kvTxnHeartBeat = txnWrite<kvrpcpb.TxnHeartBeatRequest, kvrpcpb.TxnHeartBeatResponse>({
   keys: (request) => [request.primaryLock],
-  act: (request, store, peer) => txnHeartBeat(viewOf(store, peer), request),
+  act: (request, store, peer) => {
+    const result = txnHeartBeat(viewOf(store, peer), request);
+    if (!store.options.release.reportsRuV2) return result;
+    return { ...result, reply: { ...result.reply, execDetailsV2: kvrpcpb.ExecDetailsV2.fromPartial({ ruV2: {} }) } };
+  },
 });
 
 export const kvCheckTxnStatus = txnWrite<kvrpcpb.CheckTxnStatusRequest, kvrpcpb.CheckTxnStatusResponse>({
