@@ -13,6 +13,7 @@ const out = mkdtempSync(join(tmpdir(), 'packed-'));
 let failures = 0;
 try {
   run('npx', ['--yes', packageManager, '--recursive', '--filter=./packages/*', 'pack', '--pack-destination', out]);
+  run('node', ['--import', 'tsx', 'tools/pack-manual.ts', out]);
   const tarballs = readdirSync(out)
     .filter((file) => file.endsWith('.tgz'))
     .sort();

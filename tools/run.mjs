@@ -32,6 +32,12 @@ const environment = {
 const parts = [];
 
 const tsx = ['--conditions=source', '--import', 'tsx'];
+const installFlags = [
+  '--frozen-lockfile',
+  '--config.confirmModulesPurge=false',
+  '--reporter=append-only',
+  '--loglevel=error',
+];
 const jobs = {
   async build() {
     await bundle();
@@ -48,6 +54,7 @@ const jobs = {
     const selection = names.map((name) => `--filter-prod=${name}...`);
     const pack = ['--recursive', '--fail-if-no-match', ...selection, 'pack', '--pack-destination', folder];
     await step('pack', 'npx', ['--yes', packageManager, '--reporter=silent', ...pack]);
+    await step('manual', 'node', [...tsx, 'tools/pack-manual.ts', folder]);
     process.stdout.write(`in your project: npm install ${join(folder, '*.tgz')}\n`);
   },
   async start() {
@@ -83,6 +90,22 @@ const jobs = {
     await step('generated code', 'node', [...tsx, 'tools/codegen/src/main.ts', '--check']);
     await step('packed packages', 'node', ['tools/packed-packages.mjs']);
     await step('release dry run', 'node', ['tools/release-dry-run.mjs']);
+  },
+  /** Builds the documentation site; `npm run docs serve` serves it on loopback. Its dependencies have their own lockfile. */
+  async docs() {
+    await install();
+    await step('install the site generator', 'npx', [
+      '--yes',
+      packageManager,
+      '--dir=docs',
+      'install',
+      ...installFlags,
+    ]);
+    await step('site types', 'node', ['node_modules/typescript-native/bin/tsc', '-p', 'docs']);
+    const vitepress = 'docs/node_modules/vitepress/bin/vitepress.js';
+    if (args[0] === 'serve') return step('site', 'node', [vitepress, 'dev', 'docs', '--host', '127.0.0.1']);
+    await step('site', 'node', [vitepress, 'build', 'docs']);
+    process.stdout.write('The site is in docs/.vitepress/dist. To browse it, run: npm run docs serve\n');
   },
   async format() {
     await install();
@@ -136,13 +159,7 @@ async function install({ scope = 'everything' } = {}) {
   const state = hash.update(process.version).digest('hex');
   const installed = existsSync(stamp) ? readFileSync(stamp, 'utf8') : '';
   if (installed === `everything ${state}` || installed === `${scope} ${state}`) return;
-  const flags = [
-    '--frozen-lockfile',
-    '--config.confirmModulesPurge=false',
-    '--reporter=append-only',
-    '--loglevel=error',
-  ];
-  if (scope === 'programs') flags.push('--prod');
+  const flags = scope === 'programs' ? [...installFlags, '--prod'] : installFlags;
   await step('install', 'npx', ['--yes', packageManager, 'install', ...flags]);
   writeFileSync(stamp, `${scope} ${state}`);
 }
@@ -172,7 +189,7 @@ async function types() {
 }
 
 async function readmes() {
-  await step('programs of the READMEs', 'node', [...tsx, 'e2e/readme/main.ts']);
+  await step('examples in the docs', 'node', [...tsx, 'e2e/readme/main.ts']);
   await step('their types', 'node', ['node_modules/typescript-native/bin/tsc', '-p', 'e2e/readme']);
 }
 

@@ -22,7 +22,7 @@ jobs:
       - uses: changesets/action@v1
         with:
           version: npx --yes pnpm@12.21.0 exec changeset version
-          publish: npx --yes pnpm@12.21.0 exec changeset publish
+          publish: bash .github/publish.sh
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}

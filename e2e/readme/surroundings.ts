@@ -1,10 +1,10 @@
-/** What stands around the programs of a README. */
+/** The code that an example takes for granted. */
 interface Surroundings {
   /** Code between the imports and the program. */
   readonly before?: string;
-  /** Code behind the program. */
+  /** Code after the program. */
   readonly after?: string;
-  /** Why the program is checked for its types and not run. */
+  /** Why the program is only type-checked. */
   readonly notRun?: string;
 }
 
@@ -22,8 +22,51 @@ const stopPd = `pd.close();\n${stop}`;
 
 const fragment = 'it belongs into a program with parts of its own';
 
-/** By program: the README and the number of the program in it. */
-export const surroundings: Readonly<Record<string, Surroundings>> = {
+/** The address that examples connect to. It is replaced with the address of a cluster that the test starts. */
+export const defaultAddress = "'127.0.0.1:2379'";
+
+/** Returns the surroundings of a program. `directive` is the text of the `<!-- example: … -->` comment before it. */
+export function surroundingsOf(name: string, directive: string | undefined, source: string): Surroundings {
+  if (directive?.startsWith('not run, ')) return { notRun: directive.slice('not run, '.length) };
+  if (directive !== undefined) {
+    const named = byDirective[directive];
+    if (named === undefined) throw new Error(`${name}: unknown example directive "${directive}"`);
+    return named;
+  }
+  if (byProgram[name] !== undefined) return byProgram[name];
+  if (!source.includes(defaultAddress)) return {};
+  if (source.includes('createEtcdClient')) return { before: etcdCluster, after: stop };
+  return { before: cluster(), after: stop };
+}
+
+const etcdCluster = `
+import { createEtcdCluster as createCluster } from '@tikv-client/etcd-raft';
+const aCluster = await createCluster({ members: 1 });
+const pdAddress = aCluster.endpoints[0]!;`;
+
+/** Surroundings that a page selects with `<!-- example: NAME -->`. */
+const byDirective: Readonly<Record<string, Surroundings>> = {
+  client: {
+    before: `${cluster()}
+import { createTikvClient as connect } from 'tikv-client';
+const client = await connect({ pd: [pdAddress] });`,
+    after: `await client.close();\n${stop}`,
+  },
+  'keyspace shop': {
+    before: `${cluster("apiVersion: 'v2'")}
+await fetch('http://' + pdAddress + '/pd/api/v2/keyspaces', { method: 'POST', body: JSON.stringify({ name: 'shop' }) });`,
+    after: stop,
+  },
+  etcd: {
+    before: `${etcdCluster}
+import { createEtcdClient as connect } from '@tikv-client/etcd-client';
+const etcd = connect({ endpoints: [pdAddress] });`,
+    after: `etcd.close();\n${stop}`,
+  },
+};
+
+/** Surroundings of single programs, by page and number on the page. */
+const byProgram: Readonly<Record<string, Surroundings>> = {
   'docs/guides/testing.md 1': { notRun: fragment },
   'packages/engine/README.md 2': {
     before:
@@ -35,9 +78,6 @@ export const surroundings: Readonly<Record<string, Surroundings>> = {
 import { createMemoryEngine } from '@tikv-client/engine';
 const onDisk = createMemoryEngine();`,
   },
-  'packages/errors/README.md 1': { before: cluster(), after: stop },
-  'packages/pd-client/README.md 1': { before: cluster(), after: stop },
-  'packages/rawkv/README.md 1': { before: cluster(), after: stop },
   'packages/region-cache/README.md 1': { before: `${placementDriver}\nconst pdClient = pd;`, after: stopPd },
   'packages/region-request/README.md 1': {
     before: `${placementDriver}
@@ -53,7 +93,6 @@ import { createStoreRpc } from '@tikv-client/rpc';
 const rpc = createStoreRpc();`,
     after: `rpc.close();\ncache.close();\n${stopPd}`,
   },
-  'packages/resource-control/README.md 1': { before: cluster(), after: stop },
   'packages/simulator/README.md 1': {
     before: `
 import type { World } from '@tikv-client/simulator';
@@ -65,17 +104,9 @@ const workload = async (_world: World): Promise<void> => {};`,
     notRun: fragment,
   },
   'packages/test-harness/README.md 4': { notRun: 'it needs a server for SQL' },
-  'packages/test-harness/README.md 1': { before: cluster(), after: stop },
-  'packages/tikv-client/README.md 1': { before: cluster(), after: stop },
   'packages/tikv-client/README.md 2': {
     before: `${cluster("apiVersion: 'v2'")}
 await fetch('http://' + pdAddress + '/pd/api/v2/keyspaces', { method: 'POST', body: JSON.stringify({ name: 'shop' }) });`,
     after: stop,
   },
-  'packages/tikv-client/README.md 3': { before: cluster(), after: stop },
-  'packages/tikv-client/README.md 4': { before: cluster(), after: stop },
-  'packages/tikv-client/README.md 5': { before: cluster(), after: stop },
-  'packages/tikv-client/README.md 6': { before: cluster(), after: stop },
-  'packages/txnkv/README.md 1': { before: cluster(), after: stop },
-  'packages/txnkv/README.md 2': { before: cluster(), after: stop },
 };

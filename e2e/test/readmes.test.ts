@@ -15,7 +15,7 @@ afterEach(() => {
   console.log = log;
 });
 
-/** What stands behind a line that prints is what it prints, unless it is a remark: several words in lower case or brackets. */
+/** A comment after `console.log` is the expected output, unless it is a remark: several words, starting in lower case or with `(`. */
 function expectPromised(promised: readonly string[], output: readonly string[]): void {
   for (const text of promised.filter((comment) => !/^[a-z(].* /.test(comment))) expect(output).toContain(text);
 }

@@ -5,6 +5,7 @@ import { checkCitations } from './rules/citations.js';
 import { checkCycles } from './rules/cycles.js';
 import { checkFloors } from './rules/floors.js';
 import { checkLayering } from './rules/layering.js';
+import { checkLinks } from './rules/links.js';
 import { checkStructure } from './rules/structure.js';
 import { checkText } from './rules/text.js';
 import { parse } from './source-facts.js';
@@ -21,6 +22,7 @@ export function tidy(repository: Repository): Problem[] {
     ...checkFloors(repository, sources),
     ...checkStructure(repository),
     ...checkText(repository),
+    ...checkLinks(repository),
     ...checkCitations(repository),
     ...sources.flatMap(checkBans),
   ];
