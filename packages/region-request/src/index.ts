@@ -4,7 +4,8 @@ export type { ReadResponse, RegionRequest, RegionResponse, Regroup, RequestFor }
 export { areInterceptors, interceptorsWanted } from './interceptors/intercepted.js';
 export type { RpcInterceptor } from './interceptors/intercepted.js';
 export type { RequestCodec } from './codec/request-codec.js';
-export type { RpcCall, RpcTarget } from './interceptors/rpc-call.js';
+export type { Admission } from './interceptors/admission.js';
+export type { Permit, RpcCall, RpcTarget } from './interceptors/rpc-call.js';
 export { metricPrefix } from './interceptors/metrics.js';
 export { observeGauges } from './interceptors/observed-gauges.js';
 export type { GaugeSources } from './interceptors/observed-gauges.js';

@@ -17,8 +17,10 @@ import { sendVerdict } from './decide/send-failure.js';
 import { learnFromAnswer, settleRegionError } from './effects.js';
 import { leaderWay, wayTo } from './context.js';
 import { startIntercepted } from './interceptors/intercepted.js';
+import { waitForPermit } from './interceptors/admission.js';
 import type { Abandonment } from './interceptors/interceptor-wait.js';
 import { rpcTarget } from './interceptors/rpc-call.js';
+import type { Permit } from './interceptors/rpc-call.js';
 import { LeaderWatch } from './leader-watch.js';
 import { cachedRegion, lookedUpRegion } from './lookup.js';
 import { newBackoffer } from './new-backoffer.js';
@@ -63,6 +65,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #watch: LeaderWatch | undefined;
   /** See `WatchedAttempt`. */
   #leftFor: bigint | undefined;
+  /** Of the next attempt, from when it starts to wait for admission until it is sent. */
+  #permit: Permit | undefined;
 
   constructor(
     parts: RequesterParts,
@@ -154,6 +158,17 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     values?.plan(region.valueBytes);
     let request = requestWith(this.#request, context, this.#attempt === 1, region, values?.count ?? 0);
     if (codec !== undefined) request = codec.mapRequest(this.#command, request);
+    const command = this.#command as Command<unknown, unknown>;
+    let permit = this.#permit;
+    this.#permit = undefined;
+    if (permit === undefined && this.#parts.admission !== undefined) {
+      const to = rpcTarget(region, target, options.zone);
+      permit = this.#parts.admission.admit({ target: to, command, request, attempt: this.#attempt });
+      if (permit?.granted !== undefined) {
+        this.#recover(this.#dispatchWhenGranted(region, target, permit));
+        return;
+      }
+    }
     this.#address = address;
     const forwardTo = proxy === undefined ? undefined : replica.store.address;
     const ends = waitsLonger ? this.#startWatch(region, replica.store.id) : signal;
@@ -168,9 +183,9 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       });
       return;
     }
-    const command = this.#command as Command<unknown, unknown>;
     const traffic = { sent: 0, received: 0 };
-    const call = { target: rpcTarget(region, target, options.zone), command, request, attempt: this.#attempt, traffic };
+    const to = rpcTarget(region, target, options.zone);
+    const call = { target: to, command, request, attempt: this.#attempt, traffic, permit };
     startIntercepted(
       this.#parts,
       call,
@@ -184,6 +199,17 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
         abandoned: (why, names, unheard) => this.#abandon(why, names, unheard),
       },
     );
+  }
+
+  /** The wait is not part of the attempt, which starts over once the permit is granted. */
+  async #dispatchWhenGranted(region: Region, target: Target, permit: Permit): Promise<void> {
+    this.#attempt -= 1;
+    this.#permit = permit;
+    await waitForPermit(this.#parts.waits, permit, this.#options, () =>
+      deadlineError(`${this.#operation}: waiting for request units`, this.#backoffer),
+    );
+    this.#options.onAdmissionWait?.();
+    this.#dispatch(region, target, this.#parts.clock.monotonic());
   }
 
   /** Returns the signal for the attempt. */
@@ -278,6 +304,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   /** The one exit: what a call comes to is told here, and only here. */
   #end(result: T | Regroup | undefined, failure: Failure | undefined): void {
     this.#parts.running.calls -= 1;
+    this.#permit?.cancel();
     if (this.#attempt > 1) this.#parts.onRetried?.(this.#attempt - 1);
     if (this.#options.staleRead === true) this.#parts.onStaleRead?.(this.#attempt === 1 && failure === undefined);
     if (failure === undefined) this.#resolve(result as T | Regroup);

@@ -7,6 +7,7 @@ import type { Region, RegionCache } from '@tikv-client/region-cache';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import { Contexts } from './context.js';
+import type { Admission } from './interceptors/admission.js';
 import type { RpcInterceptor } from './interceptors/intercepted.js';
 import { InterceptorWaits } from './interceptors/interceptor-wait.js';
 import { requestMetrics } from './interceptors/metrics.js';
@@ -29,6 +30,8 @@ export interface RegionRequesterDeps {
   readonly logger: Logger;
   /** Around every attempt, the first outermost. */
   readonly interceptors?: readonly RpcInterceptor[] | undefined;
+  /** Consulted before every attempt, and may delay it. */
+  readonly admission?: Admission | undefined;
   /** A span for every attempt. */
   readonly tracer?: Tracer | undefined;
   /** Durations of attempts and backoffs, region errors and retries. */
@@ -171,6 +174,7 @@ export function createRegionRequester(options: RegionRequesterOptions, deps: Reg
     options: resolved,
     contexts: new Contexts({ ...resolved, keyspaceId: codec?.keyspaceId }, resolved.attemptTimeoutMs),
     interceptors: layers.length === 0 ? undefined : chain(...layers),
+    admission: deps.admission,
     waits: new InterceptorWaits(clock, cache.closing),
   });
 }

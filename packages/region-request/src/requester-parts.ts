@@ -5,6 +5,7 @@ import type { StoreRpc } from '@tikv-client/rpc';
 import type { Clock, Random } from '@tikv-client/runtime';
 import type { ResolvedRegionRequesterOptions } from './options.js';
 import type { Contexts } from './context.js';
+import type { Admission } from './interceptors/admission.js';
 import type { RpcInterceptor } from './interceptors/intercepted.js';
 import type { InterceptorWaits } from './interceptors/interceptor-wait.js';
 import type { RequestCodec } from './codec/request-codec.js';
@@ -18,6 +19,7 @@ export interface RequesterParts {
   readonly options: ResolvedRegionRequesterOptions;
   readonly contexts: Contexts;
   readonly interceptors: RpcInterceptor | undefined;
+  readonly admission: Admission | undefined;
   readonly waits: InterceptorWaits;
   readonly codec: RequestCodec | undefined;
   readonly onRegionError: ((kind: RegionErrorKind, storeId: bigint) => void) | undefined;

@@ -62,6 +62,8 @@ export interface SendOptions extends RouteOptions {
    * at once, by what the region's values have been like; with `region` they are all asked for.
    */
   readonly items?: number | undefined;
+  /** Called when an attempt has waited for admission, before its request is built again. */
+  readonly onAdmissionWait?: (() => void) | undefined;
   /** Name of the operation in errors. @default the command's name */
   readonly operation?: string | undefined;
   /**

@@ -38,4 +38,14 @@ export interface RpcCall {
   readonly attempt: number;
   /** What the attempt takes: complete once `next` has settled. */
   readonly traffic?: Readonly<MessageBytes> | undefined;
+  /** Issued for this attempt by the requester's `admission`. */
+  readonly permit?: Permit | undefined;
+}
+
+/** The right to send one attempt: see `Admission`. */
+export interface Permit {
+  /** Resolves when the attempt may start, and rejects to fail the call. `undefined`: it may start immediately. */
+  readonly granted: Promise<void> | undefined;
+  /** Reports that the attempt will not be sent, before or after the permit was granted. Idempotent. */
+  cancel(): void;
 }

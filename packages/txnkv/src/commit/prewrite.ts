@@ -27,6 +27,8 @@ export interface PrewritePlan extends MutationPlan {
   /** Of the lock of a key: see `PrewriteBatch.lockTimes`. */
   readonly lockTime: (key: Uint8Array) => bigint | undefined;
   readonly life: Pick<CommitLife, 'onPrimary' | 'onForeignLocks'>;
+  /** The mode to send with once a request has waited for admission: see `windowRenewal`. */
+  readonly renewWindow?: ((mode: CommitMode) => CommitMode) | undefined;
 }
 
 /** What has been written, and what that means for the transaction. */
@@ -52,6 +54,8 @@ export class Prewrite {
   #unheard: Set<number> | undefined;
   /** Some mutations are certainly not written, and will not be: whatever became of the others, nothing is committed by that. */
   #isIncomplete = false;
+  /** Set once a request has waited for admission. */
+  #renewWindow: PrewritePlan['renewWindow'];
 
   constructor(components: ReadComponents, core: TransactionCore, plan: PrewritePlan) {
     this.#components = components;
@@ -92,6 +96,10 @@ export class Prewrite {
   }
 
   readonly #key = (index: number): Uint8Array => this.#plan.mutations[index]?.key ?? nothing;
+
+  readonly #onAdmissionWait = (): void => {
+    this.#renewWindow = this.#plan.renewWindow;
+  };
 
   async #sendBatch(indexes: readonly number[], target: BatchTarget): Promise<unknown> {
     if (this.#mode.kind === '1pc' && indexes.length < this.#plan.mutations.length) this.#leaveOnePhase(this.#mode);
@@ -135,13 +143,14 @@ export class Prewrite {
     return this.#components.requester.sendToRegion(
       commands.KvPrewrite,
       // Made for each attempt: a lock lives from when it is written, and a store may have been busy for longer than that.
-      () => this.#request(indexes, mode, txnSize),
+      () => this.#request(indexes, this.#renewWindow?.(mode) ?? mode, txnSize),
       {
         region,
         deadline,
         signal,
         backoffer,
         operation: 'prewrite',
+        onAdmissionWait: this.#onAdmissionWait,
         context: isRetryRequest ? retryContext : undefined,
         onUnheard: mode.kind === '2pc' ? undefined : onUnheard,
       },
