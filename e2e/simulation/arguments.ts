@@ -1,4 +1,6 @@
 import { parseArgs } from 'node:util';
+import { tikvVersions } from '@tikv-client/embedded-tikv';
+import type { TikvVersion } from '@tikv-client/embedded-tikv';
 import { scenarios } from './scenarios.js';
 import type { ScenarioName, ScenarioRow } from './scenarios.js';
 
@@ -6,10 +8,12 @@ const names = Object.keys(scenarios) as ScenarioName[];
 
 export const usage = `npm run simulate -- [--scenario ${names.join('|')}] [--from N] [--count N] [--bug NAME] [--histories FILE]   many seeds, from 0 and 100 of them
 npm run simulate -- [--scenario ${names.join('|')}] --seed N [--only FAULT,FAULT] [--bug NAME] [--report FILE]     one seed with its whole trace, or as a timeline in an HTML page
+--tikv-version ${tikvVersions.join('|')}   the version that raw and txn run on (default: main)
 ${names.map((name) => `bugs put into ${name} on purpose: ${scenarios[name].bugs.join(', ')}`).join('\n')}`;
 
 export interface SimulateArguments {
   readonly scenario: ScenarioName;
+  readonly tikvVersion: TikvVersion | undefined;
   readonly bug: string | undefined;
   readonly seeds: readonly number[];
   /** One seed, told event by event. */
@@ -31,6 +35,7 @@ export function readArguments(args: readonly string[]): SimulateArguments {
       scenario: { ...string, default: 'raw' },
       from: { ...string, default: '0' },
       count: { ...string, default: '100' },
+      'tikv-version': string,
       seed: string,
       only: string,
       bug: string,
@@ -41,19 +46,29 @@ export function readArguments(args: readonly string[]): SimulateArguments {
   const { bug, histories, report } = values;
   const scenario = names.find((name) => name === values.scenario);
   if (scenario === undefined) throw new RangeError(`there is no scenario ${values.scenario}`);
+  const tikvVersion = versionOf(scenario, values['tikv-version']);
   const { bugs }: ScenarioRow = scenarios[scenario];
   if (bug !== undefined && !bugs.includes(bug)) throw new RangeError(`there is no bug ${bug} of ${scenario}`);
   if (values.seed !== undefined) {
     const faults = values.only === '' ? [] : values.only?.split(',');
     const only = faults?.map((number) => wholeNumber('only', number));
     const seeds = [wholeNumber('seed', values.seed)];
-    return { scenario, bug, seeds, traced: report === undefined, only, histories, report };
+    return { scenario, tikvVersion, bug, seeds, traced: report === undefined, only, histories, report };
   }
   if (report !== undefined) throw new RangeError('--report shows one seed: it needs --seed');
   if (values.only !== undefined) throw new RangeError('--only names faults of one seed: it needs --seed');
   const from = wholeNumber('from', values.from);
   const seeds = Array.from({ length: wholeNumber('count', values.count) }, (_, at) => from + at);
-  return { scenario, bug, seeds, traced: false, only: undefined, histories, report };
+  return { scenario, tikvVersion, bug, seeds, traced: false, only: undefined, histories, report };
+}
+
+function versionOf(scenario: ScenarioName, text: string | undefined): TikvVersion | undefined {
+  if (text === undefined) return undefined;
+  if (scenario === 'etcd') throw new RangeError('--tikv-version does not apply to the scenario etcd');
+  const version = tikvVersions.find((name) => name === text);
+  if (version === undefined)
+    throw new RangeError(`--tikv-version must be one of ${tikvVersions.join(', ')}, got ${text}`);
+  return version;
 }
 
 function wholeNumber(name: string, text: string): number {

@@ -10,9 +10,9 @@ import type { ScenarioRow } from './scenarios.js';
 import { simulationTimeline } from './simulation-timeline.js';
 import { Totals } from './totals.js';
 
-const { scenario: name, bug, seeds, traced, only, histories, report } = argumentsOrUsage();
+const { scenario: name, tikvVersion, bug, seeds, traced, only, histories, report } = argumentsOrUsage();
 const { make }: ScenarioRow = scenarios[name];
-const replay = replayCommand(name, bug);
+const replay = replayCommand(name, bug, tikvVersion);
 const lines: string[] = [];
 const keep = (line: string): void => void lines.push(line);
 const onLine = report === undefined ? (traced ? (line: string): void => console.log(line) : undefined) : keep;
@@ -20,7 +20,7 @@ const totals = new Totals();
 const onHistory = (history: object): void => {
   if (histories !== undefined) appendFileSync(histories, `${JSON.stringify(history)}\n`);
 };
-const scenario = make({ bug, totals, onHistory });
+const scenario = make({ tikvVersion, bug, totals, onHistory });
 const started = performance.now();
 let failures = 0;
 let shrinkingMs = 0;
@@ -45,7 +45,11 @@ async function showNeededFaults(failed: SeedResult): Promise<number> {
   console.log(`looking for the faults that it takes among ${failed.played.length}, in at most 40 runs ...`);
   const isSame = (error: unknown, first: unknown): boolean =>
     error instanceof Error && first instanceof Error && error.name === first.name;
-  const { played, replay: command } = await shrinkSeed(failed, make({ bug }), { maxRuns: 40, replay, isSame });
+  const { played, replay: command } = await shrinkSeed(failed, make({ tikvVersion, bug }), {
+    maxRuns: 40,
+    replay,
+    isSame,
+  });
   console.log(`it takes ${played.length === 0 ? 'none' : played.length}:`);
   for (const { number, atMs, action } of played) console.log(`  ${number} at ${atMs} ms: ${JSON.stringify(action)}`);
   console.log(`with these alone: ${command}`);

@@ -54,6 +54,9 @@ describe(
       const other = ['--scenario', 'txn', '--bug', 'stale-region-reads'];
       expect(() => readArguments(other)).toThrow('there is no bug stale-region-reads of txn');
       expect(() => readArguments(['--scenario', 'both'])).toThrow('there is no scenario both');
+      expect(() => readArguments(['--tikv-version', '5.4'])).toThrow('must be one of 6.5, 7.1');
+      expect(() => readArguments(['--scenario', 'etcd', '--tikv-version', '7.5'])).toThrow('does not apply');
+      expect(readArguments(['--tikv-version', '7.5']).tikvVersion).toBe('7.5');
       expect(() => readArguments(['--from', '-1'])).toThrow(/--from/);
       expect(() => readArguments(['--nonsense'])).toThrow(/--nonsense/);
       expect(readArguments(['--scenario', 'txn', '--seed', '7'])).toMatchObject({ seeds: [7], traced: true });
