@@ -117,7 +117,10 @@ describe('client-go: integration_tests/lock_test.go', () => {
       await locker.rollback();
       await client.txn.backgroundIdle();
       const rollbacks = setup.requests<kvrpcpb.PessimisticRollbackRequest>('KVPessimisticRollback');
-      expect(rollbacks.filter(({ startVersion }) => startVersion === txn.startTs)).toMatchObject([{ keys: [] }]);
+      expect(rollbacks.filter(({ startVersion }) => startVersion === txn.startTs)).toMatchObject([
+        { keys: [expect.anything()] },
+        { keys: [] },
+      ]);
       expect(kinds(setup)).toEqual(['a pessimistic of k000', 'k100 put of k000', 'k200 put of k000']);
     }));
 

@@ -157,6 +157,12 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const values = this.#values;
     values?.plan(region.valueBytes);
     let request = requestWith(this.#request, context, this.#attempt === 1, region, values?.count ?? 0);
+    const held = this.#parts.gate?.(this.#command, request, { deadline, signal });
+    if (held !== undefined) {
+      this.#attempt -= 1;
+      this.#recover(held.then(() => this.#dispatch(region, target, this.#parts.clock.monotonic())));
+      return;
+    }
     if (codec !== undefined) request = codec.mapRequest(this.#command, request);
     const command = this.#command as Command<unknown, unknown>;
     let permit = this.#permit;

@@ -14,7 +14,7 @@ import { requestMetrics } from './interceptors/metrics.js';
 import type { ReadResponse, RegionRequest, RegionResponse, Regroup, RequestFor } from './region-message.js';
 import { RegionCall } from './region-call.js';
 import type { RequestCodec } from './codec/request-codec.js';
-import type { RequesterParts } from './requester-parts.js';
+import type { RequestGate, RequesterParts } from './requester-parts.js';
 import type { SendOptions } from './send-options.js';
 import { tracingInterceptor } from './interceptors/tracing.js';
 import type { RegionRequesterOptions } from './options.js';
@@ -63,6 +63,11 @@ export class RegionRequester {
         hear(kind, reason);
       },
     });
+  }
+
+  /** The same requester with `gate` in front of every attempt, in place of any other gate. */
+  gated(gate: RequestGate): RegionRequester {
+    return new RegionRequester({ ...this.#parts, gate });
   }
 
   get cache(): RegionCache {
@@ -166,6 +171,7 @@ export function createRegionRequester(options: RegionRequesterOptions, deps: Reg
     clock,
     random,
     codec,
+    gate: undefined,
     onRegionError: both(deps.onRegionError, metrics?.onRegionError),
     onBackoff: both(deps.onBackoff, metrics?.onBackoff),
     onRetried: metrics?.onRetried,

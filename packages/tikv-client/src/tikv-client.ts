@@ -41,12 +41,14 @@ import { callOptionNames, checkOptionNames } from './option-names.js';
 import { resolveTikvClientOptions } from './options.js';
 import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
 import { safeTsSource } from './safe-ts/safe-ts-source.js';
+import { rowStores } from './stores/row-stores.js';
 import { Telemetry } from './telemetry/telemetry.js';
 import { askApiVersion, settleApiVersion } from './server-config/api-version.js';
 import { systemHttpGet } from './server-config/http-get.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
 import { gcSafePoint } from './txn/gc-safe-point.js';
-import { demandSharedLocks } from './txn/shared-locks.js';
+import { ClusterFeatures } from './versions/cluster-features.js';
+import { isRecentBuild } from './versions/recent-build.js';
 
 export interface MinSafeTsOptions extends CallOptions {
   /** Only stores with this `zone` label count. @default all stores */
@@ -324,6 +326,12 @@ export class TikvClient {
       requester,
       requesterDeps: { ...requesterDeps, interceptors },
     });
+    const features = new ClusterFeatures({
+      stores: async (limits) => rowStores(this.pd, limits),
+      isRecentBuild: async (limits) => isRecentBuild(mode.requester, limits),
+      clock,
+      logger,
+    });
     const client = createTxnClient(
       {
         ...txn,
@@ -341,7 +349,9 @@ export class TikvClient {
         safePoint: gcSafePoint(this.pd, this.keyspace?.id),
         keyspace: this.keyspace,
         broadcastStatus: broadcastStatus(this.pd, this.#rpc),
-        demandSharedLocks: demandSharedLocks(this.pd),
+        demandSharedLocks: async (limits) => features.demand('sharedLocks', 'options.shared', limits),
+        demandPipelining: async (limits) => features.demand('pipelinedTransactions', 'beginPipelined', limits),
+        allowsFairLocks: async (limits) => features.has('fairLocks', limits),
         splitRegions: async (keys, limits) =>
           scatterRegions(this.pd, clock, (await splitRegionsAt(mode, keys, false, limits)).made, limits),
       },

@@ -174,7 +174,10 @@ describe('writers', () => {
     on.seen.length = 0;
     await write(on, locks, { pessimisticRegionResolve: true });
     expect(requests(on, 'KVPessimisticRollback')).toMatchObject([
+      { keys: [utf8('a')], forUpdateTs: 9n },
       { keys: [], forUpdateTs: 9n },
+      { keys: [utf8('b')], forUpdateTs: maxTs },
+      { keys: [utf8('p')], forUpdateTs: maxTs },
       { keys: [], forUpdateTs: maxTs },
     ]);
   });

@@ -3,11 +3,13 @@ import type { PdClient } from '@tikv-client/pd-client';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { BroadcastStatus } from '@tikv-client/txnkv';
 import { rowStores } from '../stores/row-stores.js';
+import { supportOf } from '../versions/feature-table.js';
 
 /** Tells every store how a transaction fares. Stores that do not hear of it ask when they have to. */
 export function broadcastStatus(pd: Pick<PdClient, 'getAllStores'>, rpc: Pick<StoreRpc, 'send'>): BroadcastStatus {
   return async ({ startTs, commitTs, minCommitTs, state }, { deadline, signal }) => {
-    const stores = await rowStores(pd, { deadline, signal });
+    const all = await rowStores(pd, { deadline, signal });
+    const stores = all.filter(({ version }) => supportOf('statusBroadcast', version) === 'yes');
     const rolledBack = commitTs === 0n && state !== 'ongoing';
     const status = { startTs, commitTs, minCommitTs, rolledBack, isCompleted: state === 'completed' };
     const tell = async (address: string): Promise<void> =>

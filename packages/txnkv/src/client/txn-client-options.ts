@@ -62,7 +62,7 @@ export interface TxnClientOptions {
   readonly onePhaseCommit?: boolean | undefined;
   /**
    * Pessimistic transactions that wait for a single key get its lock in turn, also when the key has changed meanwhile, instead of asking
-   * for it again. @default true
+   * for it again. Has no effect while a store is older than TiKV 7.1. @default true
    */
   readonly fairLocking?: boolean | undefined;
   /** Optimistic transactions of this client queue up on their keys before they prewrite. @default false */

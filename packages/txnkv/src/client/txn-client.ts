@@ -42,6 +42,7 @@ import { resolveLocks } from '../gc/resolve-locks.js';
 import type { HeldLock } from '../gc/scan-locks.js';
 import { heldLocks } from '../gc/scan-locks.js';
 import { RecentTimestamp } from '../timestamp/recent-timestamp.js';
+import { timestampGate } from '../timestamp/timestamp-gate.js';
 import type { KeyHistory } from '../request/mvcc-get-by-key.js';
 import type { ObserveWork } from '../request/observed-work.js';
 import { withRequestSettings } from '../request/request-settings.js';
@@ -77,6 +78,10 @@ export interface TxnClientDeps {
   readonly splitRegions?: SplitRegions | undefined;
   /** Throws where a store would not survive a request for shared locks; left out: all stores know them. */
   readonly demandSharedLocks?: ((limits: CallLimits) => Promise<void>) | undefined;
+  /** Throws where a store lacks pipelined transactions; left out: all stores have them. */
+  readonly demandPipelining?: ((limits: CallLimits) => Promise<void>) | undefined;
+  /** Whether all stores can take fair locks without losing updates; left out: they can. */
+  readonly allowsFairLocks?: ((limits: CallLimits) => Promise<boolean>) | undefined;
   /** What all keys of the requester live in, under API v2. */
   readonly keyspace?: TxnKeyspace | undefined;
   /** Stands around the calls of transactions and snapshots, and around what they do beyond single requests. */
@@ -94,6 +99,7 @@ export class TxnClient {
   readonly #components: CommitComponents;
   readonly #keyspace: TxnKeyspace | undefined;
   readonly #broadcast: BroadcastStatus | undefined;
+  readonly #stores: Pick<TxnClientDeps, 'demandPipelining' | 'allowsFairLocks'>;
   readonly #open: OpenTransactions;
   #closing: Promise<void> | undefined;
 
@@ -102,9 +108,12 @@ export class TxnClient {
     const settings = this.#options;
     this.#keyspace = deps.keyspace;
     this.#broadcast = deps.broadcastStatus;
-    const { requester, oracle, clock, random, logger, observe } = deps;
+    this.#stores = { demandPipelining: deps.demandPipelining, allowsFairLocks: deps.allowsFairLocks };
+    const { oracle, clock, random, logger, observe } = deps;
     const background = new BackgroundWork(settings.maxBackgroundTasks, logger);
     const timestamps = new RecentTimestamp(oracle, clock);
+    const gate = timestampGate({ requester: deps.requester, timestamps, clock, random, settings });
+    const requester = deps.requester.gated?.(gate) ?? deps.requester;
     const components = { requester, timestamps, clock, random, logger, background, settings, observe };
     this.#components = {
       ...components,
@@ -158,7 +167,7 @@ export class TxnClient {
 
   /**
    * Begins a transaction that may be larger than memory: its writes go to the stores while it goes on. It is optimistic, commits in two
-   * phases, and neither scans nor locks nor goes back to checkpoints.
+   * phases, and neither scans nor locks nor goes back to checkpoints. Needs TiKV 8.0 or later.
    */
   async beginPipelined(options?: BeginPipelinedOptions): Promise<PipelinedTransaction> {
     checkOptions(options, beginPipelinedNames);
@@ -171,6 +180,7 @@ export class TxnClient {
     const maxTxnAgeMs = Math.max(own.settings.maxTxnAgeMs, longestPipelinedMs);
     const trouble = new Trouble(own.clock);
     const components = { ...own, settings: { ...own.settings, maxTxnAgeMs }, broadcast: this.#broadcast, trouble };
+    await this.#stores.demandPipelining?.(limits);
     const startTs = await components.timestamps.fresh(limits);
     this.#demandOpen();
     const { clock, settings } = components;
@@ -199,7 +209,8 @@ export class TxnClient {
 
   /**
    * What became of any transaction, by its primary key and start timestamp: for those whose `commit` rejected with
-   * `UndeterminedError`, also in another process. Waits while its primary lock lives.
+   * `UndeterminedError`, also in another process. Waits while its primary lock lives. Rejects with `FutureTimestampError` for a
+   * `startTs` that PD has not issued.
    */
   async askOutcome(
     transaction: { readonly primary: Bytes; readonly startTs: bigint },
@@ -211,7 +222,9 @@ export class TxnClient {
     }
     const primary = toKey(transaction.primary, 'transaction.primary', this.#options.maxKeyBytes);
     const startTs = checkTimestamp('transaction.startTs', transaction.startTs);
-    return askOutcome(this.#components, { primary, startTs }, this.#limits(options));
+    const limits = this.#limits(options);
+    await this.#components.timestamps.demandIssued(startTs, limits);
+    return askOutcome(this.#components, { primary, startTs }, limits);
   }
 
   /**
@@ -326,12 +339,16 @@ export class TxnClient {
     trouble?: Trouble,
   ): Promise<Transaction> {
     this.#demandOpen();
-    const components = withRequestSettings(this.#noting(trouble), requests);
+    let components = withRequestSettings(this.#noting(trouble), requests);
     const startTs = given ?? (await components.timestamps.fresh(limits));
     let ageMs = 0;
     if (given !== undefined) {
       await checkReadTimestamp(components, given, limits);
       ageMs = Math.max(0, Number((components.timestamps.latest >> 18n) - (given >> 18n)));
+    }
+    const wantsFairLocks = mode === 'pessimistic' && components.settings.fairLocking;
+    if (wantsFairLocks && (await this.#stores.allowsFairLocks?.(limits)) === false) {
+      components = { ...components, settings: { ...components.settings, fairLocking: false } };
     }
     // Whoever closes the client rolls back those that have begun.
     this.#demandOpen();

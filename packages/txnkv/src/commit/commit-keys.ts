@@ -93,7 +93,8 @@ async function attemptPrimary(
     { key: primaryKey, deadline, signal, backoffer, operation: 'commit', decisive: true },
     ({ error }, region) => {
       const expired = error?.commitTsExpired;
-      if (expired !== undefined && Buffer.compare(expired.key, primaryKey) === 0) {
+      // The store names the first key of the request that demands a later timestamp, which need not be the primary.
+      if (expired !== undefined) {
         if (expired.minCommitTs - expired.attemptedCommitTs <= tooFarAhead) {
           return { demandedTs: expired.minCommitTs };
         }

@@ -89,8 +89,12 @@ export class LockCleaner {
     );
   }
 
-  /** Rolls back all pessimistic locks of a transaction in the region of the lock that are not newer than it. */
+  /**
+   * Rolls back the lock, and the other pessimistic locks of its transaction in its region that are not newer than it. The lock is named
+   * in a request of its own: TiKV before 7.6 reports success for a request without keys and does nothing.
+   */
   async rollbackPessimisticRegion(lock: kvrpcpb.LockInfo, clean: CleanRegions, context: ResolveContext): Promise<void> {
+    await this.rollbackPessimistic(lock, context);
     await this.#region(lock.lockVersion, lock.key, clean, 'rollback', context, async () =>
       this.#sendPessimisticRollback(lock, [], context),
     );

@@ -1,5 +1,6 @@
 import type { Backoffer } from '@tikv-client/backoff';
 import { backoffKinds } from '@tikv-client/backoff';
+import { DeadlineExceededError } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
 import type { Regroup } from '@tikv-client/region-request';
@@ -35,17 +36,21 @@ export async function lockBatch(
   let obstacle: Error | undefined;
   for (;;) {
     const askedAt = clock.monotonic();
-    const answer = await requester.sendToRegion(
-      commands.KvPessimisticLock,
-      // Made for each attempt: both the life of the lock and the wait for it count from now.
-      () => {
-        const now = clock.monotonic();
-        const waitMs = storeWaitMs(wish.wait, now, deadline - now, lifeMs);
-        return pessimisticLockRequest(core, targets, attempt, settings.managedLockTtlMs, waitMs);
-      },
-      { ...target, operation: 'lock keys' },
-      (response) => readPessimisticLocks(response, targets, wish, settings.redactKeys),
-    );
+    const answer = await requester
+      .sendToRegion(
+        commands.KvPessimisticLock,
+        // Made for each attempt: both the life of the lock and the wait for it count from now.
+        () => {
+          const now = clock.monotonic();
+          const waitMs = storeWaitMs(wish.wait, now, deadline - now, lifeMs);
+          return pessimisticLockRequest(core, targets, attempt, settings.managedLockTtlMs, waitMs);
+        },
+        { ...target, operation: 'lock keys' },
+        (response) => readPessimisticLocks(response, targets, wish, settings.redactKeys),
+      )
+      .catch((error: unknown) => {
+        throw naming(obstacle, error, clock.now());
+      });
     if (answer === regroup || Array.isArray(answer)) {
       trouble?.end(obstacle);
       return answer as readonly LockFinding[] | Regroup;
@@ -79,6 +84,13 @@ export async function lockBatch(
       await target.backoffer().backoffWithMax(backoffKinds.txnLockFast, ttlMs, obstacle);
     }
   }
+}
+
+/** A deadline that passes while the store waits for a known lock names that lock. */
+function naming(obstacle: Error | undefined, error: unknown, time: number): unknown {
+  if (obstacle === undefined || !(error instanceof DeadlineExceededError)) return error;
+  const attempts = [...error.attempts, { kind: backoffKinds.txnLockFast.name, reason: obstacle, time }];
+  return new DeadlineExceededError({ what: error.what, attempts });
 }
 
 function deadlineError(

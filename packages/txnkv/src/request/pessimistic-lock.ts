@@ -84,7 +84,6 @@ export function readPessimisticLocks(
     if (error.deadlock !== undefined) throw deadlockError(error.deadlock, isOurs(error.deadlock, targets), redact);
     throw keyErrorOf(error, redact);
   }
-  // A store that is too old for fair locks answers as for others.
   if (results.length > 0) return results.map((result) => fairFinding(result, wish));
   return targets.map((_, index): LockFinding => {
     const absent = notFounds[index];

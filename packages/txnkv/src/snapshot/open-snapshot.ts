@@ -1,4 +1,4 @@
-import { FutureTimestampError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
+import { InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { resolveCall } from '@tikv-client/runtime';
 import { callOptionNames, checkOptions } from '../arguments/call-options.js';
@@ -13,10 +13,13 @@ import { Snapshot } from './snapshot.js';
 export interface OpenSnapshotOptions extends SnapshotOptions, CallOptions {
   /**
    * The time to read at; left out: now. `2n ** 64n - 1n` reads the newest value of single keys, without a timestamp from the
-   * placement driver and without repeatability.
+   * placement driver and without repeatability. Only leaders serve such reads: options that choose other replicas have no effect.
    */
   readonly timestamp?: bigint | undefined;
-  /** Reads at this many milliseconds ago, by the newest timestamp that the client has seen and the time since. Not with `timestamp`. */
+  /**
+   * Reads at this many milliseconds ago by PD's time. The call waits for PD only if the client has received no timestamp within that
+   * time. Not with `timestamp`.
+   */
   readonly stalenessMs?: number | undefined;
   /**
    * Reads at the newest timestamp that the client has seen, if that is at most so many milliseconds old: spares the placement driver's
@@ -60,8 +63,23 @@ export async function openSnapshot(components: ReadComponents, options: OpenSnap
   if (timestamp !== undefined) await checkChosen(components, timestamp, options, limits);
   const readTs = timestamp ?? (await components.timestamps.fresh(limits));
   const { observe } = components;
-  if (observe !== undefined) return new ObservedSnapshot(components, readTs, options, observe);
-  return new Snapshot(components, readTs, options);
+  const reading = readTs === maxTs ? atLeaders(options) : options;
+  if (observe !== undefined) return new ObservedSnapshot(components, readTs, reading, observe);
+  return new Snapshot(components, readTs, reading);
+}
+
+/**
+ * The options without those that lead to other replicas. A follower can apply a one-phase commit before its leader does, so reads of
+ * the newest value that alternate between the two could go back in time.
+ */
+function atLeaders(options: SnapshotOptions): SnapshotOptions {
+  return {
+    ...options,
+    replicaRead: undefined,
+    busyThresholdMs: undefined,
+    replicaReadAdjuster: undefined,
+    attemptTimeoutMs: undefined,
+  };
 }
 
 /** The time that the options name. */
@@ -119,10 +137,7 @@ async function checkHasCome(components: ReadComponents, timestamp: bigint, limit
   if (checkTimestamp('timestamp', timestamp) > maxInt64) {
     throw new InvalidArgumentError('timestamp', `from 1 to ${maxInt64}, or ${maxTs}`, String(timestamp));
   }
-  if (timestamp > components.timestamps.latest) {
-    const now = await components.timestamps.fresh(limits);
-    if (timestamp > now) throw new FutureTimestampError(timestamp, now);
-  }
+  await components.timestamps.demandIssued(timestamp, limits);
 }
 
 function checkSnapshotOptions(options: OpenSnapshotOptions): void {

@@ -88,10 +88,13 @@ describe('client-go: oracle/oracles/pd_test.go', () => {
       extractPhysical((await clock.runUntil(recent.stale(agoMs, limits))) ?? 0n);
     const first = await stale(10_000);
     expect(Math.abs(first - (clock.now() - 10_000))).toBeLessThanOrEqual(5);
-    await clock.advance(60_000);
-    // The time since the timestamp came counts as well; nobody is asked again.
-    expect((await stale(10_000)) - first).toBe(60_000);
+    await clock.advance(4000);
+    // The time since the timestamp arrived counts too, as long as the result stays below that timestamp.
+    expect((await stale(10_000)) - first).toBe(4000);
     expect(asked()).toBe(1);
+    await clock.advance(56_000);
+    expect((await stale(10_000)) - first).toBe(60_005);
+    expect(asked()).toBe(2);
     for (const agoMs of [1e15, Number.MAX_VALUE, Infinity, -1, Number.NaN]) {
       await expect(recent.stale(agoMs, limits)).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
     }
@@ -110,6 +113,16 @@ describe('client-go: oracle/oracles/pd_test.go', () => {
       await asking;
     }
   });
+});
+
+test.each([0, 1, 30, 2000])('%d ms ago is never ahead of a PD whose physical time stands still', async (agoMs) => {
+  const clock = new SimulatedClock();
+  let issued = composeTimestamp(clock.now(), 0);
+  const recent = new RecentTimestamp({ getTimestamp: async () => Promise.resolve((issued += 1n)) }, clock);
+  for (let i = 0; i < 300; i += 1) {
+    expect(await recent.stale(agoMs, { deadline: Infinity })).toBeLessThanOrEqual(issued);
+    await clock.advance(10);
+  }
 });
 
 describe('whether a lock has expired', () => {

@@ -1,5 +1,5 @@
 import { composeTimestamp, extractPhysical } from '@tikv-client/codec';
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { FutureTimestampError, InvalidArgumentError } from '@tikv-client/errors';
 import type { Clock } from '@tikv-client/runtime';
 import type { TimestampOracle } from './timestamp-oracle.js';
 
@@ -83,17 +83,25 @@ export class RecentTimestamp {
   }
 
   /**
-   * The time of `agoMs` milliseconds ago, from the newest timestamp and the time since it came: never one that is yet to come.
-   * Throws `InvalidArgumentError` where there is no such time.
+   * The time of `agoMs` milliseconds ago, never above a timestamp that PD has issued. PD is asked only when the newest timestamp is
+   * older than that (see `within`). Throws `InvalidArgumentError` where there is no such time.
    */
   async stale(agoMs: number, limits: TimestampLimits): Promise<bigint> {
-    if (this.#latest === 0n) await this.fresh(limits);
-    const physical = extractPhysical(this.#latest);
-    if (!Number.isFinite(agoMs) || agoMs < 0 || agoMs >= physical) {
+    const isValid = Number.isFinite(agoMs) && agoMs >= 0;
+    const latest = await this.within(isValid ? agoMs : Infinity, limits);
+    const physical = extractPhysical(latest);
+    if (!isValid || agoMs >= physical) {
       throw new InvalidArgumentError('stalenessMs', `a number from 0 to ${physical}`, String(agoMs));
     }
-    const sinceMs = Math.max(0, this.#clock.monotonic() - this.#arrivedAt);
-    return composeTimestamp(Math.floor(physical + sinceMs - agoMs), 0);
+    // PD's physical time advances in steps, and stands still after a leader change: the local clock must not overtake it.
+    const backMs = agoMs - Math.max(0, this.#clock.monotonic() - this.#arrivedAt);
+    return backMs <= 0 ? latest : composeTimestamp(Math.floor(physical - backMs), 0);
+  }
+
+  /** Throws `FutureTimestampError` for a timestamp that PD has not reached. */
+  async demandIssued(timestamp: bigint, limits: TimestampLimits): Promise<void> {
+    const now = await this.notAhead(timestamp, limits);
+    if (now < timestamp) throw new FutureTimestampError(timestamp, now);
   }
 
   /** One that is good enough to tell whether a lock with this start and time to live has expired. */

@@ -12,7 +12,8 @@ export interface CommitWait {
   readonly timeoutMs: number;
 }
 
-type WaitComponents = RequestComponents & { readonly timestamps: RecentTimestamp };
+/** What waiting for a timestamp needs. */
+export type WaitComponents = RequestComponents & { readonly timestamps: RecentTimestamp };
 
 const noBudget = { maxSleepMs: 0, weighted: false };
 

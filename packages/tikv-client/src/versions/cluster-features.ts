@@ -1,0 +1,96 @@
+import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
+import type { metapb } from '@tikv-client/kvproto';
+import type { CallLimits, Clock, Logger } from '@tikv-client/runtime';
+import { waitWithin } from '@tikv-client/runtime';
+import type { FeatureName } from './feature-table.js';
+import { featureTable, supportOf } from './feature-table.js';
+
+type Store = Pick<metapb.Store, 'id' | 'version' | 'gitHash'>;
+
+/** What `ClusterFeatures` works with. */
+export interface ClusterFeaturesDeps {
+  /** All TiKV stores, including those that are down. */
+  readonly stores: (limits: CallLimits) => Promise<readonly Store[]>;
+  /** Whether the store that responds is a build of 9.0.0-beta.2 with every feature of the table. */
+  readonly isRecentBuild: (limits: CallLimits) => Promise<boolean>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/** How long a fallback goes on before the stores' versions are read again, in ms. */
+const rereadMs = 60_000;
+/** Time for one read of the versions, which concurrent calls share, in ms. */
+const readMs = 30_000;
+
+/**
+ * What all stores of a cluster can do. PD admits no store below the cluster's version, so a feature that all stores have is never
+ * checked again. A missing one is, so that a client outlives a rolling upgrade.
+ */
+export class ClusterFeatures {
+  readonly #deps: ClusterFeaturesDeps;
+  readonly #supported = new Set<FeatureName>();
+  #reading: { readonly stores: Promise<readonly Store[]>; readonly startedAt: number } | undefined;
+  #hasWarned = false;
+
+  constructor(deps: ClusterFeaturesDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether every store has the feature, for callers with a fallback. A negative result can be a minute old. */
+  async has(name: FeatureName, limits: CallLimits): Promise<boolean> {
+    if (this.#supported.has(name)) return true;
+    const late = (): Error => new DeadlineExceededError({ what: "reading the stores' versions" });
+    const stores = await waitWithin(this.#recentStores(), this.#deps.clock, limits, late);
+    return (await this.#lacking(name, stores, limits)) === undefined;
+  }
+
+  /** Throws `InvalidArgumentError` for `field`, naming a store, unless every store has the feature at this moment. */
+  async demand(name: FeatureName, field: string, limits: CallLimits): Promise<void> {
+    if (this.#supported.has(name)) return;
+    const store = await this.#lacking(name, await this.#deps.stores(limits), limits);
+    if (store === undefined) return;
+    const { title, since } = featureTable[name];
+    const builds =
+      supportOf(name, store.version) === 'dependsOnBuild'
+        ? ', or one build of 9.0.0-beta.2 from April 2026 or later'
+        : '';
+    const limit = `used only where all stores support ${title.toLowerCase()} (TiKV ${since.join('.')} or later${builds})`;
+    throw new InvalidArgumentError(field, limit, `store ${store.id} of version ${store.version}`);
+  }
+
+  #recentStores(): Promise<readonly Store[]> {
+    const now = this.#deps.clock.monotonic();
+    if (this.#reading !== undefined && now - this.#reading.startedAt < rereadMs) return this.#reading.stores;
+    const stores = this.#deps.stores({ deadline: now + readMs, signal: undefined });
+    this.#reading = { stores, startedAt: now };
+    // The waiting calls get the error, and the next call reads again.
+    stores.catch(() => (this.#reading = undefined));
+    return stores;
+  }
+
+  /** A store that lacks the feature, or cannot be shown to have it. */
+  async #lacking(name: FeatureName, stores: readonly Store[], limits: CallLimits): Promise<Store | undefined> {
+    this.#warnOfUnsupported(stores);
+    const older = stores.find(({ version }) => supportOf(name, version) === 'no');
+    if (older !== undefined) return older;
+    const unclear = stores.find(({ version }) => supportOf(name, version) === 'dependsOnBuild');
+    if (unclear !== undefined) {
+      // One store's response speaks for the others only if they run the same build.
+      const isOneBuild = stores.every(({ gitHash }) => gitHash === unclear.gitHash);
+      if (!isOneBuild || !(await this.#deps.isRecentBuild(limits))) return unclear;
+    }
+    if (stores.length > 0) this.#supported.add(name);
+    return undefined;
+  }
+
+  #warnOfUnsupported(stores: readonly Store[]): void {
+    const store = stores.find(({ version }) => supportOf('primaryCheck', version) === 'no');
+    if (store === undefined || this.#hasWarned) return;
+    this.#hasWarned = true;
+    const oldest = featureTable.primaryCheck.since.join('.');
+    this.#deps.logger.warn(`TiKV before ${oldest} is not supported: pessimistic transactions can lose atomicity`, {
+      storeId: store.id,
+      version: store.version,
+    });
+  }
+}
