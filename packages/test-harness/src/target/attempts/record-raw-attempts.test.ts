@@ -79,6 +79,13 @@ describe('what an attempt leaves in the history', () => {
       ['put k {"value":"1"} → info {}'],
     ],
     [
+      'put whose peer was removed stays open',
+      'RawPut',
+      put,
+      { regionError: { message: '', regionNotFound: { regionId: 2n } } },
+      ['put k {"value":"1"} → info {}'],
+    ],
+    [
       'put with an unknown region error stays open',
       'RawPut',
       put,

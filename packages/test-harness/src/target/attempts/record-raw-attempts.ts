@@ -16,7 +16,6 @@ interface Recording {
  */
 const refusals: ReadonlySet<string> = new Set([
   'notLeader',
-  'regionNotFound',
   'keyNotInRegion',
   'epochNotMatch',
   'serverIsBusy',
