@@ -1,6 +1,6 @@
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
-import { demoOptionsSchema, openClusterTarget, runDemo } from '../src/index.js';
+import { demoOptionsSchema, formatSummary, openClusterTarget, runDemo } from '../src/index.js';
 import type {
   AttemptInterceptor,
   DemoInput,
@@ -15,7 +15,7 @@ import { MemoryTxnStore } from './memory-txn-target.js';
 import type { TxnBug } from './memory-txn-target.js';
 
 /** Ways in which a store can be wrong. */
-type Bug = 'none' | 'loses a write' | 'reads old values' | 'cannot read back A';
+type Bug = 'none' | 'loses a write' | 'reads old values' | 'cannot read back A' | 'cannot clean up';
 
 /** A client on a map: each call is one attempt of a few simulated milliseconds, seen by the interceptors as on a real cluster. */
 function clientOn(
@@ -152,7 +152,9 @@ async function run(
     ...(truth ? { truth: (key) => transactions.truth(key) } : {}),
     split: () => clock.sleep(preparationMs),
     faults,
-    close: async () => undefined,
+    async close() {
+      if (bug === 'cannot clean up') throw new Error('deadline exceeded');
+    },
   };
   const options = demoOptionsSchema.parse({ mode: 'raw', records: 100, concurrency: 8, durationMs: 2000, ...input });
   const demo = runDemo(options, {
@@ -168,6 +170,14 @@ async function run(
 }
 
 describe('the main job', () => {
+  test('a failed clean-up is a warning that names the prefix, and the verdict stands', async () => {
+    const { result } = await run({ durationMs: 100, workloads: ['A'] }, 'cannot clean up');
+    expect(result).toMatchObject({ ok: true, failure: undefined });
+    expect(formatSummary(result)).toContain(
+      'warning: the clean-up failed, so keys may remain below test/ (Error: deadline exceeded)',
+    );
+  });
+
   test('all six workloads on a correct store: every invariant holds, faults are planned, performed and taken back', async () => {
     const { result, begun, undone, store } = await run({ durationMs: 500, workloads: letters });
     expect(result).toMatchObject({ ok: true, interrupted: false, failure: undefined });

@@ -7,6 +7,7 @@ import type { outputSettings } from '../config/settings.js';
 import { demoOptionsSchema, modesOf } from '../run/options.js';
 import type { DemoInput, DemoOptions } from '../run/options.js';
 import { registry } from '../run/registry.js';
+import { closeTarget } from '../run/run-demo.js';
 import type { Shard } from '../run/tests/order-jobs.js';
 import { selectTests } from '../run/tests/select-tests.js';
 import { idOfWorkload, workloadJob } from '../run/tests/workload-job.js';
@@ -82,7 +83,8 @@ export async function runWorkloads(
     const where = target.description;
     return await runAndReport({ jobs, shard, where, replay, scale: values['run.scale'], baseline }, config, io);
   } finally {
-    await target.close();
+    const warning = await closeTarget(target);
+    if (warning !== undefined) io.say(`warning: ${warning}`);
   }
 }
 

@@ -14,6 +14,7 @@ export const reportTemplate = `<!doctype html>
 <dl><% it.headline.figures.forEach(([value, of]) => { %><div><dt><%= value %></dt><dd><%= of %></dd></div><% }) %></dl>
 <% if (it.headline.stall) { %><p>Worst stall: <%= it.headline.stall %></p><% } %>
 <% if (it.result.failure) { %><p class="violated">Stopped: <%= it.result.failure %></p><% } %>
+<% if (it.result.cleanupFailure) { %><p class="unknown">Warning: <%= it.result.cleanupFailure %></p><% } %>
 <p class="about"><%= it.result.target %>, <%= it.result.seconds.toFixed(1) %> s<%= it.result.interrupted ? ', interrupted' : '' %>. Again: <code><%= it.result.replay %></code></p>
 </header>
 <% const broken = it.result.workloads.flatMap((row) => row.invariants.filter(({ result }) => result !== 'held').map((invariant) => ({ row, invariant }))); %>

@@ -35,6 +35,7 @@ export function formatSummary(result: DemoResult): string {
   if (errors !== '') lines.push(`failed calls: ${errors}`);
   if (lines.at(-1) !== '') lines.push('');
   if (result.failure !== undefined) lines.push(`stopped: ${result.failure}`);
+  if (result.cleanupFailure !== undefined) lines.push(`warning: ${result.cleanupFailure}`);
   if (result.interrupted) lines.push('interrupted: this is a partial summary');
   const { verdict, figures, stall } = headlineOf(result);
   lines.push(verdict, figures.map(([value, of]) => `${value} ${of}`).join(' · '));

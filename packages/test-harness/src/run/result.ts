@@ -64,6 +64,8 @@ export interface DemoResult {
   readonly replay: string;
   /** What kept the job from going on; absent where nothing did. */
   readonly failure?: string | undefined;
+  /** Why the clean-up failed, which may have left keys below the run's prefix. It does not affect `ok`. */
+  readonly cleanupFailure?: string | undefined;
   readonly seconds: number;
   readonly workloads: readonly WorkloadResult[];
 }

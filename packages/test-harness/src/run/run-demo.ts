@@ -70,12 +70,8 @@ export async function runDemo(options: DemoOptions, deps: DemoDeps): Promise<Dem
       wrongCall = error as Error;
     else if (!signal.aborted) failure = messageOf(error);
   }
-  try {
-    onStep?.(address === undefined ? 'stopping the cluster' : 'removing what was written');
-    await target?.close();
-  } catch (error) {
-    failure ??= `cleaning up: ${messageOf(error)}`;
-  }
+  onStep?.(address === undefined ? 'stopping the cluster' : 'removing what was written');
+  const cleanupFailure = target === undefined ? undefined : await closeTarget(target);
   if (wrongCall !== undefined) throw wrongCall;
   return demoResult({
     interrupted: signal.aborted,
@@ -84,9 +80,21 @@ export async function runDemo(options: DemoOptions, deps: DemoDeps): Promise<Dem
     settings: { ...options, modes: modesOf(options), apiVersion: apiVersionOf(options) },
     replay: deps.replay ?? replayCommand(options),
     failure,
+    cleanupFailure,
     seconds: (clock.monotonic() - startedAt) / 1000,
     workloads: results,
   });
+}
+
+/** Closes a target and returns a warning if that fails. The invariants were checked before, so the verdict stands. */
+export async function closeTarget(target: Target): Promise<string | undefined> {
+  try {
+    await target.close();
+    return undefined;
+  } catch (error) {
+    const prefix = Buffer.from(target.prefix).toString();
+    return `the clean-up failed, so keys may remain below ${prefix} (${messageOf(error)})`;
+  }
 }
 
 export function messageOf(error: unknown): string {
