@@ -22,6 +22,8 @@ interface Comparison {
   readonly otherWays?: { readonly ours: string; readonly theirs: string };
   /** It reads 100 keys: fewer calls make it warm. */
   readonly readsMany?: boolean;
+  /** Callers compete for locks. Measured at 64 in flight if that is among the settings; the goals are throughput and p99. */
+  readonly contended?: boolean;
 }
 
 const many = { cpuGoal: 0.6, readsMany: true };
@@ -44,6 +46,13 @@ const transactions: readonly Comparison[] = [
     cpuGoal: 1,
     otherWays: { ours: `${operation}-2pc`, theirs: `${operation}-1pc` },
   })),
+  {
+    operation: 'contention',
+    title: 'pessimistic update of 16 hot keys',
+    fill: fillTxn,
+    contended: true,
+    otherWays: { ours: 'contention-2pc', theirs: 'contention-1pc' },
+  },
 ];
 
 export const rawAndReads = benchOf(reads);
@@ -67,12 +76,12 @@ async function compare(
   comparison: Comparison,
   { seconds, rounds, inFlights, valueBytes = usualBytes }: Settings,
 ): Promise<void> {
-  const { operation, title, cpuGoal, p50Goal, otherWays, readsMany } = comparison;
+  const { operation, title, cpuGoal, p50Goal, otherWays, readsMany, contended } = comparison;
   const binary = buildGo('go');
   if (binary === undefined) {
     return say(`${title}: skipped, no Go tool chain here`);
   }
-  for (const inFlight of inFlights) {
+  for (const inFlight of contended === true && inFlights.includes(64) ? [64] : inFlights) {
     const cluster = await startCluster();
     try {
       const pd = pdOf(cluster);
@@ -93,6 +102,10 @@ async function compare(
       const results = await inRotation(contenders, rounds);
       printTable(`${title}, ${inFlight} in flight`, results);
       const [own, theirs, twoPhases, theirShorterWays] = results as [Result, Result, Result?, Result?];
+      if (contended === true) {
+        for (const rival of [theirs, theirShorterWays]) if (rival !== undefined) sayContention(own, rival);
+        continue;
+      }
       const cpu = ratio(own.clientMicros, theirs.clientMicros) + goal(inFlight === 64 ? cpuGoal : undefined);
       const p50 = ratio(own.p50, theirs.p50) + goal(inFlight === 1 ? p50Goal : undefined);
       say(`client CPU ${cpu}, server CPU ${ratio(own.serverMicros, theirs.serverMicros)}, p50 ${p50}`);
@@ -107,6 +120,11 @@ async function compare(
       await cluster.stop();
     }
   }
+}
+
+function sayContention(own: Result, rival: Result): void {
+  const throughput = ratio(own.operationsPerSecond, rival.operationsPerSecond);
+  say(`against ${rival.name}: throughput ${throughput} (goal ≥ 1), p99 ${ratio(own.p99, rival.p99)}${goal(1)}`);
 }
 
 function goal(limit: number | undefined): string {

@@ -12,6 +12,8 @@ export interface Load {
 
 /** Keys of one scan or batch get. */
 const many = 100;
+/** Keys that all workers of the contention load compete for. */
+const hotKeys = 16;
 const twoPhases: BeginOptions = { onePhaseCommit: false, asyncCommit: false };
 
 /** What can be measured, by the names that the load generators take. */
@@ -76,6 +78,8 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
     'txn-10': (client, load) => transactions(client, load, 10),
     'txn-1-2pc': (client, load) => transactions(client, load, 1, twoPhases),
     'txn-10-2pc': (client, load) => transactions(client, load, 10, twoPhases),
+    contention: (client, load) => contention(client, load),
+    'contention-2pc': (client, load) => contention(client, load, twoPhases),
   };
 
 /** Every worker walks through keys of its own, so that none meets another's locks. */
@@ -95,6 +99,18 @@ function transactions(
       next[worker] = (slot + 1) % slots;
       txn.put(names[slot * inFlight + worker] as Buffer, value);
     }
+    await txn.commit();
+  };
+}
+
+/** Locks and reads one hot key in a pessimistic transaction, writes it and commits. */
+function contention(client: TikvClient, { value }: Load, options?: BeginOptions): Operation {
+  const names = Array.from({ length: hotKeys }, (_, index) => txnKey(index));
+  return async () => {
+    const txn = await client.begin({ ...options, mode: 'pessimistic' });
+    const key = anyOf(names);
+    await txn.getForUpdate(key);
+    txn.put(key, value);
     await txn.commit();
   };
 }
