@@ -1,7 +1,6 @@
-import { randomUUID } from 'node:crypto';
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedCluster, EmbeddedClusterOptions } from '@tikv-client/embedded-tikv';
-import { systemClock } from '@tikv-client/runtime';
+import { systemClock, systemRandom } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient, TikvClientDeps, TikvClientOptions } from 'tikv-client';
 import { onTestFinished } from 'vitest';
@@ -162,7 +161,7 @@ export class ClusterUnderTest {
 
 /** Short enough for a keyspace name, which PD limits to 20 characters. */
 function uniqueName(): string {
-  return `case${randomUUID().slice(0, 8)}`;
+  return `case${systemRandom.below(2 ** 32).toString(36)}`;
 }
 
 async function startEmbedded(options: EmbeddedClusterOptions): Promise<Servers> {

@@ -25,6 +25,7 @@ import { runLargeValues } from './tikv/large-values.js';
 import { runPorcupine } from './porcupine/run-porcupine.js';
 import { runRaft, runRaftRandom } from './raft/jobs.js';
 import { runPipelinedImport } from './tikv/txn/pipelined-import.js';
+import { runRealCases, runRealDemo, runRealScenarios } from './tikv/real/real-lane.js';
 import { runSoak } from './tikv/txn/soak.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
@@ -44,10 +45,15 @@ export interface Job {
 
 /** Other people's programs that keep their state in etcd. */
 const onEtcd = { long: true, group: 'etcd-programs' };
+/** Real TiKV and PD processes, from the folder that `TIKV_BIN` names. */
+const onRealTikv = { group: 'real-tikv' };
 
 export const jobs: readonly Job[] = [
   { name: 'mixed', about: 'client-go and ours on the same keys', run: runMixed },
   { name: 'mixed-bank', about: 'client-go and ours in one bank', run: runMixedBank },
+  { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },
+  { name: 'real-tikv-tests', about: 'regression tests on a real TiKV', ...onRealTikv, run: runRealScenarios },
+  { name: 'real-tikv-demo', about: 'the demo on a real TiKV, one store killed', ...onRealTikv, run: runRealDemo },
   { name: 'etcd', about: 'etcdctl and clientv3, beside etcd', run: () => runEtcd(1) },
   { name: 'etcd-3', about: 'the same on three members, the leader killed', run: () => runEtcd(3) },
   { name: 'etcd3', about: 'the npm client etcd3, beside etcd', run: runEtcd3 },

@@ -1,14 +1,12 @@
 // Runs strangers' clients against our servers: `npm run peers [name…] [--long]`.
 import Table from 'cli-table3';
-import { join } from 'node:path';
-import { listProblems, loadCases } from './tikv/raw/case-list.js';
+import { loadCaseLists, selected } from './tikv/case-lists.js';
 import { peers } from './tikv/peers.js';
 import type { PeerResult } from './runner/peer-result.js';
 import { runPeer } from './tikv/raw/run-raw-peer.js';
 import { runTxnPeer } from './tikv/txn/run-txn-peer.js';
-import { loadTxnCases, txnListProblems } from './tikv/txn/txn-case-list.js';
 import { jobs } from './jobs.js';
-import { peersFolder, PeerUnavailable } from './runner/toolchains.js';
+import { PeerUnavailable } from './runner/toolchains.js';
 import { closingLine } from '../../closing-line.js';
 
 if (process.argv.includes('--help')) {
@@ -18,7 +16,7 @@ if (process.argv.includes('--help')) {
   const groups = [...new Set(grouped.map(({ group }) => group!))].map((name) => ({
     name,
     about: `all of ${grouped.flatMap((job) => (job.group === name ? job.name : [])).join(', ')}`,
-    long: true,
+    long: grouped.every((job) => job.group !== name || job.long === true),
   }));
   const rows = [...peers, ...jobs, ...groups].map(
     ({ name, about, ...job }) => `  ${`${name}${'long' in job && job.long === true ? ' *' : ''}`.padEnd(20)}${about}`,
@@ -40,21 +38,15 @@ if (unknown.length > 0) {
 const wanted = ({ name, group, long: isLong }: { name: string; group?: string; long?: boolean }): boolean =>
   asked.includes(name) || (group !== undefined && asked.includes(group)) || (asked.length === 0 && isLong !== true);
 
-const raw = loadCases(join(peersFolder, 'cases/raw'));
-const txn = loadTxnCases(join(peersFolder, 'cases/txn'));
-const problems = [...listProblems(raw), ...txnListProblems(txn)];
-if (problems.length > 0) throw new Error(`the case lists are wrong:\n${problems.join('\n')}`);
+const { raw, txn } = loadCaseLists();
 for (const [name, { cases, rules }] of Object.entries({ raw, transaction: txn }))
   process.stdout.write(`${cases.length} ${name} cases, ${Object.keys(rules).length} rules\n`);
-const only = process.env['PEERS_CASES'];
-const chosen = <Case extends { readonly id: string }>(cases: readonly Case[]): readonly Case[] =>
-  only === undefined ? cases : cases.filter(({ id }) => id.startsWith(only));
 
 const results: PeerResult[] = [];
 for (const peer of peers) {
   if (!wanted(peer)) continue;
   const run = (): Promise<PeerResult> =>
-    peer.list === 'raw' ? runPeer(peer, chosen(raw.cases)) : runTxnPeer(peer, chosen(txn.cases));
+    peer.list === 'raw' ? runPeer(peer, selected(raw.cases)) : runTxnPeer(peer, selected(txn.cases));
   results.push(await attempt(peer.name, peer.about, run));
 }
 for (const job of jobs)

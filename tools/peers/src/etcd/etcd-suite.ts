@@ -3,7 +3,7 @@ import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rm
 import { join } from 'node:path';
 import type { PeerResult } from '../runner/peer-result.js';
 import { buildEtcd, cacheFolder, peersFolder, PeerUnavailable } from '../runner/toolchains.js';
-import { endGroup } from './end-group.js';
+import { endGroup } from '../runner/end-group.js';
 import { ourProgram } from './our-program.js';
 
 const version = '3.7.1';

@@ -25,6 +25,11 @@ export interface PeerResult {
   readonly seconds: number;
 }
 
+/** The result of a case list, with the verdicts that it counts. */
+export interface CasesResult extends PeerResult {
+  readonly verdicts: readonly Verdict[];
+}
+
 /** Adds the verdicts on one peer up. */
 export function summary(
   { name, about }: Pick<PeerResult, 'name' | 'about'>,

@@ -5,7 +5,7 @@ import { summary } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
 import { buildEtcd, installFromConda } from '../../runner/toolchains.js';
 import { EtcdServers } from '../etcd-servers.js';
-import { eventually } from '../programs/eventually.js';
+import { eventually } from '../../runner/eventually.js';
 import { takeOver } from '../programs/take-over.js';
 import { KubeApi } from './kube-api.js';
 

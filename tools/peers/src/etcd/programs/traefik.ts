@@ -6,7 +6,7 @@ import { freePorts } from '@tikv-client/simulator';
 import type { PeerResult } from '../../runner/peer-result.js';
 import { installFromConda } from '../../runner/toolchains.js';
 import { Daemon } from './daemon.js';
-import { eventually } from './eventually.js';
+import { eventually } from '../../runner/eventually.js';
 import { runProgram } from './run-program.js';
 import type { ProgramSurroundings, RunningProgram } from './run-program.js';
 

@@ -1,6 +1,6 @@
 import { keyBytes, prefixOf, wireStep } from './case-list.js';
 import type { Case, Step } from './case-list.js';
-import type { Cluster } from '../cluster.js';
+import type { CaseCluster } from '../case-cluster.js';
 import type { Verdict } from '../../runner/peer-result.js';
 import type { Reply } from '../../runner/driver.js';
 import { mismatch } from './compare.js';
@@ -10,7 +10,7 @@ const untilLimitMs = 10_000;
 
 export interface RawArena {
   readonly driver: Driver;
-  readonly cluster: Cluster;
+  readonly cluster: CaseCluster;
   /** How region borders name a key. */
   readonly border: (key: Uint8Array) => Uint8Array;
   /** What the store puts before every key. */
@@ -40,10 +40,7 @@ async function runStep(step: Step, prefix: string, arena: RawArena): Promise<str
   const { driver, cluster, border, keyspace } = arena;
   switch (step.op) {
     case 'split':
-      for (const key of step.keys ?? []) {
-        const at = Buffer.from(border(keyBytes(key, prefix)));
-        await cluster.admin('split', { key: at.toString('hex') });
-      }
+      for (const key of step.keys ?? []) await cluster.split(border(keyBytes(key, prefix)));
       return undefined;
     case 'parallel': {
       const problems = await Promise.all((step.steps ?? []).map((inner) => runStep(inner, prefix, arena)));

@@ -1,25 +1,28 @@
 import { createKeyspaceCodec } from '@tikv-client/codec';
 import type { Case } from './case-list.js';
-import { Cluster } from '../cluster.js';
+import { startEmbeddedCaseCluster } from '../case-cluster.js';
 import { Driver } from '../../runner/driver.js';
-import { apiFlags } from '../peers.js';
 import type { Peer } from '../peers.js';
 import { knownDefects, summary } from '../../runner/peer-result.js';
-import type { PeerResult, Verdict } from '../../runner/peer-result.js';
+import type { CasesResult, Verdict } from '../../runner/peer-result.js';
 import { runCase } from './run-cases.js';
 
 /** Raw cases that say something else under API v2: case to reason. */
 const notUnderV2 = { 'get/key-of-8192-bytes': 'under API v2 the prefix counts as part of the key' };
 
 /** Runs the whole raw case list with one client, on each cluster it is for. Under API v2 the cases are those of a store with TTL. */
-export async function runPeer(peer: Peer, cases: readonly Case[]): Promise<PeerResult> {
+export async function runPeer(
+  peer: Peer,
+  cases: readonly Case[],
+  startCluster = startEmbeddedCaseCluster,
+): Promise<CasesResult> {
   const commandFor = peer.prepare();
   const known = knownDefects(peer.name);
   const verdicts: Verdict[] = [];
   let version = '-';
   for (const api of peer.apis) {
     const defects = api === 'v2' ? { ...known, ...notUnderV2 } : known;
-    const cluster = await Cluster.start(['--stores', '3', '--regions', '4', ...apiFlags(api)]);
+    const cluster = await startCluster(api);
     const codec = createKeyspaceCodec({ apiVersion: api, mode: 'raw' });
     const border = (key: Uint8Array): Uint8Array => codec.encodeRegionKey(key);
     try {
@@ -32,10 +35,10 @@ export async function runPeer(peer: Peer, cases: readonly Case[]): Promise<PeerR
       } finally {
         await driver.close();
       }
-      verdicts.push(cluster.disconnections.verdict(`${api}: no client is disconnected`));
+      verdicts.push(cluster.finalVerdict());
     } finally {
       await cluster.stop();
     }
   }
-  return summary(peer, version, verdicts);
+  return { ...summary(peer, version, verdicts), verdicts };
 }

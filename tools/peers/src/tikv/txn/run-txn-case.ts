@@ -1,7 +1,7 @@
 import type { KeyspaceCodec } from '@tikv-client/codec';
 import { keyBytes, prefixOf, wireStep } from '../raw/case-list.js';
 import type { Case, Expectation } from '../raw/case-list.js';
-import type { Cluster } from '../cluster.js';
+import type { CaseCluster } from '../case-cluster.js';
 import { mismatch } from '../raw/compare.js';
 import { Driver } from '../../runner/driver.js';
 import type { DriverCommand, Reply } from '../../runner/driver.js';
@@ -35,7 +35,7 @@ export class Client {
 }
 
 export interface Arena {
-  readonly cluster: Cluster;
+  readonly cluster: CaseCluster;
   /** How this cluster's region borders name transaction keys. */
   readonly codec: KeyspaceCodec;
   readonly client: Client;
@@ -90,11 +90,11 @@ class CaseRun {
     const { op, expect } = step;
     switch (op) {
       case 'split':
-        for (const key of step.keys ?? [])
-          await this.arena.cluster.admin('split', { key: this.border(keyBytes(key, this.prefix)) });
+        for (const key of step.keys ?? []) await this.arena.cluster.split(this.border(keyBytes(key, this.prefix)));
         return undefined;
       case 'transferLeader':
-        return this.transferLeader(keyBytes(step.key ?? '', this.prefix));
+        await this.arena.cluster.moveLeader(this.border(keyBytes(step.key ?? '', this.prefix)));
+        return undefined;
       case 'sleep':
         await pause(step.ms ?? 0);
         return undefined;
@@ -176,27 +176,9 @@ class CaseRun {
     return undefined;
   }
 
-  private border(key: Uint8Array): string {
-    return Buffer.from(this.arena.codec.encodeRegionKey(key)).toString('hex');
+  private border(key: Uint8Array): Uint8Array {
+    return this.arena.codec.encodeRegionKey(key);
   }
-
-  private async transferLeader(key: Uint8Array): Promise<string | undefined> {
-    const at = this.border(key);
-    const { result } = (await this.arena.cluster.regions()) as { result: readonly RegionRow[] };
-    const region = result.find(({ startKey, endKey }) => startKey <= at && (endKey === '' || at < endKey));
-    const store = region?.storeIds.find((id) => id !== region.leaderStoreId);
-    if (region === undefined || store === undefined) return 'no store to transfer the leader to';
-    await this.arena.cluster.admin('transfer-leader', { region_id: region.id, store_id: store });
-    return undefined;
-  }
-}
-
-interface RegionRow {
-  readonly id: number;
-  readonly startKey: string;
-  readonly endKey: string;
-  readonly leaderStoreId?: number;
-  readonly storeIds: readonly number[];
 }
 
 /** Locks are looked at, and timestamps drawn, by the other client, so that every client can be tested with them. */

@@ -1,9 +1,9 @@
 import { createKeyspaceCodec } from '@tikv-client/codec';
-import { Cluster } from '../cluster.js';
-import { apiFlags, peers } from '../peers.js';
+import { startEmbeddedCaseCluster } from '../case-cluster.js';
+import { peers } from '../peers.js';
 import type { Peer } from '../peers.js';
 import { knownDefects, summary } from '../../runner/peer-result.js';
-import type { PeerResult, Verdict } from '../../runner/peer-result.js';
+import type { CasesResult, Verdict } from '../../runner/peer-result.js';
 import { PeerUnavailable } from '../../runner/toolchains.js';
 import { Client, runTxnCase } from './run-txn-case.js';
 import { sendsCommands } from './txn-case-list.js';
@@ -13,7 +13,11 @@ import type { TxnCase } from './txn-case-list.js';
 const verbose = process.env['PEERS_VERBOSE'] === '1';
 
 /** Runs the transaction cases with one client. Beside it stands client-go as the other client, which leaves locks and looks at them. */
-export async function runTxnPeer(peer: Peer, all: readonly TxnCase[]): Promise<PeerResult> {
+export async function runTxnPeer(
+  peer: Peer,
+  all: readonly TxnCase[],
+  startCluster = startEmbeddedCaseCluster,
+): Promise<CasesResult> {
   const cases = peer.commands === true ? all : all.filter((one) => !sendsCommands(one));
   const commandFor = peer.prepare();
   const otherFor = otherClient();
@@ -21,7 +25,7 @@ export async function runTxnPeer(peer: Peer, all: readonly TxnCase[]): Promise<P
   const verdicts: Verdict[] = [];
   let version = '-';
   for (const api of peer.apis) {
-    const cluster = await Cluster.start(['--stores', '3', '--regions', '4', ...apiFlags(api)]);
+    const cluster = await startCluster(api);
     const clients: Client[] = [];
     try {
       const client = await Client.start(commandFor(cluster.pd, api));
@@ -39,13 +43,13 @@ export async function runTxnPeer(peer: Peer, all: readonly TxnCase[]): Promise<P
             `${peer.name} ${testCase.id}: ${verdict.outcome}, ${Date.now() - begin} ms ${verdict.outcome === 'failed' ? verdict.detail : ''}\n`,
           );
       }
-      verdicts.push(cluster.disconnections.verdict(`${api}: no client is disconnected`));
+      verdicts.push(cluster.finalVerdict());
     } finally {
       for (const { driver } of clients) await driver.close();
       await cluster.stop();
     }
   }
-  return summary(peer, version, verdicts);
+  return { ...summary(peer, version, verdicts), verdicts };
 }
 
 function otherClient(): ReturnType<Peer['prepare']> | undefined {

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { freePorts } from '@tikv-client/simulator';
 import type { PeerResult } from '../../../runner/peer-result.js';
 import { buildPython, installFromConda } from '../../../runner/toolchains.js';
-import { eventually } from '../eventually.js';
+import { eventually } from '../../../runner/eventually.js';
 import { runProgram } from '../run-program.js';
 import type { ProgramSurroundings, RunningProgram } from '../run-program.js';
 import { PatroniNode } from './patroni-node.js';

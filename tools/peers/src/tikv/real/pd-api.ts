@@ -1,0 +1,82 @@
+/** A region as PD's HTTP API reports it. Keys are upper-case hex. */
+interface PdRegion {
+  readonly id: number;
+  readonly start_key: string;
+  readonly end_key: string;
+  readonly peers: readonly { readonly store_id: number; readonly role_name: string }[];
+  readonly leader?: { readonly store_id?: number };
+  readonly pending_peers?: readonly unknown[];
+}
+
+interface PdStore {
+  readonly id: number;
+  readonly address: string;
+}
+
+const requestTimeoutMs = 30_000;
+
+/** The calls of PD's HTTP API that set up and disturb a real cluster. */
+export class PdApi {
+  readonly #address: string;
+
+  constructor(address: string) {
+    this.#address = address;
+  }
+
+  async hasLeader(): Promise<boolean> {
+    return ((await this.#call('leader')) as { name?: string } | null)?.name !== undefined;
+  }
+
+  async stores(): Promise<PdStore[]> {
+    const { stores } = (await this.#call('stores')) as { stores: readonly { store: PdStore }[] };
+    return stores.map(({ store }) => store);
+  }
+
+  async regions(): Promise<readonly PdRegion[]> {
+    return ((await this.#call('regions')) as { regions: readonly PdRegion[] }).regions;
+  }
+
+  /** Throws while PD knows no region for the key, as happens briefly during a split. */
+  async regionOf(key: Uint8Array): Promise<PdRegion> {
+    const at = hex(key);
+    const region = (await this.regions()).find(({ start_key: start, end_key: end }) => {
+      return start <= at && (end === '' || at < end);
+    });
+    if (region === undefined) throw new Error(`PD has no region for key ${at}`);
+    return region;
+  }
+
+  /** Requests a split unless PD already reports a region that starts at the key. Returns whether it does. */
+  async trySplit(key: Uint8Array): Promise<boolean> {
+    const { id, start_key: start } = await this.regionOf(key);
+    if (start === hex(key)) return true;
+    await this.#call('operators', { name: 'split-region', region_id: id, policy: 'usekey', keys: [hex(key)] });
+    return false;
+  }
+
+  /** Requests a leader transfer unless PD already reports the store as the leader. Returns whether it does. */
+  async tryTransferLeader(regionId: number, storeId: number): Promise<boolean> {
+    const { leader } = (await this.#call(`region/id/${regionId}`)) as PdRegion;
+    if (leader?.store_id === storeId) return true;
+    await this.#call('operators', { name: 'transfer-leader', region_id: regionId, to_store_id: storeId });
+    return false;
+  }
+
+  /** Lifts the default limit of 15 new replicas per store and minute. */
+  async liftStoreLimit(): Promise<void> {
+    await this.#call('stores/limit', { rate: 6000 });
+  }
+
+  async #call(path: string, body?: object): Promise<unknown> {
+    const response = await fetch(`http://${this.#address}/pd/api/v1/${path}`, {
+      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
+      signal: AbortSignal.timeout(requestTimeoutMs),
+    });
+    if (!response.ok) throw new Error(`PD ${path}: ${response.status} ${await response.text()}`);
+    return response.json();
+  }
+}
+
+function hex(key: Uint8Array): string {
+  return Buffer.from(key).toString('hex').toUpperCase();
+}

@@ -1,0 +1,182 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { freePorts } from '@tikv-client/simulator';
+import { eventually } from '../../runner/eventually.js';
+import type { Verdict } from '../../runner/peer-result.js';
+import type { CaseCluster } from '../case-cluster.js';
+import type { ApiVersion } from '../peers.js';
+import { PdApi } from './pd-api.js';
+import { pdConfig, storeConfig } from './server-config.js';
+import { ServerProcess } from './server-process.js';
+
+interface Store {
+  readonly address: string;
+  readonly statusAddress: string;
+  readonly process: ServerProcess;
+}
+
+/** One `pd-server` and some `tikv-server` processes on loopback, with their data in a temporary folder. */
+export class RealCluster implements CaseCluster {
+  readonly pd: readonly string[];
+  readonly #api: ApiVersion;
+  readonly #folder: string;
+  readonly #pdApi: PdApi;
+  readonly #pdProcess: ServerProcess;
+  readonly #stores: readonly Store[];
+  readonly #storesById = new Map<number, Store>();
+
+  private constructor(binaries: string, api: ApiVersion, storeCount: number, ports: readonly number[]) {
+    const folder = mkdtempSync(join(tmpdir(), 'peers-real-tikv-'));
+    const address = (index: number): string => `127.0.0.1:${ports[index]}`;
+    const server = (program: string, name: string, config: string, flags: readonly string[]): ServerProcess => {
+      const base = join(folder, name);
+      writeFileSync(`${base}.toml`, config);
+      const args = [`--config=${base}.toml`, `--data-dir=${base}`, ...flags];
+      return new ServerProcess(join(binaries, program), args, `${base}.log`);
+    };
+    this.pd = [address(0)];
+    this.#api = api;
+    this.#folder = folder;
+    this.#pdApi = new PdApi(address(0));
+    const urls = [`--client-urls=http://${address(0)}`, `--peer-urls=http://${address(1)}`];
+    this.#pdProcess = server('pd-server', 'pd', pdConfig(storeCount), ['--name=pd', ...urls]);
+    this.#stores = Array.from({ length: storeCount }, (_, index) => {
+      const [own, status] = [address(2 + 2 * index), address(3 + 2 * index)];
+      const flags = [`--pd-endpoints=${address(0)}`, `--addr=${own}`, `--status-addr=${status}`];
+      const process = server('tikv-server', `store-${index}`, storeConfig(api), flags);
+      return { address: own, statusAddress: status, process };
+    });
+  }
+
+  /** Resolves when every region has a leader and a replica on every store. `binaries` is the servers' folder. */
+  static async start(binaries: string, api: ApiVersion, storeCount: number): Promise<RealCluster> {
+    const cluster = new RealCluster(binaries, api, storeCount, await freePorts(2 + 2 * storeCount));
+    try {
+      await cluster.#boot();
+      return cluster;
+    } catch (error) {
+      await cluster.stop();
+      throw error;
+    }
+  }
+
+  get storeIds(): number[] {
+    return [...this.#storesById.keys()];
+  }
+
+  /** Describes a server that exited by itself, if there is one. */
+  get crash(): string | undefined {
+    return this.#processes().find(({ crash }) => crash !== undefined)?.crash;
+  }
+
+  split(key: Uint8Array): Promise<void> {
+    return this.#until('the region splits', () => this.#pdApi.trySplit(key));
+  }
+
+  async moveLeader(key: Uint8Array): Promise<void> {
+    await this.#untilReplicated();
+    const { id, leader } = await this.#pdApi.regionOf(key);
+    const target = this.storeIds.find((storeId) => storeId !== leader?.store_id);
+    if (target === undefined) throw new Error('no store to transfer the leader to');
+    await this.transferLeader(id, target);
+  }
+
+  transferLeader(regionId: number, storeId: number): Promise<void> {
+    return this.#until(`store ${storeId} leads region ${regionId}`, () => {
+      return this.#pdApi.tryTransferLeader(regionId, storeId);
+    });
+  }
+
+  async transferAllLeaders(storeId: number): Promise<void> {
+    for (const { id } of await this.#pdApi.regions()) await this.transferLeader(id, storeId);
+  }
+
+  killStore(id: number): Promise<void> {
+    return this.#store(id).process.kill();
+  }
+
+  async startStore(id: number): Promise<void> {
+    const store = this.#store(id);
+    store.process.start();
+    await this.#untilServing(store);
+  }
+
+  pauseStore(id: number): void {
+    this.#store(id).process.pause();
+  }
+
+  resumeStore(id: number): void {
+    this.#store(id).process.resume();
+  }
+
+  /** Resumes and restarts all stores, and waits until their replicas have caught up. */
+  async heal(): Promise<void> {
+    for (const id of this.storeIds) this.resumeStore(id);
+    await Promise.all(this.storeIds.map((id) => this.startStore(id)));
+    await this.#untilReplicated();
+  }
+
+  finalVerdict(): Verdict {
+    const id = `${this.#api}: no server crashes`;
+    return this.crash === undefined ? { id, outcome: 'passed' } : { id, outcome: 'failed', detail: this.crash };
+  }
+
+  /** Kills the servers and removes their folder. After a crash the folder is kept for its logs. */
+  async stop(): Promise<void> {
+    await Promise.all(this.#processes().map((server) => server.kill()));
+    if (this.crash === undefined) rmSync(this.#folder, { recursive: true, force: true });
+    else process.stderr.write(`a server crashed; its logs and data are in ${this.#folder}\n`);
+  }
+
+  async #boot(): Promise<void> {
+    this.#pdProcess.start();
+    await this.#until('PD has a leader', () => this.#pdApi.hasLeader());
+    for (const store of this.#stores) store.process.start();
+    await Promise.all(this.#stores.map((store) => this.#untilServing(store)));
+    await this.#until('all stores are registered', async () => {
+      for (const { id, address } of await this.#pdApi.stores()) {
+        const store = this.#stores.find((candidate) => candidate.address === address);
+        if (store !== undefined) this.#storesById.set(id, store);
+      }
+      return this.#storesById.size === this.#stores.length;
+    });
+    await this.#pdApi.liftStoreLimit();
+    await this.#untilReplicated();
+  }
+
+  #untilServing({ address, statusAddress }: Store): Promise<void> {
+    return this.#until(`the store at ${address} is serving`, async () => {
+      const response = await fetch(`http://${statusAddress}/status`, { signal: AbortSignal.timeout(5000) });
+      await response.body?.cancel();
+      return response.ok;
+    });
+  }
+
+  #untilReplicated(): Promise<void> {
+    return this.#until('every region has a leader and all its replicas', async () => {
+      const regions = await this.#pdApi.regions();
+      const complete = regions.filter(({ leader, peers, pending_peers: pending = [] }) => {
+        const voters = peers.filter(({ role_name: role }) => role === 'Voter');
+        return leader?.store_id !== undefined && voters.length === this.#stores.length && pending.length === 0;
+      });
+      return regions.length > 0 && complete.length === regions.length;
+    });
+  }
+
+  /** Waits for a condition, but fails as soon as a server crashes. */
+  async #until(what: string, holds: () => Promise<boolean>): Promise<void> {
+    await eventually(what, async () => this.crash !== undefined || (await holds()));
+    if (this.crash !== undefined) throw new Error(this.crash);
+  }
+
+  #processes(): ServerProcess[] {
+    return [...this.#stores.map((store) => store.process), this.#pdProcess];
+  }
+
+  #store(id: number): Store {
+    const store = this.#storesById.get(id);
+    if (store === undefined) throw new Error(`the cluster has no store ${id}`);
+    return store;
+  }
+}

@@ -1,0 +1,46 @@
+import type { ApiVersion } from '../peers.js';
+
+/** PD's configuration. Balancing and merging are off, so that regions and leaders stay where a test puts them. */
+export function pdConfig(replicas: number): string {
+  return `
+[replication]
+max-replicas = ${replicas}
+[schedule]
+leader-schedule-limit = 0
+hot-region-schedule-limit = 0
+merge-schedule-limit = 0
+low-space-ratio = 0.99
+high-space-ratio = 0.98
+[pd-server]
+dashboard-address = "none"
+[dashboard]
+enable-telemetry = false
+`;
+}
+
+/** A store's configuration. It reduces memory, disk, thread and file usage, and keeps the default timing. */
+export function storeConfig(api: ApiVersion): string {
+  return `
+[server]
+grpc-concurrency = 1
+[readpool.unified]
+max-thread-count = 2
+[storage]
+api-version = ${api === 'v2' ? 2 : 1}
+enable-ttl = ${api !== 'v1'}
+reserve-space = "0KiB"
+scheduler-worker-pool-size = 2
+[storage.block-cache]
+capacity = "64MiB"
+[raftstore]
+capacity = "10GiB"
+[rocksdb]
+max-open-files = 256
+[raftdb]
+max-open-files = 256
+[raft-engine]
+enable-log-recycle = false
+[log-backup]
+enable = false
+`;
+}
