@@ -1,4 +1,3 @@
-import type { Backoffer } from '@tikv-client/backoff';
 import { backoffKinds } from '@tikv-client/backoff';
 import { DeadlineExceededError } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
@@ -78,7 +77,10 @@ export async function lockBatch(
     obstacle = keyLockedError(lock, settings.redactKeys);
     trouble?.note(backoffKinds.txnLockFast.name, obstacle);
     // The store has waited on our behalf; here only the call's time is left to watch.
-    if (deadline - now < leastRestMs) throw deadlineError(target.backoffer(), lock, settings.redactKeys);
+    if (deadline - now < leastRestMs) {
+      const waited = keyLockedError(lock, settings.redactKeys, 'waitTimeout');
+      throw naming(waited, target.backoffer().deadlineError('lock keys'), clock.now());
+    }
     // A store that answers at once and does not wait must not make us spin.
     if (now - askedAt < atOnceMs) {
       await target.backoffer().backoffWithMax(backoffKinds.txnLockFast, ttlMs, obstacle);
@@ -86,19 +88,9 @@ export async function lockBatch(
   }
 }
 
-/** A deadline that passes while the store waits for a known lock names that lock. */
+/** A deadline that passes during the wait for a known lock names that lock. */
 function naming(obstacle: Error | undefined, error: unknown, time: number): unknown {
   if (obstacle === undefined || !(error instanceof DeadlineExceededError)) return error;
   const attempts = [...error.attempts, { kind: backoffKinds.txnLockFast.name, reason: obstacle, time }];
   return new DeadlineExceededError({ what: error.what, attempts });
-}
-
-function deadlineError(
-  backoffer: Backoffer,
-  lock: kvrpcpb.LockInfo,
-  redact: ReadComponents['settings']['redactKeys'],
-): Error {
-  const error = backoffer.deadlineError('lock keys');
-  error.cause ??= keyLockedError(lock, redact, 'waitTimeout');
-  return error;
 }
