@@ -1,9 +1,20 @@
+import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { ConfigError, InvalidArgumentError, ServerError } from '@tikv-client/errors';
 import { createTikvClient } from 'tikv-client';
-import type { RpcCall } from 'tikv-client';
+import type { RpcCall, RpcInterceptor } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createCrc64Xz } from './crc64-xz.js';
 import { connect, setUpRaw, shown, text } from './raw-setup.js';
+
+/** Writes to a column family behind the client's guard, as a client without that guard would. */
+async function putAsOlderClient(cluster: EmbeddedCluster, cf: string, pairs: Record<string, string>): Promise<void> {
+  const redirect: RpcInterceptor = {
+    name: 'column family',
+    intercept: (call, next) => next({ ...call, request: { ...(call.request as object), cf } }),
+  };
+  await using older = await createTikvClient({ pd: cluster.pdEndpoints }, { interceptors: [redirect] });
+  for (const [key, value] of Object.entries(pairs)) await older.raw.put(key, value);
+}
 
 describe('client-go: rawkv/rawkv_test.go TestRawKV', () => {
   test('client-go: rawkv/rawkv_test.go TestUpdateStoreAddr', async () => {
@@ -41,7 +52,9 @@ describe('client-go: rawkv/rawkv_test.go TestRawKV', () => {
     const { cluster, client } = await setUpRaw();
     const other = await connect(cluster, { raw: { columnFamily: 'write' } });
     await client.raw.put('key', 'in default');
-    await other.raw.put('key', 'in write');
+    // Unlike client-go, the client rejects the put: it can crash a real store.
+    await expect(other.raw.put('key', 'in write')).rejects.toMatchObject({ field: 'columnFamily' });
+    await putAsOlderClient(cluster, 'write', { key: 'in write' });
     expect(text(await client.raw.get('key'))).toBe('in default');
     expect(text(await other.raw.get('key'))).toBe('in write');
     await other.raw.delete('key');
@@ -50,16 +63,17 @@ describe('client-go: rawkv/rawkv_test.go TestRawKV', () => {
   });
 
   test('client-go: rawkv/rawkv_test.go TestColumnFamilyForOptions', async () => {
-    const { client } = await setUpRaw();
+    const { cluster, client } = await setUpRaw();
     const [one, two] = [{ columnFamily: 'default' }, { columnFamily: 'lock' }];
     await client.raw.put('key', '1', one);
-    await client.raw.put('key', '2', two);
-    await client.raw.batchPut([{ key: 'more', value: '3' }], two);
+    await expect(client.raw.put('key', '2', two)).rejects.toMatchObject({ field: 'columnFamily' });
+    await putAsOlderClient(cluster, 'lock', { key: '2', more: '3' });
     expect(text(await client.raw.get('key', one))).toBe('1');
     expect(text(await client.raw.get('key', two))).toBe('2');
     expect((await client.raw.batchGet(['key', 'more'], one)).map(text)).toEqual(['1', undefined]);
     expect(shown(await client.raw.scan({}, two))).toEqual(['key=2', 'more=3']);
     await client.raw.deleteRange({}, two);
+    expect(await client.raw.scan({}, two)).toEqual([]);
     expect(shown(await client.raw.scan({}, one))).toEqual(['key=1']);
     await expect(client.raw.get('key', { columnFamily: 'nonsense' })).rejects.toBeInstanceOf(ServerError);
   });

@@ -12,6 +12,12 @@ export const debugCommands = {
     regionError: false,
     requestKeys: { fromKey: 'opaque', toKey: 'opaque' },
   }),
+  GetMetrics: command('GetMetrics', debugpb.GetMetricsRequest, debugpb.GetMetricsResponse, {
+    service,
+    access: 'read',
+    family: 'store',
+    regionError: false,
+  }),
   GetRegionProperties: command(
     'GetRegionProperties',
     debugpb.GetRegionPropertiesRequest,

@@ -5,13 +5,20 @@ export interface RawClientOptions {
   readonly timeoutMs?: number | undefined;
   /** Makes writes atomic against `compareAndSwap`, and allows that. All writers of a key have to agree. @default false */
   readonly atomic?: boolean | undefined;
-  /** Column family of calls that name none: `default`, `lock` or `write`; empty is `default`. @default '' */
+  /**
+   * Column family of calls that name none; empty means `default`. `lock` and `write` belong to transactions: they can be read,
+   * but puts in either and deletes of single keys in `lock` are rejected, because they can crash a store. @default ''
+   */
   readonly columnFamily?: string | undefined;
   /** Whether the cluster keeps times to live (API V1TTL and V2). @default true */
   readonly ttl?: boolean | undefined;
   /** Longest key, in bytes: TiKV's `storage.max-key-size`. @default 8192 */
   readonly maxKeyBytes?: number | undefined;
-  /** Longest key and value together, in bytes: TiKV's `raftstore.raft-entry-max-size`. @default 8388608 */
+  /**
+   * Longest key and value together that the client sends, in bytes. The default is TiKV's `raftstore.raft-entry-max-size` (8 MiB)
+   * less the smallest header of a Raft entry. The actual header is larger: allow 256 bytes, and under API v2 also an eighth of
+   * the key. A store rejects a pair that does not fit. @default 8388576
+   */
   readonly maxEntryBytes?: number | undefined;
   /** Largest `limit` of `scan` and `reverseScan`. @default 10240 */
   readonly maxScanLimit?: number | undefined;
@@ -31,13 +38,16 @@ export type ResolvedRawClientOptions = {
   readonly [K in keyof RawClientOptions]-?: Exclude<RawClientOptions[K], undefined>;
 };
 
+/** Every Raft entry also holds the region, the peer, the epoch and the framing of its command. */
+const minEntryHeaderBytes = 32;
+
 const defaults: ResolvedRawClientOptions = {
   timeoutMs: 30_000,
   atomic: false,
   columnFamily: '',
   ttl: true,
   maxKeyBytes: 8 * 1024,
-  maxEntryBytes: 8 * 1024 * 1024,
+  maxEntryBytes: 8 * 1024 * 1024 - minEntryHeaderBytes,
   maxScanLimit: 10_240,
   scanPagePairs: 512,
   batchKeys: 1024,

@@ -39,7 +39,7 @@ const refusals: readonly [name: string, call: (client: RawClient) => Promise<unk
     ['get of null', (c) => c.get(wrong(null)), 'key', 'Uint8Array or a string'],
     ['put of an empty key', (c) => c.put('', 'v'), 'key', '1 to 8192 bytes'],
     ['put without value', (c) => c.put('k', wrong(undefined)), 'value', 'Uint8Array or a string'],
-    ['put of a huge value', (c) => c.put('k', huge), 'value', 'at most 8388608 bytes'],
+    ['put of a huge value', (c) => c.put('k', huge), 'value', 'at most 8388576 bytes'],
     ['put with a negative ttl', (c) => c.put('k', 'v', { ttlSeconds: -1 }), 'ttlSeconds', 'whole number of seconds'],
     ['put with half a second', (c) => c.put('k', 'v', { ttlSeconds: 0.5 }), 'ttlSeconds', 'whole number of seconds'],
     [
@@ -54,7 +54,7 @@ const refusals: readonly [name: string, call: (client: RawClient) => Promise<unk
     ['batchDelete with a long key', (c) => c.batchDelete(['a', 'b', long]), 'keys[2]', '1 to 8192 bytes'],
     ['batchPut with a bad pair', (c) => c.batchPut([{ key: 'a', value: 'v' }, wrong(3)]), 'pairs[1]', 'key and value'],
     ['batchPut with an empty key', (c) => c.batchPut([{ key: '', value: 'v' }]), 'pairs[0].key', '1 to 8192 bytes'],
-    ['batchPut of a huge value', (c) => c.batchPut([{ key: 'k', value: huge }]), 'pairs[0].value', 'at most 8388608'],
+    ['batchPut of a huge value', (c) => c.batchPut([{ key: 'k', value: huge }]), 'pairs[0].value', 'at most 8388576'],
     [
       'batchPut with a bad ttl',
       (c) => c.batchPut([{ key: 'k', value: '', ttlSeconds: NaN }]),
@@ -80,6 +80,25 @@ const refusals: readonly [name: string, call: (client: RawClient) => Promise<unk
     ['a swap that is none', (c) => c.compareAndSwap('k', wrong(undefined)), 'swap', 'previous, value'],
     ['a swap without value', (c) => c.compareAndSwap('k', wrong({ previous: 'a' })), 'swap.value', 'Uint8Array'],
     ['a family that is no text', (c) => c.get('k', { columnFamily: wrong(1) }), 'columnFamily', 'a string'],
+    ['a pair that fills a whole Raft entry', (c) => c.put('k', huge.subarray(1)), 'value', 'at most 8388576 bytes'],
+    ...['lock', 'write'].flatMap((columnFamily): typeof refusals => [
+      [`put in ${columnFamily}`, (c) => c.put('k', 'v', { columnFamily }), 'columnFamily', 'crash'],
+      [
+        `batchPut in ${columnFamily}`,
+        (c) => c.batchPut([{ key: 'k', value: 'v' }], { columnFamily }),
+        'columnFamily',
+        'crash',
+      ],
+      [
+        `swap in ${columnFamily}`,
+        (c) => c.compareAndSwap('k', { previous: 'a', value: 'b' }, { columnFamily }),
+        'columnFamily',
+        'crash',
+      ],
+      [`increment in ${columnFamily}`, (c) => c.increment('k', 1, { columnFamily }), 'columnFamily', 'crash'],
+    ]),
+    ['delete in lock', (c) => c.delete('k', { columnFamily: 'lock' }), 'columnFamily', 'crash'],
+    ['batchDelete in lock', (c) => c.batchDelete(['k'], { columnFamily: 'lock' }), 'columnFamily', 'crash'],
     ['no time at all', (c) => c.get('k', { timeoutMs: 0 }), 'timeoutMs', 'above 0'],
     ['a misspelt ttl', (c) => c.put('k', 'v', wrong({ ttl: 5 })), 'options.ttl', 'ttlSeconds'],
     ['a ttl where none belongs', (c) => c.get('k', wrong({ ttlSeconds: 5 })), 'options.ttlSeconds', 'columnFamily'],

@@ -18,6 +18,8 @@ import {
   readOptionNames,
   scanOptionNames,
 } from './arguments/call-options.js';
+import type { RawWrite } from './arguments/column-family.js';
+import { toColumnFamily } from './arguments/column-family.js';
 import type { RawRange } from './arguments/range.js';
 import { toRange } from './arguments/range.js';
 import { toRoute } from './arguments/route.js';
@@ -33,6 +35,7 @@ import { iterate, scanAll } from './range/scanner.js';
 import { sweep } from './range/sweep.js';
 import { RawPrefix } from './raw-prefix.js';
 import { throwIfFailed } from './raw-error.js';
+import { TtlReader } from './ttl-reader.js';
 import { readCounter, toStep, writeCounter } from './update/counter.js';
 import { MergedUpdates } from './update/merged-updates.js';
 import type {
@@ -67,6 +70,7 @@ export class RawClient {
   readonly #options: ResolvedRawClientOptions;
   readonly #batches: RawBatches;
   readonly #updates: MergedUpdates;
+  readonly #ttls: TtlReader;
 
   constructor(options: RawClientOptions, deps: RawClientDeps) {
     this.#options = resolveRawClientOptions(options);
@@ -74,6 +78,7 @@ export class RawClient {
     this.#clock = deps.clock;
     this.#batches = new RawBatches(deps.requester, this.#options);
     this.#updates = new MergedUpdates(deps.clock);
+    this.#ttls = new TtlReader(deps.requester);
   }
 
   /** The value of `key`; undefined when absent or expired. An empty value is an empty array. */
@@ -108,7 +113,7 @@ export class RawClient {
         context: undefined,
         key: bytes,
         value: toValue(value, 'value', bytes.length, maxEntryBytes),
-        cf: this.#family(options),
+        cf: this.#family(options, 'put'),
         ttl: toTtl(options?.ttlSeconds, 'ttlSeconds', ttl),
         forCas: atomic,
       };
@@ -124,7 +129,7 @@ export class RawClient {
    */
   async batchPut(pairs: readonly RawPutPair[], options?: RawPutOptions): Promise<void> {
     const ttl = toTtl(options?.ttlSeconds, 'ttlSeconds', this.#options.ttl);
-    const cf = this.#family(options);
+    const cf = this.#family(options, 'put');
     const packed = packPairs(pairs, ttl, this.#options);
     await this.#batches.put(packed, cf, this.#limits(options, putOptionNames));
   }
@@ -133,7 +138,8 @@ export class RawClient {
   delete(key: Bytes, options?: RawCallOptions): Promise<void> {
     return new Promise((resolve, reject) => {
       const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
-      const request = { context: undefined, key: bytes, cf: this.#family(options), forCas: this.#options.atomic };
+      const cf = this.#family(options, 'delete');
+      const request = { context: undefined, key: bytes, cf, forCas: this.#options.atomic };
       const { deadline, signal } = this.#limits(options, callOptionNames);
       const send = { key: bytes, deadline, signal, operation: 'raw delete' };
       this.#requester.start(commands.RawDelete, request, send, readDelete, resolve, reject);
@@ -142,7 +148,7 @@ export class RawClient {
 
   async batchDelete(keys: readonly Bytes[], options?: RawCallOptions): Promise<void> {
     const doomed = packKeys(keys, this.#options.maxKeyBytes);
-    await this.#batches.delete(doomed, this.#family(options), this.#limits(options, callOptionNames));
+    await this.#batches.delete(doomed, this.#family(options, 'delete'), this.#limits(options, callOptionNames));
   }
 
   /** Deletes all keys of the range, region by region in ascending order; stops at the first failure. */
@@ -201,27 +207,15 @@ export class RawClient {
     return this.#iterate(this.#plan(range, options, true), options);
   }
 
-  /** Seconds that `key` still lives; 0n: for ever; undefined: absent. Needs API v1ttl or v2. */
-  getKeyTtl(key: Bytes, options?: RawCallOptions): Promise<bigint | undefined> {
-    return new Promise((resolve, reject) => {
-      const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
-      if (!this.#options.ttl) {
-        // A real store of API v1 without TTL does not survive the question.
-        throw new InvalidArgumentError('getKeyTtl', 'used with API v1ttl or v2');
-      }
-      const { deadline, signal } = this.#limits(options, callOptionNames);
-      this.#requester.start(
-        commands.RawGetKeyTTL,
-        { context: undefined, key: bytes, cf: this.#family(options) },
-        { key: bytes, deadline, signal, operation: 'raw getKeyTtl' },
-        (response) => {
-          throwIfFailed('RawGetKeyTTL', response);
-          return response.notFound ? undefined : response.ttl;
-        },
-        resolve,
-        reject,
-      );
-    });
+  /**
+   * Seconds until `key` expires; 0n: never; undefined: absent. Needs API v1ttl or v2. The first call also sends an empty
+   * `RawBatchPut` to confirm that, and rejects with `ConfigError` if the stores have TTL disabled.
+   */
+  async getKeyTtl(key: Bytes, options?: RawCallOptions): Promise<bigint | undefined> {
+    const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
+    if (!this.#options.ttl) throw new InvalidArgumentError('getKeyTtl', 'used with API v1ttl or v2');
+    const limits = this.#limits(options, callOptionNames);
+    return this.#ttls.read(bytes, this.#family(options), limits);
   }
 
   /**
@@ -243,7 +237,7 @@ export class RawClient {
         value: toValue(swap.value, 'swap.value', bytes.length, maxEntryBytes),
         previousNotExist: swap.previous === undefined,
         previousValue: swap.previous === undefined ? nothing : toBytes(swap.previous, 'swap.previous'),
-        cf: this.#family(options),
+        cf: this.#family(options, 'put'),
         ttl: toTtl(options?.ttlSeconds, 'ttlSeconds', ttl),
         delete: false,
       };
@@ -281,7 +275,7 @@ export class RawClient {
     const bytes = toKey(key, 'key', maxKeyBytes);
     const limits = this.#limits(options, putOptionNames);
     const ttlSeconds = toTtl(options?.ttlSeconds, 'ttlSeconds', ttl);
-    const columnFamily = this.#family(options);
+    const columnFamily = this.#family(options, 'put');
     const within = ({ deadline }: CallLimits): RawCallOptions => {
       return { timeoutMs: Math.max(1, deadline - this.#clock.monotonic()), columnFamily };
     };
@@ -355,10 +349,8 @@ export class RawClient {
     return resolveCall(this.#clock, options, this.#options.timeoutMs, InvalidArgumentError.of);
   }
 
-  #family(options: RawCallOptions | undefined): string {
-    const family: unknown = options?.columnFamily ?? this.#options.columnFamily;
-    if (typeof family !== 'string') throw new InvalidArgumentError('columnFamily', 'a string', typeof family);
-    return family;
+  #family(options: RawCallOptions | undefined, write?: RawWrite): string {
+    return toColumnFamily(options?.columnFamily ?? this.#options.columnFamily, write);
   }
 
   #plan(range: RawRange, options: RawIterateOptions | undefined, reverse: boolean, field?: string): ScanPlan {

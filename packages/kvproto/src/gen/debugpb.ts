@@ -24,6 +24,18 @@ export interface CompactRequest {
 export interface CompactResponse {
 }
 
+export interface GetMetricsRequest {
+  all: boolean;
+}
+
+export interface GetMetricsResponse {
+  prometheus: string;
+  rocksdbKv: string;
+  rocksdbRaft: string;
+  jemalloc: string;
+  storeId: bigint;
+}
+
 export interface Property {
   name: string;
   value: string;
@@ -170,6 +182,136 @@ export const CompactResponse: MessageFns<CompactResponse> = {
 
   fromPartial(_: DeepPartial<CompactResponse>): CompactResponse {
     const message = createBaseCompactResponse();
+    return message;
+  },
+};
+
+function createBaseGetMetricsRequest(): GetMetricsRequest {
+  return { all: false };
+}
+
+export const GetMetricsRequest: MessageFns<GetMetricsRequest> = {
+  encode(message: GetMetricsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.all !== false) {
+      writer.uint32(8).bool(message.all);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetMetricsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const end = reader.open(length);
+    const message = createBaseGetMetricsRequest();
+    while (reader.pos < end) {
+      const tag = reader.uint32();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 8) {
+            break;
+          }
+
+          message.all = reader.bool();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.close(end);
+    return message;
+  },
+
+  fromPartial(object: DeepPartial<GetMetricsRequest>): GetMetricsRequest {
+    const message = createBaseGetMetricsRequest();
+    message.all = object.all ?? false;
+    return message;
+  },
+};
+
+function createBaseGetMetricsResponse(): GetMetricsResponse {
+  return { prometheus: "", rocksdbKv: "", rocksdbRaft: "", jemalloc: "", storeId: 0n };
+}
+
+export const GetMetricsResponse: MessageFns<GetMetricsResponse> = {
+  encode(message: GetMetricsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.prometheus !== "") {
+      writer.uint32(10).string(message.prometheus);
+    }
+    if (message.rocksdbKv !== "") {
+      writer.uint32(18).string(message.rocksdbKv);
+    }
+    if (message.rocksdbRaft !== "") {
+      writer.uint32(26).string(message.rocksdbRaft);
+    }
+    if (message.jemalloc !== "") {
+      writer.uint32(34).string(message.jemalloc);
+    }
+    if (message.storeId !== 0n) {
+      writer.uint32(40).uint64(message.storeId);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetMetricsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const end = reader.open(length);
+    const message = createBaseGetMetricsResponse();
+    while (reader.pos < end) {
+      const tag = reader.uint32();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.prometheus = reader.string();
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.rocksdbKv = reader.string();
+          continue;
+        }
+        case 3: {
+          if (tag !== 26) {
+            break;
+          }
+
+          message.rocksdbRaft = reader.string();
+          continue;
+        }
+        case 4: {
+          if (tag !== 34) {
+            break;
+          }
+
+          message.jemalloc = reader.string();
+          continue;
+        }
+        case 5: {
+          if (tag !== 40) {
+            break;
+          }
+
+          message.storeId = reader.uint64();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.close(end);
+    return message;
+  },
+
+  fromPartial(object: DeepPartial<GetMetricsResponse>): GetMetricsResponse {
+    const message = createBaseGetMetricsResponse();
+    message.prometheus = object.prometheus ?? "";
+    message.rocksdbKv = object.rocksdbKv ?? "";
+    message.rocksdbRaft = object.rocksdbRaft ?? "";
+    message.jemalloc = object.jemalloc ?? "";
+    message.storeId = (object.storeId !== undefined && object.storeId !== null) ? BigInt(object.storeId) : 0n;
     return message;
   },
 };

@@ -4,7 +4,7 @@ import type { Bytes } from './bytes.js';
 
 /** Settings of every raw call. */
 export interface RawCallOptions extends CallOptions {
-  /** Column family of this call. @default the client's */
+  /** Column family of this call; see `RawClientOptions.columnFamily`. @default the client's */
   readonly columnFamily?: string | undefined;
 }
 

@@ -28,20 +28,24 @@ export interface IterationSize {
   readonly most: number;
 }
 
+/** The limit of a request has 32 bits. */
+const maxRequestLimit = 2 ** 32 - 1;
+
 /** Where a scan starts; undefined when there is nothing to scan. */
 function firstCursor({ range, reverse }: ScanPlan): Uint8Array | undefined {
   if (isEmptyRange(range)) return undefined;
   return reverse ? range.end : range.start;
 }
 
-/** Asks the region at `cursor` for at most `limit` pairs. */
+/** Asks the region at `cursor` for at most `wanted` pairs. */
 async function fetchPage(
   requester: RegionRequester,
   plan: ScanPlan,
   cursor: Uint8Array,
-  limit: number,
+  wanted: number,
   limits: PageLimits,
 ): Promise<Page> {
+  const limit = Math.min(wanted, maxRequestLimit);
   const { range, reverse, keyOnly, columnFamily, route } = plan;
   const operation = reverse ? 'raw reverseScan' : 'raw scan';
   // Whoever has come to a second page most likely goes on.

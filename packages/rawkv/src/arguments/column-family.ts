@@ -1,0 +1,21 @@
+import { InvalidArgumentError } from '@tikv-client/errors';
+
+/** What a call does to single keys. Reads and range deletions are safe in every column family. */
+export type RawWrite = 'put' | 'delete';
+
+/**
+ * A store decodes these writes as transaction records when it applies them, and panics on raw keys and values (TiKV's
+ * `resolved_ts` component). It ignores deletes in `write`.
+ */
+const fatalFamilies: Readonly<Record<RawWrite, readonly string[]>> = { put: ['lock', 'write'], delete: ['lock'] };
+
+/** Validates the column family of a call. Throws `InvalidArgumentError` for a write that could crash a store. */
+export function toColumnFamily(family: unknown, write: RawWrite | undefined): string {
+  if (typeof family !== 'string') throw new InvalidArgumentError('columnFamily', 'a string', typeof family);
+  if (write !== undefined && fatalFamilies[write].includes(family)) {
+    const reason = `TiKV keeps transaction records in '${family}', and a raw ${write} there can crash the store`;
+    const limit = `'default' or left out (${reason}; deleteRange removes existing data safely)`;
+    throw new InvalidArgumentError('columnFamily', limit, `'${family}'`);
+  }
+  return family;
+}

@@ -1,0 +1,47 @@
+import { ConfigError } from '@tikv-client/errors';
+import { commands } from '@tikv-client/kvproto';
+import type { RegionRequester } from '@tikv-client/region-request';
+import type { CallLimits } from '@tikv-client/runtime';
+import { throwIfFailed } from './raw-error.js';
+
+/** Two TTLs for no pairs. A store rejects it before it writes anything, and the error shows whether TTL is enabled. */
+const probe = { context: undefined, pairs: [], cf: '', ttl: 0n, forCas: false, ttls: [1n, 1n] };
+const ttlDisabled = /ttl is not enabled/i;
+const ttlEnabled = /length of ttls/i;
+
+/**
+ * Reads the TTL of keys. A store without `storage.enable-ttl` panics on that request, and the client's options may be wrong
+ * about the cluster. So a harmless probe goes first, until a store has confirmed that TTL is enabled.
+ */
+export class TtlReader {
+  readonly #requester: RegionRequester;
+  #isConfirmed = false;
+
+  constructor(requester: RegionRequester) {
+    this.#requester = requester;
+  }
+
+  /** Seconds left; 0n: no expiry; undefined: the key is absent. Rejects with `ConfigError` where TTL is disabled. */
+  async read(key: Uint8Array, cf: string, { deadline, signal }: CallLimits): Promise<bigint | undefined> {
+    const send = { key, deadline, signal, operation: 'raw getKeyTtl' };
+    if (!this.#isConfirmed) {
+      await this.#requester.send(commands.RawBatchPut, () => ({ ...probe }), send, assertTtlEnabled);
+      this.#isConfirmed = true;
+    }
+    return this.#requester.send(commands.RawGetKeyTTL, { context: undefined, key, cf }, send, (response) => {
+      throwIfFailed('RawGetKeyTTL', response);
+      return response.notFound ? undefined : response.ttl;
+    });
+  }
+}
+
+function assertTtlEnabled(response: { readonly error: string }): void {
+  if (ttlDisabled.test(response.error)) {
+    throw new ConfigError(
+      'raw.ttl',
+      'the stores run API v1 without storage.enable-ttl, where getKeyTtl would crash them. ' +
+        "Correct the options raw.ttl and apiVersion, or use a cluster with API 'v1ttl' or 'v2'",
+    );
+  }
+  if (!ttlEnabled.test(response.error)) throwIfFailed('RawBatchPut', response);
+}
