@@ -14,13 +14,13 @@ const granted = (count: number, overMs = 0): { units: number; overMs: number; is
 });
 
 describe('TokenBucket', () => {
-  test('whoever finds too few waits for the rest, and those behind him longer', () => {
+  test('missing tokens take time to come, and a debt takes longer', () => {
     const bucket = new TokenBucket(10, 0);
-    expect(bucket.reserve(11, 1000, 0)).toBeUndefined();
+    expect(bucket.waitMs(11, 0)).toBe(Infinity);
     bucket.fill({ tokens: 0, tokensPerMs: 0.1 }, 0);
-    expect([4, 6, 5, 5].map((count) => bucket.reserve(count, 1000, 0))).toEqual([0, 0, 50, 100]);
-    expect(bucket.reserve(100, 1000, 0)).toBeUndefined();
-    expect(bucket.available(100)).toBe(0);
+    expect([4, 10, 15].map((count) => bucket.waitMs(count, 0))).toEqual([0, 0, 50]);
+    bucket.take(20, 0);
+    expect(bucket.waitMs(5, 0)).toBe(150);
     bucket.take(-3, 100);
     expect(bucket.available(100)).toBe(3);
   });
@@ -39,8 +39,8 @@ describe('GroupAccount', () => {
     const account = new GroupAccount(settings, 0);
     account.ask(0);
     account.answered(granted(0), 0);
-    account.settle(units(100), 0);
-    for (let at = 0; at < 1000; at += 1) expect(account.spend(units(7), 0, 0)).toBeUndefined();
+    account.charge(units(100), 0);
+    account.waitingUnits = 7000;
     expect(account.isDue(0)).toBe(true);
     expect(account.ask(0).units).toBeGreaterThanOrEqual(7000);
   });
@@ -48,46 +48,84 @@ describe('GroupAccount', () => {
   test('asks at once, when tokens run low, and seldom while little is used', () => {
     const account = new GroupAccount(settings, 0);
     expect(account.isDue(0)).toBe(true);
-    expect(account.spend(units(50), 0, 0)).toBe(0);
+    account.charge(units(50), 0);
     expect(account.ask(1000)).toEqual({ units: 50 * 5 * 1.1 - 50, used: units(50) });
     expect(account.isDue(1000)).toBe(false);
     account.answered(granted(200), 1000);
     expect(account.isDue(1000)).toBe(false);
-    account.spend(units(90), 0, 2000);
+    account.charge(units(90), 2000);
     expect(account.isDue(1000 + periodMs)).toBe(false);
     expect(account.isDue(1000 + 4 * periodMs)).toBe(true);
-    account.spend(units(140), 0, 2000);
+    account.charge(units(140), 2000);
     expect(account.isDue(2000)).toBe(true);
     expect(account.ask(2000).used).toEqual(units(230));
   });
 
   test('tokens that trickle in hold requests back, and are asked for anew before they end', () => {
     const account = new GroupAccount(settings, 0);
-    account.spend(units(100), 0, 0);
+    account.charge(units(100), 0);
     account.ask(0);
     account.answered(granted(500, periodMs), 0);
     expect(account.isThrottled).toBe(true);
-    expect(account.spend(units(50), 10_000, 0)).toBe(500);
+    expect(account.waitMs(50, 0)).toBe(500);
     expect([3000, 4000].map((now) => account.isDue(now))).toEqual([false, true]);
+  });
+
+  test('the rest of a grant carries over into the next one', () => {
+    const account = new GroupAccount({ ...settings, unitsPerSecond: 0 }, 0);
+    account.ask(0);
+    account.answered(granted(500, periodMs), 0);
+    account.charge(units(400), 4000);
+    account.ask(4000);
+    account.answered(granted(400, periodMs), 4000);
+    expect(account.waitMs(500, 4000)).toBeCloseTo(periodMs);
+  });
+
+  test('a burst during a small grant requests more immediately, unless PD granted less than requested', () => {
+    const account = new GroupAccount(settings, 0);
+    account.charge(units(100), 0);
+    account.answered(granted(account.ask(0).units, periodMs), 0);
+    expect(account.isDue(0)).toBe(false);
+    account.waitingUnits = 2000;
+    expect(account.isDue(0)).toBe(true);
+    account.ask(0);
+    account.answered(granted(500, periodMs), 0);
+    expect(account.isDue(0)).toBe(false);
+  });
+
+  test('a refund of reported units is offset against later use, and never reported as negative use', () => {
+    const account = new GroupAccount(settings, 0);
+    const report = (): number => {
+      const { used } = account.ask(0);
+      account.answered(granted(0), 0);
+      return used.rRU;
+    };
+    account.charge(units(10), 0);
+    expect(report()).toBe(10);
+    account.refund(units(10), 0);
+    expect(report()).toBe(0);
+    account.charge(units(25), 0);
+    expect(report()).toBe(15);
   });
 
   test('a request beyond all averages is asked for by its own size', () => {
     const account = new GroupAccount(settings, 0);
     account.ask(0);
     account.answered(granted(0), 0);
-    expect(account.spend(units(5000), 30_000, 10)).toBeUndefined();
+    account.waitingUnits = 5000;
     expect(account.isDue(10)).toBe(true);
     expect(account.ask(10).units).toBe(4900);
     account.answered(granted(4900), 20);
-    expect(account.spend(units(5000), 30_000, 20)).toBe(0);
+    expect(account.waitMs(5000, 20)).toBe(0);
   });
 
   test('without PD the rate of the group holds, and what was not told is told later', () => {
     const account = new GroupAccount(settings, 0);
-    account.spend(units(100), 0, 0);
+    account.charge(units(100), 0);
     account.ask(0);
     account.unanswered(0);
-    expect(account.spend(units(10), 1000, 0)).toBe(100);
+    expect(account.waitMs(10, 0)).toBe(100);
+    account.charge(units(10), 100);
     expect(account.isDue(periodMs)).toBe(true);
     expect(account.ask(periodMs).used).toEqual(units(110));
     account.answered(granted(1), periodMs);
@@ -96,11 +134,13 @@ describe('GroupAccount', () => {
 
   test('a group that has no limit, or is gone, holds nobody back; what it uses counts', () => {
     const account = new GroupAccount({ ...settings, burstable: 'unlimited' }, 0);
-    expect(account.spend(units(1e9), 0, 0)).toBe(0);
-    account.giveBack(units(9e8), 0);
+    expect(account.waitMs(1e9, 0)).toBe(0);
+    account.charge(units(1e9), 0);
+    account.refund(units(9e8), 0);
     account.ask(0);
     account.answered(undefined, 0);
-    expect(account.spend(units(1e9), 0, 0)).toBe(0);
+    expect(account.waitMs(1e9, 0)).toBe(0);
+    account.charge(units(1e9), 0);
     expect(account.used.rRU).toBe(1.1e9);
   });
 });

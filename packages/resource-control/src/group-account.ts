@@ -1,4 +1,4 @@
-import { addTo, nothingUsed, unitsOf } from './request-cost.js';
+import { addTo, increase, nothingUsed, unitsOf } from './request-cost.js';
 import type { Consumption } from './request-cost.js';
 import { TokenBucket } from './token-bucket.js';
 
@@ -34,10 +34,14 @@ const lowShareAtFirst = 0.8;
 const ahead = 1.1;
 /** Weight of what the average was before. */
 const memory = 0.5;
+/** Differences of up to this many units are floating-point error. */
+const roundingUnits = 1e-6;
 
 /** What one client uses of one resource group, what it may still use, and when it has to ask for more. Synchronous. */
 export class GroupAccount {
   settings: GroupSettings;
+  /** What the requests that wait for tokens cost together. */
+  waitingUnits = 0;
   readonly #bucket: TokenBucket;
   readonly #used = nothingUsed();
   readonly #told = nothingUsed();
@@ -52,8 +56,11 @@ export class GroupAccount {
   /** When the tokens that trickle in end. */
   #endsAt = Infinity;
   #askedAt = -Infinity;
-  /** Of a request that there were too few tokens for. */
-  #missing = 0;
+  #askedFor = 0;
+  /** PD granted all that was requested last, so it may have more. */
+  #wasGrantedInFull = false;
+  /** The rate at which PD's last grant trickles in. */
+  #grantedPerMs = 0;
   #perSecond = 0;
   #countedAt: number;
   #counted = 0;
@@ -75,34 +82,33 @@ export class GroupAccount {
     return this.#used;
   }
 
-  available(now: number): number {
-    return this.#isLimited ? this.#bucket.available(now) : Infinity;
+  /** How long until the account has `units`, ms. */
+  waitMs(units: number, now: number): number {
+    return this.#isLimited ? this.#bucket.waitMs(units, now) : 0;
   }
 
-  /** Uses `cost` and returns how long to wait before, ms; undefined, and nothing used, if that is longer than `mostMs`. */
-  spend(cost: Consumption, mostMs: number, now: number): number | undefined {
-    const waitMs = this.#isLimited ? this.#bucket.reserve(unitsOf(cost), mostMs, now) : 0;
-    if (waitMs === undefined) this.#missing += unitsOf(cost);
-    else addTo(this.#used, cost);
-    return waitMs;
-  }
-
-  /** Counts what has been used already: the next ones wait for it. */
-  settle(cost: Consumption, now: number): void {
+  /** Takes `cost`, whether or not the account has it. Later requests wait for a debt to be paid off. */
+  charge(cost: Consumption, now: number): void {
     addTo(this.#used, cost);
     if (this.#isLimited) this.#bucket.take(unitsOf(cost), now);
   }
 
-  /** A request was not sent after all. */
-  giveBack(cost: Consumption, now: number): void {
+  /** Reverts the charge for a request that was not sent. */
+  refund(cost: Consumption, now: number): void {
     addTo(this.#used, cost, -1);
     if (this.#isLimited) this.#bucket.take(-unitsOf(cost), now);
+  }
+
+  /** Whether the waiting requests need more than was granted, and PD may have more. */
+  needsMore(now: number): boolean {
+    if (!this.#isLimited || !this.#wasGrantedInFull || this.waitingUnits === 0) return false;
+    return this.waitingUnits - this.#bucket.available(now) - this.#outstanding(now) > roundingUnits;
   }
 
   /** Whether it is time to tell what was used and to ask for more. */
   isDue(now: number): boolean {
     if (this.#telling !== undefined) return false;
-    if (!this.#isGranted || this.#missing > 0 || this.#isShort(now)) return true;
+    if (!this.#isGranted || this.needsMore(now) || this.#isShort(now)) return true;
     const sinceMs = now - this.#askedAt;
     if (sinceMs >= quietPeriodMs) return true;
     return sinceMs >= periodMs && unitsOf(this.#used) - unitsOf(this.#told) >= worthTelling;
@@ -111,14 +117,12 @@ export class GroupAccount {
   /** The question; `answered` or `unanswered` has to follow. */
   ask(now: number): { readonly units: number; readonly used: Consumption } {
     this.#count(now);
-    const used = nothingUsed();
-    addTo(used, this.#used);
-    addTo(used, this.#told, -1);
+    const used = increase(this.#told, this.#used);
     this.#telling = used;
     this.#askedAt = now;
-    const needed = (this.#perSecond * periodMs * ahead) / 1000 + this.#missing - this.#bucket.available(now);
-    this.#missing = 0;
-    return { units: Math.max(0, needed), used };
+    const needed = (this.#perSecond * periodMs * ahead) / 1000 + this.waitingUnits - this.#bucket.available(now);
+    this.#askedFor = Math.max(0, needed);
+    return { units: this.#askedFor, used };
   }
 
   /** Undefined: the group is gone, and nothing is limited any more. */
@@ -127,13 +131,16 @@ export class GroupAccount {
     this.#telling = undefined;
     this.#isGranted = true;
     this.#isLimited = grant?.isLimited ?? false;
-    const { units, overMs } = grant ?? { units: 0, overMs: 0 };
+    const { units: granted, overMs } = grant ?? { units: 0, overMs: 0 };
+    this.#wasGrantedInFull = granted >= this.#askedFor - roundingUnits;
+    // PD has charged the group for the rest of the previous grant too.
+    const units = granted + this.#outstanding(now);
     this.#trickles = overMs > 0;
     this.#endsAt = this.#trickles ? now + overMs : Infinity;
-    this.#bucket.fill({ tokens: this.#trickles ? 0 : units, tokensPerMs: this.#trickles ? units / overMs : 0 }, now);
-    // While tokens trickle in there is no more to be had.
+    this.#grantedPerMs = this.#trickles ? units / overMs : 0;
+    this.#bucket.fill({ tokens: this.#trickles ? 0 : units, tokensPerMs: this.#grantedPerMs }, now);
     const enough = Math.min(this.#bucket.available(now), (this.#perSecond * periodMs) / 1000);
-    this.#low = this.#trickles ? -Infinity : enough * lowShare;
+    this.#low = enough * lowShare;
   }
 
   /** Nobody can be asked: the group's rate holds for this client alone until somebody can. */
@@ -149,16 +156,23 @@ export class GroupAccount {
     return true;
   }
 
+  /** The part of PD's last grant that has not trickled in yet. */
+  #outstanding(now: number): number {
+    return this.#trickles ? this.#grantedPerMs * Math.max(0, this.#endsAt - now) : 0;
+  }
+
   #useOwnRate(now: number): void {
+    this.#wasGrantedInFull = false;
+    this.#grantedPerMs = 0;
     this.#trickles = true;
     this.#endsAt = now + periodMs;
-    this.#low = -Infinity;
     this.#bucket.fill({ tokens: 0, tokensPerMs: this.settings.unitsPerSecond / 1000 }, now);
   }
 
   #isShort(now: number): boolean {
     if (!this.#isLimited) return false;
-    return this.#bucket.available(now) < this.#low || now >= this.#endsAt - trickleReserveMs;
+    if (this.#trickles) return now >= this.#endsAt - trickleReserveMs;
+    return this.#bucket.available(now) < Math.max(this.#low, this.waitingUnits);
   }
 
   /** Brings the average up to date; what happened within less than a second says little. */

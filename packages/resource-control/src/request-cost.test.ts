@@ -1,5 +1,5 @@
 import { commands, kvrpcpb } from '@tikv-client/kvproto';
-import type { Command } from '@tikv-client/kvproto';
+import type { AnyCommand, Command } from '@tikv-client/kvproto';
 import type { RpcCall } from '@tikv-client/region-request';
 import { describe, expect, test } from 'vitest';
 import { costAfter, costBefore, unitsOf, usualCosts } from './request-cost.js';
@@ -38,6 +38,48 @@ describe('client-go: internal/resourcecontrol/resource_control_test.go', () => {
     expect(unitsOf(read)).toBeCloseTo(80 / 65_536 + 1);
     const pairs = [{ key: bytes('a'), value: bytes('12345678') }];
     expect(costAfter(call(commands.KvScan as never, {}), { pairs }, usualCosts).readBytes).toBe(9);
-    expect(unitsOf(costAfter(call(commands.KvPrewrite as never, {}), {}, usualCosts))).toBe(0);
+    expect(unitsOf(costAfter(call(commands.KvPrewrite as never, {}), { execDetailsV2 }, usualCosts))).toBe(0);
+  });
+});
+
+describe('every payload is metered', () => {
+  const key = bytes('key');
+  const value = new Uint8Array(1000);
+  const pairs = [{ key, value }];
+  const requestFields = { key, value, keys: [key], pairs, mutations: pairs };
+  const responseFields = { value, previousValue: value, values: [value], pairs, kvs: pairs, data: value };
+  const all = Object.values<AnyCommand>(commands);
+
+  /** A message with the given fields, as far as it has them. */
+  function filled(empty: object, fields: Record<string, unknown>): { message: object; names: string[] } {
+    const names = Object.keys(fields).filter((name) => name in empty);
+    return { message: { ...empty, ...Object.fromEntries(names.map((name) => [name, fields[name]])) }, names };
+  }
+
+  const writes = all
+    .filter(({ access }) => access === 'write')
+    .map((command) => ({ command, ...filled(command.request.decode(new Uint8Array(0)), requestFields) }))
+    .filter(({ names }) => names.length > 0);
+  test.each(writes)('$command.name pays for the bytes of $names', ({ command, message, names }) => {
+    const hasValue = names.some((name) => !name.startsWith('key'));
+    const { writeBytes, wRU } = costBefore(call(command as never, message, 3), usualCosts);
+    expect(writeBytes).toBe(key.length + (hasValue ? value.length : 0));
+    expect(wRU).toBeCloseTo(3 * (1.7 + writeBytes / 1024));
+  });
+
+  const reads = all
+    // Its data is not read from a region.
+    .filter(({ name }) => name !== 'GetTiFlashSystemTable')
+    .map((command) => ({ command, ...filled(command.response.decode(new Uint8Array(0)), responseFields) }))
+    .filter(({ names }) => names.length > 0);
+  test.each(reads)('$command.name pays for the bytes of the returned $names', ({ command, message }) => {
+    const { readBytes, rRU } = costAfter(call(command as never, {}), message, usualCosts);
+    expect(readBytes).toBeGreaterThanOrEqual(value.length);
+    expect(rRU).toBeCloseTo(readBytes / 65_536);
+  });
+
+  test('a checksum pays for the bytes that it covers', () => {
+    const response = kvrpcpb.RawChecksumResponse.fromPartial({ totalBytes: 1n << 20n });
+    expect(costAfter(call(commands.RawChecksum as never, {}), response, usualCosts).rRU).toBe(16);
   });
 });

@@ -1,6 +1,7 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { resource_manager } from '@tikv-client/kvproto';
 import type { RpcCall } from '@tikv-client/region-request';
+import { meterOf } from './command-meters.js';
 
 /** What things cost, in request units. */
 export interface UnitCosts {
@@ -46,7 +47,7 @@ export function costBefore({ command, request, target }: RpcCall, costs: UnitCos
     return used;
   }
   used.kvWriteRpcCount = 1;
-  used.writeBytes = writtenBytes(command.name, request);
+  used.writeBytes = meterOf(command).written?.(request) ?? 0;
   const one = costs.write + costs.writeBatch * batchShare + costs.writeByte * used.writeBytes;
   used.wRU = one * Math.max(1, target.replicas);
   return used;
@@ -55,10 +56,10 @@ export function costBefore({ command, request, target }: RpcCall, costs: UnitCos
 /** What only the answer tells. */
 export function costAfter({ command }: RpcCall, answer: unknown, costs: UnitCosts): Consumption {
   const used = nothingUsed();
-  if (command.access !== 'read') return used;
-  const { execDetailsV2: details, pairs } = answer as Partial<kvrpcpb.ScanResponse & kvrpcpb.GetResponse>;
-  const read = details?.scanDetailV2?.processedVersionsSize;
-  used.readBytes = read === undefined ? sizeOf(pairs) : Number(read);
+  // As in PD's client, the work of a write is covered by its base price.
+  const details = command.access === 'read' ? (answer as Partial<kvrpcpb.GetResponse>).execDetailsV2 : undefined;
+  const reported = Number(details?.scanDetailV2?.processedVersionsSize ?? 0n);
+  used.readBytes = reported > 0 ? reported : (meterOf(command).read?.(answer) ?? 0);
   used.totalCpuTimeMs = workedMs(details);
   used.rRU = costs.readByte * used.readBytes + costs.workMs * used.totalCpuTimeMs;
   return used;
@@ -78,19 +79,12 @@ export function addTo(sum: Consumption, more: Consumption, factor: 1 | -1 = 1): 
   }
 }
 
-/** Keys and values of what prewrites write, keys of what commits make visible; other writes count as requests alone. */
-function writtenBytes(command: string, request: unknown): number {
-  if (command === 'KvPrewrite') {
-    const { mutations, primaryLock, secondaries } = request as kvrpcpb.PrewriteRequest;
-    const bytes = mutations.reduce((sum, { key, value }) => sum + key.length + value.length, primaryLock.length);
-    return secondaries.reduce((sum, { length }) => sum + length, bytes);
-  }
-  if (command !== 'KvCommit') return 0;
-  return (request as kvrpcpb.CommitRequest).keys.reduce((sum, { length }) => sum + length, 0);
-}
-
-function sizeOf(pairs: readonly kvrpcpb.KvPair[] = []): number {
-  return pairs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
+/** What `now` has more than `before`. A field that a refund has reduced counts as 0. */
+export function increase(before: Consumption, now: Consumption): Consumption {
+  const more = { ...now };
+  addTo(more, before, -1);
+  const positive = Object.entries(more).filter(([, value]) => Number(value) > 0);
+  return { ...nothingUsed(), ...Object.fromEntries(positive) };
 }
 
 function workedMs(details: kvrpcpb.ExecDetailsV2 | undefined): number {

@@ -1,14 +1,21 @@
+import { StoreLimitError } from '@tikv-client/errors';
 import { commands } from '@tikv-client/kvproto';
 import type { RpcCall } from '@tikv-client/region-request';
 import { SeededRandom, SimulatedClock, silentLogger } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { ResourceControl } from './resource-control.js';
+import { maxWaiters } from './wait-queue.js';
 
 /** A put of the group `web`. */
 const call: RpcCall = {
   target: { storeId: 1n, address: 's:1', regionId: 2n, replicas: 1 },
   command: commands.RawPut as unknown as RpcCall['command'],
   request: {
+    key: new Uint8Array(0),
+    value: new Uint8Array(0),
+    keys: [],
+    primaryKey: new Uint8Array(0),
+    primaryLock: new Uint8Array(0),
     context: {
       requestSource: '',
       resourceControlContext: { resourceGroupName: 'web', penalty: undefined, overridePriority: 0n },
@@ -87,5 +94,76 @@ test('a PD that is silent refuses nobody who stays below the rate', async () => 
   }
   const settled = await clock.runUntil(Promise.allSettled(outcomes));
   expect(settled?.filter(({ status }) => status === 'rejected')).toEqual([]);
+  control.close();
+});
+
+const finishing = [
+  'KvCommit',
+  'KvBatchRollback',
+  'KVPessimisticRollback',
+  'KvTxnHeartBeat',
+  'KvCheckTxnStatus',
+  'KvCheckSecondaryLocks',
+  'KvResolveLock',
+  'KvCleanup',
+] as const;
+
+function callOf(name: keyof typeof commands): RpcCall {
+  return { ...call, command: commands[name] as unknown as RpcCall['command'] };
+}
+
+const writeUnits = (control: ResourceControl): number => control.snapshot()['web']?.writeUnits ?? 0;
+
+test.each(finishing)('%s is paid for and never waits: not for PD, for a backlog, or after close', async (name) => {
+  const { clock, control, send } = metered(17);
+  expect(control.admit(callOf(name))?.granted).toBeUndefined();
+  await clock.advance(1);
+  expect(writeUnits(control)).toBeCloseTo(1.7);
+  const backlog = Promise.allSettled(Array.from({ length: 100 }, send));
+  await clock.advance(1);
+  const before = writeUnits(control);
+  expect(control.admit(callOf(name))?.granted).toBeUndefined();
+  expect(writeUnits(control) - before).toBeCloseTo(1.7);
+  control.close();
+  await expect(control.intercept(callOf(name), async () => Promise.resolve('sent'))).resolves.toBe('sent');
+  await backlog;
+});
+
+test('a retry goes ahead of new work', async () => {
+  const { clock, control, send, sent } = metered(17);
+  const backlog = Promise.allSettled(Array.from({ length: 100 }, send));
+  await clock.advance(1);
+  const before = sent();
+  await clock.runUntil(control.intercept({ ...call, attempt: 2 }, async () => Promise.resolve({})));
+  expect(sent()).toBe(before);
+  control.close();
+  await backlog;
+});
+
+test('an attempt that was not sent is refunded once, and one that may have been sent is not', async () => {
+  const { clock, control, send } = metered(100);
+  await clock.runUntil(send());
+  const permit = control.admit(call);
+  expect(writeUnits(control)).toBeCloseTo(2 * 1.7);
+  permit?.cancel();
+  permit?.cancel();
+  expect(writeUnits(control)).toBeCloseTo(1.7);
+  const failWith = async (error: Error): Promise<void> =>
+    expect(control.intercept(call, async () => Promise.reject(error))).rejects.toBe(error);
+  await failWith(new StoreLimitError('s:1', 1));
+  expect(writeUnits(control)).toBeCloseTo(1.7);
+  await failWith(new Error('connection reset'));
+  expect(writeUnits(control)).toBeCloseTo(2 * 1.7);
+  control.close();
+});
+
+test('the queue is bounded, and a cancelled request frees its place', async () => {
+  const { clock, control, send } = metered(1.7);
+  await clock.runUntil(send());
+  const permits = Array.from({ length: maxWaiters }, () => control.admit(call));
+  await expect(send()).rejects.toMatchObject({ code: 'THROTTLED' });
+  for (const permit of permits) permit?.cancel();
+  await clock.runUntil(send());
+  expect(writeUnits(control)).toBeCloseTo(2 * 1.7);
   control.close();
 });

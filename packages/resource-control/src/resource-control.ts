@@ -1,11 +1,14 @@
-import { ClosedError, PdError, ThrottledError } from '@tikv-client/errors';
+import { ClosedError, PdError, TikvError } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
-import type { RpcCall, RpcInterceptor } from '@tikv-client/region-request';
+import type { Admission, Permit, RpcCall, RpcInterceptor } from '@tikv-client/region-request';
 import type { Clock, Logger, Random, Timer } from '@tikv-client/runtime';
+import { meterOf } from './command-meters.js';
 import { GroupAccount, periodMs } from './group-account.js';
 import type { Grant, GroupSettings } from './group-account.js';
+import { GroupLimiter } from './group-limiter.js';
+import { Payment } from './payment.js';
 import { Penalties } from './penalties.js';
-import { costAfter, costBefore, unitsOf, usualCosts } from './request-cost.js';
+import { costAfter, costBefore, usualCosts } from './request-cost.js';
 import type { Consumption, UnitCosts } from './request-cost.js';
 
 interface Limits {
@@ -44,97 +47,126 @@ export interface GroupUse {
   readonly throttled: boolean;
 }
 
-/** A request waits no longer than this for its tokens, ms (pd/client: LTBMaxWaitDuration). */
-const longestWaitMs = 30_000;
-/** So long PD may take to grant what a request lacks, ms (pd/client: LTBTokenRPCMaxDelay). */
-const patienceMs = 1000;
 /** Accounts are looked at so often, ms. */
 const tickMs = 1000;
-/** Settings of groups are read again so often, ms. */
+/** Settings of groups and unit costs are read again so often, ms. */
 const refreshMs = 30_000;
 /** Groups without requests for so long are forgotten, ms. */
 const idleMs = 300_000;
-/** A group that is throttled pays for answers of this size before they are handed on (pd/client: bigRequestThreshold). */
-const largeAnswer = 16 * 1024 * 1024;
 /** Part of the source of requests that nobody is to wait for: they keep the cluster manageable. */
 const unmetered = 'internal_others';
 
 interface Group {
   readonly account: GroupAccount;
+  readonly limiter: GroupLimiter;
   readonly penalties: Penalties;
   usedAt: number;
   refreshedAt: number;
-  waitedMs: number;
 }
 
 /**
- * Meters the requests of named resource groups: each is paid for in request units, which PD hands out to all clients of the group at its
- * rate. Who has none waits. An interceptor, to stand outside of all others.
+ * Meters the requests of named resource groups. Each is paid for in request units, which PD grants to all clients of the
+ * group at its rate. A request without units waits, unless it finishes a transaction or keeps one alive.
+ *
+ * Give it to a requester both as its `admission` and as its outermost interceptor. As an interceptor alone it enforces the
+ * same rate, but a request ages while it waits, and a cancelled one stays in the queue until its turn.
  */
-export class ResourceControl implements RpcInterceptor {
+export class ResourceControl implements RpcInterceptor, Admission {
   readonly name = 'resource control';
   readonly #deps: ResourceControlDeps;
   readonly #clientId: bigint;
   readonly #groups = new Map<string, Group>();
   readonly #loading = new Map<string, Promise<Group>>();
   readonly #closing = new AbortController();
-  #costs: Promise<UnitCosts> | undefined;
+  #costs = usualCosts;
+  #costsLoaded: Promise<void> | undefined;
+  #costsLoadedAt = 0;
   #timer: Timer | undefined;
-  #isAsking = false;
-  /** Requests that wait for an answer of PD. */
-  #waiting: (() => void)[] = [];
 
   constructor(deps: ResourceControlDeps) {
     this.#deps = deps;
     this.#clientId = BigInt(deps.random.below(2 ** 32)) * 2n ** 31n + BigInt(deps.random.below(2 ** 31));
   }
 
+  admit(call: RpcCall): Permit | undefined {
+    return this.#pay(call);
+  }
+
   async intercept(call: RpcCall, next: (call: RpcCall) => Promise<unknown>): Promise<unknown> {
-    const { context } = call.request as { readonly context?: kvrpcpb.Context | undefined };
-    const name = context?.resourceControlContext?.resourceGroupName ?? '';
-    if (context === undefined || name === '' || context.requestSource.includes(unmetered)) return next(call);
-    const group = await this.#group(name);
-    const { account, penalties } = group;
-    if (isBackground(context.requestSource, account.settings)) return next(call);
-    const costs = await this.#unitCosts();
-    const before = costBefore(call, costs);
-    await this.#pay(group, before);
+    const payment = call.permit instanceof Payment ? call.permit : this.#pay(call);
+    const context = contextOf(call);
+    if (payment === undefined || context === undefined) return next(call);
+    if (payment !== call.permit && payment.granted !== undefined) await payment.granted;
     const { storeId } = call.target;
+    const paidGroup = (): Group | undefined =>
+      payment.paid === undefined ? undefined : this.#groups.get(groupNameOf(context));
+    let group = paidGroup();
     let answer: unknown;
     try {
-      answer = await next(withControl(call, context, account.settings.priority ?? 0, penalties.tell(storeId)));
+      const priority = group?.account.settings.priority ?? 0;
+      answer = await next(
+        group === undefined ? call : withControl(call, context, priority, group.penalties.tell(storeId)),
+      );
     } catch (error) {
-      // Its caller had given up meanwhile.
-      if (error instanceof ClosedError) account.giveBack(before, this.#now());
+      if (wasNotSent(error)) payment.cancel();
       throw error;
     }
-    const after = costAfter(call, answer, costs);
-    penalties.count(storeId, before);
-    penalties.count(storeId, after);
-    if (account.isThrottled && after.readBytes >= largeAnswer) await this.#pay(group, after);
-    else account.settle(after, this.#now());
+    // A finishing request is sent before its group is loaded.
+    group ??= paidGroup();
+    if (group === undefined || payment.paid === undefined) return answer;
+    const after = costAfter(call, answer, this.#costs);
+    group.penalties.count(storeId, payment.paid);
+    group.penalties.count(storeId, after);
+    group.account.charge(after, this.#now());
     return answer;
   }
 
   /** What this client has used, by group. */
   snapshot(): Readonly<Record<string, GroupUse>> {
     return Object.fromEntries(
-      [...this.#groups].map(([name, { account, waitedMs }]) => {
+      [...this.#groups].map(([name, { account, limiter }]) => {
         const { rRU: readUnits, wRU: writeUnits } = account.used;
-        return [name, { readUnits, writeUnits, waitedMs, throttled: account.isThrottled }];
+        return [name, { readUnits, writeUnits, waitedMs: limiter.waitedMs, throttled: account.isThrottled }];
       }),
     );
   }
 
+  /** Fails the waiting and all later requests with `ClosedError`, except those that finish a transaction. */
   close(): void {
-    this.#closing.abort(new ClosedError('client'));
+    const error = new ClosedError('client');
+    this.#closing.abort(error);
     this.#timer?.cancel();
-    this.#wake();
+    for (const { limiter } of this.#groups.values()) limiter.close(error);
   }
 
-  async #group(name: string): Promise<Group> {
+  /** Returns undefined if the request is not metered. */
+  #pay(call: RpcCall): Payment | undefined {
+    const context = contextOf(call);
+    if (context === undefined) return undefined;
+    const name = groupNameOf(context);
+    if (name === '' || context.requestSource.includes(unmetered)) return undefined;
+    const finishes = meterOf(call.command).role === 'finishes';
+    const payment = new Payment();
+    // Locks have to be released also when the group cannot be loaded, or the client is closing.
+    const fail = (error: unknown): void => (finishes ? payment.waive() : payment.deny(error));
+    const submit = (group: Group): void => {
+      const { signal } = this.#closing;
+      if (signal.aborted) fail(signal.reason);
+      else if (isBackground(context.requestSource, group.account.settings)) payment.waive();
+      else {
+        group.usedAt = this.#now();
+        payment.submit(group.limiter, call, costBefore(call, this.#costs), group.usedAt);
+      }
+    };
     const known = this.#groups.get(name);
-    if (known !== undefined) return known;
+    if (known === undefined) this.#loadOnce(name).then(submit).catch(fail);
+    else submit(known);
+    if (!finishes) payment.hold();
+    return payment;
+  }
+
+  async #loadOnce(name: string): Promise<Group> {
+    this.#closing.signal.throwIfAborted();
     let loading = this.#loading.get(name);
     if (loading === undefined) {
       loading = this.#load(name).finally(() => this.#loading.delete(name));
@@ -144,78 +176,39 @@ export class ResourceControl implements RpcInterceptor {
   }
 
   async #load(name: string): Promise<Group> {
-    const settings = await this.#deps.groups.get(name, this.#limits());
+    this.#costsLoaded ??= this.#loadCosts();
+    const [settings] = await Promise.all([this.#deps.groups.get(name, this.#limits()), this.#costsLoaded]);
     if (settings === undefined) {
       throw new PdError({ kind: 'entryNotFound', message: `the ${name} resource group does not exist` });
     }
     const now = this.#now();
     const account = new GroupAccount(settings, now);
-    const group = { account, penalties: new Penalties(), usedAt: now, refreshedAt: now, waitedMs: 0 };
+    const limiter = new GroupLimiter(account, this.#deps.clock, () => void this.#ask());
+    const group = { account, limiter, penalties: new Penalties(), usedAt: now, refreshedAt: now };
     this.#groups.set(name, group);
     this.#tick();
     return group;
   }
 
-  async #unitCosts(): Promise<UnitCosts> {
-    this.#costs ??= this.#deps.groups.unitCosts(this.#limits()).then(
-      (costs) => ({ ...usualCosts, ...costs }),
-      (error: unknown) => {
-        this.#deps.logger.warn('what requests cost could not be read: the usual is taken', { error });
-        return usualCosts;
-      },
-    );
-    return this.#costs;
-  }
-
-  /** Waits until the group has the tokens, and takes them. */
-  async #pay(group: Group, cost: Consumption): Promise<void> {
-    const { clock } = this.#deps;
-    const { account } = group;
-    const { signal } = this.#closing;
-    const start = this.#now();
-    group.usedAt = start;
-    for (;;) {
-      signal.throwIfAborted();
-      const now = this.#now();
-      const waitMs = account.spend(cost, longestWaitMs, now);
-      if (waitMs !== undefined) {
-        if (account.isDue(now)) void this.#ask();
-        if (waitMs > 0) await clock.sleep(waitMs, signal);
-        group.waitedMs += this.#now() - start;
-        return;
-      }
-      const restMs = patienceMs - (now - start);
-      if (restMs > 0) await this.#answered(restMs);
-      // One that is silent has refused nothing.
-      else if (!account.goOnWithout(now)) throw new ThrottledError(account.settings.name, unitsOf(cost));
+  async #loadCosts(): Promise<void> {
+    this.#costsLoadedAt = this.#now();
+    try {
+      this.#costs = { ...usualCosts, ...(await this.#deps.groups.unitCosts(this.#limits())) };
+    } catch (error) {
+      this.#deps.logger.warn('unit costs could not be read from PD: the last known costs apply', { error });
     }
   }
 
-  /** Asks for tokens, and resolves when an answer has come or the time is up. */
-  async #answered(mostMs: number): Promise<void> {
-    await new Promise<void>((resolve) => {
-      const timer = this.#deps.clock.setTimer(mostMs, resolve);
-      this.#waiting.push(() => {
-        timer.cancel();
-        resolve();
-      });
-      void this.#ask();
-    });
-  }
-
-  /** One question for all groups that are due. */
+  /** Sends one token request for all groups that are due. */
   async #ask(): Promise<void> {
-    if (this.#isAsking || this.#closing.signal.aborted) return;
-    const due = [...this.#groups.values()]
-      .map(({ account }) => account)
-      .filter((account) => account.isDue(this.#now()));
+    if (this.#closing.signal.aborted) return;
+    const due = [...this.#groups.values()].filter(({ account }) => account.isDue(this.#now()));
     if (due.length === 0) return;
-    this.#isAsking = true;
-    const requests = due.map((account) => ({ group: account.settings.name, ...account.ask(this.#now()) }));
+    const requests = due.map(({ account }) => ({ group: account.settings.name, ...account.ask(this.#now()) }));
     try {
       const client = { clientId: this.#clientId, periodMs };
       const grants = await this.#deps.groups.acquireTokens(requests, client, this.#limits());
-      for (const account of due) {
+      for (const { account } of due) {
         account.answered(
           grants.find(({ group }) => group === account.settings.name),
           this.#now(),
@@ -223,17 +216,11 @@ export class ResourceControl implements RpcInterceptor {
       }
     } catch (error) {
       this.#deps.logger.warn('PD grants no request units: each group has its rate for itself meanwhile', { error });
-      for (const account of due) account.unanswered(this.#now());
-    } finally {
-      this.#isAsking = false;
-      this.#wake();
+      for (const { account } of due) account.unanswered(this.#now());
     }
-  }
-
-  #wake(): void {
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const wake of waiting) wake();
+    for (const { limiter } of due) limiter.serve();
+    // More requests may have queued up while PD was responding.
+    if (due.some(({ account }) => account.needsMore(this.#now()))) void this.#ask();
   }
 
   /** Runs while there are groups. */
@@ -243,9 +230,10 @@ export class ResourceControl implements RpcInterceptor {
       this.#timer = undefined;
       const now = this.#now();
       for (const [name, group] of this.#groups) {
-        if (now - group.usedAt >= idleMs) this.#groups.delete(name);
+        if (group.limiter.isIdle && now - group.usedAt >= idleMs) this.#groups.delete(name);
         else if (now - group.refreshedAt >= refreshMs) void this.#refresh(group);
       }
+      if (now - this.#costsLoadedAt >= refreshMs) void this.#loadCosts();
       void this.#ask();
       if (this.#groups.size > 0) this.#tick();
     });
@@ -270,6 +258,20 @@ export class ResourceControl implements RpcInterceptor {
   #now(): number {
     return this.#deps.clock.monotonic();
   }
+}
+
+function contextOf({ request }: RpcCall): kvrpcpb.Context | undefined {
+  return (request as { readonly context?: kvrpcpb.Context | undefined }).context;
+}
+
+function groupNameOf({ resourceControlContext }: kvrpcpb.Context): string {
+  return resourceControlContext?.resourceGroupName ?? '';
+}
+
+/** Whether the attempt failed before its request left the process. */
+function wasNotSent(error: unknown): boolean {
+  if (!(error instanceof TikvError)) return false;
+  return error.code === 'CLOSED' || error.code === 'STORE_LIMIT' || ('sent' in error && error.sent === false);
 }
 
 /** Stores hold such work back by themselves. */

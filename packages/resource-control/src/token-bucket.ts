@@ -21,13 +21,11 @@ export class TokenBucket {
     return this.#tokens + this.#perMs * Math.max(0, now - this.#at);
   }
 
-  /** Takes `count` tokens and returns how long to wait until they are there, ms; takes none and returns undefined if that is longer than `mostMs`. */
-  reserve(count: number, mostMs: number, now: number): number | undefined {
-    const left = this.available(now) - count;
-    const waitMs = left >= 0 ? 0 : this.#perMs > 0 ? -left / this.#perMs : Infinity;
-    if (waitMs > mostMs) return undefined;
-    this.#set(left, now);
-    return waitMs;
+  /** How long until `count` tokens are available, ms. Infinity if they are missing and none are coming. */
+  waitMs(count: number, now: number): number {
+    const missing = count - this.available(now);
+    if (missing <= 0) return 0;
+    return this.#perMs > 0 ? missing / this.#perMs : Infinity;
   }
 
   /** Takes what has been used already, whether or not it is there. A negative count is given back. */

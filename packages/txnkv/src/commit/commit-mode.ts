@@ -76,3 +76,20 @@ export async function chooseCommitMode(
     asyncNext: async,
   };
 }
+
+/**
+ * Returns a function that moves the commit window of a mode forward by the time that has passed since this call. A prewrite that
+ * waited for request units uses it, because a store falls back to 2PC once the window is over. Returns undefined if the
+ * window is the validity of a schema check: then the fallback is needed, as it checks the schema again.
+ */
+export function windowRenewal(
+  core: TransactionCore,
+  { checkSchema }: Pick<CommitDemands, 'checkSchema'>,
+): ((mode: CommitMode) => CommitMode) | undefined {
+  if (checkSchema !== undefined) return undefined;
+  const chosenAtMs = core.ageMs;
+  return (mode) => {
+    if (mode.kind === '2pc') return mode;
+    return { ...mode, maxCommitTs: mode.maxCommitTs + (BigInt(Math.floor(core.ageMs - chosenAtMs)) << 18n) };
+  };
+}

@@ -9,7 +9,7 @@ import type { CommitMode } from '../request/prewrite.js';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import type { CommitDemands } from './commit-demands.js';
-import { chooseCommitMode, shorterWays, twoPhase } from './commit-mode.js';
+import { chooseCommitMode, shorterWays, twoPhase, windowRenewal } from './commit-mode.js';
 import { commitPrimary, commitRest } from './commit-keys.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import type { Heartbeat } from '../lock/heartbeat.js';
@@ -213,7 +213,7 @@ export class Committer {
         : twoPhase;
     const life = new CommitLife(this.#heartbeat, plan, locks !== undefined && locks.count > 0);
     const lockTime = (key: Uint8Array): bigint | undefined => locks?.fairTs(key);
-    const job = { mutations, locked, primary, bytes, mode, lockTime, life };
+    const job = { mutations, locked, primary, bytes, mode, lockTime, life, renewWindow: windowRenewal(core, demands) };
     const prewrite = new Prewrite(this.#components, core, job);
     let written: Prewritten;
     try {
