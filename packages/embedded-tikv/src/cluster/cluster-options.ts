@@ -50,6 +50,11 @@ export interface EmbeddedClusterOptions {
   readonly replicationDelay?: ReplicationDelay | undefined;
   /** How often stores report to PD, in ms; what changes is reported at once. @default 10000, at least 10 */
   readonly heartbeatMs?: number | undefined;
+  /**
+   * After a split by a client or by size, PD shows the old region for this long, and then has a hole in place of the new
+   * regions for this long, in ms. The cluster's own `splitRegion` and `splitRegions` skip the delay. @default 2, at most 60000
+   */
+  readonly splitReportDelayMs?: number | undefined;
   /** How often the safe time stamps that stale reads go by move, in ms (`resolved-ts.advance-ts-interval`). @default 20000, at least 1 */
   readonly safeTsIntervalMs?: number | undefined;
   /**
@@ -90,6 +95,7 @@ export interface ResolvedClusterOptions {
   readonly tickMs: number;
   readonly replicationDelay: ReplicationDelay;
   readonly heartbeatMs: number;
+  readonly splitReportDelayMs: number;
   readonly safeTsIntervalMs: number;
   readonly gcLifeTimeMs: number;
   readonly maxPendingWriteBytes: number;
@@ -119,6 +125,7 @@ const optionNames = {
   tickMs: true,
   replicationDelay: true,
   heartbeatMs: true,
+  splitReportDelayMs: true,
   safeTsIntervalMs: true,
   gcLifeTimeMs: true,
   maxPendingWriteBytes: true,
@@ -206,6 +213,7 @@ export function resolveClusterOptions(
     tickMs: integer('tickMs', tickMs, 20, 1, 60_000),
     replicationDelay: delay(replicationDelay),
     heartbeatMs: integer('heartbeatMs', heartbeatMs, 10_000, 10, 3_600_000),
+    splitReportDelayMs: integer('splitReportDelayMs', options.splitReportDelayMs, 2, 0, 60_000),
     safeTsIntervalMs: integer('safeTsIntervalMs', safeTsIntervalMs, 20_000, 1, 3_600_000),
     gcLifeTimeMs: gcLifeTimeMs === Infinity ? Infinity : integer('gcLifeTimeMs', gcLifeTimeMs, 180_000, 1000, 2 ** 40),
     maxPendingWriteBytes: integer('maxPendingWriteBytes', maxPendingWriteBytes, 100 * mebibyte, 1, 2 ** 40),

@@ -56,6 +56,8 @@ export interface PlacementDriver {
   /** Adds or replaces the store (also with a changed address) and notes the time. */
   storeHeartbeat(store: metapb.Store, stats: StoreStats): void;
   regionHeartbeat(report: RegionReport): void;
+  /** Applies at once the region reports that `splitReportDelayMs` holds back. */
+  applyDelayedReports?(): void;
   /** No transaction will commit at or below `ts` any more on a store. */
   minResolvedTs(storeId: bigint, ts: bigint): void;
   /** A new cluster-wide id; works whatever the members' state is. */
@@ -92,6 +94,8 @@ export interface PlacementDriverOptions {
   /** Ids below this one are taken. */
   readonly firstFreeId: bigint;
   readonly apiVersion: 1 | 2;
+  /** After a split, how long PD shows the old region, and then how long it has a hole, in ms. @default 0 */
+  readonly splitReportDelayMs?: number | undefined;
   /** Members are to be reached with TLS. @default false */
   readonly tls?: boolean | undefined;
   /** Replicas of a region, for PD's configuration answers. */

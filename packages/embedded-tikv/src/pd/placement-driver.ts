@@ -41,6 +41,8 @@ function assemble(options: PlacementDriverOptions, deps: PlacementDriverDeps) {
     apiVersion: options.apiVersion,
     maxReplicas: options.maxReplicas,
     now: () => deps.clock.now(),
+    monotonic: () => deps.clock.monotonic(),
+    splitReportDelayMs: options.splitReportDelayMs ?? 0,
   });
   const operators = new OperatorLog();
   const servers = members.map(
@@ -75,6 +77,7 @@ function placementDriver(
     bootstrap: (stores, regions) => state.bootstrap(stores, regions),
     storeHeartbeat: (store, stats) => state.storeHeartbeat(store, stats),
     regionHeartbeat: (report) => state.regionHeartbeat(report),
+    applyDelayedReports: () => state.splitReports.applyAll(),
     minResolvedTs: (storeId, ts) => state.resolved.report(storeId, ts),
     allocId: () => state.allocId(),
     timestamp: () => (state.members.leader === undefined ? undefined : state.freshTimestamp()),

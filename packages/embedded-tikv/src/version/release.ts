@@ -40,6 +40,24 @@ export interface Release {
   readonly hasResourceGroupErrorCodes: boolean;
   /** PD serves GC states: `GetGCState`, the transaction safe point and GC barriers. */
   readonly hasGcStates: boolean;
+  /** PD serves the safe points of keyspaces (`UpdateGCSafePointV2` and the related RPCs). */
+  readonly hasKeyspaceSafePoints: boolean;
+  readonly hasGetClusterInfo: boolean;
+  readonly hasGetMinTs: boolean;
+  /** PD serves `BatchScanRegions` and `QueryRegion`. */
+  readonly hasBatchedRegionQueries: boolean;
+  /** PD followers respond to region queries that allow it. */
+  readonly followersServeRegions: boolean;
+  readonly hasMetaStorage: boolean;
+  readonly hasMetaStorageDelete: boolean;
+  /** PD has the HTTP API for keyspaces and `UpdateKeyspaceState`. Otherwise `DEFAULT` is the only keyspace. */
+  readonly managesKeyspaces: boolean;
+  readonly hasGetAllKeyspaces: boolean;
+  readonly hasLoadKeyspaceById: boolean;
+  /** The kinds of keys for which PD splits regions at the boundaries of each keyspace. */
+  readonly keyspaceSplits: readonly ('raw' | 'txn')[];
+  /** `/pd/api/v1/min-resolved-ts` reads the parameter `scope` and lists stores. */
+  readonly scopesMinResolvedTs: boolean;
   /** Scatter responses have `failed_regions_id`. */
   readonly reportsFailedScatters: boolean;
   /** How far ahead PD persists its time, in ms (`tso-save-interval`). A new leader starts at the end of that window. */
@@ -64,6 +82,18 @@ const v6_5: Release = {
   hasResourceControl: false,
   hasResourceGroupErrorCodes: false,
   hasGcStates: false,
+  hasKeyspaceSafePoints: false,
+  hasGetClusterInfo: false,
+  hasGetMinTs: false,
+  hasBatchedRegionQueries: false,
+  followersServeRegions: false,
+  hasMetaStorage: false,
+  hasMetaStorageDelete: false,
+  managesKeyspaces: false,
+  hasGetAllKeyspaces: false,
+  hasLoadKeyspaceById: false,
+  keyspaceSplits: [],
+  scopesMinResolvedTs: false,
   reportsFailedScatters: false,
   tsoSaveIntervalMs: 3000,
 };
@@ -74,6 +104,10 @@ const v7_1: Release = {
   version: '7.1.6',
   checksForUpdateTsConstraints: true,
   hasResourceControl: true,
+  hasGetClusterInfo: true,
+  hasMetaStorage: true,
+  managesKeyspaces: true,
+  keyspaceSplits: ['raw', 'txn'],
 };
 
 const v7_5: Release = {
@@ -81,6 +115,10 @@ const v7_5: Release = {
   name: '7.5',
   version: '7.5.7',
   hasTxnStatusCache: true,
+  hasKeyspaceSafePoints: true,
+  hasGetMinTs: true,
+  hasGetAllKeyspaces: true,
+  scopesMinResolvedTs: true,
   tsoSaveIntervalMs: 5000,
 };
 
@@ -93,6 +131,8 @@ const v8_1: Release = {
   attachesHealthFeedback: true,
   hasPipelinedTransactions: true,
   checksClusterId: true,
+  followersServeRegions: true,
+  hasMetaStorageDelete: true,
   tsoSaveIntervalMs: 3000,
 };
 
@@ -104,6 +144,7 @@ const v8_5: Release = {
   hasGetHealthFeedback: true,
   hasSharedLocks: true,
   onInvalidMaxTs: 'error',
+  hasBatchedRegionQueries: true,
   reportsFailedScatters: true,
   tsoSaveIntervalMs: 5000,
 };
@@ -116,6 +157,8 @@ const main: Release = {
   onInvalidMaxTs: 'panic',
   hasResourceGroupErrorCodes: true,
   hasGcStates: true,
+  hasLoadKeyspaceById: true,
+  keyspaceSplits: ['txn'],
 };
 
 /** Each row lists what changed since the row before it. */

@@ -6,6 +6,7 @@ import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport'
 import type { Metadata, Status } from '@tikv-client/transport';
 import type { PlacementDriver } from '../../src/pd/placement-driver-link.js';
 import { createPlacementDriver } from '../../src/pd/placement-driver.js';
+import type { Release } from '../../src/version/release.js';
 import { key, peer, region, report } from '../regions.js';
 
 export const testClusterId = 7710567788443656643n;
@@ -50,10 +51,11 @@ export function bootstrap(pd: Pick<PlacementDriver, 'bootstrap' | 'storeHeartbea
 }
 
 /** A PD on loopback with a client for it. */
-export async function startPd(pds = 1, clock: Clock = systemClock) {
+export async function startPd(pds = 1, clock: Clock = systemClock, release?: Release) {
   const asked: string[] = [];
   const pd = await createPlacementDriver(
     {
+      release,
       clusterId: testClusterId,
       pds,
       addresses: Array.from({ length: pds }, () => '127.0.0.1:0'),

@@ -23,6 +23,8 @@ function pd({ empty = false, apiVersion = 1 as 1 | 2 } = {}) {
   }));
   const state = new PdState({
     release: releases.main,
+    monotonic: () => 0,
+    splitReportDelayMs: 0,
     clusterId: testClusterId,
     members,
     firstFreeId: 100n,
@@ -122,7 +124,7 @@ describe('shapes', () => {
     ).toBe(true);
     expect(text.endsWith('}\n')).toBe(true);
     const member = (name: string, id: string, port: number) =>
-      `{"name":"${name}","member_id":${id},"peer_urls":["http://127.0.0.1:${port}"],"client_urls":["http://127.0.0.1:${port}"],"deploy_path":"embedded","binary_version":"None","git_hash":"None"}`;
+      `{"name":"${name}","member_id":${id},"peer_urls":["http://127.0.0.1:${port}"],"client_urls":["http://127.0.0.1:${port}"],"deploy_path":"embedded","binary_version":"v9.0.0-beta.2","git_hash":"None"}`;
     const first = member('pd1', '3546425123905775697', 15370);
     sameJson(
       text,
@@ -135,10 +137,10 @@ describe('shapes', () => {
       '/pd/api/v1/leader',
       '{"name":"pd1","member_id":3546425123905775697,"peer_urls":["http://127.0.0.1:15370"],"client_urls":["http://127.0.0.1:15370"]}',
     ],
-    ['/pd/api/v1/version', '{"version":"None","build_time":"","hash":"","branch":""}'],
+    ['/pd/api/v1/version', '{"version":"v9.0.0-beta.2","build_time":"","hash":"","branch":""}'],
     [
       '/pd/api/v1/status',
-      '{"build_ts":"None","version":"None","git_hash":"None","start_timestamp":1795256516,"kernel_type":"Classic"}',
+      '{"build_ts":"None","version":"v9.0.0-beta.2","git_hash":"None","start_timestamp":1795256516,"kernel_type":"Classic"}',
     ],
     ['/pd/api/v1/cluster', '{"id":7710567788443656643,"max_peer_count":3}'],
     [

@@ -13,13 +13,12 @@ import { timestampRoutes } from './timestamps-api.js';
 import type { MemberContext } from '../service/member-context.js';
 import type { PdState } from '../state/pd-state.js';
 
-const allRoutes: readonly Route[] = [
+const commonRoutes: readonly Route[] = [
   ...memberRoutes,
   ...storeRoutes,
   ...regionRoutes,
   ...checkerRoutes,
   ...timestampRoutes,
-  ...keyspaceRoutes,
   ...etcdRoutes,
 ];
 
@@ -39,9 +38,10 @@ export function createHttpApi({ state, member, clock, operator }: HttpApiContext
   const splitAt = async (borders: readonly Uint8Array[]): Promise<void> => {
     await operator.splitRegions(borders, { deadline: clock.monotonic() + splitWaitMs });
   };
+  const routes = state.release.managesKeyspaces ? [...commonRoutes, ...keyspaceRoutes] : commonRoutes;
   return async (request) => {
     const [path = '', ...rest] = request.url.split('?');
-    const found = matchRoute(allRoutes, path);
+    const found = matchRoute(routes, path);
     if (found === undefined) {
       return plain(404, '404 page not found\n');
     }

@@ -4,22 +4,28 @@ import { empty, v1 } from './http-answer.js';
 import type { HttpCall, Route } from './route-table.js';
 import { urlOf } from '../state/members.js';
 import type { PdMember } from '../state/members.js';
+import type { PdState } from '../state/pd-state.js';
 
-const gitVersion = 'None';
+/** What PD reports for build information that it does not have. */
+const none = 'None';
+
+function versionOf(state: PdState): string {
+  return `v${state.release.version}`;
+}
 
 function urlsOf(member: PdMember): readonly string[] {
   return [urlOf(member)];
 }
 
-function memberJson(member: PdMember): JsonValue {
+function memberJson(state: PdState, member: PdMember): JsonValue {
   return {
     name: member.name,
     member_id: member.memberId,
     peer_urls: urlsOf(member),
     client_urls: urlsOf(member),
     deploy_path: 'embedded',
-    binary_version: gitVersion,
-    git_hash: gitVersion,
+    binary_version: versionOf(state),
+    git_hash: none,
   };
 }
 
@@ -27,9 +33,9 @@ function members({ state }: HttpCall) {
   const leader = state.members.leader;
   return v1(200, {
     header: { cluster_id: state.clusterId },
-    members: state.members.all.map(memberJson),
-    leader: leader && memberJson(leader),
-    etcd_leader: leader && memberJson(leader),
+    members: state.members.all.map((member) => memberJson(state, member)),
+    leader: leader && memberJson(state, leader),
+    etcd_leader: leader && memberJson(state, leader),
   });
 }
 
@@ -53,9 +59,9 @@ function health({ state }: HttpCall) {
 
 function status({ state }: HttpCall) {
   return v1(200, {
-    build_ts: gitVersion,
-    version: gitVersion,
-    git_hash: gitVersion,
+    build_ts: none,
+    version: versionOf(state),
+    git_hash: none,
     start_timestamp: Math.floor(state.startedAt / 1000),
     kernel_type: 'Classic',
   });
@@ -90,7 +96,7 @@ export const memberRoutes: readonly Route[] = [
   { path: '/pd/health', methods: { GET: health }, local: true },
   {
     path: '/pd/api/v1/version',
-    methods: { GET: () => v1(200, { version: gitVersion, build_time: '', hash: '', branch: '' }) },
+    methods: { GET: ({ state }) => v1(200, { version: versionOf(state), build_time: '', hash: '', branch: '' }) },
     local: true,
   },
   { path: '/pd/api/v1/status', methods: { GET: status }, local: true },

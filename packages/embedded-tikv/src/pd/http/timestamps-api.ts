@@ -29,7 +29,7 @@ function body(minimum: bigint, stores: ReadonlyMap<bigint, bigint> | undefined):
 function minResolvedTs({ state, query }: HttpCall) {
   const leading = leadingStores(state);
   const ofStore = (id: bigint): bigint => (leading.has(id) ? state.resolved.ofStore(id) : unknownResolvedTs);
-  const scope = query.text('scope');
+  const scope = state.release.scopesMinResolvedTs ? query.text('scope') : '';
   const cluster = state.resolved.ofCluster(leading);
   if (scope === '') {
     return v1(200, body(cluster, undefined));

@@ -49,7 +49,7 @@ export function admit(context: MemberContext, servedBy: ServedBy, clusterId: big
   }
   const follower = !servedByLeader(context, metadata);
   if (follower) {
-    if (servedBy === 'leader') {
+    if (servedBy === 'leader' || !context.state.release.followersServeRegions) {
       throw notLeader();
     }
     // What counts is that it is there: Go clients send it without a value.

@@ -139,7 +139,7 @@ function stateCalls(context: MemberContext): Record<string, UnaryHandler> {
 
 /** Calls of clients from before GC states. */
 function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
-  const { gc, now } = context.state;
+  const { gc, legacySafePoints, release, now } = context.state;
   const secondsLeft = (least: ServiceSafePoint) => least.expiredAt - BigInt(Math.floor(now() / 1000));
   return {
     [pdMethods.GetGCSafePoint.path]: unaryMethod(context, leaderOnly, pdMethods.GetGCSafePoint, (_, { header }) => ({
@@ -159,7 +159,9 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
       (request, { header }) => {
         const service = Buffer.from(request.serviceId).toString();
         const least = orStatus(() =>
-          gc.updateServiceSafePoint(nullKeyspaceId, service, request.safePoint, request.TTL, now()),
+          release.hasGcStates
+            ? gc.updateServiceSafePoint(nullKeyspaceId, service, request.safePoint, request.TTL, now())
+            : legacySafePoints.update(service, request.safePoint, request.TTL, now()),
         );
         return {
           header,

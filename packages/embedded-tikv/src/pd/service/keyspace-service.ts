@@ -3,11 +3,14 @@ import { keyspaceMethods, keyspacepb } from '@tikv-client/kvproto';
 import type { Handlers } from '@tikv-client/transport';
 import { admit } from './admission.js';
 import type { MemberContext } from './member-context.js';
-import { okHeader } from './response-header.js';
+import { keyspaceErrorType, okHeader } from './response-header.js';
 import { failStream } from './stream-method.js';
 import { leaderEarly, unaryMethod } from './unary-method.js';
+import type { MethodRules } from './unary-method.js';
 import { keyspaceStates } from '../state/keyspaces.js';
 import type { KeyspaceRecord } from '../state/keyspaces.js';
+
+const rules: MethodRules = { ...leaderEarly, errorType: keyspaceErrorType };
 
 function metaOf(keyspace: KeyspaceRecord): keyspacepb.KeyspaceMeta {
   return keyspacepb.KeyspaceMeta.fromPartial({
@@ -29,13 +32,13 @@ export function keyspaceHandlers(context: MemberContext): Handlers {
     unary: {
       [keyspaceMethods.LoadKeyspace.path]: unaryMethod(
         context,
-        leaderEarly,
+        rules,
         keyspaceMethods.LoadKeyspace,
         (request, { header }) => ({ header, keyspace: metaOf(keyspaces.byName(request.name)) }),
       ),
       [keyspaceMethods.LoadKeyspaceByID.path]: unaryMethod(
         context,
-        leaderEarly,
+        rules,
         keyspaceMethods.LoadKeyspaceByID,
         ({ keyspace }, { header }) => {
           const id = keyspace?.$case === 'id' ? keyspace.id : (keyspace?.keyspaceIdentity.keyspaceId ?? 0);
@@ -44,7 +47,7 @@ export function keyspaceHandlers(context: MemberContext): Handlers {
       ),
       [keyspaceMethods.GetAllKeyspaces.path]: unaryMethod(
         context,
-        leaderEarly,
+        rules,
         keyspaceMethods.GetAllKeyspaces,
         ({ startKeyspace, limit }, { header }) => {
           const from = startKeyspace?.$case === 'startId' ? startKeyspace.startId : 0;
@@ -53,7 +56,7 @@ export function keyspaceHandlers(context: MemberContext): Handlers {
       ),
       [keyspaceMethods.UpdateKeyspaceState.path]: unaryMethod(
         context,
-        leaderEarly,
+        rules,
         keyspaceMethods.UpdateKeyspaceState,
         (request, { header }) => {
           const { keyspace } = request;

@@ -6,6 +6,7 @@ import { globalConfigHandlers } from './global-config-service.js';
 import { keyspaceHandlers } from './keyspace-service.js';
 import type { MemberContext } from './member-context.js';
 import { metaStorageHandlers } from './meta-storage-service.js';
+import { missingMethods } from './missing-methods.js';
 import { regionHandlers } from './region-service.js';
 import { resourceManagerHandlers } from './resource-manager-service.js';
 import { storeHandlers } from './store-service.js';
@@ -25,9 +26,12 @@ export function memberHandlers(context: MemberContext, http: HttpHandler, health
     resourceManagerHandlers,
     etcdHandlers,
   ].map((make) => make(context));
+  const missing = missingMethods(context.state.release);
+  const served = <Handler>(tables: readonly (Readonly<Record<string, Handler>> | undefined)[]) =>
+    Object.fromEntries(tables.flatMap((table) => Object.entries(table ?? {})).filter(([path]) => !missing.has(path)));
   return {
-    unary: Object.assign({}, ...[health, ...services].map(({ unary }) => unary ?? {})),
-    stream: Object.assign({}, ...[health, ...services].map(({ stream }) => stream ?? {})),
+    unary: served([health, ...services].map(({ unary }) => unary)),
+    stream: served([health, ...services].map(({ stream }) => stream)),
     http,
   };
 }

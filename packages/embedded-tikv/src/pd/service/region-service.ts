@@ -144,7 +144,6 @@ function queryRegion({ state }: MemberContext): StreamHandler {
 /** Finding, splitting and scattering regions. */
 export function regionHandlers(context: MemberContext): Handlers {
   const { state, operator, operators, clock } = context;
-  const { regions } = state;
   const split = (keys: readonly Uint8Array[], deadline: number) =>
     keys.length === 0
       ? Promise.resolve({ regionIds: [], finishedPercentage: 0 })
@@ -152,16 +151,16 @@ export function regionHandlers(context: MemberContext): Handlers {
   return {
     unary: {
       [pdMethods.GetRegion.path]: unaryMethod(context, regionRead, pdMethods.GetRegion, (request, call) =>
-        single(regions.byKey(request.regionKey), call),
+        single(state.regions.byKey(request.regionKey), call),
       ),
       [pdMethods.GetPrevRegion.path]: unaryMethod(context, regionRead, pdMethods.GetPrevRegion, (request, call) =>
-        single(regions.prevByKey(request.regionKey), call),
+        single(state.regions.prevByKey(request.regionKey), call),
       ),
       [pdMethods.GetRegionByID.path]: unaryMethod(context, regionRead, pdMethods.GetRegionByID, (request, call) =>
-        single(regions.byId(request.regionId), call),
+        single(state.regions.byId(request.regionId), call),
       ),
       [pdMethods.ScanRegions.path]: unaryMethod(context, regionRead, pdMethods.ScanRegions, (request, call) => {
-        const scanned = nonEmpty(regions.scan(request.startKey, request.endKey, request.limit), call).map(listed);
+        const scanned = nonEmpty(state.regions.scan(request.startKey, request.endKey, request.limit), call).map(listed);
         return {
           header: call.header,
           regionMetas: scanned.flatMap(({ region }) => (region === undefined ? [] : [region])),
@@ -173,7 +172,10 @@ export function regionHandlers(context: MemberContext): Handlers {
         context,
         regionRead,
         pdMethods.BatchScanRegions,
-        (request, call) => ({ header: call.header, regions: nonEmpty(batchScan(regions, request), call).map(listed) }),
+        (request, call) => ({
+          header: call.header,
+          regions: nonEmpty(batchScan(state.regions, request), call).map(listed),
+        }),
       ),
       [pdMethods.ScatterRegion.path]: unaryMethod(
         context,
@@ -181,12 +183,12 @@ export function regionHandlers(context: MemberContext): Handlers {
         pdMethods.ScatterRegion,
         (request, { header }) => {
           const ids = request.regionsId.length > 0 ? request.regionsId : [request.regionId];
-          if (request.regionsId.length === 0 && regions.byId(request.regionId) === undefined) {
+          if (request.regionsId.length === 0 && state.regions.byId(request.regionId) === undefined) {
             throw new HeaderError(pdpb.ErrorType.REGION_NOT_FOUND, `region ${request.regionId} not found`);
           }
           const failed = scatter(context, ids);
           const finishedPercentage = BigInt(100 - Math.floor((100 * failed.length) / ids.length));
-          return { header, finishedPercentage, failedRegionsId: failed };
+          return { header, finishedPercentage, failedRegionsId: state.release.reportsFailedScatters ? failed : [] };
         },
       ),
       [pdMethods.GetOperator.path]: unaryMethod(context, leaderOnly, pdMethods.GetOperator, (request, { header }) => {

@@ -25,7 +25,11 @@ export function okHeader(clusterId: bigint): pdpb.ResponseHeader {
 }
 
 /** The header for what a handler threw; `undefined` when it is not for the header but for the gRPC status. */
-export function errorHeader(clusterId: bigint, thrown: unknown): pdpb.ResponseHeader | undefined {
+export function errorHeader(
+  clusterId: bigint,
+  thrown: unknown,
+  typeOf: (error: PdStateError) => pdpb.ErrorType = () => pdpb.ErrorType.UNKNOWN,
+): pdpb.ResponseHeader | undefined {
   if (thrown instanceof HeaderError) {
     return { clusterId, error: { type: thrown.type, message: thrown.message } };
   }
@@ -35,7 +39,8 @@ export function errorHeader(clusterId: bigint, thrown: unknown): pdpb.ResponseHe
   return undefined;
 }
 
-function typeOf(error: PdStateError): pdpb.ErrorType {
+/** Only the keyspace service distinguishes these errors. The other services report them as `UNKNOWN`. */
+export function keyspaceErrorType(error: PdStateError): pdpb.ErrorType {
   switch (error.code) {
     case 'keyspace:ErrKeyspaceNotFound':
       return pdpb.ErrorType.ENTRY_NOT_FOUND;

@@ -5,6 +5,7 @@ import { admit } from './admission.js';
 import type { ServedBy } from './admission.js';
 import type { MemberContext } from './member-context.js';
 import { errorHeader, notBootstrapped, okHeader } from './response-header.js';
+import type { PdStateError } from '../state/pd-error.js';
 
 interface WithRequestHeader {
   readonly header: { readonly clusterId: bigint } | undefined;
@@ -26,6 +27,8 @@ export interface MethodRules {
   readonly servedBy: ServedBy;
   /** Answers NOT_BOOTSTRAPPED in the header until the cluster has its first store and region. */
   readonly needsCluster: boolean;
+  /** The type in the header for an error of PD's state. @default UNKNOWN */
+  readonly errorType?: (error: PdStateError) => pdpb.ErrorType;
 }
 
 /** Read by leader, and by followers that may. */
@@ -50,7 +53,7 @@ export function unaryMethod<Req extends WithRequestHeader, Res extends WithRespo
   const { state } = context;
   const header = okHeader(state.clusterId);
   const failed = (thrown: unknown) => {
-    const bad = errorHeader(state.clusterId, thrown);
+    const bad = errorHeader(state.clusterId, thrown, rules.errorType);
     if (bad === undefined) {
       throw thrown;
     }

@@ -1,4 +1,6 @@
 import { encodeBytes, keyspaceEnd, keyspacePrefix } from '@tikv-client/codec';
+import { releases } from '../../version/release.js';
+import type { Release } from '../../version/release.js';
 import { PdStateError } from './pd-error.js';
 
 export const keyspaceStates = ['ENABLED', 'DISABLED', 'ARCHIVED', 'TOMBSTONE'] as const;
@@ -31,9 +33,9 @@ function keyspaceNotFound(): PdStateError {
   return new PdStateError('keyspace:ErrKeyspaceNotFound', 'keyspace does not exist');
 }
 
-/** Where PD wants regions to end because of a keyspace: around its raw keys and its transactional ones. As borders have them. */
-export function keyspaceBorders(id: number): Uint8Array[] {
-  return (['raw', 'txn'] as const).flatMap((mode) => {
+/** The encoded keys at which PD splits regions for a keyspace. */
+export function keyspaceBorders(id: number, release: Release = releases['8.5']): Uint8Array[] {
+  return release.keyspaceSplits.flatMap((mode) => {
     const prefix = keyspacePrefix(mode, id);
     return [encodeBytes(prefix), encodeBytes(keyspaceEnd(prefix))];
   });

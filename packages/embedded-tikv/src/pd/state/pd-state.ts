@@ -3,12 +3,14 @@ import type { Release } from '../../version/release.js';
 import type { InitialRegion, RegionReport, StoreStats } from '../placement-driver-link.js';
 import { GcStates } from './gc-states.js';
 import { KeyspaceTable } from './keyspaces.js';
+import { LegacySafePoints } from './legacy-safe-points.js';
 import { MemberTable } from './members.js';
 import type { PdMember } from './members.js';
 import { MetaKv } from './meta-kv.js';
 import { RegionTree } from './region-tree.js';
 import { ResolvedTimestamps } from './resolved-timestamps.js';
 import { ResourceGroups } from './resource-groups.js';
+import { SplitReports } from './split-reports.js';
 import { StoreTable } from './store-table.js';
 import { composeTimestamp, TimestampOracle } from './timestamp-oracle.js';
 
@@ -21,6 +23,9 @@ export interface PdStateOptions {
   readonly maxReplicas: number;
   /** Wall time in milliseconds since the Unix epoch. */
   readonly now: () => number;
+  readonly monotonic: () => number;
+  /** See `SplitReports`. */
+  readonly splitReportDelayMs: number;
 }
 
 /** Everything the members know together. On a real PD it lies in etcd and in the leader; here all members share it. */
@@ -33,11 +38,12 @@ export class PdState {
   readonly startedAt: number;
   readonly members: MemberTable;
   readonly stores = new StoreTable();
-  readonly regions = new RegionTree();
+  readonly splitReports: SplitReports;
   readonly resolved = new ResolvedTimestamps();
   readonly oracle: TimestampOracle;
   readonly keyspaces: KeyspaceTable;
   readonly gc: GcStates;
+  readonly legacySafePoints: LegacySafePoints;
   readonly meta = new MetaKv();
   readonly resourceGroups = new ResourceGroups(this.meta);
   /** By name, in milliseconds since the Unix epoch. */
@@ -46,6 +52,7 @@ export class PdState {
   externalTimestamp = 0n;
   /** Milliseconds since the Unix epoch. */
   bootstrappedAt: number | undefined;
+  readonly #regions = new RegionTree();
   #nextId: bigint;
 
   constructor(options: PdStateOptions) {
@@ -63,6 +70,14 @@ export class PdState {
     });
     this.keyspaces = new KeyspaceTable(this.unixSeconds());
     this.gc = new GcStates(this.keyspaces, { meta: this.meta });
+    this.legacySafePoints = new LegacySafePoints(this.gc);
+    this.splitReports = new SplitReports(this.#regions, options.splitReportDelayMs, options.monotonic);
+  }
+
+  /** The regions as of this moment. Do not keep the result: delayed reports are applied on access. */
+  get regions(): RegionTree {
+    this.splitReports.applyDue();
+    return this.#regions;
   }
 
   get bootstrapped(): boolean {
@@ -86,7 +101,7 @@ export class PdState {
       this.stores.heartbeat(store, undefined, this.now());
     }
     for (const { region, leader } of regions) {
-      this.regionHeartbeat({
+      this.#regions.put({
         region,
         leader,
         term: 0n,
@@ -103,7 +118,7 @@ export class PdState {
   }
 
   regionHeartbeat(report: RegionReport): void {
-    this.regions.put(report);
+    this.splitReports.put(report);
   }
 
   /** A new time stamp for PD's own use. */
