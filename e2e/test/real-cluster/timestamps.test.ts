@@ -173,6 +173,24 @@ test.each([
   expect(contexts.filter((context) => context?.replicaRead !== false)).toEqual([]);
 });
 
+test.each(['optimistic', 'pessimistic'] as const)(
+  'a %s transaction cannot reuse a start timestamp that has committed',
+  async (mode) => {
+    const cluster = await clusterUnderTest();
+    const client = await cluster.connect();
+    const [key, startTs] = [cluster.key('k'), await client.pd.getTimestamp()];
+    const writeAt = async (value: string): Promise<unknown> => {
+      await using txn = await client.begin({ mode, startTs });
+      if (mode === 'pessimistic') await txn.getForUpdate(key);
+      txn.put(key, value);
+      return await txn.commit();
+    };
+    await writeAt('first');
+    await expect(writeAt('second')).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', field: 'startTs' });
+    expect(await read(client, key)).toBe('first');
+  },
+);
+
 test('shared locks work on the main branch of TiKV', async () => {
   const cluster = await clusterUnderTest();
   const client = await cluster.connect();

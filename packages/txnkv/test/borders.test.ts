@@ -141,7 +141,7 @@ describe('timestamps of commits', () => {
   test('transactions of up to a day are committed', async () => {
     const day = 24 * 3_600_000;
     const ages: number[] = [];
-    const { on, client: txns } = client();
+    const { on, client: txns } = client(({ command }) => (command === 'MvccGetByKey' ? {} : undefined));
     for (let less = 10; less >= 0; less -= 1) {
       const startTs = composeTimestamp(Math.floor(on.clock.now()) - day + less, 1);
       const txn = await on.run(txns.begin({ startTs }));

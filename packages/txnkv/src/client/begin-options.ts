@@ -4,7 +4,10 @@ import type { TransactionOptions } from '../transaction/transaction-options.js';
 import { transactionOptionNames } from '../transaction/transaction-options.js';
 
 export interface BeginOptions extends CallOptions, TransactionOptions {
-  /** Begin at this time instead of now; it must not be from the future. */
+  /**
+   * Begin at this timestamp instead of a new one; PD must have issued it. It identifies the transaction, so only one transaction that
+   * writes or locks may use it. Each key costs one more request, which rejects reuse with `InvalidArgumentError`.
+   */
   readonly startTs?: bigint | undefined;
 }
 

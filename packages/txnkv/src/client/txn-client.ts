@@ -52,6 +52,7 @@ import { readHistory } from '../snapshot/read-history.js';
 import type { SafePointSource } from '../snapshot/safe-point.js';
 import { SafePoint } from '../snapshot/safe-point.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
+import { StartTsCheck } from '../snapshot/start-ts-check.js';
 import type { TimestampOracle } from '../timestamp/timestamp-oracle.js';
 import { Trouble } from '../request/trouble.js';
 import type { TxnRequester } from '../request/txn-requester.js';
@@ -345,6 +346,7 @@ export class TxnClient {
     if (given !== undefined) {
       await checkReadTimestamp(components, given, limits);
       ageMs = Math.max(0, Number((components.timestamps.latest >> 18n) - (given >> 18n)));
+      components = { ...components, startTsCheck: new StartTsCheck(components, given) };
     }
     const wantsFairLocks = mode === 'pessimistic' && components.settings.fairLocking;
     if (wantsFairLocks && (await this.#stores.allowsFairLocks?.(limits)) === false) {

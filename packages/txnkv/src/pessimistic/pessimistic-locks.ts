@@ -250,10 +250,11 @@ export class PessimisticLocks {
   }
 
   async #ready(targets: readonly LockTarget[], limits: CallLimits): Promise<void> {
-    const { settings } = this.#components;
+    const { settings, startTsCheck } = this.#components;
     if (this.#core.ageMs > settings.maxTxnAgeMs) {
       throw new InvalidArgumentError('transaction', `at most ${settings.maxTxnAgeMs} ms old to take locks`);
     }
+    if (startTsCheck !== undefined) await startTsCheck.demandUnused(targets, limits);
     await this.#releases.before(targets, limits);
   }
 
