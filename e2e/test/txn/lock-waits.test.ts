@@ -38,7 +38,13 @@ describe('waiting for a lock', () => {
     withTxn(async ({ client, other, setup }) => {
       const dead = await other.begin();
       dead.put('a', 'never');
+      // PD's time moves in steps of 50 ms, so it reaches the exact expiry only if the TTL is a multiple of that.
+      setup.hold = ({ command, request }) => {
+        if (command.name === 'KvPrewrite') (request as kvrpcpb.PrewriteRequest).lockTtl = 3000n;
+        return undefined;
+      };
       await setup.dieAfterPrewrite(dead);
+      setup.hold = undefined;
       const [lock] = setup.cluster.locks();
       if (lock === undefined) throw new Error('no lock');
       const expiry = Number(lock.lock.startTs >> 18n) + Number(lock.lock.ttlMs);
@@ -47,7 +53,7 @@ describe('waiting for a lock', () => {
       // The newest timestamp that the client knows is of that millisecond.
       let now = 0;
       while (now < expiry) {
-        await setup.sleep(now < expiry - 50 ? 10 : 0.1);
+        await setup.sleep(10);
         now = Number((await client.begin()).startTs >> 18n);
       }
       expect(now).toBe(expiry);

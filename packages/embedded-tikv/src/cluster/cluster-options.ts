@@ -107,7 +107,6 @@ export interface ResolvedClusterOptions {
 }
 
 const optionNames = {
-  version: true,
   pds: true,
   stores: true,
   storeLabels: true,
@@ -134,6 +133,7 @@ const optionNames = {
   wakeUpDelayMs: true,
   maxLockWaiters: true,
   maxMemoryLockBytes: true,
+  version: true,
 } satisfies Record<keyof EmbeddedClusterOptions, true>;
 
 /** What the second argument of `createEmbeddedCluster` has. */
