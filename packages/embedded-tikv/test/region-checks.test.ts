@@ -204,7 +204,8 @@ describe('reads that begin with a seek are told of a key outside the region as o
     ['forward from the border', 'a', { startKey: utf8('m') }, false],
     ['forward with limit 0', 'a', { startKey: utf8('z'), limit: 0 }, false],
     ['reverse from below', 'z', { startKey: utf8('a'), reverse: true }, true],
-    ['reverse from the lowest key, below which there is nothing', 'z', { reverse: true }, false],
+    ['reverse from the lowest key, below which there is nothing', 'a', { reverse: true }, false],
+    ['reverse from the lowest key, in a region that does not hold it', 'z', { reverse: true }, true],
     ['reverse from the border', 'z', { startKey: utf8('m'), reverse: true }, false],
   ];
   let halves: SimCluster;
@@ -233,7 +234,7 @@ describe('reads that begin with a seek are told of a key outside the region as o
       return error?.abort;
     };
     expect(await scan('a', false)).toBeUndefined();
-    expect(await scan('z', false)).toContain('request range:[0000000000000000F7, (none))');
+    expect(await scan('z', false)).toContain('start: Some([0, 0, 0, 0, 0, 0, 0, 0, 247]), end: None');
     expect(await scan('z', true)).toBeUndefined();
   });
 
@@ -247,7 +248,10 @@ describe('reads that begin with a seek are told of a key outside the region as o
       halves.call(commands.KvGet, store, { context: { ...context, isolationLevel }, key: utf8('z'), version: 5n });
     expect((await get(kvrpcpb.IsolationLevel.RC)).regionError?.keyNotInRegion).toBeDefined();
     const checked = await get(kvrpcpb.IsolationLevel.SI);
-    expect([checked.regionError, checked.error?.abort]).toEqual([undefined, expect.stringContaining('exceeds bound')]);
+    expect([checked.regionError, checked.error?.abort]).toEqual([
+      undefined,
+      expect.stringContaining('InvalidReqRange'),
+    ]);
     const raw = (limit: number): Promise<kvrpcpb.RawScanResponse> =>
       halves.call(commands.RawScan, store, { context, startKey: utf8('z'), limit });
     expect((await raw(1)).regionError?.keyNotInRegion).toBeDefined();

@@ -121,7 +121,7 @@ describe('BatchCommands', () => {
       { cmd: { $case: 'DeleteRange', DeleteRange: { context, startKey: utf8('x'), endKey: utf8('y') } } },
     ]);
     await sim.clock.advance(10);
-    expect(batch.ids()).toEqual([1n, 2n, 3n, 4n, 5n, 6n, 7n]);
+    expect(batch.ids()).toEqual([1n, 3n, 4n, 5n, 6n, 7n]);
     const byId = new Map(
       batch.frames.flatMap((frame) => frame.requestIds.map((id, i) => [id, frame.responses[i]?.cmd])),
     );
@@ -133,7 +133,7 @@ describe('BatchCommands', () => {
       'DeleteRange',
     ]);
     expect(byId.get(4n)).toEqual({ $case: 'Empty', Empty: { testId: 7n } });
-    expect([byId.get(2n), byId.get(5n)]).toEqual([undefined, undefined]);
+    expect(byId.get(5n)).toBeUndefined();
     expect(batch.ends).toEqual([]);
     batch.close();
     await sim.close();
@@ -290,7 +290,7 @@ describe('large answers of unary calls', () => {
 describe('what is not served, and garbage', () => {
   test('KvGC and what is out of scope are UNIMPLEMENTED', async () => {
     const sim = await SimCluster.start();
-    for (const command of [commands.KvGC, commands.KvImport, commands.KvPrepareFlashbackToVersion] as const) {
+    for (const command of [commands.KvGC, commands.KvPrepareFlashbackToVersion] as const) {
       const failed: unknown = await sim.call(command as typeof commands.KvGC, 1n, {}).catch((error: unknown) => error);
       expect(failed).toBeInstanceOf(CallFailed);
       expect((failed as CallFailed).status.code).toBe(StatusCode.UNIMPLEMENTED);
@@ -462,7 +462,7 @@ describe('status port: regions and settings', () => {
 
 describe('createEmbeddedCluster', () => {
   const wrong: readonly [object, RegExp][] = [
-    [{ store: 3 }, /^store: is not an option; there are pds, stores, /],
+    [{ store: 3 }, /^store: is not an option; there are version, pds, stores, /],
     [{ logger: {} }, /^logger: is no option: it belongs in the second argument/],
     [{ stores: 0 }, /^stores: /],
     [{ stores: 2.5 }, /^stores: /],

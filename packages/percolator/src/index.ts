@@ -10,7 +10,7 @@ export type { ActionResult, AcquiredLock, GuardedLock, LockWait, ReleasedLock } 
 export { commit } from './commit/commit.js';
 export { prewrite } from './prewrite/prewrite.js';
 export type { PrewriteState } from './prewrite/prewrite.js';
-export { bufferBatchGet, flush } from './prewrite/flush.js';
+export { bufferBatchGet, bufferReadPanic, flush } from './prewrite/flush.js';
 export { batchGet, get } from './read/get.js';
 export { scan } from './read/scan.js';
 export { readConflict } from './mvcc/read-conflict.js';

@@ -96,7 +96,7 @@ export function storeMeta({ store, front }: Member): metapb.Store {
     id: store.storeId,
     address: front.address,
     statusAddress: front.statusAddress,
-    version: store.options.release.name === 'main' ? '8.5.6' : store.options.release.version,
+    version: store.options.release.version,
     labels: Object.entries(store.options.labels).map(([key, value]) => ({ key, value })),
     startTimestamp: BigInt(store.startedAtSeconds),
     state: metapb.StoreState.Up,

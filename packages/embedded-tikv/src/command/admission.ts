@@ -195,7 +195,7 @@ export function checkBusy(store: Store, context: kvrpcpb.Context | undefined): R
   if (context.maxExecutionDurationMs > 0n && context.maxExecutionDurationMs <= BigInt(Math.floor(slowMs))) {
     return byRegion(regionErrors.serverIsBusy('deadline is exceeded', { message: 'Deadline is exceeded' }));
   }
-  if (context.busyThresholdMs > 0 && context.busyThresholdMs < slowMs) {
+  if (store.options.release.checksBusyThreshold && context.busyThresholdMs > 0 && context.busyThresholdMs < slowMs) {
     const estimatedWaitMs = Math.ceil(slowMs);
     return byRegion(regionErrors.serverIsBusy('estimated wait time exceeds threshold', { estimatedWaitMs }));
   }

@@ -70,7 +70,7 @@ export function readRegion(
   }
 }
 
-/** What is final here is served here; for the rest the leader is as good as for any other read. */
+/** What is final here is served here; newer versions serve the rest on the leader, as any other read. */
 function readStale(
   store: Store,
   peer: RegionPeer,
@@ -81,7 +81,7 @@ function readStale(
   const safeTs = peer.safeTs.value;
   if (safeTs >= version || store.options.peers.seededBugs.staleReadsUnchecked === true) {
     run();
-  } else if (peer.refusesAsLeader) {
+  } else if (peer.refusesAsLeader || !store.options.release.servesStaleReadsAsLeader) {
     store.refusedStale(peer, version);
     refuse(byRegion(regionErrors.dataIsNotReady(peer.region.id, peer.peer.id, safeTs)));
   } else {

@@ -1,6 +1,5 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { errorpb } from '@tikv-client/kvproto';
-import type { Store } from '../store/store.js';
 
 /** An error of the storage layer in TiKV's two forms: display text for `error` fields, debug text for `KeyError.abort`. */
 export interface StorageError {
@@ -15,7 +14,7 @@ export interface StorageError {
 export type Refusal =
   | { readonly by: 'region'; readonly error: errorpb.Error }
   | { readonly by: 'key'; readonly error: kvrpcpb.KeyError }
-  | { readonly by: 'storage'; readonly error: StorageError };
+  | { readonly by: 'storage'; readonly error: StorageError; readonly isPanic?: true };
 
 export type Refuse = (refusal: Refusal) => void;
 
@@ -40,9 +39,11 @@ export function otherRefusal(text: string): Refusal {
   return byStorage({ display: text, debug: `Error(Other("${text}"))` });
 }
 
-/** Records a request that would end a real store's process. It fails with an error that clients do not retry. */
-export function byPanic(store: Store, command: string, cause: string): Refusal {
-  return otherRefusal(store.recordPanic(command, cause));
+/** The request would end a real store's process. The table of commands records it, and fails it with an error that is not retried. */
+export function byPanic(cause: string): Refusal;
+export function byPanic(cause: string | undefined): Refusal | undefined;
+export function byPanic(cause: string | undefined): Refusal | undefined {
+  return cause === undefined ? undefined : { by: 'storage', error: { display: cause, debug: cause }, isPanic: true };
 }
 
 type Told = Exclude<Refusal, { readonly by: 'region' }>;

@@ -1,8 +1,9 @@
 import { commands } from '@tikv-client/kvproto';
 import type { AnyCommand, Command, DeepPartial, kvrpcpb } from '@tikv-client/kvproto';
 import type { Store } from '../store/store.js';
+import type { Release } from '../version/release.js';
 import type { CommandHandler } from './read-region.js';
-import { inError, inErrorAndPair, inErrors, inKvs, inPairs, inRegionError, inText } from './refusal.js';
+import { inError, inErrorAndPair, inErrors, inKvs, inPairs, inRegionError, inText, otherRefusal } from './refusal.js';
 import type { Telling } from './refusal.js';
 import { rawBatchGet, rawBatchScan, rawChecksum, rawGet, rawGetKeyTtl, rawScan } from './raw/raw-reads.js';
 import { rawBatchDelete, rawBatchPut, rawCompareAndSwap, rawDelete, rawDeleteRange, rawPut } from './raw/raw-writes.js';
@@ -18,6 +19,7 @@ import {
   getHealthFeedback,
   getLockWaitInfo,
   getStoreSafeTs,
+  kvImport,
   rawCoprocessor,
 } from './txn/store-commands.js';
 import {
@@ -37,13 +39,16 @@ export interface ServedCommand {
   readonly path: string;
   readonly batch: number | undefined;
   readonly command: AnyCommand;
+  /** Whether a version of TiKV has the command. */
+  readonly isIn: (release: Release) => boolean;
   /** Answers by `done` alone, whether the request is carried out or refused. */
   readonly handle: (store: Store, request: object, done: (response: object) => void) => void;
 }
 
-/** The context of a decoded request, if its message has one. */
-export function contextOf(request: object): kvrpcpb.Context | undefined {
-  return (request as { readonly context?: kvrpcpb.Context | undefined }).context;
+/** Whether a decoded request names another cluster, and the store's version checks that. */
+export function isForOtherCluster({ options }: Store, request: object): boolean {
+  const clusterId = (request as { readonly context?: kvrpcpb.Context | undefined }).context?.clusterId ?? 0n;
+  return clusterId !== 0n && clusterId !== options.clusterId && options.release.checksClusterId;
 }
 
 /** A row: the command, who carries it out, and where its reply says that it was refused. */
@@ -51,20 +56,23 @@ function serve<Req extends object, Res extends object>(
   command: Command<Req, Res>,
   carryOut: CommandHandler<Req, Res>,
   tell: Telling<Req, Res>,
+  isIn: ServedCommand['isIn'] = () => true,
 ): ServedCommand {
   const handle = (store: Store, request: Req, done: (response: Res) => void): void =>
-    carryOut(store, request, done, (refusal) =>
-      done({ ...command.response.fromPartial({} as DeepPartial<Res>), ...tell(refusal, request) }),
-    );
+    carryOut(store, request, done, (refusal) => {
+      const isPanic = refusal.by === 'storage' && refusal.isPanic === true;
+      const told = isPanic ? otherRefusal(store.recordPanic(command.name, refusal.error.display)) : refusal;
+      done({ ...command.response.fromPartial({} as DeepPartial<Res>), ...tell(told, request) });
+    });
   // The pair was checked here, by the types of the arguments; from here on it travels together.
   const erased = { command, handle } as unknown as Pick<ServedCommand, 'command' | 'handle'>;
-  return { path: command.path, batch: command.batch, ...erased };
+  return { path: command.path, batch: command.batch, isIn, ...erased };
 }
 
 /** For commands that are never refused. */
 const never: Telling<unknown, object> = () => ({});
 
-/** Everything stores answer. KvGC is not among it: gRPC says UNIMPLEMENTED, as it does of a real store. */
+/** Everything stores answer. KvGC is not among it: a unary call gets UNIMPLEMENTED, and a batched one no response. */
 export const servedCommands: readonly ServedCommand[] = [
   serve(commands.RawGet, rawGet, inText),
   serve(commands.RawBatchGet, rawBatchGet, inPairs),
@@ -95,15 +103,16 @@ export const servedCommands: readonly ServedCommand[] = [
   serve(commands.KvCheckSecondaryLocks, kvCheckSecondaryLocks, inError),
   serve(commands.KvScanLock, kvScanLock, inError),
   serve(commands.KvResolveLock, kvResolveLock, inError),
-  serve(commands.KvFlush, kvFlush, inErrors),
-  serve(commands.KvBufferBatchGet, kvBufferBatchGet, inError),
+  serve(commands.KvFlush, kvFlush, inErrors, (release) => release.hasPipelinedTransactions),
+  serve(commands.KvBufferBatchGet, kvBufferBatchGet, inError, (release) => release.hasPipelinedTransactions),
   serve(commands.ReadIndex, readIndex, inLocked),
   serve(commands.MvccGetByKey, kvMvccGetByKey, inText),
   serve(commands.MvccGetByStartTs, kvMvccGetByStartTs, inText),
   serve(commands.GetLockWaitInfo, getLockWaitInfo, never),
-  serve(commands.BroadcastTxnStatus, broadcastTxnStatus, never),
+  serve(commands.BroadcastTxnStatus, broadcastTxnStatus, never, (release) => release.hasBroadcastTxnStatus),
   serve(commands.Coprocessor, coprocessorRequest, inRegionError),
   serve(commands.RawCoprocessor, rawCoprocessor, inText),
+  serve(commands.KvImport, kvImport, inText),
   serve(commands.GetStoreSafeTS, getStoreSafeTs, never),
-  serve(commands.GetHealthFeedback, getHealthFeedback, inRegionError),
+  serve(commands.GetHealthFeedback, getHealthFeedback, inRegionError, (release) => release.hasGetHealthFeedback),
 ];

@@ -264,7 +264,10 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (requestStore !== this.storeId) return regionErrors.storeNotMatch(requestStore, this.storeId);
     if (peer === undefined) return regionErrors.regionMissing(regionId);
     const requestPeer = context?.peer?.id ?? 0n;
-    if (requestPeer !== peer.peer.id) return regionErrors.mismatchPeerId(requestPeer, peer.peer.id);
+    if (requestPeer !== peer.peer.id) {
+      const mismatch = regionErrors.mismatchPeerId(requestPeer, peer.peer.id);
+      return this.options.release.hasMismatchPeerId ? mismatch : regionErrors.message(mismatch.message);
+    }
     if (!anyReplica && peer.refusesAsLeader) return regionErrors.notLeader(regionId, peer.leaderPeer);
     if (!peer.initialized) return regionErrors.regionNotInitialized(regionId);
     const term = context?.term ?? 0n;

@@ -29,6 +29,18 @@ export interface Release {
   readonly hasSharedLocks: boolean;
   /** Stores reject a request whose context names another cluster. */
   readonly checksClusterId: boolean;
+  /** Stores read `busy_threshold_ms`. */
+  readonly checksBusyThreshold: boolean;
+  /** A leader serves a stale read above its safe timestamp as an ordinary read. Otherwise it responds with `DataIsNotReady`. */
+  readonly servesStaleReadsAsLeader: boolean;
+  /** A request for another peer gets `MismatchPeerId`. Otherwise the region error has only a message. */
+  readonly hasMismatchPeerId: boolean;
+  /** `Get` and `BatchGet` read `need_commit_ts`. */
+  readonly returnsCommitTs: boolean;
+  /** `TxnHeartBeat` reads `min_commit_ts`. */
+  readonly heartbeatPushesMinCommitTs: boolean;
+  /** `RawCompareAndSwap` reads `delete`. Otherwise it writes the request's value. */
+  readonly hasCompareAndDelete: boolean;
   /** A `TxnHeartBeat` response has `exec_details_v2.ru_v2`, by which clients recognise a recent build of the main branch. */
   readonly reportsRuV2: boolean;
   /** What a store does by default when a request would raise `max_ts` above its limit. With `none` it accepts the timestamp. */
@@ -77,6 +89,12 @@ const v6_5: Release = {
   hasPipelinedTransactions: false,
   hasSharedLocks: false,
   checksClusterId: false,
+  checksBusyThreshold: false,
+  servesStaleReadsAsLeader: false,
+  hasMismatchPeerId: false,
+  returnsCommitTs: false,
+  heartbeatPushesMinCommitTs: false,
+  hasCompareAndDelete: false,
   reportsRuV2: false,
   onInvalidMaxTs: 'none',
   hasResourceControl: false,
@@ -103,6 +121,7 @@ const v7_1: Release = {
   name: '7.1',
   version: '7.1.6',
   checksForUpdateTsConstraints: true,
+  checksBusyThreshold: true,
   hasResourceControl: true,
   hasGetClusterInfo: true,
   hasMetaStorage: true,
@@ -119,6 +138,8 @@ const v7_5: Release = {
   hasGetMinTs: true,
   hasGetAllKeyspaces: true,
   scopesMinResolvedTs: true,
+  servesStaleReadsAsLeader: true,
+  hasMismatchPeerId: true,
   tsoSaveIntervalMs: 5000,
 };
 
@@ -143,6 +164,8 @@ const v8_5: Release = {
   hasBroadcastTxnStatus: true,
   hasGetHealthFeedback: true,
   hasSharedLocks: true,
+  returnsCommitTs: true,
+  heartbeatPushesMinCommitTs: true,
   onInvalidMaxTs: 'error',
   hasBatchedRegionQueries: true,
   reportsFailedScatters: true,
@@ -153,6 +176,7 @@ const main: Release = {
   ...v8_5,
   name: 'main',
   version: '9.0.0-beta.2',
+  hasCompareAndDelete: true,
   reportsRuV2: true,
   onInvalidMaxTs: 'panic',
   hasResourceGroupErrorCodes: true,

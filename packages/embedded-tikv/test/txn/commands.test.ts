@@ -159,7 +159,7 @@ describe('borders and modes', () => {
     const get = await txn.ask(commands.KvGet, 'a', { key: utf8('x'), version: 5n });
     expect(get.error?.abort).toContain('InvalidReqRange');
     const scan = await txn.ask(commands.KvScan, 'a', { startKey: utf8('a'), endKey: utf8('z'), limit: 1, version: 5n });
-    expect(scan.error?.abort).toContain('Request range exceeds bound');
+    expect(scan.error?.abort).toContain('InvalidReqRange');
     const write = await txn.ask(commands.KvPrewrite, 'a', {
       mutations: [{ key: utf8('x'), value: utf8('1') }],
       primaryLock: utf8('x'),

@@ -4,7 +4,7 @@ import { keyErrors } from '../mvcc/key-errors.js';
 import { MvccKey } from '../mvcc/mvcc-key.js';
 import { MvccReader } from '../mvcc/mvcc-reader.js';
 import type { MvccView } from '../mvcc/mvcc-view.js';
-import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
+import { MvccWriter } from '../mvcc/mvcc-writer.js';
 import { rollBackKey } from './roll-back-key.js';
 
 /** KvBatchRollback: all keys of the request or, if one of them is committed, none. */
@@ -15,7 +15,7 @@ export function batchRollback(
   const writer = new MvccWriter();
   const error = rollBackKeys(new MvccReader(view), writer, request.keys, request.startVersion);
   const reply = { regionError: undefined, error, execDetailsV2: undefined };
-  return error === undefined ? writer.result(reply) : unchanged(reply);
+  return error === undefined ? writer.result(reply) : writer.discard(reply);
 }
 
 /** Rolls keys back without protection; the error of the first that is committed. */

@@ -33,6 +33,11 @@ export function checkSecondaryLocks(
     }
     if (isOwn) writer.unlock(key, startTs, 0n);
     const known = reader.commitRecord(key, startTs);
+    if (isOwn && !lock.lockedWithConflict && known.state !== 'none') {
+      writer.notePanic(
+        `txn record found but not expected: transaction ${startTs} has a pessimistic lock on a key where it has ended`,
+      );
+    }
     if (known.state === 'committed') return writer.result({ ...reply, locks: [], commitTs: known.commitTs });
     if (known.state === 'none') {
       const { overlapped } = known;

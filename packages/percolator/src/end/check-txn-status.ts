@@ -9,7 +9,7 @@ import { MvccReader } from '../mvcc/mvcc-reader.js';
 import type { CommitRecord } from '../mvcc/mvcc-reader.js';
 import type { MvccView } from '../mvcc/mvcc-view.js';
 import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
-import { rollBackLock, rollBackMissing } from '../mvcc/rollback.js';
+import { lockOverCommit, rollBackLock, rollBackMissing } from '../mvcc/rollback.js';
 import { foreignLockOf, ownLockOf } from '../mvcc/shared-locks.js';
 import { maxTs } from '../mvcc/uint64.js';
 import { isExpired } from './expiry.js';
@@ -96,6 +96,7 @@ const lockedRows: readonly Row<Locked>[] = [
     // No client that keeps to the protocol leaves a lock over its own commit: the commit stands.
     when: ({ status, lock, request }) => isExpired(lock, request.currentTs) && status.record.state === 'committed',
     answer: ({ status, request }) => {
+      status.writer.notePanic(lockOverCommit(request.lockTs));
       status.writer.unlock(status.key, request.lockTs, 0n);
       return decide(unlockedRows, status);
     },

@@ -17,7 +17,7 @@ export function cleanup(view: MvccView, request: kvrpcpb.CleanupRequest): Action
   const writer = new MvccWriter();
   const obstacle = rollBackKey(new MvccReader(view), writer, new MvccKey(key), { startTs, currentTs, protect: true });
   const done: kvrpcpb.CleanupResponse = { regionError: undefined, error: undefined, commitVersion: 0n };
-  if (obstacle?.kind === 'committed') return unchanged({ ...done, commitVersion: obstacle.commitTs });
+  if (obstacle?.kind === 'committed') return writer.discard({ ...done, commitVersion: obstacle.commitTs });
   if (obstacle !== undefined) return unchanged({ ...done, error: keyErrors.locked(lockInfoOf(key, obstacle.lock)) });
   return writer.result(done);
 }

@@ -28,7 +28,7 @@ export function resolveLock(
   const writer = new MvccWriter();
   if (commitTs === 0n) {
     const error = rollBackKeys(reader, writer, keys, startTs);
-    return error === undefined ? writer.result(replyOf(undefined)) : unchanged(replyOf(error));
+    return error === undefined ? writer.result(replyOf(undefined)) : writer.discard(replyOf(error));
   }
   for (const raw of keys) {
     const error = commitKey(reader, writer, new MvccKey(raw), { startTs, commitTs });
@@ -61,7 +61,7 @@ export function resolveLockBatch(
     const commitTs = outcomes.get(startTs);
     if (commitTs !== undefined) {
       const error = resolveOne(reader, writer, key, { startTs, commitTs, wasPessimistic: lock.kind === 'pessimistic' });
-      if (error !== undefined) return { ...unchanged(replyOf(error)), resolved: 0 };
+      if (error !== undefined) return { ...writer.discard(replyOf(error)), resolved: 0 };
     }
     resolved += 1;
     if (writer.size >= resolveBatchBytes) break;

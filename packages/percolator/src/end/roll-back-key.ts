@@ -2,7 +2,7 @@ import type { LockRecord } from '../mvcc/lock.js';
 import type { MvccKey } from '../mvcc/mvcc-key.js';
 import type { MvccReader } from '../mvcc/mvcc-reader.js';
 import type { MvccWriter } from '../mvcc/mvcc-writer.js';
-import { rollBackLock, rollBackMissing } from '../mvcc/rollback.js';
+import { lockOverCommit, rollBackLock, rollBackMissing } from '../mvcc/rollback.js';
 import { foreignLockOf, ownLockOf } from '../mvcc/shared-locks.js';
 import { isExpired } from './expiry.js';
 
@@ -33,7 +33,10 @@ export function rollBackKey(
   }
   // A lock request that came too late may have left a lock over the transaction's own commit: the commit stands.
   const known = reader.commitRecord(key, startTs);
-  if (known.state === 'committed') return { kind: 'committed', commitTs: known.commitTs };
+  if (known.state === 'committed') {
+    if (own !== undefined) writer.notePanic(lockOverCommit(startTs));
+    return { kind: 'committed', commitTs: known.commitTs };
+  }
   if (own !== undefined) rollBackLock(reader, writer, key, own, { collapse: !protect });
   else if (known.state === 'none') {
     const { overlapped } = known;

@@ -38,4 +38,6 @@ export interface ActionResult<Reply> {
   readonly guarded: readonly GuardedLock[];
   /** Set when a pessimistic lock request ran into a lock: `reply` is what it gets if it does not wait. */
   readonly wait: LockWait | undefined;
+  /** Set if a real TiKV panics on this request with this data: the cause. The other fields describe a harmless outcome. */
+  readonly panic?: string | undefined;
 }

@@ -50,14 +50,12 @@ describe('§8.3: debug texts that clients look into', () => {
     [
       'InvalidTxnTso',
       keyErrors.invalidTxnTso(5n, 4n),
-      'Error(Txn(Error(InvalidTxnTso { start_ts: TimeStamp(5), commit_ts: TimeStamp(4) }))): ' +
-        'Invalid transaction tso with start_ts:5, commit_ts:4',
+      'Error(Txn(Error(InvalidTxnTso { start_ts: TimeStamp(5), commit_ts: TimeStamp(4) })))',
     ],
     [
       '§9.18: InvalidReqRange',
       keyErrors.invalidReqRange(k, none, p, none),
-      'Error(Txn(Error(InvalidReqRange { start: Some([107]), end: None, lower_bound: Some([112, 113]), upper_bound: None }))): ' +
-        'Request range exceeds bound, request range:[6B, (none)), physical bound:[7071, (none))',
+      'Error(Txn(Error(InvalidReqRange { start: Some([107]), end: None, lower_bound: Some([112, 113]), upper_bound: None })))',
     ],
   ])('%s', (_, error, text) => {
     expect(error.abort).toBe(text);

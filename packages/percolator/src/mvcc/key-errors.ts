@@ -29,8 +29,6 @@ const bytes = (value: Uint8Array): string => `[${value.join(', ')}]`;
 const ts = (value: bigint): string => `TimeStamp(${value})`;
 const inTxn = (text: string): string => `Error(Txn(Error(${text})))`;
 const inMvcc = (text: string): string => inTxn(`Mvcc(Error(${text}))`);
-const hex = (value: Uint8Array): string =>
-  value.length === 0 ? '(none)' : Buffer.from(value).toString('hex').toUpperCase();
 const some = (value: Uint8Array): string => (value.length === 0 ? 'None' : `Some(${bytes(value)})`);
 const abort = (text: string): KeyError => ({ ...none, abort: text });
 
@@ -92,18 +90,14 @@ export const keyErrors = {
     abort(inMvcc(`LockIfExistsFailed { start_ts: ${ts(startTs)}, key: ${bytes(key)} }`)),
 
   invalidTxnTso: (startTs: bigint, commitTs: bigint): KeyError =>
-    abort(
-      `${inTxn(`InvalidTxnTso { start_ts: ${ts(startTs)}, commit_ts: ${ts(commitTs)} }`)}: ` +
-        `Invalid transaction tso with start_ts:${startTs}, commit_ts:${commitTs}`,
-    ),
+    abort(inTxn(`InvalidTxnTso { start_ts: ${ts(startTs)}, commit_ts: ${ts(commitTs)} }`)),
 
   /** A range, or a key with an empty `end`, that is not inside the region; bounds are encoded, empty ones open. */
   invalidReqRange: (start: Uint8Array, end: Uint8Array, lower: Uint8Array, upper: Uint8Array): KeyError =>
     abort(
-      `${inTxn(
+      inTxn(
         `InvalidReqRange { start: ${some(start)}, end: ${some(end)}, lower_bound: ${some(lower)}, upper_bound: ${some(upper)} }`,
-      )}: Request range exceeds bound, request range:[${hex(start)}, ${hex(end)}), ` +
-        `physical bound:[${hex(lower)}, ${hex(upper)})`,
+      ),
     ),
 
   /** Any other refusal of a transactional command. */

@@ -24,23 +24,16 @@ export function mvccInfoOf(reader: MvccReader, key: MvccKey): kvrpcpb.MvccInfo {
   return { lock: lock && mvccLockOf(lock), writes, values: [] };
 }
 
-/** Of shared locks the oldest stands for all: there is room for one. */
+/** The oldest shared lock represents all of them. TiKV leaves the other fields of the message unset, even TTL and `for_update_ts`. */
 function mvccLockOf(record: LockRecord): kvrpcpb.MvccLock | undefined {
   const [lock] = holdersOf(record);
   if (lock === undefined) return undefined;
   return {
+    ...kvrpcpb.MvccLock.fromPartial({}),
     type: lockOp(lock.kind),
     startTs: lock.startTs,
     primary: lock.primary,
     shortValue: lock.shortValue ?? new Uint8Array(0),
-    ttl: lock.ttlMs,
-    forUpdateTs: lock.forUpdateTs,
-    txnSize: lock.txnSize,
-    useAsyncCommit: lock.useAsyncCommit,
-    secondaries: [...lock.secondaries],
-    rollbackTs: [...lock.rollbackTs],
-    lastChangeTs: 0n,
-    versionsToLastChange: 0n,
   };
 }
 

@@ -18,6 +18,12 @@ export class MvccWriter {
   readonly #guarded: GuardedLock[] = [];
   /** What this action leaves of shared locks, written once it is done: it may take many out of one bundle. */
   readonly #left = new Map<string, { readonly key: MvccKey; readonly bundle: SharedLocks }>();
+  #panic: string | undefined;
+
+  /** Notes that a real TiKV panics at this point of the action. */
+  notePanic(cause: string): void {
+    this.#panic ??= cause;
+  }
 
   /** `bundle`: the shared locks that it is one of. */
   putLock(key: MvccKey, lock: Lock, bundle?: SharedLocks): void {
@@ -100,7 +106,13 @@ export class MvccWriter {
       acquired: this.#acquired,
       guarded: this.#guarded,
       wait: undefined,
+      panic: this.#panic,
     };
+  }
+
+  /** The outcome of an action that gives up what it has written so far. */
+  discard<Reply>(reply: Reply): ActionResult<Reply> {
+    return { ...unchanged(reply), panic: this.#panic };
   }
 }
 

@@ -6,6 +6,11 @@ import { equalBytes } from '@tikv-client/codec';
 import type { OwnLock } from './shared-locks.js';
 import { rollbackRecord } from './write-record.js';
 
+/** The cause of TiKV's panic when it rolls back a lock that lies over a commit record of the same transaction. */
+export function lockOverCommit(startTs: bigint): string {
+  return `txn record found but not expected: a lock of transaction ${startTs} is rolled back on a key that it has committed`;
+}
+
 /**
  * Rolls back the transaction's own lock, of any kind. The record is protected when the lock is on its own primary or came from a
  * flush; where a rollback is recorded already, only the lock goes.
@@ -25,6 +30,7 @@ export function rollBackLock(
   if (known.state === 'none') {
     if (lock.kind === 'put' && lock.shortValue === undefined) writer.deleteValue(key, startTs);
     const protect = lock.generation > 0n || equalBytes(key.raw, lock.primary);
+    if (protect && bundle !== undefined) writer.notePanic('a shared lock is rolled back on its own primary key');
     putRollback(writer, key, startTs, known.overlapped, protect);
     if (collapse) collapseRollback(reader, writer, key, startTs);
   }

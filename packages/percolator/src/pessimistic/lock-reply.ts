@@ -11,7 +11,12 @@ export function isForceLock({ wakeUpMode }: kvrpcpb.PessimisticLockRequest): boo
   return wakeUpMode === kvrpcpb.PessimisticLockWakeUpMode.WakeUpModeForceLock;
 }
 
-/** The reply of a lock request that failed: in the action, while it waited, or when its time was over. */
+/** The response to a lock request that failed as a whole. It has no results, even in force mode. */
+export function requestRefusal(error: kvrpcpb.KeyError): kvrpcpb.PessimisticLockResponse {
+  return { ...empty, errors: [error] };
+}
+
+/** The response to a lock request that failed on another transaction's lock, or after waiting. In force mode its key has a result. */
 export function lockRefusal(
   request: kvrpcpb.PessimisticLockRequest,
   error: kvrpcpb.KeyError,

@@ -1,5 +1,5 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
-import type { ActionResult, ReleasedLock } from '../mvcc/action-result.js';
+import type { ActionResult, LockWait, ReleasedLock } from '../mvcc/action-result.js';
 import { keyErrors } from '../mvcc/key-errors.js';
 import { lockInfoOf } from '../mvcc/lock-info.js';
 import { MvccKey } from '../mvcc/mvcc-key.js';
@@ -8,7 +8,7 @@ import type { MvccView } from '../mvcc/mvcc-view.js';
 import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { lockKey } from './lock-key.js';
 import type { KeyLocked } from './lock-key.js';
-import { isForceLock, lockGranted, lockRefusal, wokenConflict } from './lock-reply.js';
+import { isForceLock, lockGranted, lockRefusal, requestRefusal, wokenConflict } from './lock-reply.js';
 
 export interface PessimisticLockState {
   /** The request has waited, and this is the release that wakes it. */
@@ -30,7 +30,11 @@ export function pessimisticLock(
   const force = isForceLock(request);
   if (wokenBy !== undefined && !force) return unchanged(lockRefusal(request, wokenConflict(request, wokenBy)));
   const malformed = refusalOf(request, force);
-  if (malformed !== undefined) return unchanged(lockRefusal(request, keyErrors.other(malformed)));
+  if (malformed !== undefined) return unchanged(requestRefusal(keyErrors.other(malformed)));
+  const hasWaited = resumed || wokenBy !== undefined;
+  // Only a wait, past or possible, fails the key. Any other error fails the request as a whole.
+  const refusal = (error: kvrpcpb.KeyError, wait?: LockWait): kvrpcpb.PessimisticLockResponse =>
+    hasWaited || wait !== undefined ? lockRefusal(request, error) : requestRefusal(error);
   const reader = new MvccReader(view);
   const writer = new MvccWriter();
   const locked: KeyLocked[] = [];
@@ -41,14 +45,14 @@ export function pessimisticLock(
       force,
       shouldNotExist: assertion === kvrpcpb.Assertion.NotExist,
       shared: op === kvrpcpb.Op.SharedPessimisticLock,
-      resumed: resumed || wokenBy !== undefined,
+      resumed: hasWaited,
     });
     if (outcome.kind === 'closed') {
       const closing = new MvccWriter();
       closing.putShared(key, outcome.bundle);
-      return closing.result(lockRefusal(request, keyErrors.locked(lockInfoOf(raw, outcome.bundle))));
+      return closing.result(refusal(keyErrors.locked(lockInfoOf(raw, outcome.bundle))));
     }
-    if (outcome.kind === 'refused') return unchanged(lockRefusal(request, outcome.error), outcome.wait);
+    if (outcome.kind === 'refused') return unchanged(refusal(outcome.error, outcome.wait), outcome.wait);
     locked.push(outcome);
   }
   return writer.result(lockGranted(request, locked));

@@ -62,6 +62,18 @@ export function bufferBatchGet(
   return { regionError: undefined, error: undefined, pairs, execDetailsV2: undefined };
 }
 
+/** Why a real TiKV panics on a KvBufferBatchGet: the transaction has a lock on one of the keys that is neither a put nor a delete. */
+export function bufferReadPanic(view: MvccView, { keys, version }: kvrpcpb.BufferBatchGetRequest): string | undefined {
+  const reader = new MvccReader(view);
+  for (const raw of keys) {
+    const lock = reader.lock(new MvccKey(raw));
+    if ((lock?.kind === 'lock' || lock?.kind === 'pessimistic') && lock.startTs === version) {
+      return `transaction ${version} holds a lock of type ${lock.kind} on one of the keys`;
+    }
+  }
+  return undefined;
+}
+
 function reply(errors: kvrpcpb.KeyError[]): kvrpcpb.FlushResponse {
   return { regionError: undefined, errors, execDetailsV2: undefined };
 }

@@ -53,11 +53,8 @@ export function prewriteKey(
   const found = checkLock(reader, key, item, rules);
   if (found instanceof Refusal) return found;
   if (found.state === 'done') return found;
-  // The first flush of the key was checked, and its lock has kept others away since.
-  if (found.state !== 'flushed') {
-    const refusal = checkRecords(reader, key, item, rules, found);
-    if (refusal !== undefined) return refusal;
-  }
+  const refusal = checkRecords(reader, key, item, rules, found);
+  if (refusal !== undefined) return refusal;
   if (kind === undefined) return { state: 'checked' };
   const bundle = found.state === 'pessimistic' ? found.bundle : undefined;
   return makeLock(item, rules, kind, found.state === 'free' ? undefined : found.lock, bundle);
@@ -77,7 +74,8 @@ function checkRecords(
     loaded = constraint;
   }
   const isAmended = found.state === 'pessimistic' && found.lock === undefined;
-  return isAmended ? undefined : checkAssertion(reader, key, item, rules, loaded);
+  // A later flush of a key skips the assertion but not the constraint: an insert fails on a committed value, even after a flushed delete.
+  return isAmended || found.state === 'flushed' ? undefined : checkAssertion(reader, key, item, rules, loaded);
 }
 
 function makeLock(

@@ -4,7 +4,7 @@ import { StatusCode } from '@tikv-client/transport';
 import type { ServerStream, ServerStreamHandlers, Status } from '@tikv-client/transport';
 import type { FaultTable } from '../../faults/fault-table.js';
 import { faultStatus } from '../../faults/faulty-listener.js';
-import { contextOf, servedCommands } from '../../command/table.js';
+import { isForOtherCluster, servedCommands } from '../../command/table.js';
 import type { ServedCommand } from '../../command/table.js';
 import type { Store } from '../../store/store.js';
 import { payloadBytes } from './payload-bytes.js';
@@ -79,10 +79,9 @@ export class BatchStream implements ServerStreamHandlers {
   #receive(id: BatchId, tag: number, body: Uint8Array): void {
     if (this.#closed) return;
     const served = byTag[tag];
-    if (served === undefined) return this.#replyUnserved(id, tag, body);
+    if (served?.isIn(this.#store.options.release) !== true) return this.#replyUnserved(id, tag, body);
     const request = served.command.request.decode(body);
-    const clusterId = contextOf(request)?.clusterId ?? 0n;
-    if (clusterId !== 0n && clusterId !== this.#store.options.clusterId) {
+    if (isForOtherCluster(this.#store, request)) {
       const message = 'the cluster id of the request does not match the TiKV cluster';
       return this.#end({ code: StatusCode.INVALID_ARGUMENT, message });
     }
@@ -120,8 +119,9 @@ export class BatchStream implements ServerStreamHandlers {
     this.#store.clock.setTimer(ms, act).unref();
   }
 
-  /** TiKV answers an entry that it does not know with an empty one; so do we, for the sake of the others in the stream. */
+  /** TiKV answers an entry that it does not know with an empty one. KvGC fails inside TiKV, which then sends nothing. */
   #replyUnserved(id: BatchId, tag: number, body: Uint8Array): void {
+    if (tag === commands.KvGC.batch) return;
     const empty = tag === emptyTag ? tikvpb.BatchCommandsEmptyRequest.decode(body) : undefined;
     const cmd: tikvpb.BatchCommandsResponse_Response['cmd'] =
       empty === undefined ? undefined : { $case: 'Empty', Empty: { testId: empty.testId } };
@@ -176,6 +176,7 @@ export class BatchStream implements ServerStreamHandlers {
   }
 
   #dueFeedback(): tikvpb.BatchCommandsResponse['healthFeedback'] {
+    if (!this.#store.options.release.attachesHealthFeedback) return undefined;
     const now = this.#store.clock.monotonic();
     const asked = this.#askedFeedback;
     if (asked === undefined && now - this.#feedbackAt < feedbackIntervalMs) return undefined;

@@ -4,7 +4,7 @@ import type { FaultTable } from '../../faults/fault-table.js';
 import { BatchStream } from './batch-stream.js';
 import { debugHandlers } from './debug-handlers.js';
 import { LargeAnswers } from './large-answers.js';
-import { contextOf, servedCommands } from '../../command/table.js';
+import { isForOtherCluster, servedCommands } from '../../command/table.js';
 import type { ServedCommand } from '../../command/table.js';
 import type { Store } from '../../store/store.js';
 
@@ -19,6 +19,7 @@ export function storeHandlers(store: Store, faults: FaultTable, findNeighbour: F
   const unary: Record<string, UnaryHandler> = {};
   const largeAnswers = new LargeAnswers(store.clock);
   for (const served of servedCommands) {
+    if (!served.isIn(store.options.release)) continue;
     unary[served.path] = (request, call) => {
       const host = forwardedHost(call);
       const target = host === undefined ? store : findNeighbour(host);
@@ -58,8 +59,7 @@ function answerUnary(
   } catch (error) {
     throw new StatusError(StatusCode.INTERNAL, error instanceof Error ? error.message : 'malformed request');
   }
-  const clusterId = contextOf(request)?.clusterId ?? 0n;
-  if (clusterId !== 0n && clusterId !== store.options.clusterId) {
+  if (isForOtherCluster(store, request)) {
     throw new StatusError(StatusCode.INVALID_ARGUMENT, 'the cluster id of the request does not match the TiKV cluster');
   }
   let answered: object | undefined;

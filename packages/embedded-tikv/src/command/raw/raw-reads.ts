@@ -6,7 +6,7 @@ import type { Store } from '../../store/store.js';
 import { checkBusy, checkRawKeys, checkRawRanges, rawFamily } from '../admission.js';
 import { rawReplicaQuery, readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byRegion, byStorage, errorPair, otherRefusal } from '../refusal.js';
+import { byPanic, byRegion, byStorage, errorPair, otherRefusal } from '../refusal.js';
 import type { Refusal } from '../refusal.js';
 import { crc64 } from './crc64.js';
 import { rawEngineBound, rawEngineKey, rawUserKey } from './raw-key.js';
@@ -37,8 +37,7 @@ export const rawGetKeyTtl: CommandHandler<kvrpcpb.RawGetKeyTTLRequest, kvrpcpb.R
   const { context, key, cf } = request;
   const refused =
     checkRawKeys(store.options.mode, context, [key], 'raw_get_key_ttl') ??
-    // The real server cannot say either: without TTL there is nothing to read.
-    (store.options.mode === 'V1' ? otherRefusal('ttl is not enabled, but get ttl request') : undefined) ??
+    (store.options.mode === 'V1' ? byPanic('get ttl on non-ttl store (ttl is not enabled)') : undefined) ??
     checkBusy(store, context);
   if (refused !== undefined) return refuse(refused);
   const run = (peer: RegionPeer): void => {

@@ -17,11 +17,12 @@ import {
 } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byRegion } from '../refusal.js';
+import { byPanic, byRegion } from '../refusal.js';
 import type { Refusal, Refuse } from '../refusal.js';
 import { rawEngineBound, rawEngineKey } from './raw-key.js';
 import { pointGet } from './raw-reads.js';
 import { encodeRawValue } from './raw-value.js';
+import { rawWritePanic } from './raw-write-panic.js';
 
 const empty = new Uint8Array();
 const { AllowedOnAlmostFull } = kvrpcpb.DiskFullOpt;
@@ -47,7 +48,7 @@ export const rawBatchPut: CommandHandler<kvrpcpb.RawBatchPutRequest, kvrpcpb.Raw
   refuse,
 ) => {
   const { context, pairs, ttls, cf } = request;
-  if (ttls.length > 1 && ttls.length !== pairs.length) return refuse(ttlLengthsDiffer);
+  if (store.options.mode !== 'V1' && ttls.length > 1 && ttls.length !== pairs.length) return refuse(ttlLengthsDiffer);
   const keys = pairs.map((pair) => pair.key);
   const prepared = prepare(store, context, keys, request.forCas, ttls, cf, 'raw_batch_put');
   if (typeof prepared !== 'string') return refuse(prepared);
@@ -147,8 +148,10 @@ export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.Ra
       if (!matches) return answer(false);
       const batch = new WriteBatch();
       const at = rawEngineKey(mode, ownKey);
-      if (request.delete) batch.delete(at, family);
+      if (request.delete && store.options.release.hasCompareAndDelete) batch.delete(at, family);
       else batch.put(at, encodeRawValue(mode, swapped, ttl, store.nowSeconds()), family);
+      const panic = byPanic(rawWritePanic(batch));
+      if (panic !== undefined) return refuseAndRelease(panic);
       const written: CommandDone = (regionError) => {
         if (regionError === undefined) answer(true);
         else refuseAndRelease(byRegion(regionError));
@@ -195,8 +198,8 @@ function write(
   { done, refuse }: Answer,
   stamp: Stamp = 'timestamp',
 ): void {
-  const busy = checkBusy(store, context);
-  if (busy !== undefined) return refuse(busy);
+  const refused = checkBusy(store, context) ?? byPanic(rawWritePanic(batch));
+  if (refused !== undefined) return refuse(refused);
   const written: CommandDone = (regionError) => {
     if (regionError === undefined) done({ regionError: undefined, error: '' });
     else refuse(byRegion(regionError));

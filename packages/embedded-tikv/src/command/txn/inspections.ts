@@ -27,7 +27,8 @@ export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLoc
     context,
     (peer) => {
       const beyond = startKey.length === 0 ? undefined : seekOutside(peer, startKey);
-      if (beyond === undefined) tryRead(() => scanLock(viewOf(store, peer), request), done, refuse);
+      const view = store.options.release.scansMemoryLocks ? viewOf(store, peer) : { reader: peer.data };
+      if (beyond === undefined) tryRead(() => scanLock(view, request), done, refuse);
       else refuse(beyond);
     },
     refuse,

@@ -4,7 +4,7 @@ import type { ActionResult, LockRecord, LockWait } from '@tikv-client/percolator
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byKey, byRegion, inErrors } from '../refusal.js';
+import { byKey, byPanic, byRegion, inErrors } from '../refusal.js';
 import type { Refusal, Refuse, Telling } from '../refusal.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { ReleaseLatches } from '../../store/key-latches.js';
@@ -12,6 +12,7 @@ import type { Store } from '../../store/store.js';
 import { keyText } from '../../store/txn/key-text.js';
 import type { WaitOutcome } from '../../store/txn/wait/lock-waits.js';
 import { applyAction, wakeWaiters } from './apply-action.js';
+import { lockOpPanic } from './request-panics.js';
 import { onlyAlmostFull } from './writes.js';
 import { raiseMaxTs } from './raise-max-ts.js';
 import { keysOutside, refusedMode, refusedSize, tryRead, viewOf } from './txn-request.js';
@@ -25,6 +26,7 @@ export const kvPessimisticLock: CommandHandler<Request, Response> = (store, requ
   const { context } = request;
   const keys = request.mutations.map((mutation) => mutation.key);
   const refused =
+    byPanic(lockOpPanic(store.options.release, request)) ??
     refusedMode(store, context, { keys }, 'acquire_pessimistic_lock') ??
     refusedSize(keys) ??
     checkBusy(store, context) ??
@@ -33,9 +35,12 @@ export const kvPessimisticLock: CommandHandler<Request, Response> = (store, requ
   else refuse(refused);
 };
 
-/** How the reply tells: a forced request has a result for its key even then. */
-export const inLockResult: Telling<Request, Response> = (refusal, request) =>
-  isForce(request) ? { ...inErrors(refusal, request), results: [failedResult()] } : inErrors(refusal, request);
+/** Where the response reports a failure. In force mode, a wait that ends without the lock also gives a result for the key. */
+export const inLockResult: Telling<Request, Response> = (refusal, request) => {
+  const hasWaited = refusal.by === 'key' && refusal.error.abort === '';
+  const told = inErrors(refusal, request);
+  return hasWaited && isForce(request) ? { ...told, results: [failedResult()] } : told;
+};
 
 function failedResult(): kvrpcpb.PessimisticLockKeyResult {
   return kvrpcpb.PessimisticLockKeyResult.fromPartial({ type: PessimisticLockKeyResultType.LockResultFailed });

@@ -50,7 +50,7 @@ export const unsafeDestroyRange: CommandHandler<
   kvrpcpb.UnsafeDestroyRangeResponse
 > = (store, { startKey, endKey }, done, refuse) => {
   if (startKey.length === 0 || endKey.length === 0) {
-    return refuse(byPanic(store, 'UnsafeDestroyRange', 'a range to destroy needs a start and an end'));
+    return refuse(byPanic('a range to destroy needs a start and an end'));
   }
   const batch = rangeDeletion(startKey, endKey);
   for (const peer of store.peers) {

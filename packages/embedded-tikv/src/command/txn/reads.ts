@@ -1,12 +1,12 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
-import { batchGet, bufferBatchGet, get, scan } from '@tikv-client/percolator';
+import { batchGet, bufferBatchGet, bufferReadPanic, get, scan } from '@tikv-client/percolator';
 import type { MvccView } from '@tikv-client/percolator';
 import type { Store } from '../../store/store.js';
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byKey } from '../refusal.js';
-import type { Refuse } from '../refusal.js';
+import { byKey, byPanic } from '../refusal.js';
+import type { Refusal, Refuse } from '../refusal.js';
 import {
   guardedConflict,
   keyOutside,
@@ -36,7 +36,7 @@ export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (s
       // Who does not look at locks first begins with a seek among the records.
       const isSeek = context?.isolationLevel === kvrpcpb.IsolationLevel.RC;
       const outside = isSeek ? seekOutside(peer, key) : keyOutside(peer, key);
-      if (outside === undefined) tryRead(() => get(viewOf(store, peer), request), done, refuse);
+      if (outside === undefined) tryRead(() => get(viewOf(store, peer), asDecoded(store, request)), done, refuse);
       else refuse(outside);
     },
     refuse,
@@ -49,14 +49,30 @@ export const kvBatchGet: CommandHandler<kvrpcpb.BatchGetRequest, kvrpcpb.BatchGe
   request,
   done,
   refuse,
-) => readKeys(store, request, 'KvBatchGet', (view) => batchGet(view, request), done, refuse);
+) => readKeys(store, request, 'KvBatchGet', (view) => batchGet(view, asDecoded(store, request)), done, refuse);
 
 export const kvBufferBatchGet: CommandHandler<kvrpcpb.BufferBatchGetRequest, kvrpcpb.BufferBatchGetResponse> = (
   store,
   request,
   done,
   refuse,
-) => readKeys(store, request, 'KvBufferBatchGet', (view) => bufferBatchGet(view, request), done, refuse);
+) => {
+  const read = (view: MvccView): kvrpcpb.BufferBatchGetResponse | Refusal =>
+    byPanic(bufferReadPanic(view, request)) ?? bufferBatchGet(view, request);
+  readKeys(
+    store,
+    request,
+    'KvBufferBatchGet',
+    read,
+    (result) => ('by' in result ? refuse(result) : done(result)),
+    refuse,
+  );
+};
+
+/** A read as the store's version decodes it. */
+function asDecoded<Req extends { readonly needCommitTs: boolean }>(store: Store, request: Req): Req {
+  return request.needCommitTs && !store.options.release.returnsCommitTs ? { ...request, needCommitTs: false } : request;
+}
 
 function readKeys<Res>(
   store: Store,
@@ -104,8 +120,10 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
     (peer) => {
       const outside =
         rangeOutside(peer, request) ??
-        // The first seek; for no rows there is none.
-        (request.limit > 0 && request.startKey.length > 0 ? seekOutside(peer, request.startKey) : undefined);
+        // The first seek; for no rows there is none. An empty start is the lowest key, also in a reverse scan.
+        (request.limit > 0 && (reverse || request.startKey.length > 0)
+          ? seekOutside(peer, request.startKey)
+          : undefined);
       if (outside === undefined) tryRead(() => scan(viewOf(store, peer), request), done, refuse);
       else refuse(outside);
     },

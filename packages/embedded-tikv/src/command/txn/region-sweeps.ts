@@ -25,6 +25,7 @@ type Resolve = kvrpcpb.ResolveLockRequest;
 type PessimisticRollback = kvrpcpb.PessimisticRollbackRequest;
 
 const resolveKeys = txnWrite<Resolve, kvrpcpb.ResolveLockResponse>({
+  panic: ({ startVersion }) => (startVersion === 0n ? 'a request with keys needs a start version' : undefined),
   keys: (request) => request.keys,
   act: (request, store, peer) => withoutRecordsOfRollback(store, request, resolveLock(viewOf(store, peer), request)),
   applied: (request, reply, txn) => {
@@ -71,14 +72,16 @@ const rollBackKeys = txnWrite<PessimisticRollback, kvrpcpb.PessimisticRollbackRe
   act: (request, store, peer) => pessimisticRollback(viewOf(store, peer), request),
 });
 
-/** The keys given, or all that the transaction has in the region, a batch at a time. */
+/** The keys given. Without keys, newer versions release all of the transaction's locks in the region, a batch at a time. */
 export const kvPessimisticRollback: CommandHandler<PessimisticRollback, kvrpcpb.PessimisticRollbackResponse> = (
   store,
   request,
   done,
   refuse,
 ) => {
-  if (request.keys.length > 0) return rollBackKeys(store, request, done, refuse);
+  if (request.keys.length > 0 || !store.options.release.rollsBackWithoutKeys) {
+    return rollBackKeys(store, request, done, refuse);
+  }
   const { startVersion, forUpdateTs } = request;
   sweep(store, request, refuse, {
     find: (peer, range) =>

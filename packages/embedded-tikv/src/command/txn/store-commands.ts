@@ -2,7 +2,7 @@ import { coprocessor } from '@tikv-client/kvproto';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { checkBusy } from '../admission.js';
 import type { CommandHandler } from '../read-region.js';
-import { otherRefusal } from '../refusal.js';
+import { byPanic, otherRefusal } from '../refusal.js';
 import { waitForEntry } from '../../store/txn/deadlock/deadlock-detector.js';
 
 /** Commands that ask a store, not a region. */
@@ -11,16 +11,9 @@ export const getLockWaitInfo: CommandHandler<kvrpcpb.GetLockWaitInfoRequest, kvr
   _request,
   done,
 ) => {
-  const entries = [...store.txn.waits.all()].map(({ waiter, lock, waitedMs }) =>
-    waitForEntry(
-      {
-        waiter: waiter.startTs,
-        holder: lock.startTs,
-        key: waiter.key,
-        resourceGroupTag: waiter.resourceGroupTag,
-      },
-      waitedMs,
-    ),
+  const entries = [...store.txn.waits.all()].map(({ waiter: { startTs, key, resourceGroupTag }, lock }) =>
+    // The lock info of shared locks has no start timestamp of its own.
+    waitForEntry({ waiter: startTs, holder: lock.kind === 'shared' ? 0n : lock.startTs, key, resourceGroupTag }),
   );
   done({ regionError: undefined, error: '', entries });
 };
@@ -28,7 +21,12 @@ export const getLockWaitInfo: CommandHandler<kvrpcpb.GetLockWaitInfoRequest, kvr
 export const broadcastTxnStatus: CommandHandler<
   kvrpcpb.BroadcastTxnStatusRequest,
   kvrpcpb.BroadcastTxnStatusResponse
-> = (store, request, done) => {
+> = (store, request, done, refuse) => {
+  if (
+    request.txnStatus.some(({ isCompleted, commitTs, rolledBack }) => isCompleted && commitTs === 0n && !rolledBack)
+  ) {
+    return refuse(byPanic('a completed transaction is neither committed nor rolled back'));
+  }
   for (const { startTs, commitTs } of request.txnStatus) store.txn.committed.committed(startTs, commitTs);
   done({});
 };
@@ -57,6 +55,13 @@ export const rawCoprocessor: CommandHandler<kvrpcpb.RawCoprocessorRequest, kvrpc
   _done,
   refuse,
 ) => refuse(checkBusy(store, request.context) ?? otherRefusal('Coprocessor plugin is disabled!'));
+
+export const kvImport: CommandHandler<kvrpcpb.ImportRequest, kvrpcpb.ImportResponse> = (
+  _store,
+  _request,
+  _done,
+  refuse,
+) => refuse(byPanic('not implemented'));
 
 export const getHealthFeedback: CommandHandler<kvrpcpb.GetHealthFeedbackRequest, kvrpcpb.GetHealthFeedbackResponse> = (
   store,

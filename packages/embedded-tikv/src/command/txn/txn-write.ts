@@ -3,12 +3,13 @@ import type { ActionResult } from '@tikv-client/percolator';
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byRegion } from '../refusal.js';
+import { byPanic, byRegion } from '../refusal.js';
 import type { Refusal, Refuse } from '../refusal.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { Store } from '../../store/store.js';
 import { keyText } from '../../store/txn/key-text.js';
 import type { TxnState } from '../../store/txn/txn-state.js';
+import type { Release } from '../../version/release.js';
 import { applyAction, wakeWaiters } from './apply-action.js';
 import { raiseMaxTs } from './raise-max-ts.js';
 import type { MaxTsCommand } from './raise-max-ts.js';
@@ -25,6 +26,8 @@ export interface TxnWrite<Req extends TxnRequest, Res> {
   readonly keys: (request: Req) => readonly Uint8Array[];
   /** For a command that raises `max_ts`: its name, and the timestamp that a request reads at (0 if it reads nothing). */
   readonly reads?: { readonly as: MaxTsCommand; readonly at: (request: Req) => bigint } | undefined;
+  /** Why a real store panics on the request, whatever its data. */
+  readonly panic?: ((request: Req, release: Release) => string | undefined) | undefined;
   /** On which disks it may write, by what the request allows. @default those that are almost full too */
   readonly diskFullOpt?: ((asked: kvrpcpb.DiskFullOpt) => kvrpcpb.DiskFullOpt) | undefined;
   /** Why the region cannot take the request now. */
@@ -40,6 +43,7 @@ export function txnWrite<Req extends TxnRequest, Res>(command: TxnWrite<Req, Res
     const keys = command.keys(request);
     const { reads } = command;
     const refused =
+      byPanic(command.panic?.(request, store.options.release)) ??
       (command.checkedAs === undefined
         ? undefined
         : (refusedMode(store, context, { keys }, command.checkedAs) ?? refusedSize(keys))) ??
@@ -69,7 +73,8 @@ export function runLatched<Req extends TxnRequest, Res>(
     const run = (peer: RegionPeer): void => {
       const refused = command.refusedBy?.(request, store.txn, peer) ?? keysOutside(peer, keys);
       if (refused !== undefined) return refuseAndRelease(refused);
-      const apply = (result: ActionResult<Res>): void =>
+      const apply = (result: ActionResult<Res>): void => {
+        if (result.panic !== undefined) return refuseAndRelease(byPanic(result.panic));
         applyAction(
           store,
           peer,
@@ -84,6 +89,7 @@ export function runLatched<Req extends TxnRequest, Res>(
           },
           release,
         );
+      };
       tryRead(() => command.act(request, store, peer), apply, refuseAndRelease);
     };
     readRegion(store, request.context, run, refuseAndRelease);

@@ -10,6 +10,8 @@ import {
   txnHeartBeat,
 } from '@tikv-client/percolator';
 import { newestTs } from '../../store/txn/concurrency/max-ts.js';
+import { mutationsPanic } from './request-panics.js';
+import type { Release } from '../../version/release.js';
 import { allCommits, forgottenCommit, withoutRecords } from './seeded-bug-results.js';
 import { txnWrite } from './txn-write.js';
 import { viewOf } from './txn-request.js';
@@ -18,6 +20,7 @@ const { AllowedOnAlmostFull, NotAllowedOnFull } = kvrpcpb.DiskFullOpt;
 
 export const kvPrewrite = txnWrite<kvrpcpb.PrewriteRequest, kvrpcpb.PrewriteResponse>({
   checkedAs: 'prewrite',
+  panic: mutationsPanic,
   keys: (request) => request.mutations.map((mutation) => mutation.key),
   reads: {
     as: 'KvPrewrite',
@@ -25,16 +28,20 @@ export const kvPrewrite = txnWrite<kvrpcpb.PrewriteRequest, kvrpcpb.PrewriteResp
   },
   diskFullOpt: (asked) => asked,
   act: (request, store, peer) =>
-    prewrite(viewOf(store, peer), request, {
+    prewrite(viewOf(store, peer), prewriteAsDecoded(store.options.release, request), {
       maxTs: store.txn.maxTs.value,
       maxTsSynced: store.txn.isMaxTsSynced(peer),
-      knownCommitted: request.forUpdateTs !== 0n && store.txn.committed.commitTs(request.startVersion) !== undefined,
+      knownCommitted:
+        store.options.release.hasTxnStatusCache &&
+        request.forUpdateTs !== 0n &&
+        store.txn.committed.commitTs(request.startVersion) !== undefined,
     }),
   applied: (request, reply, txn) => txn.committed.committed(request.startVersion, reply.onePcCommitTs),
 });
 
 export const kvFlush = txnWrite<kvrpcpb.FlushRequest, kvrpcpb.FlushResponse>({
   checkedAs: 'flush',
+  panic: mutationsPanic,
   keys: (request) => request.mutations.map((mutation) => mutation.key),
   reads: {
     as: 'KvFlush',
@@ -66,8 +73,12 @@ export const kvBatchRollback = txnWrite<kvrpcpb.BatchRollbackRequest, kvrpcpb.Ba
 export const kvTxnHeartBeat = txnWrite<kvrpcpb.TxnHeartBeatRequest, kvrpcpb.TxnHeartBeatResponse>({
   keys: (request) => [request.primaryLock],
   act: (request, store, peer) => {
-    const result = txnHeartBeat(viewOf(store, peer), request);
-    if (!store.options.release.reportsRuV2) return result;
+    const { heartbeatPushesMinCommitTs, reportsRuV2 } = store.options.release;
+    const result = txnHeartBeat(
+      viewOf(store, peer),
+      heartbeatPushesMinCommitTs ? request : { ...request, minCommitTs: 0n },
+    );
+    if (!reportsRuV2) return result;
     return { ...result, reply: { ...result.reply, execDetailsV2: kvrpcpb.ExecDetailsV2.fromPartial({ ruV2: {} }) } };
   },
 });
@@ -90,6 +101,19 @@ export const kvCheckSecondaryLocks = txnWrite<kvrpcpb.CheckSecondaryLocksRequest
   act: (request, store, peer) => withoutRecords(store, checkSecondaryLocks(viewOf(store, peer), request)),
   applied: (request, reply, txn) => txn.committed.committed(request.startVersion, reply.commitTs),
 });
+
+/** A prewrite as an older version decodes it: an unknown field is dropped, and an unknown operation becomes the default, `Put`. */
+function prewriteAsDecoded(release: Release, request: kvrpcpb.PrewriteRequest): kvrpcpb.PrewriteRequest {
+  if (release.hasSharedLocks && release.checksForUpdateTsConstraints) return request;
+  const { Put, SharedLock } = kvrpcpb.Op;
+  return {
+    ...request,
+    forUpdateTsConstraints: release.checksForUpdateTsConstraints ? request.forUpdateTsConstraints : [],
+    mutations: request.mutations.map((one) =>
+      one.op === SharedLock && !release.hasSharedLocks ? { ...one, op: Put } : one,
+    ),
+  };
+}
 
 /** How TiKV reads what locks and flushes ask for. */
 export function onlyAlmostFull(asked: kvrpcpb.DiskFullOpt): kvrpcpb.DiskFullOpt {

@@ -54,7 +54,8 @@ export class DeadlockDetector {
       lockKey: edge.key,
       deadlockKeyHash: fingerprint64(closing.key),
       waitChain: [...chain, edge].map((one) => waitForEntry(one)),
-      deadlockKey: closing.key,
+      // TiKV sends only the hash of this key.
+      deadlockKey: new Uint8Array(),
     };
   }
 
@@ -124,13 +125,14 @@ export class DeadlockDetector {
   }
 }
 
-export function waitForEntry(edge: WaitEdge, waitTimeMs = 0): deadlock.WaitForEntry {
+export function waitForEntry(edge: WaitEdge): deadlock.WaitForEntry {
   return {
     txn: edge.waiter,
     waitForTxn: edge.holder,
     keyHash: fingerprint64(edge.key),
     key: edge.key,
     resourceGroupTag: edge.resourceGroupTag,
-    waitTime: BigInt(Math.floor(waitTimeMs)),
+    // TiKV does not send it.
+    waitTime: 0n,
   };
 }

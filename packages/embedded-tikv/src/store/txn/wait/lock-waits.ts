@@ -1,5 +1,4 @@
-import { holdersOf } from '@tikv-client/percolator';
-import type { Lock, LockRecord, ReleasedLock } from '@tikv-client/percolator';
+import type { LockRecord, ReleasedLock } from '@tikv-client/percolator';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { keyText } from '../key-text.js';
 
@@ -41,7 +40,6 @@ export interface Waiter {
 }
 
 interface Waiting extends Waiter {
-  readonly since: number;
   readonly sequence: number;
   readonly timer: Timer;
   /** What it waits for, as far as it is known. */
@@ -99,11 +97,11 @@ export class LockWaits {
       queue = { waiting: [], sweep: undefined };
       this.#queues.set(text, queue);
     }
-    const since = this.#clock.monotonic();
-    const timer = this.#clock.setTimer(Math.max(0, waiter.deadline - since), () => this.#timeOut(text, waiting));
+    const now = this.#clock.monotonic();
+    const timer = this.#clock.setTimer(Math.max(0, waiter.deadline - now), () => this.#timeOut(text, waiting));
     timer.unref();
     this.#sequence += 1;
-    const waiting: Waiting = { ...waiter, since, sequence: this.#sequence, timer, lock, changedAt: undefined };
+    const waiting: Waiting = { ...waiter, sequence: this.#sequence, timer, lock, changedAt: undefined };
     const { waiting: line } = queue;
     let at = line.length;
     while (at > 0 && (line[at - 1]?.startTs ?? 0n) > waiting.startTs) at -= 1;
@@ -152,13 +150,10 @@ export class LockWaits {
     }
   }
 
-  /** Who waits, and for whom: once for each of those who share a lock. */
-  *all(): Iterable<{ readonly waiter: Waiter; readonly lock: Lock; readonly waitedMs: number }> {
-    const now = this.#clock.monotonic();
+  /** Every waiter, with the lock that it waits for. */
+  *all(): Iterable<{ readonly waiter: Waiter; readonly lock: LockRecord }> {
     for (const { waiting } of this.#queues.values()) {
-      for (const one of waiting) {
-        for (const lock of holdersOf(one.lock)) yield { waiter: one, lock, waitedMs: now - one.since };
-      }
+      for (const one of waiting) yield { waiter: one, lock: one.lock };
     }
   }
 

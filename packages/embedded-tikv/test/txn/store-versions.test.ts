@@ -1,0 +1,183 @@
+import { commands, kvrpcpb, metapb, tikvpb } from '@tikv-client/kvproto';
+import type { DeepPartial } from '@tikv-client/kvproto';
+import { StatusCode } from '@tikv-client/transport';
+import { expect, test } from 'vitest';
+import { CallFailed } from '../sim-cluster.js';
+import { TxnClient, utf8 } from './txn-client.js';
+import { tikvVersions } from '../../src/version/release.js';
+import type { TikvVersion } from '../../src/version/release.js';
+
+const key = utf8('a');
+const { DO_PESSIMISTIC_CHECK, SKIP_PESSIMISTIC_CHECK } = kvrpcpb.PrewriteRequest_PessimisticAction;
+
+/** Whether a unary call is not failed with `code`. */
+async function avoids(code: StatusCode, call: Promise<unknown>): Promise<boolean> {
+  try {
+    await call;
+    return true;
+  } catch (error) {
+    if (error instanceof CallFailed && error.status.code === code) return false;
+    throw error;
+  }
+}
+
+/** The frame that responds to one command of a BatchCommands stream. */
+async function inBatch(
+  { sim }: TxnClient,
+  request: DeepPartial<tikvpb.BatchCommandsRequest_Request>,
+): Promise<tikvpb.BatchCommandsResponse> {
+  const channel = sim.network.open(sim.cluster.stores[0]?.address ?? '');
+  const frame = tikvpb.BatchCommandsRequest.fromPartial({ requests: [request], requestIds: [1n] });
+  const response = await sim.run(
+    new Promise<Uint8Array>((resolve) => {
+      const stream = channel.stream(
+        '/tikvpb.Tikv/BatchCommands',
+        { deadline: Infinity },
+        { onMessage: resolve, onEnd: () => undefined },
+      );
+      stream.send(tikvpb.BatchCommandsRequest.encode(frame).finish());
+    }),
+  );
+  channel.close();
+  return tikvpb.BatchCommandsResponse.decode(response);
+}
+
+const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Promise<boolean>][] = [
+  [
+    'a prewrite checks for_update_ts_constraints',
+    '7.1',
+    async (txn) => {
+      await txn.lock(['a'], 10n, { forUpdateTs: 30n });
+      const { errors } = await txn.prewrite({ a: '1' }, 10n, {
+        forUpdateTs: 30n,
+        pessimisticActions: [DO_PESSIMISTIC_CHECK],
+        forUpdateTsConstraints: [{ index: 0, expectedForUpdateTs: 20n }],
+      });
+      return errors.length > 0;
+    },
+  ],
+  [
+    'a slow store honours busy_threshold_ms',
+    '7.1',
+    async (txn) => {
+      txn.sim.cluster.slowStore(1n, 50);
+      return (await txn.get('a', 5n, { busyThresholdMs: 10 })).regionError?.serverIsBusy !== undefined;
+    },
+  ],
+  [
+    'a late duplicate of a prewrite leaves no lock',
+    '7.5',
+    async (txn) => {
+      const pessimistic = { forUpdateTs: 10n, pessimisticActions: [SKIP_PESSIMISTIC_CHECK] };
+      await txn.prewrite({ a: '1' }, 10n, pessimistic);
+      await txn.commit(['a'], 10n, 20n);
+      await txn.prewrite({ a: '1' }, 10n, pessimistic);
+      return txn.sim.cluster.locks().length === 0;
+    },
+  ],
+  [
+    'a leader serves a stale read above its safe timestamp',
+    '7.5',
+    async (txn) => (await txn.get('a', await txn.issuedTs(100), { staleRead: true })).regionError === undefined,
+  ],
+  [
+    'a request for another peer gets MismatchPeerId',
+    '7.5',
+    async (txn) =>
+      (await txn.get('a', 5n, { peer: metapb.Peer.fromPartial({ id: 999n, storeId: 1n }) })).regionError
+        ?.mismatchPeerId !== undefined,
+  ],
+  [
+    'PessimisticRollback without keys releases locks',
+    '8.1',
+    async (txn) => {
+      await txn.lock(['a'], 10n);
+      const response = await txn.ask(commands.KVPessimisticRollback, 'a', { startVersion: 10n, forUpdateTs: 10n });
+      expect(response).toMatchObject({ regionError: undefined, errors: [] });
+      return txn.sim.cluster.locks().length === 0;
+    },
+  ],
+  [
+    'ScanLock returns in-memory locks',
+    '8.1',
+    async (txn) => {
+      await txn.lock(['a'], 10n);
+      return (await txn.ask(commands.KvScanLock, 'a', { maxVersion: 20n })).locks.length > 0;
+    },
+  ],
+  ['Flush is served', '8.1', (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.ask(commands.KvFlush, 'a', {}))],
+  [
+    'BufferBatchGet in a batch gets more than an empty response',
+    '8.1',
+    async (txn) => {
+      const { responses } = await inBatch(txn, { cmd: { $case: 'BufferBatchGet', BufferBatchGet: {} } });
+      return responses[0]?.cmd !== undefined;
+    },
+  ],
+  [
+    'batch responses carry health feedback',
+    '8.1',
+    async (txn) => (await inBatch(txn, { cmd: { $case: 'Get', Get: {} } })).healthFeedback !== undefined,
+  ],
+  [
+    'a request for another cluster is rejected',
+    '8.1',
+    async (txn) => !(await avoids(StatusCode.INVALID_ARGUMENT, txn.get('a', 5n, { clusterId: 2n }))),
+  ],
+  [
+    'BroadcastTxnStatus is served',
+    '8.5',
+    (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.ask(commands.BroadcastTxnStatus, 'a', {})),
+  ],
+  [
+    'GetHealthFeedback is served',
+    '8.5',
+    (txn) => avoids(StatusCode.UNIMPLEMENTED, txn.ask(commands.GetHealthFeedback, 'a', {})),
+  ],
+  [
+    'a read returns its commit timestamp',
+    '8.5',
+    async (txn) => {
+      await txn.put({ a: '1' }, 10n, 20n);
+      return (await txn.ask(commands.KvGet, 'a', { key, version: 30n, needCommitTs: true })).commitTs === 20n;
+    },
+  ],
+  [
+    'a shared-lock mutation is not taken for a put',
+    '8.5',
+    async (txn) => {
+      await txn.prewrite({ a: '' }, 10n, { mutations: [{ op: kvrpcpb.Op.SharedLock, key }] });
+      return txn.sim.cluster.locks()[0]?.lock.kind !== 'put';
+    },
+  ],
+  [
+    'a heartbeat response has ru_v2',
+    'main',
+    async (txn) => {
+      const { execDetailsV2 } = await txn.ask(commands.KvTxnHeartBeat, 'a', { primaryLock: key, startVersion: 10n });
+      return execDetailsV2?.ruV2 !== undefined;
+    },
+  ],
+  [
+    'a compare-and-swap deletes instead of writing an empty value',
+    'main',
+    async (txn) => {
+      await txn.sim.put('a', '1');
+      await txn.ask(commands.RawCompareAndSwap, 'a', { key, previousValue: utf8('1'), delete: true });
+      return (await txn.sim.get('a')) === undefined;
+    },
+  ],
+];
+
+test.each(rows)('%s from version %s on', async (_behaviour, since, has) => {
+  const found: TikvVersion[] = [];
+  for (const version of tikvVersions) {
+    const txn = await TxnClient.start({ version, stores: 1, safeTsIntervalMs: 60_000 });
+    try {
+      if (await has(txn)) found.push(version);
+    } finally {
+      await txn.close();
+    }
+  }
+  expect(found).toEqual(tikvVersions.slice(tikvVersions.indexOf(since)));
+});
