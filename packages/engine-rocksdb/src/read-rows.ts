@@ -30,6 +30,7 @@ export async function readRows(
   for (;;) {
     const limit = rowSize === 'keys alone' ? maxPageRows : rowSize.pageRows;
     const rows = await readPage(session, { ...rest, limit }, rowSize !== 'keys alone');
+    if (rows.length === 0 && rest.reverse === true) await confirmEmpty(session, rest);
     if (rowSize !== 'keys alone') rowSize.learn(rows);
     const isLast = rows.length < limit;
     // A copy: the visitor may do with its key as it likes.
@@ -38,6 +39,18 @@ export async function readRows(
     if (last === undefined) return;
     rest = range.reverse === true ? { ...rest, lt: last } : { ...rest, gte: undefined, gt: last };
   }
+}
+
+/**
+ * Rejects unless a range in which a reverse read found nothing is empty. The binding starts a reverse read with a seek to the upper
+ * bound. If that fails, it seeks to the last key, which clears the error and lies outside the range. Forward reads report errors.
+ */
+async function confirmEmpty(session: RocksDbSession, range: RocksDbRange): Promise<void> {
+  const rows = await readPage(session, { ...range, reverse: false, limit: 1 }, false);
+  if (rows.length === 0) return;
+  // Repeats the failed seek, to reject with RocksDB's own error.
+  await readPage(session, { gte: range.lt, limit: 1 }, false);
+  throw new Error('RocksDB failed to seek to the start of a reverse scan');
 }
 
 function readPage(session: RocksDbSession, range: RocksDbRange, values: boolean): Promise<RocksDbRow[]> {

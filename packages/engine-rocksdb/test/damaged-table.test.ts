@@ -1,0 +1,68 @@
+import { createHash } from 'node:crypto';
+import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { WriteBatch } from '@tikv-client/engine';
+import type { IterateOptions, OrderedEngine } from '@tikv-client/engine';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { openRocksDbEngine } from '../src/index.js';
+import { needRocksDb } from './need-rocksdb.js';
+
+beforeEach(needRocksDb);
+
+const rowCount = 1000;
+const damagedRow = 500;
+const key = (row: number): Buffer => Buffer.from(`key-${String(row).padStart(4, '0')}`);
+/** Incompressible, so that it can be found in the table file. */
+const value = (row: number): Buffer => createHash('shake256', { outputLength: 256 }).update(key(row)).digest();
+
+/** An engine with one flipped byte in the table block that holds `damagedRow`. */
+async function damagedEngine(): Promise<OrderedEngine> {
+  const path = await mkdtemp(join(tmpdir(), 'damaged-'));
+  const intact = await openRocksDbEngine({ path });
+  const batch = new WriteBatch();
+  for (let row = 0; row < rowCount; row++) batch.put(key(row), value(row));
+  await intact.write(batch);
+  await intact.reclaim();
+  await intact.close();
+  for (const name of (await readdir(path)).filter((file) => file.endsWith('.sst'))) {
+    const table = await readFile(join(path, name));
+    const at = table.indexOf(value(damagedRow));
+    if (at >= 0) await writeFile(join(path, name), table.fill(table.readUint8(at) ^ 0xff, at, at + 1));
+  }
+  const engine = await openRocksDbEngine({ path });
+  onTestFinished(async () => {
+    await engine.close();
+    await rm(path, { recursive: true });
+  });
+  return engine;
+}
+
+async function countRows(engine: OrderedEngine, options: IterateOptions): Promise<number> {
+  let rows = 0;
+  await engine.iterate(options, () => void rows++);
+  return rows;
+}
+
+test.each<[string, IterateOptions]>([
+  ['a reverse scan that starts in', { end: key(damagedRow), reverse: true }],
+  ['a reverse scan that passes', { reverse: true }],
+  ['a reverse scan of one row in', { start: key(damagedRow), end: key(damagedRow + 1), reverse: true }],
+  ['a forward scan that starts in', { start: key(damagedRow) }],
+  ['a forward scan that passes', {}],
+])('%s a damaged block rejects', async (_, options) => {
+  await expect(countRows(await damagedEngine(), options)).rejects.toThrow(/checksum mismatch/);
+});
+
+test('point reads, counts and size estimates reject for a damaged block', async () => {
+  const engine = await damagedEngine();
+  await expect(Promise.resolve(engine.get(key(damagedRow)))).rejects.toThrow(/checksum mismatch/);
+  await expect(Promise.resolve(engine.countKeys())).rejects.toThrow(/checksum mismatch/);
+  await expect(Promise.resolve(engine.approximateSize())).rejects.toThrow(/checksum mismatch/);
+});
+
+test('ranges away from a damaged block are still read, empty ones included', async () => {
+  const engine = await damagedEngine();
+  expect(await countRows(engine, { end: key(100), reverse: true })).toBe(100);
+  expect(await countRows(engine, { start: key(rowCount), reverse: true })).toBe(0);
+});
