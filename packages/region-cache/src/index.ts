@@ -25,6 +25,8 @@ export { Store } from './store/store.js';
 export type { Liveness, StoreState } from './store/store.js';
 export { StoreCache } from './store/store-cache.js';
 export type { HealthQuestion, LivenessProbe, StoreCacheOptions, StoreSnapshot } from './store/store-cache.js';
+export { storeEngine } from './store/store-engine.js';
+export type { StoreEngine } from './store/store-engine.js';
 export { regionErrorKind } from './verdict/region-error-kind.js';
 export { regionErrorVerdict, verdictTable } from './verdict/verdict.js';
 export type { Action, Effect, RegionBackoff, Verdict, VerdictFacts, VerdictRow } from './verdict/verdict.js';

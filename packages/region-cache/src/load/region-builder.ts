@@ -4,10 +4,11 @@ import type { Replica } from '../region/region.js';
 import { Region } from '../region/region.js';
 import { clampBuckets } from '../region/buckets.js';
 import type { StoreCache } from '../store/store-cache.js';
+import { storeEngine } from '../store/store-engine.js';
 
 /**
  * A cache entry from what the placement driver says: peers on stores that are gone, without an address or reported down, and
- * witnesses other than the leader, are left out. Resolves to undefined when no peer is left.
+ * TiFlash peers and witnesses other than the leader, are left out. Resolves to undefined when no peer is left.
  *
  * Stores that were never seen, or were gone, are asked for; without such stores the promise is settled at once.
  */
@@ -20,7 +21,7 @@ export async function buildRegion(info: RegionInfo, stores: StoreCache): Promise
   const replicas: Replica[] = [];
   for (const peer of meta.peers) {
     const store = stores.get(peer.storeId);
-    if (store.state === 'tombstone' || store.address === '') continue;
+    if (store.state === 'tombstone' || store.address === '' || storeEngine(store) !== 'tikv') continue;
     if (down.has(peer.id) && peer.id !== leaderId) continue;
     if (peer.isWitness && peer.id !== leaderId) continue;
     replicas.push({ peer: copyPeer(peer), store, storeEpoch: store.failEpoch });

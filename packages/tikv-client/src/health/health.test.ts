@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { checkHealth } from './health.js';
 import type { TikvHealth } from './health.js';
 
-/** Two stores; the first leads the only region. What is `silent` uses up the time it is given. */
+/** Two TiKV stores, of which the first leads the only region, and a TiFlash node. What is `silent` uses up the time it is given. */
 function setUp(silent: { pd?: boolean; stores?: boolean } = {}, servedBy = 1n) {
   const clock = new SimulatedClock();
   const until = async (deadline: number, what: string): Promise<never> => {
@@ -18,6 +18,7 @@ function setUp(silent: { pd?: boolean; stores?: boolean } = {}, servedBy = 1n) {
   const asked = async <T>(deadline: number | undefined, answer: T): Promise<T> =>
     silent.pd === true ? until(deadline ?? 0, 'PD') : answer;
   const metas = [1n, 2n].map((id) => metapb.Store.fromPartial({ id, address: `store-${id}:1` }));
+  metas.push(metapb.Store.fromPartial({ id: 3n, address: 'tiflash:1', labels: [{ key: 'engine', value: 'tiflash' }] }));
   const region = { meta: metapb.Region.fromPartial({ id: 1n }), leader: { id: 11n, storeId: 1n } };
   const pd = {
     getTimestamp: async (options: { deadline: number }) => asked(options.deadline, 1n),
@@ -35,7 +36,10 @@ function setUp(silent: { pd?: boolean; stores?: boolean } = {}, servedBy = 1n) {
     },
     cache: {
       index: { overlapping: () => [{ valid: true, startKey: Buffer.from('k'), leaderReplica: { store: { id: 1n } } }] },
-      stores: { snapshot: () => metas.map(({ id, address }) => ({ id, address, state: 'resolved' })) },
+      stores: {
+        snapshot: () => metas.map(({ id, address }) => ({ id, address, state: 'resolved' })),
+        get: (id: bigint) => metas.find((meta) => meta.id === id),
+      },
     },
   };
   const rpc = { liveness: async () => Promise.resolve(silent.stores === true ? 'unreachable' : 'reachable') };
@@ -94,4 +98,9 @@ describe('health', () => {
       '2 probe false',
     ]);
   });
+});
+
+test.each([false, true])('TiFlash nodes are not checked (PD is silent: %s)', async (pd) => {
+  const health = await setUp({ pd }).check();
+  expect(health?.stores.map(({ id }) => id)).toEqual([1n, 2n]);
 });

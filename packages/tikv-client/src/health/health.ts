@@ -1,5 +1,6 @@
 import { commands } from '@tikv-client/kvproto';
 import type { PdClient } from '@tikv-client/pd-client';
+import { storeEngine } from '@tikv-client/region-cache';
 import type { RegionLoader } from '@tikv-client/region-cache';
 import type { RegionRequester, RpcInterceptor } from '@tikv-client/region-request';
 import type { StoreRpc } from '@tikv-client/rpc';
@@ -25,7 +26,7 @@ export interface TikvHealth {
   readonly status: 'ok' | 'degraded' | 'down';
   /** A timestamp was fetched, and the stores were listed. */
   readonly pd: CheckResult;
-  /** Those that PD lists as up; without PD those that this client has seen. */
+  /** The TiKV stores that PD lists as up; without PD, those that this client has seen. TiFlash nodes are not checked. */
   readonly stores: readonly StoreHealth[];
 }
 
@@ -132,7 +133,7 @@ async function listStores(
   const empty = new Uint8Array(0);
   const regions = await loader.scanRegions(empty, empty, regionsSeen, options);
   return metas
-    .filter(({ state }) => state === up)
+    .filter((store) => store.state === up && storeEngine(store) === 'tikv')
     .map(({ id, address }) => {
       const led = regions.find(({ leader }) => leader?.storeId === id);
       return { id, address, key: led === undefined ? undefined : keyIn(led.meta.startKey) };
@@ -145,6 +146,7 @@ function cachedStores({ cache }: RegionRequester): KnownStore[] {
   return cache.stores
     .snapshot()
     .filter(({ state, address }) => state !== 'tombstone' && address !== '')
+    .filter(({ id }) => storeEngine(cache.stores.get(id)) === 'tikv')
     .map(({ id, address }) => {
       const led = regions.find(({ leaderReplica }) => leaderReplica?.store.id === id);
       return { id, address, key: led === undefined ? undefined : keyIn(led.startKey) };

@@ -1,6 +1,7 @@
 import { commands } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import type { PdClient } from '@tikv-client/pd-client';
+import { storeEngine } from '@tikv-client/region-cache';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { CallLimits, Clock } from '@tikv-client/runtime';
 import { runWithin } from '@tikv-client/runtime';
@@ -28,14 +29,16 @@ export function safeTsSource(parts: SafeTsParts): SafeTimestampSource {
     ofCluster: async (limits) => (await askPd(parts, path, limits)).minimum,
     ofStores: async (ids, limits) => (await askPd(parts, `${path}?scope=${ids.join(',')}`, limits)).stores,
     stores: async ({ deadline, signal }) =>
-      (await parts.pd.getAllStores({ deadline, signal })).map((store) => safeTsStore(parts, store)),
+      (await parts.pd.getAllStores({ deadline, signal }))
+        .filter((store) => storeEngine(store) !== 'tiflash_compute')
+        .map((store) => safeTsStore(parts, store)),
   };
 }
 
 function safeTsStore({ rpc }: SafeTsParts, { id, address, peerAddress, labels }: metapb.Store): SafeTimestampStore {
   const label = (name: string): string | undefined => labels.find(({ key }) => key === name)?.value;
   // Columnar stores take this question where their peers ask them, not where clients do.
-  const at = label('engine') === 'tiflash' && peerAddress !== '' ? peerAddress : address;
+  const at = storeEngine({ labels }) === 'tiflash' && peerAddress !== '' ? peerAddress : address;
   return {
     id,
     zone: label('zone'),

@@ -32,6 +32,13 @@ describe('askApiVersion', () => {
     return { version, at: clock.monotonic(), timers: clock.pendingTimers };
   };
 
+  test('the configuration of a TiFlash node does not count', async () => {
+    const labels = [{ key: 'engine', value: 'tiflash' }];
+    const tiflash = metapb.Store.fromPartial({ id: 4n, statusAddress: 'tiflash:20292', labels });
+    const get: HttpGet = (url) => Promise.resolve(config(url.includes('tiflash') ? 1 : 2));
+    expect((await ask(get, [tiflash, ...stores])).version).toBe('v2');
+  });
+
   test('the first store that answers speaks for all', async () => {
     const asked: string[] = [];
     const answer = await ask(async (url) => {

@@ -1,5 +1,6 @@
 import { ConfigError } from '@tikv-client/errors';
 import type { metapb } from '@tikv-client/kvproto';
+import { storeEngine } from '@tikv-client/region-cache';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { followSignals, runWithin } from '@tikv-client/runtime';
 import type { ApiVersion } from '../options.js';
@@ -21,7 +22,7 @@ export function apiVersionOf(config: string): ApiVersion | undefined {
 }
 
 /**
- * Asks the status ports of all stores at once; the first that answers speaks for the cluster (stores of one cluster cannot
+ * Asks the status ports of all TiKV stores at once; the first that answers speaks for the cluster (stores of one cluster cannot
  * differ). Undefined when none can be asked in time: the store's own refusal of the first request is then what tells.
  */
 export async function askApiVersion(
@@ -42,7 +43,7 @@ export async function askApiVersion(
     const asking = followSignals(running, answered.signal).signal;
     return Promise.any(
       stores
-        .filter((store) => store.statusAddress !== '')
+        .filter((store) => store.statusAddress !== '' && storeEngine(store) === 'tikv')
         .map(async (store) => {
           const config = await get(`${tls ? 'https' : 'http'}://${store.statusAddress}/config`, asking);
           const version = apiVersionOf(config);

@@ -1,12 +1,11 @@
 import type { metapb } from '@tikv-client/kvproto';
 import type { PdClient } from '@tikv-client/pd-client';
+import { storeEngine } from '@tikv-client/region-cache';
 import type { CallLimits } from '@tikv-client/runtime';
 
 /** All stores that keep rows, those that are down or on their way out too: columnar ones serve none of what TiKV's do. */
 export async function rowStores(pd: Pick<PdClient, 'getAllStores'>, limits: CallLimits): Promise<metapb.Store[]> {
   const { deadline, signal } = limits;
   const stores = await pd.getAllStores({ deadline, signal });
-  return stores.filter(
-    ({ labels }) => !labels.some(({ key, value }) => key === 'engine' && value.startsWith('tiflash')),
-  );
+  return stores.filter((store) => storeEngine(store) === 'tikv');
 }
