@@ -3,7 +3,7 @@ export { explainBreak } from './client/explain-break.js';
 export { systemLookup } from './client/lookup.js';
 export { ReconnectingChannel } from './client/reconnecting-channel.js';
 export type { DialEvents, Dialed, Driver, OnOver, Runnable } from './client/reconnecting-channel.js';
-export { settleChannelOptions } from './client/settled-channel-options.js';
+export { settleChannelOptions, verifiedHost } from './client/settled-channel-options.js';
 export type { SettledChannelOptions } from './client/settled-channel-options.js';
 export { SilenceWatch } from './sockets/silence-watch.js';
 export type { SilenceWatchOptions, Traffic } from './sockets/silence-watch.js';

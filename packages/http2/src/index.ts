@@ -15,7 +15,7 @@ export type { TransportDeps } from './client/http2-transport.js';
 export type { Lookup } from './client/lookup.js';
 export { formatAddress, parseAddress } from './protocol/address.js';
 export type { HostPort } from './protocol/address.js';
-export type { Metadata } from './protocol/metadata.js';
+export type { Metadata, MetadataInit } from './protocol/metadata.js';
 export type { TlsLimits } from './protocol/renewed-tls.js';
 export { StatusError } from './protocol/status-error.js';
 export type { StatusFailure } from './protocol/status-error.js';

@@ -46,6 +46,7 @@ export class GrpcPair implements CallHost {
     this.session = new ClientSession({ authority: 'e:1', isSecure: false, compression, ...limits }, clock, {
       onOutput: nothing,
       onReady: nothing,
+      onGoaway() {},
       onGoing: nothing,
       onError: nothing,
     });

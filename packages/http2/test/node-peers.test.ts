@@ -2,6 +2,7 @@ import { connect, constants, createServer } from 'node:http2';
 import type { Http2Server, IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream, Settings } from 'node:http2';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
+import { deflateSync } from 'node:zlib';
 import { systemClock } from '@tikv-client/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { StatusCode, createHttp2Listener, createHttp2Transport } from '../src/index.js';
@@ -232,4 +233,61 @@ test('a call may bring a token of a million bytes', async () => {
   onTestFinished(() => channel.close());
   expect(await say(channel, 'hello', [['token', 'a'.repeat(1_000_000)]])).toBe('hello');
   expect(lengths).toEqual([1_000_000]);
+});
+
+/** One message with the compressed flag. */
+function compressedMessage(body: Buffer): Buffer {
+  const prefix = Buffer.of(1, 0, 0, 0, 0);
+  prefix.writeUInt32BE(body.length, 1);
+  return Buffer.concat([prefix, body]);
+}
+
+test.each([
+  ['is read', deflateSync('a'.repeat(1000)), /^a{1000}$/],
+  ['is limited by its decompressed size', deflateSync('a'.repeat(1001)), /after decompression larger than max 1000/],
+  ['that is malformed fails its call', Buffer.from('not zlib'), /cannot be unpacked/],
+])('a deflate response %s', async (_, body, expected) => {
+  let accepted: unknown;
+  const respond = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
+    accepted = headers['grpc-accept-encoding'];
+    const head = { ':status': 200, 'content-type': 'application/grpc', 'grpc-encoding': 'deflate' };
+    stream.respond(head, { waitForTrailers: true });
+    stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' }));
+    stream.resume().end(compressedMessage(body));
+  };
+  const { channel } = await nodeServer({}, respond, { maxReceiveBytes: 1000 });
+  expect(await say(channel, '')).toMatch(expected);
+  expect(accepted).toBe('identity,deflate,gzip');
+});
+
+test('the server reads deflate requests, and lists its encodings when it rejects another', async () => {
+  const handlers: Handlers = { unary: { '/e.E/Say': (request) => request } };
+  const server = await createHttp2Listener().listen(handlers, { address: '127.0.0.1:0' });
+  const session = connect(`http://${server.address}`);
+  onTestFinished(async () => {
+    session.destroy();
+    await server.close();
+  });
+  const send = (encoding: string) => {
+    const head = { ':method': 'POST', ':path': '/e.E/Say', 'content-type': 'application/grpc' };
+    return session.request({ ...head, 'grpc-encoding': encoding }).end(compressedMessage(deflateSync('hello')));
+  };
+  const [message] = (await once(send('deflate'), 'data')) as [Buffer];
+  expect(message.subarray(5).toString()).toBe('hello');
+  const [headers] = (await once(send('snappy'), 'response')) as [IncomingHttpHeaders];
+  expect(headers).toMatchObject({ 'grpc-status': '12', 'grpc-accept-encoding': 'identity,deflate,gzip' });
+});
+
+test('the authority option sets :authority, and a malformed one is rejected', async () => {
+  let authority: unknown;
+  const note = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
+    authority = headers[':authority'];
+    echo(stream);
+  };
+  const { channel } = await nodeServer({}, note, { authority: 'tikv.example' });
+  expect(await say(channel, 'hello')).toBe('hello');
+  expect(authority).toBe('tikv.example');
+  for (const malformed of ['', 'a b', 'a\r\nb', 'http://a:1', 'user@a:1', 'a:70000', '::1']) {
+    expect(() => createHttp2Transport().open('127.0.0.1:1', { authority: malformed })).toThrow(/^authority: must be/);
+  }
 });

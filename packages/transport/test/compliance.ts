@@ -1,5 +1,6 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Clock } from '@tikv-client/runtime';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
 import { StatusCode, StatusError } from '../src/index.js';
 import type {
   Channel,
@@ -228,6 +229,69 @@ export function describeCompliance(fixture: Fixture): void {
       expect(find(initial[0], 'x-initial')).toBe('i1');
       expect(octets(find(initial[0], 'x-initial-bin'))).toEqual(Array.from(binary));
       expect(find(failure?.metadata, 'x-trailer')).toBe('t1');
+    });
+
+    test('a handler may give metadata and trailers as plain objects', async () => {
+      const server = await serve({
+        unary: {
+          '/test.Meta/Trailers': (_request, call) => {
+            call.sendMetadata({ 'x-head': 'h' });
+            call.setTrailers({ 'x-one': '1', 'x-none': undefined, 'x-bin': [bytes('a'), bytes('b')] });
+            throw new StatusError(StatusCode.ABORTED, 'with trailers');
+          },
+          '/test.Meta/Error': () => {
+            throw new StatusError(StatusCode.ABORTED, 'with metadata', { 'x-why': 'because' });
+          },
+        },
+      });
+      const channel = connect(server);
+      const texts = (metadata: Metadata = []) =>
+        metadata.map(([name, value]) => `${name}=${typeof value === 'string' ? value : text(value)}`);
+      const head = signalled<Metadata>();
+      const options = { ...within(clock, 20_000), onMetadata: head.resolve };
+      const first = await drive(callUnary(channel, '/test.Meta/Trailers', bytes(''), options));
+      expect(texts(await head.promise)).toEqual(['x-head=h']);
+      expect(texts(first.failure?.metadata)).toEqual(['x-one=1', 'x-bin=a', 'x-bin=b']);
+      const second = await drive(callUnary(channel, '/test.Meta/Error', bytes(''), within(clock, 20_000)));
+      expect(texts(second.failure?.metadata)).toEqual(['x-why=because']);
+    });
+
+    test('callbacks run in the async context of their own call', async () => {
+      const tenant = new AsyncLocalStorage<string>();
+      onTestFinished(() => tenant.disable());
+      const channel = connect(await serve(echo));
+      const callAs = (name: string) =>
+        tenant.run(name, async () => {
+          const seen: string[] = [];
+          const see = (callback: string): void => void seen.push(`${callback} as ${tenant.getStore()}`);
+          const options = { ...within(clock, 20_000), onMetadata: () => see('onMetadata') };
+          await new Promise((resolve) => {
+            channel.unary('/test.Echo/Unary', bytes('x'), within(clock, 20_000), () => resolve(see('done')));
+          });
+          await new Promise((resolve) => {
+            const handlers = { onMessage: () => see('onMessage'), onEnd: () => resolve(see('onEnd')) };
+            const stream = channel.stream('/test.Echo/Bidi', options, handlers);
+            stream.send(bytes('x'));
+            stream.end();
+          });
+          return seen.filter((line) => !line.endsWith(name) || !line.startsWith('onMetadata'));
+        });
+      const expected = (name: string) => [`done as ${name}`, `onMessage as ${name}`, `onEnd as ${name}`];
+      expect(await drive(Promise.all(['a', 'b', 'c'].map(callAs)))).toEqual(['a', 'b', 'c'].map(expected));
+    });
+
+    test("a handler sees neither a client's async context nor that of an earlier call", async () => {
+      const tenant = new AsyncLocalStorage<string>();
+      onTestFinished(() => tenant.disable());
+      const enter = (request: Uint8Array): Uint8Array => {
+        const before = tenant.getStore();
+        tenant.enterWith(text(request));
+        return bytes(before ?? 'none');
+      };
+      const channel = connect(await serve({ unary: { '/test.Context/Enter': enter } }));
+      const call = (name: string) => callUnary(channel, '/test.Context/Enter', bytes(name), within(clock, 20_000));
+      const outcomes = await drive(tenant.run('client', () => Promise.all(['a', 'b', 'c'].map(call))));
+      expect(outcomes.map(({ response }) => text(response))).toEqual(['none', 'none', 'none']);
     });
 
     test('a call past its deadline ends with DEADLINE_EXCEEDED and aborts the handler', async () => {

@@ -88,9 +88,10 @@ export class CallStream extends MessageStream {
   onReset(code: number | undefined, reason: string): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    if (code === undefined) this.#events.onStatus({ code: StatusCode.UNAVAILABLE, message: reason });
-    else if (code === ErrorCode.REFUSED_STREAM) this.#events.onRefused(reason);
-    else this.#events.onStatus({ code: statusOfReset(code), message: `${reason} (HTTP/2 error ${code})` });
+    const message = this.#link.explain(reason);
+    if (code === undefined) this.#events.onStatus({ code: StatusCode.UNAVAILABLE, message });
+    else if (code === ErrorCode.REFUSED_STREAM) this.#events.onRefused(message);
+    else this.#events.onStatus({ code: statusOfReset(code), message: `${message} (HTTP/2 error ${code})` });
   }
 
   protected onMessage(message: Buffer): void {

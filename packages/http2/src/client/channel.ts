@@ -42,7 +42,10 @@ export interface ClientStream {
 
 export type ChannelState = 'idle' | 'connecting' | 'ready' | 'transientFailure' | 'closed';
 
-/** One logical connection to one address. It connects on first use and reconnects by itself until it is closed. */
+/**
+ * One logical connection to one address. It connects on first use and reconnects by itself until it is closed. The callbacks of a
+ * call run in the async context in which that call was started.
+ */
 export interface Channel {
   readonly address: string;
   readonly state: ChannelState;
@@ -75,6 +78,11 @@ export interface ChannelTls extends TlsLimits {
 export interface ChannelOptions {
   /** Left out: plain text. */
   readonly tls?: ChannelTls | undefined;
+  /**
+   * The `:authority` of every request, as `host` or `host:port`. Its host is also the name that TLS verifies, unless
+   * `tls.serverName` is set. @default the address, with `tls.serverName` as its host if that is set
+   */
+  readonly authority?: string | undefined;
   /** Bound on one attempt: name resolution, TCP, TLS and HTTP/2 settings together. @default 5000 */
   readonly connectTimeoutMs?: number | undefined;
   /** While calls run the server is pinged so often; never without a call. @default 10000 */
@@ -87,7 +95,7 @@ export interface ChannelOptions {
   readonly maxReceiveBytes?: number | undefined;
   /** HTTP/2 window per stream and connection, in bytes. @default 16 MiB */
   readonly windowBytes?: number | undefined;
-  /** How messages to the server are packed, which answers in kind; what comes packed is always understood. @default not at all */
+  /** How messages to the server are packed, which answers in kind; gzip and deflate responses are always accepted. @default not at all */
   readonly compression?: 'gzip' | undefined;
 }
 

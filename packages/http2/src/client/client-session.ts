@@ -2,10 +2,12 @@ import type { Clock } from '@tikv-client/runtime';
 import { DeadlineWheel } from '@tikv-client/runtime';
 import type { DeadlineHandle } from '@tikv-client/runtime';
 import { Connection } from '../connection/connection.js';
+import { acceptedEncodings } from '../grpc/encodings.js';
 import { keptBytesFor } from '../grpc/message-stream.js';
 import type { MessageLink } from '../grpc/message-stream.js';
 import { HeaderTemplate } from '../hpack/hpack-encoder.js';
 import type { HeaderPair } from '../hpack/hpack-encoder.js';
+import { describeGoaway } from './describe-goaway.js';
 
 export interface ClientSessionOptions {
   /** `host:port` as requests name it. */
@@ -21,8 +23,10 @@ export interface ClientSessionEvents {
   onOutput(): void;
   /** The server's SETTINGS have come, the first or later ones. */
   onReady(): void;
-  /** No new calls here. `reason` when the server gave one. */
-  onGoing(reason: string | undefined): void;
+  /** No new calls here. */
+  onGoing(): void;
+  /** A GOAWAY frame had debug data. A server may send several, and give its reason only in the last. */
+  onGoaway(text: string): void;
   /** The server broke the protocol; every call ends right after. */
   onError(reason: string): void;
 }
@@ -39,6 +43,7 @@ export interface SessionCall {
 /** More paths than any service has; what makes them up is not kept. */
 const mostHeads = 4096;
 const maxHeaderListBytes = 64 * 1024;
+const noMoreCalls = 'the connection takes no more calls';
 
 /** The client's side of a connection: opens streams as the server allows them, and watches deadlines. No socket. */
 export class ClientSession implements MessageLink {
@@ -52,6 +57,7 @@ export class ClientSession implements MessageLink {
   readonly #waiting = new Set<SessionCall>();
   readonly #deadlines: DeadlineWheel<SessionCall>;
   #isGoing = false;
+  #goaway: string | undefined;
 
   constructor(options: ClientSessionOptions, clock: Clock, events: ClientSessionEvents) {
     this.#options = options;
@@ -77,8 +83,10 @@ export class ClientSession implements MessageLink {
         accept: () => {
           throw new Error('a server opens no streams');
         },
-        onGoaway: (_code, text) => {
-          this.#go(() => events.onGoing(text === '' ? undefined : text));
+        onGoaway: (code, text) => {
+          this.#goaway = describeGoaway(code, text) ?? this.#goaway;
+          if (text !== '') events.onGoaway(text);
+          this.#go(() => events.onGoing());
         },
         onError: (error) => {
           this.#isGoing = true;
@@ -90,15 +98,20 @@ export class ClientSession implements MessageLink {
         },
       },
     );
-    this.#onLastId = () => this.#go(() => events.onGoing(undefined));
+    this.#onLastId = () => this.#go(() => events.onGoing());
   }
 
   readonly #onLastId: () => void;
 
+  /** Appends the server's GOAWAY reason, if it gave one, to the message of a failure on this connection. */
+  explain(failure: string): string {
+    return this.#goaway === undefined ? failure : `${failure} (${this.#goaway})`;
+  }
+
   /** Opens the call's stream now, or when the server allows another. */
   start(call: SessionCall): void {
     if (this.connection.hasRoom) this.#open(call);
-    else if (this.#isGoing) call.onRefused('the connection takes no more calls');
+    else if (this.#isGoing) call.onRefused(this.explain(noMoreCalls));
     else this.#waiting.add(call);
   }
 
@@ -137,7 +150,7 @@ export class ClientSession implements MessageLink {
       ['te', 'trailers'],
       ['content-type', 'application/grpc'],
       ['user-agent', 'grpc-node-tikv-client'],
-      ['grpc-accept-encoding', 'gzip'],
+      ['grpc-accept-encoding', acceptedEncodings],
       ...packing,
     ]);
     if (this.#heads.size >= mostHeads) this.#heads.clear();
@@ -169,6 +182,6 @@ export class ClientSession implements MessageLink {
   #returnWaiting(): void {
     const waiting = [...this.#waiting];
     this.#waiting.clear();
-    for (const call of waiting) call.onRefused('the connection takes no more calls');
+    for (const call of waiting) call.onRefused(this.explain(noMoreCalls));
   }
 }

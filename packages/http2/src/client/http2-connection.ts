@@ -40,7 +40,6 @@ export class Http2Connection implements Dialed, CallHost {
   readonly #clock: Clock;
   readonly #target: DialTarget;
   readonly #events: DialEvents<Http2Connection>;
-  readonly #onGoaway: (reason: string) => void;
   readonly #silence: SilenceWatch;
   readonly #answerMs: number;
   #timer: Timer;
@@ -65,14 +64,13 @@ export class Http2Connection implements Dialed, CallHost {
     this.#clock = clock;
     this.#target = target;
     this.#events = events;
-    this.#onGoaway = onGoaway;
     this.startedAt = clock.monotonic();
     this.#progressAt = this.startedAt;
     const { address, path, tls } = target;
     const name = tls?.serverName ?? address.host;
     this.session = new ClientSession(
       {
-        authority: path === undefined ? formatAddress(name, address.port) : name,
+        authority: options.authority ?? (path === undefined ? formatAddress(name, address.port) : name),
         isSecure: tls !== undefined,
         maxReceiveBytes: options.maxReceiveBytes,
         windowBytes: options.windowBytes,
@@ -82,10 +80,8 @@ export class Http2Connection implements Dialed, CallHost {
       {
         onOutput: () => this.#link?.wake(),
         onReady: () => this.#becomeReady(),
-        onGoing: (reason) => {
-          if (reason !== undefined) this.#onGoaway(reason);
-          this.#lose('the server takes no calls');
-        },
+        onGoing: () => this.#lose('the server takes no calls'),
+        onGoaway,
         onError: (reason) => {
           // It hears what was wrong before the socket goes.
           this.#stopDialing = () => this.#link?.end();
@@ -271,7 +267,7 @@ export class Http2Connection implements Dialed, CallHost {
   #fail(reason: string): void {
     if (this.#phase !== 'dialing') return;
     this.abandon();
-    this.#events.onFailed(this, `${reason}${adviceFor(this.#target.address.host)}`);
+    this.#events.onFailed(this, `${this.session.explain(reason)}${adviceFor(this.#target.address.host)}`);
   }
 
   /** No new calls here; before the server's SETTINGS it is a failed attempt. */

@@ -19,7 +19,7 @@ import { systemLookup } from './lookup.js';
 import type { Lookup } from './lookup.js';
 import { ReconnectingChannel } from './reconnecting-channel.js';
 import type { DialEvents, Driver, OnOver, Runnable } from './reconnecting-channel.js';
-import { settleChannelOptions } from './settled-channel-options.js';
+import { settleChannelOptions, verifiedHost } from './settled-channel-options.js';
 import type { SettledChannelOptions } from './settled-channel-options.js';
 import { TlsSource } from './tls.js';
 
@@ -93,7 +93,7 @@ class Http2Driver implements Driver<Http2Connection> {
     const { tls, keepaliveTimeMs } = options;
     const onRefused = (error: unknown): void =>
       logger.warn('certificates cannot be read: the last ones are used', { address, error });
-    this.#tls = tls === undefined ? undefined : new TlsSource(tls, target.host, onRefused);
+    this.#tls = tls === undefined ? undefined : new TlsSource(tls, verifiedHost(options, target.host), onRefused);
     this.#target = { address: target, path, ...from, pingMs: keepaliveTimeMs };
   }
 

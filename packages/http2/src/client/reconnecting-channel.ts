@@ -2,6 +2,7 @@ import { types } from 'node:util';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { shareSignal } from '@tikv-client/runtime';
+import { CallerContext } from './caller-context.js';
 import type { Channel, ChannelState, ClientStream, RpcOptions, StreamHandlers, UnaryDone } from './channel.js';
 import { StatusCode } from '../protocol/status.js';
 import type { Status } from '../protocol/status.js';
@@ -155,7 +156,8 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     if (!types.isUint8Array(request)) throw InvalidArgumentError.of('request', 'a Uint8Array', request);
     requireOptions(options);
     if (typeof done !== 'function') throw InvalidArgumentError.of('done', 'a function', done);
-    const call = this.#driver.unary(path, request, options, this.#onOver, done);
+    const context = new CallerContext();
+    const call = this.#driver.unary(path, request, context.bindOptions(options), this.#onOver, context.bindDone(done));
     this.#begin(call, options);
     return () => this.#cancel(call, 'cancelled by the caller');
   }
@@ -163,7 +165,8 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   stream(path: string, options: RpcOptions, handlers: StreamHandlers): ClientStream {
     requireOptions(options);
     requireHandlers(handlers);
-    const call = this.#driver.stream(path, options, this.#onOver, handlers);
+    const context = new CallerContext();
+    const call = this.#driver.stream(path, context.bindOptions(options), this.#onOver, context.bindHandlers(handlers));
     this.#begin(call, options);
     return call;
   }

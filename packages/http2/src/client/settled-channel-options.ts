@@ -1,9 +1,11 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
+import { hostOfAuthority } from '../protocol/address.js';
 import { within } from '../protocol/option-bounds.js';
 import type { ChannelOptions } from './channel.js';
 
 export interface SettledChannelOptions {
   readonly tls: ChannelOptions['tls'];
+  readonly authority?: string | undefined;
   readonly connectTimeoutMs: number;
   readonly keepaliveTimeMs: number;
   readonly keepaliveTimeoutMs: number;
@@ -17,6 +19,7 @@ const mebibyte = 1024 * 1024;
 
 const names = new Set([
   'tls',
+  'authority',
   'connectTimeoutMs',
   'keepaliveTimeMs',
   'keepaliveTimeoutMs',
@@ -41,12 +44,16 @@ const tlsNames = new Set([
 export function settleChannelOptions(options: ChannelOptions): SettledChannelOptions {
   refuseUnknown(options, names, '');
   if (options.tls !== undefined) refuseUnknown(options.tls, tlsNames, 'tls.');
-  const { compression } = options;
+  const { authority, compression } = options;
   if (compression !== undefined && compression !== 'gzip') {
     throw new ConfigError('compression', `must be 'gzip' or left out, got ${describeValue(compression)}`);
   }
+  if (authority !== undefined && (typeof authority !== 'string' || hostOfAuthority(authority) === undefined)) {
+    throw new ConfigError('authority', `must be host or host:port, got ${describeValue(authority)}`);
+  }
   return {
     tls: options.tls,
+    authority,
     connectTimeoutMs: within('connectTimeoutMs', options.connectTimeoutMs ?? 5_000, 1, 600_000),
     keepaliveTimeMs: within('keepaliveTimeMs', options.keepaliveTimeMs ?? 10_000, 100, 86_400_000),
     keepaliveTimeoutMs: within('keepaliveTimeoutMs', options.keepaliveTimeoutMs ?? 3_000, 10, 600_000),
@@ -55,6 +62,11 @@ export function settleChannelOptions(options: ChannelOptions): SettledChannelOpt
     windowBytes: within('windowBytes', options.windowBytes ?? 16 * mebibyte, 65_535, 2 ** 31 - 1),
     compression,
   };
+}
+
+/** The host that the server's certificate must name unless `tls.serverName` is set. */
+export function verifiedHost({ authority }: SettledChannelOptions, dialedHost: string): string {
+  return (authority === undefined ? undefined : hostOfAuthority(authority)) ?? dialedHost;
 }
 
 function refuseUnknown(options: object, known: ReadonlySet<string>, prefix: string): void {

@@ -23,6 +23,7 @@ const ownNames: ReadonlySet<string> = new Set([
 
 /** Header fields for metadata. Throws an `Error` that names what gRPC does not let through. */
 export function fieldsOfMetadata(metadata: Metadata): HeaderPair[] {
+  if (!Array.isArray(metadata as unknown)) throw new Error('metadata: must be an array of [name, value] pairs');
   return metadata.map(([given, value]): HeaderPair => {
     const name = given.toLowerCase();
     if (!/^[0-9a-z_.-]+$/.test(name)) throw new Error(`metadata: ${JSON.stringify(given)} is no name`);

@@ -1,8 +1,9 @@
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 import type { Connection } from '../connection/connection.js';
 import { Stream } from '../connection/stream.js';
 import { readUint32, writeUint32 } from '../frames/frame.js';
 import { StatusCode } from '../protocol/status.js';
+import { decompressors } from './encodings.js';
 
 /** Before each message: a flag for compression and the length. */
 const prefixBytes = 5;
@@ -165,13 +166,14 @@ export abstract class MessageStream extends Stream {
       this.onMessage(message);
       return;
     }
-    if (this.encoding !== 'gzip') {
+    const decompress = decompressors.get(this.encoding);
+    if (decompress === undefined) {
       this.onBadMessage(StatusCode.INTERNAL, 'a packed message, and no encoding that is known');
       return;
     }
     let unpacked: Buffer;
     try {
-      unpacked = gunzipSync(message, { maxOutputLength: Math.max(1, link.maxReceiveBytes) });
+      unpacked = decompress(message, { maxOutputLength: Math.max(1, link.maxReceiveBytes) });
     } catch (error) {
       const isTooLong = error instanceof RangeError;
       const code = isTooLong ? StatusCode.RESOURCE_EXHAUSTED : StatusCode.INTERNAL;

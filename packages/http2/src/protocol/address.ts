@@ -23,3 +23,9 @@ export function formatAddress(host: string, port: number): string {
 export function socketPath(address: unknown): string | undefined {
   return typeof address === 'string' ? /^unix:(.+)$/s.exec(address)?.[1] : undefined;
 }
+
+/** The host in an HTTP/2 `:authority`, which is `host` or `host:port`. Undefined when it is malformed. */
+export function hostOfAuthority(authority: string): string | undefined {
+  if (!/^[!-~]+$/.test(authority) || /[@?#]/.test(authority)) return undefined;
+  return (parseAddress(authority) ?? parseAddress(`${authority}:0`))?.host;
+}

@@ -1,4 +1,5 @@
-import type { Metadata } from './metadata.js';
+import { toMetadata } from './metadata.js';
+import type { MetadataInit } from './metadata.js';
 import { StatusCode } from './status.js';
 import type { Status } from './status.js';
 
@@ -12,9 +13,9 @@ export class StatusError extends Error implements StatusFailure {
   override readonly name = 'StatusError';
   readonly status: Status;
 
-  constructor(code: StatusCode, message: string, metadata?: Metadata) {
+  constructor(code: StatusCode, message: string, metadata?: MetadataInit) {
     super(message);
-    this.status = metadata === undefined ? { code, message } : { code, message, metadata };
+    this.status = metadata === undefined ? { code, message } : { code, message, metadata: toMetadata(metadata) };
   }
 }
 

@@ -1,7 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import type { Metadata } from '../protocol/metadata.js';
+import type { Metadata, MetadataInit } from '../protocol/metadata.js';
 import type { TlsLimits } from '../protocol/renewed-tls.js';
 import type { Status } from '../protocol/status.js';
 
@@ -18,9 +18,9 @@ export interface ServerCall {
   /** Aborted when the caller cancels, the deadline passes, the connection breaks or the server is closed. */
   readonly signal: AbortSignal;
   /** Sends initial metadata; only the first time and only before the first message. */
-  sendMetadata(metadata: Metadata): void;
+  sendMetadata(metadata: MetadataInit): void;
   /** Metadata that goes out with the final status. A status with metadata of its own wins. */
-  setTrailers(metadata: Metadata): void;
+  setTrailers(metadata: MetadataInit): void;
 }
 
 /** The server's side of a streaming call, push style: cheap enough for BatchCommands. */

@@ -1,9 +1,11 @@
 import { describeValue } from '@tikv-client/errors';
+import { AsyncResource } from 'node:async_hooks';
 import { types } from 'node:util';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { Inbox } from '../grpc/inbox.js';
 import { CallSignal } from './call-signal.js';
-import type { Metadata } from '../protocol/metadata.js';
+import { toMetadata } from '../protocol/metadata.js';
+import type { Metadata, MetadataInit } from '../protocol/metadata.js';
 import { highWaterBytes } from '../protocol/high-water.js';
 import type { ServerCall, ServerStream, ServerStreamHandlers, StreamHandler, UnaryHandler } from './server.js';
 import { statusOfThrown } from '../protocol/status-error.js';
@@ -47,9 +49,11 @@ abstract class Serving implements ServerCall {
   readonly #wire: ServerWire;
   readonly #deps: ServingDeps;
   readonly #signal = new CallSignal();
-  #trailers: Metadata | undefined;
+  #trailers: MetadataInit | undefined;
   #metadataSent = false;
   protected ended = false;
+  /** Handlers run in it, so that what one call stores in an `AsyncLocalStorage` does not reach others on its connection. */
+  protected readonly context: AsyncResource = new AsyncResource('GrpcServerCall');
 
   constructor(path: string, wire: ServerWire, deps: ServingDeps) {
     this.path = path;
@@ -77,13 +81,13 @@ abstract class Serving implements ServerCall {
     return this.#signal.signal;
   }
 
-  sendMetadata(metadata: Metadata): void {
+  sendMetadata(metadata: MetadataInit): void {
     if (this.ended || this.#metadataSent) return;
     this.#metadataSent = true;
-    this.#wire.sendMetadata(metadata);
+    this.#wire.sendMetadata(toMetadata(metadata));
   }
 
-  setTrailers(metadata: Metadata): void {
+  setTrailers(metadata: MetadataInit): void {
     this.#trailers = metadata;
   }
 
@@ -100,7 +104,7 @@ abstract class Serving implements ServerCall {
     if (this.ended) return;
     this.ended = true;
     const metadata = status.metadata ?? this.#trailers;
-    this.#wire.sendStatus(metadata === undefined ? status : { ...status, metadata });
+    this.#wire.sendStatus(metadata === undefined ? status : { ...status, metadata: toMetadata(metadata) });
   }
 
   protected fail(thrown: unknown): void {
@@ -149,7 +153,7 @@ export class UnaryServing extends Serving implements ServedCall {
       return;
     }
     try {
-      const answer = this.#handler(this.#request, this);
+      const answer = this.context.runInAsyncScope(this.#handler, undefined, this.#request, this);
       if (types.isUint8Array(answer)) this.#answer(answer);
       else if (typeof (answer as Promise<Uint8Array> | undefined)?.then !== 'function')
         throw notBytes(this.path, answer);
@@ -259,7 +263,7 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
   #take(message: Uint8Array): void | Promise<void> {
     if (this.ended) return undefined;
     try {
-      return this.#handlers?.onMessage(message);
+      return this.context.runInAsyncScope(() => this.#handlers?.onMessage(message));
     } catch (error) {
       this.fail(error);
       return undefined;
@@ -282,7 +286,7 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
 
   #guard(step: () => void): void {
     try {
-      step();
+      this.context.runInAsyncScope(step);
     } catch (error) {
       this.fail(error);
     }

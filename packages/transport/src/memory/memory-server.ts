@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/http2';
 import type {
@@ -25,6 +26,8 @@ export class MemoryServer implements Server {
   readonly #connections = new Map<ClientConnection, Set<MemoryServerCall>>();
   readonly #onClose: (server: MemoryServer) => void;
   readonly #grpcFrom: Promise<void> | undefined;
+  /** Calls start in the async context of `listen`, as they do behind a socket, and not in that of a client. */
+  readonly #context = new AsyncResource('MemoryServer');
   /** Takes no new calls. Those that clients make before they hear that it is going are served. */
   #isOver = false;
   #closing: Promise<void> | undefined;
@@ -63,7 +66,7 @@ export class MemoryServer implements Server {
           return undefined;
         }
         calls.add(served);
-        served.start();
+        this.#context.runInAsyncScope(() => served.start());
         return served;
       },
       onGone: () => {

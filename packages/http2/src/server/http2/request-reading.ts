@@ -1,4 +1,5 @@
 import type { HeaderBlock } from '../../hpack/header-block.js';
+import { isAcceptedEncoding } from '../../grpc/encodings.js';
 import { readTimeout } from '../../grpc/timeout.js';
 import { StatusCode } from '../../protocol/status.js';
 import type { Status } from '../../protocol/status.js';
@@ -33,14 +34,13 @@ export class RequestReading {
     const timeout = block.get('grpc-timeout');
     const timeoutMs = timeout === undefined ? Infinity : readTimeout(timeout);
     this.timeoutMs = timeoutMs ?? Infinity;
-    const isKnownEncoding = this.encoding === undefined || /^(?:identity|gzip)$/.test(this.encoding);
     if (block.isTooLarge) this.refusal = refuse(StatusCode.RESOURCE_EXHAUSTED, 'the metadata is too large');
     else if (block.get(':method') !== 'POST') this.httpStatus = 405;
     else if (!/^application\/grpc(?:$|[;+])/.test(block.get('content-type') ?? '')) this.httpStatus = 415;
     else if (this.unary === undefined && this.stream === undefined) {
       this.refusal = refuse(StatusCode.UNIMPLEMENTED, `The server does not implement the method ${this.path}`);
     } else if (timeoutMs === undefined) this.refusal = refuse(StatusCode.INTERNAL, `grpc-timeout is ${timeout ?? ''}`);
-    else if (!isKnownEncoding) {
+    else if (!isAcceptedEncoding(this.encoding)) {
       this.refusal = refuse(StatusCode.UNIMPLEMENTED, `messages packed with ${this.encoding ?? ''} are not understood`);
     }
   }

@@ -1,5 +1,6 @@
 import type { DeadlineHandle } from '@tikv-client/runtime';
 import { ErrorCode } from '../../frames/connection-error.js';
+import { acceptedEncodings, isAcceptedEncoding } from '../../grpc/encodings.js';
 import { fieldsOfMetadata, metadataOfBlock } from '../../grpc/header-metadata.js';
 import { MessageStream } from '../../grpc/message-stream.js';
 import type { MessageLink } from '../../grpc/message-stream.js';
@@ -152,12 +153,12 @@ export class ServerCall extends MessageStream implements ServerWire {
       else this.#page = new PageRequest(this, session, block, http, session.heads.none);
       return;
     }
+    this.encoding = reading.encoding;
     if (reading.refusal !== undefined) {
       this.#end(reading.refusal);
       return;
     }
     const { path, timeoutMs, unary, stream } = reading;
-    this.encoding = reading.encoding;
     this.isPacking = reading.encoding === 'gzip';
     if (timeoutMs !== Infinity) {
       this.deadline = session.deps.clock.monotonic() + timeoutMs;
@@ -200,6 +201,7 @@ export class ServerCall extends MessageStream implements ServerWire {
     }
     const fields: HeaderPair[] = [['grpc-status', String(code)]];
     if (message !== '' && code !== StatusCode.OK) fields.push(['grpc-message', encodeStatusText(String(message))]);
+    if (!isAcceptedEncoding(this.encoding)) fields.push(['grpc-accept-encoding', acceptedEncodings]);
     if (metadata !== undefined) fields.push(...this.#trailersOf(metadata));
     // A call that ends without an answer has one header block for everything.
     const template = this.#hasHead ? heads.none : heads.plain;

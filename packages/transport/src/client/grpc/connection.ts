@@ -168,7 +168,7 @@ export class Connection implements Dialed {
       },
       tls,
     );
-    const authority = formatAddress(tls?.serverName ?? target.host, target.port);
+    const authority = this.#options.authority ?? formatAddress(tls?.serverName ?? target.host, target.port);
     const options = withEndpoints(grpcOptions(this.#options, authority), addresses);
     const uri = `${endpointScheme}:${formatAddress(target.host, target.port)}`;
     this.#releaseLogs = takeLogsOf(uri, this.#logger);

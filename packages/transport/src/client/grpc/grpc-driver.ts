@@ -1,7 +1,7 @@
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { parseAddress } from '@tikv-client/http2';
 import type { ClientStream, HostPort, Lookup, RpcOptions, StreamHandlers, UnaryDone } from '@tikv-client/http2';
-import { TlsSource } from '@tikv-client/http2/building-blocks';
+import { TlsSource, verifiedHost } from '@tikv-client/http2/building-blocks';
 import type { DialEvents, Driver, OnOver, Runnable, SettledChannelOptions } from '@tikv-client/http2/building-blocks';
 import { Connection } from './connection.js';
 import { StreamCall, UnaryCall } from './grpc-call.js';
@@ -29,7 +29,7 @@ export class GrpcDriver implements Driver<Connection> {
     const { tls } = options;
     const onRefused = (error: unknown): void =>
       logger.warn('certificates cannot be read: the last ones are used', { address, error });
-    if (tls !== undefined) this.#tls = new TlsSource(tls, this.#target.host, onRefused);
+    if (tls !== undefined) this.#tls = new TlsSource(tls, verifiedHost(options, this.#target.host), onRefused);
   }
 
   dial(events: DialEvents<Connection>): Connection {
