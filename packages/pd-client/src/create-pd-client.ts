@@ -147,7 +147,7 @@ class DirectPdClient implements PdClient {
   }
 
   get trouble(): PdError | ClusterMismatchError | undefined {
-    return this.#directory.health === 'ready' ? undefined : this.#directory.lastFailure;
+    return this.#directory.trouble;
   }
 
   getTimestamp(options?: PdCallOptions): Promise<bigint> {
@@ -340,6 +340,7 @@ class DirectPdClient implements PdClient {
       health: directory.health,
       leader: directory.leader,
       endpoints: directory.endpoints,
+      ...directory.transport.snapshot(),
       memberRefreshes: directory.refreshes,
       leaderChanges: directory.leaderChanges,
       callsInFlight: this.#caller.inFlight + this.#tso.waiting,

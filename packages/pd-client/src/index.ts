@@ -33,3 +33,4 @@ export type {
   TokenRequest,
   UpdateServiceGcSafePointArgs,
 } from './pd-client.js';
+export type { AddressMap } from '@tikv-client/transport';

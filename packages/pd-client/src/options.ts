@@ -1,6 +1,6 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
-import { endpointsOf, parseEndpoint } from '@tikv-client/transport';
-import type { ChannelOptions, ChannelTls } from '@tikv-client/transport';
+import { endpointsOf, parseEndpoint, resolveAddressMap } from '@tikv-client/transport';
+import type { AddressMap, AddressMapper, ChannelOptions, ChannelTls } from '@tikv-client/transport';
 import type { BreakerSettings, RegionBreakerOptions } from './region-breaker.js';
 import { resolveBreaker } from './region-breaker.js';
 
@@ -13,6 +13,11 @@ export interface PdClientOptions {
   readonly endpoints: string | readonly string[];
   /** Authorities, certificate and key; left out: plain text connections. */
   readonly tls?: ChannelTls | undefined;
+  /**
+   * Maps the addresses of members, `endpoints` included, to reachable ones. Only the TCP destination changes: `members()`, forwarding
+   * headers, `:authority` and the name that TLS verifies remain as advertised. @default no mapping
+   */
+  readonly addressMap?: AddressMap | undefined;
   /** Time for a call that brings no deadline of its own, and for `createPdClient`, in milliseconds. @default 15,000 */
   readonly timeoutMs?: number | undefined;
   /**
@@ -58,8 +63,12 @@ export interface PdClientOptions {
 
 export type PdClientSettings = Omit<
   { readonly [K in keyof PdClientOptions]-?: Exclude<PdClientOptions[K], undefined> },
-  'tls' | 'endpoints' | 'regionBreaker'
-> & { readonly endpoints: readonly string[]; readonly regionBreaker: BreakerSettings | undefined };
+  'tls' | 'endpoints' | 'regionBreaker' | 'addressMap'
+> & {
+  readonly endpoints: readonly string[];
+  readonly regionBreaker: BreakerSettings | undefined;
+  readonly addressMap?: AddressMapper | undefined;
+};
 
 const defaults = {
   timeoutMs: 15_000,
@@ -91,14 +100,14 @@ const bounds: ReadonlyArray<readonly [field: keyof typeof defaults, from: number
   ['tsoStreams', 1, 16],
 ];
 
-const known = new Set([...Object.keys(defaults), 'endpoints', 'tls', 'channel', 'regionBreaker']);
+const known = new Set([...Object.keys(defaults), 'endpoints', 'tls', 'channel', 'regionBreaker', 'addressMap']);
 
 /** Fills in the defaults and normalises the endpoints. Throws `ConfigError` that names the field. */
 export function resolvePdClientOptions(options: PdClientOptions): PdClientSettings {
   for (const field of Object.keys(options)) {
     if (!known.has(field)) throw ConfigError.unknown(`pd.${field}`, known);
   }
-  const { tls, channel, regionBreaker } = options;
+  const { tls, channel, regionBreaker, addressMap } = options;
   const endpoints = endpointsOf(options.endpoints);
   if (endpoints.length === 0) {
     throw new ConfigError('pd.endpoints', "must name at least one member of PD, as '127.0.0.1:2379'");
@@ -123,6 +132,7 @@ export function resolvePdClientOptions(options: PdClientOptions): PdClientSettin
     ...(values as typeof defaults),
     endpoints: [...new Set(addresses)],
     regionBreaker: regionBreaker === undefined ? undefined : resolveBreaker('pd.regionBreaker', regionBreaker),
+    addressMap: addressMap === undefined ? undefined : resolveAddressMap(addressMap, 'pd.addressMap'),
     channel: tls === undefined ? (channel ?? {}) : { ...channel, tls },
   };
 }

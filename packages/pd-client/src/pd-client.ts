@@ -269,6 +269,8 @@ export interface PdClientSnapshot {
   readonly health: PdHealth;
   readonly leader: string | undefined;
   readonly endpoints: readonly string[];
+  /** With `addressMap`: the mapped addresses that have been used, by advertised address. */
+  readonly mappedAddresses?: Readonly<Record<string, string>> | undefined;
   readonly memberRefreshes: number;
   readonly leaderChanges: number;
   readonly callsInFlight: number;

@@ -1,5 +1,6 @@
+import type { AsyncResource } from 'node:async_hooks';
 import type { Clock, DeadlineWheel, Logger } from '@tikv-client/runtime';
-import type { Metadata, StatusCode, Transport } from '@tikv-client/transport';
+import type { MappedTransport, Metadata, StatusCode } from '@tikv-client/transport';
 import type { AbortGroups } from './abort-groups.js';
 import type { StoreRpcSettings } from './options.js';
 import type { Watched } from './pending-request.js';
@@ -8,7 +9,9 @@ import type { StoreFeedback } from './store-rpc.js';
 
 /** What the connections of one client share. */
 export interface ConnectionDeps {
-  readonly transport: Transport;
+  readonly transport: MappedTransport;
+  /** The async context in which the client was created. Work that serves many callers runs in it. */
+  readonly context: AsyncResource;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly wheel: DeadlineWheel<Watched>;

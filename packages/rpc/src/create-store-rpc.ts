@@ -1,10 +1,11 @@
+import { AsyncResource } from 'node:async_hooks';
 import { ClosedError, StoreLimitError } from '@tikv-client/errors';
 import type { TikvError } from '@tikv-client/errors';
 import type { AnyCommand, Command } from '@tikv-client/kvproto';
 import { DeadlineWheel, silentLogger, systemClock } from '@tikv-client/runtime';
 import type { Logger, Timer } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
-import { createGrpcTransport, StatusCode } from '@tikv-client/transport';
+import { createGrpcTransport, MappedTransport, resolveAddressMap, StatusCode } from '@tikv-client/transport';
 import type { Transport } from '@tikv-client/transport';
 import { AbortGroups } from './abort-groups.js';
 import { LivenessProber } from './liveness-prober.js';
@@ -44,12 +45,19 @@ class StoreRpcClient implements StoreRpc {
 
   constructor(settings: StoreRpcSettings, deps: StoreRpcDeps) {
     const clock = deps.clock ?? systemClock;
-    const transport = deps.transport ?? createGrpcTransport({ clock, logger: deps.logger });
+    const logger = deps.logger ?? silentLogger;
+    const { addressMap } = settings;
+    const transport = new MappedTransport(deps.transport ?? createGrpcTransport({ clock, logger }), {
+      mapper: addressMap === undefined ? undefined : resolveAddressMap(addressMap, 'addressMap'),
+      isAdvertised: () => true,
+      logger,
+    });
     this.#settings = settings;
     this.#deps = {
       transport,
       clock,
-      logger: deps.logger ?? silentLogger,
+      logger,
+      context: new AsyncResource('StoreRpc'),
       wheel: new DeadlineWheel<Watched>({ clock, onExpired: (watched) => watched.expire() }),
       aborts: new AbortGroups(),
       settings,
@@ -118,7 +126,8 @@ class StoreRpcClient implements StoreRpc {
   }
 
   debugSnapshot(): StoreRpcSnapshot {
-    return { closed: this.#closed, stores: [...this.#pools.values()].map((pool) => pool.snapshot()) };
+    const stores = [...this.#pools.values()].map((pool) => pool.snapshot());
+    return { closed: this.#closed, stores, ...this.#deps.transport.snapshot() };
   }
 
   close(): void {

@@ -67,7 +67,8 @@ export class LivenessProber {
       try {
         channel = transport.open(address, { ...options, connectTimeoutMs: timeoutMs });
       } catch {
-        this.#running.delete(address);
+        // `probe` has not recorded this probe yet.
+        queueMicrotask(() => this.#running.delete(address));
         return resolve('unreachable');
       }
       this.#channels.add(channel);

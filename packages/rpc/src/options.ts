@@ -1,5 +1,6 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
-import type { ChannelOptions } from '@tikv-client/transport';
+import { resolveAddressMap } from '@tikv-client/transport';
+import type { AddressMap, ChannelOptions } from '@tikv-client/transport';
 
 /** Settings of `createStoreRpc`. */
 export interface StoreRpcOptions {
@@ -37,9 +38,16 @@ export interface StoreRpcOptions {
   readonly livenessTimeoutMs?: number | undefined;
   /** TLS, keepalive and limits of every connection. */
   readonly channel?: ChannelOptions | undefined;
+  /**
+   * Maps store addresses to reachable ones. Only the TCP destination changes: `forwardTo`, `:authority` and the name that TLS verifies
+   * remain as advertised. @default no mapping
+   */
+  readonly addressMap?: AddressMap | undefined;
 }
 
-export type StoreRpcSettings = { readonly [K in keyof StoreRpcOptions]-?: Exclude<StoreRpcOptions[K], undefined> };
+export type StoreRpcSettings = {
+  readonly [K in Exclude<keyof StoreRpcOptions, 'addressMap'>]-?: Exclude<StoreRpcOptions[K], undefined>;
+} & Pick<StoreRpcOptions, 'addressMap'>;
 
 const defaults: StoreRpcSettings = {
   connectionsPerStore: 4,
@@ -57,6 +65,8 @@ const defaults: StoreRpcSettings = {
   livenessTimeoutMs: 1_000,
   channel: {},
 };
+
+const known = [...Object.keys(defaults), 'addressMap'];
 
 const bounds: ReadonlyArray<readonly [field: keyof StoreRpcSettings, from: number, to: number]> = [
   ['connectionsPerStore', 1, 64],
@@ -77,7 +87,7 @@ const bounds: ReadonlyArray<readonly [field: keyof StoreRpcSettings, from: numbe
 export function resolveStoreRpcOptions(options: StoreRpcOptions = {}): StoreRpcSettings {
   const settings: Record<string, unknown> = { ...defaults };
   for (const [field, value] of Object.entries(options)) {
-    if (!Object.hasOwn(defaults, field)) throw ConfigError.unknown(`rpc.${field}`, Object.keys(defaults));
+    if (!known.includes(field)) throw ConfigError.unknown(`rpc.${field}`, known);
     if (value !== undefined) settings[field] = value;
   }
   for (const [field, from, to] of bounds) {
@@ -87,5 +97,6 @@ export function resolveStoreRpcOptions(options: StoreRpcOptions = {}): StoreRpcS
     }
   }
   if (typeof settings['batch'] !== 'boolean') throw new ConfigError('rpc.batch', 'must be a boolean');
+  if (options.addressMap !== undefined) resolveAddressMap(options.addressMap, 'rpc.addressMap');
   return settings as unknown as StoreRpcSettings;
 }

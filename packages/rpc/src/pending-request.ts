@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import type { TikvError } from '@tikv-client/errors';
 import type { AnyCommand } from '@tikv-client/kvproto';
 import type { DeadlineHandle } from '@tikv-client/runtime';
@@ -23,8 +24,9 @@ export type RequestState = 'queued' | 'expired' | 'inFlight' | 'done';
 /**
  * One request on its way through a BatchCommands stream. It is the entry of the pending table, the element of the frame,
  * the owner in the deadline wheel and the member of its signal's group, so that a request costs one object and no closure.
+ * It also carries its caller's async context, which the shared stream does not have.
  */
-export class PendingRequest implements Identified, Abortable, Watched {
+export class PendingRequest extends AsyncResource implements Identified, Abortable, Watched {
   id = 0;
   state: RequestState = 'queued';
   /** Undefined: not watched. */
@@ -50,6 +52,7 @@ export class PendingRequest implements Identified, Abortable, Watched {
     { deadline, silenceMs = Infinity, signal, traffic }: SendOptions,
     done: SendDone<unknown>,
   ) {
+    super('StoreRequest');
     this.holder = holder;
     this.command = command;
     this.request = request;
@@ -72,6 +75,6 @@ export class PendingRequest implements Identified, Abortable, Watched {
   /** Tells the caller. To be called once, after holder, wheel and signal have let go of the request. */
   complete(error: TikvError | undefined, response: unknown): void {
     this.state = 'done';
-    this.done(error, response);
+    this.runInAsyncScope(this.done, undefined, error, response);
   }
 }

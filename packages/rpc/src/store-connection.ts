@@ -104,7 +104,9 @@ export class StoreConnection implements RequestHolder {
       request.wheelHandle = wheel.add(Math.min(request.deadline, now + request.silenceMs / 2), request);
       return;
     }
-    this.#leave(request, StatusCode.DEADLINE_EXCEEDED, now < request.deadline ? 'no answer came' : deadlineText);
+    const text = now < request.deadline ? 'no answer came' : deadlineText;
+    const message = this.connected ? text : this.#deps.transport.explain(this.#place.address, text);
+    this.#leave(request, StatusCode.DEADLINE_EXCEEDED, message);
   }
 
   abandon(request: PendingRequest): void {
@@ -181,7 +183,7 @@ export class StoreConnection implements RequestHolder {
     if (this.#closed) return;
     let stream: ClientStream;
     try {
-      stream = this.#stream ?? this.#openStream();
+      stream = this.#stream ?? this.#deps.context.runInAsyncScope(() => this.#openStream());
     } catch (cause) {
       for (const request of this.#pending.drain()) this.#finish(request, notOpened(this.#place, cause), undefined);
       return;

@@ -38,7 +38,7 @@ export interface SendOptions {
 
 /**
  * Receives the outcome of one request, exactly once and never before `send` has returned. `error` is an `RpcError`,
- * a `BodyMissingError` (the store answered without a body) or a `ClosedError`.
+ * a `BodyMissingError` (the store answered without a body) or a `ClosedError`. It runs in the async context of the `send` call.
  */
 export type SendDone<Res> = (error: TikvError | undefined, response: Res | undefined) => void;
 
@@ -84,6 +84,8 @@ export interface StoreRpc {
 export interface StoreRpcSnapshot {
   readonly closed: boolean;
   readonly stores: readonly StorePoolSnapshot[];
+  /** With `addressMap`: the mapped addresses that have been used, by advertised address. */
+  readonly mappedAddresses?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface StorePoolSnapshot {

@@ -75,3 +75,12 @@ describe('resolveTikvClientOptions', () => {
     });
   });
 });
+
+test('addressMap is validated, and is an option of the whole client', () => {
+  const pd = 'pd:2379';
+  expect(() => resolveTikvClientOptions({ pd, addressMap: { 'a:1': 'b' } })).toThrow(/^addressMap: must map a:1/);
+  for (const part of ['rpc', 'pdClient']) {
+    const options = { pd, [part]: { addressMap: {} } };
+    expect(() => resolveTikvClientOptions(options)).toThrow(`${part}.addressMap: is not an option here`);
+  }
+});

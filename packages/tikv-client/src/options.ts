@@ -11,8 +11,8 @@ import type { StoreRpcOptions } from '@tikv-client/rpc';
 import { resolveStoreRpcOptions } from '@tikv-client/rpc';
 import type { TxnClientOptions } from '@tikv-client/txnkv';
 import { resolveTxnClientOptions } from '@tikv-client/txnkv';
-import type { ChannelOptions, ChannelTls } from '@tikv-client/transport';
-import { settleChannelOptions } from '@tikv-client/transport';
+import type { AddressMap, ChannelOptions, ChannelTls } from '@tikv-client/transport';
+import { resolveAddressMap, settleChannelOptions } from '@tikv-client/transport';
 
 /** `v1`: no TTL. `v1ttl`: raw only, with TTL. `v2`: keyspaces. */
 export type ApiVersion = 'v1' | 'v1ttl' | 'v2';
@@ -29,6 +29,13 @@ export interface TikvClientOptions {
   readonly keyspace?: string | undefined;
   /** PEM texts. Absent: plain text connections. */
   readonly tls?: ChannelTls | undefined;
+  /**
+   * Maps the addresses that PD advertises to reachable ones, for a cluster in Docker or behind port forwards:
+   * `{ 'pd-0:2379': '127.0.0.1:12379', 'tikv-0': '127.0.0.1' }`, or a function. It applies to every connection: PD members (those in
+   * `pd` too), stores and their status ports. Only the TCP destination changes: `:authority`, the name that TLS verifies and
+   * forwarding headers remain as advertised. @default no mapping
+   */
+  readonly addressMap?: AddressMap | undefined;
   /** Keepalive, connect timeout and limits of every connection, to the placement driver and to stores. */
   readonly channel?: Omit<ChannelOptions, 'tls'> | undefined;
   /** How words of stores that may hold keys appear in errors and spans: see `RegionRequesterOptions`. @default 'off' */
@@ -70,9 +77,11 @@ export interface TikvClientOptions {
   /** For the cache of regions: how long they live, and how often stores that fail are probed. */
   readonly regionCache?: RegionCacheOptions | undefined;
   /** For connections to stores: how many, and how requests are packed. */
-  readonly rpc?: Omit<StoreRpcOptions, 'channel'> | undefined;
+  readonly rpc?: Omit<StoreRpcOptions, 'channel' | 'addressMap'> | undefined;
   /** For the placement driver: time limits, and how timestamps are asked for. */
-  readonly pdClient?: Omit<PdClientOptions, 'endpoints' | 'tls' | 'channel' | 'startTimeoutMs'> | undefined;
+  readonly pdClient?:
+    | Omit<PdClientOptions, 'endpoints' | 'tls' | 'channel' | 'startTimeoutMs' | 'addressMap'>
+    | undefined;
 }
 
 export interface ResolvedTikvClientOptions extends TikvClientOptions {
@@ -100,6 +109,7 @@ const known = new Set([
   'apiVersion',
   'keyspace',
   'tls',
+  'addressMap',
   'channel',
   'forwarding',
   'requestSource',
@@ -154,12 +164,19 @@ export function resolveTikvClientOptions(options: TikvClientOptions): ResolvedTi
   }
   if (!redactModes.includes(options.redactKeys)) throw new ConfigError('redactKeys', "must be 'off', 'on' or 'marker'");
   checkTls(options.tls);
+  if (options.addressMap !== undefined) resolveAddressMap(options.addressMap, 'addressMap');
   refuseInside('channel', section(options, 'channel'), ['tls']);
   renamed('channel.', '', () => settleChannelOptions(section(options, 'channel')));
-  refuseInside('pdClient', section(options, 'pdClient'), ['endpoints', 'tls', 'channel', 'startTimeoutMs']);
+  refuseInside('pdClient', section(options, 'pdClient'), [
+    'endpoints',
+    'tls',
+    'channel',
+    'startTimeoutMs',
+    'addressMap',
+  ]);
   renamed('pd', 'pd.endpoints', () => resolvePdClientOptions({ endpoints: options.pd }));
   renamed('pdClient', 'pd', () => resolvePdClientOptions({ ...section(options, 'pdClient'), endpoints: options.pd }));
-  refuseInside('rpc', section(options, 'rpc'), ['channel']);
+  refuseInside('rpc', section(options, 'rpc'), ['channel', 'addressMap']);
   resolveStoreRpcOptions(section(options, 'rpc'));
   resolveRegionCacheOptions(section(options, 'regionCache'));
   resolveRawClientOptions(section(options, 'raw'));

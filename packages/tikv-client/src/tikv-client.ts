@@ -6,7 +6,7 @@ import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { RawClient } from '@tikv-client/rawkv';
 import { observeGauges } from '@tikv-client/region-request';
 import { ResourceControl } from '@tikv-client/resource-control';
-import type { StoreRpc } from '@tikv-client/rpc';
+import type { StoreRpc, StoreRpcOptions } from '@tikv-client/rpc';
 import { createStoreRpc } from '@tikv-client/rpc';
 import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { jsonReady, resolveCall, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
@@ -21,7 +21,7 @@ import type {
   Transaction,
   TxnClient,
 } from '@tikv-client/txnkv';
-import type { ChannelOptions, Transport } from '@tikv-client/transport';
+import type { Transport } from '@tikv-client/transport';
 import { createGrpcTransport } from '@tikv-client/transport';
 import { AdminClient } from './admin/admin-client.js';
 import type { TikvClientSnapshot } from './client-snapshot.js';
@@ -44,7 +44,7 @@ import { safeTsSource } from './safe-ts/safe-ts-source.js';
 import { rowStores } from './stores/row-stores.js';
 import { Telemetry } from './telemetry/telemetry.js';
 import { askApiVersion, settleApiVersion } from './server-config/api-version.js';
-import { systemHttpGet } from './server-config/http-get.js';
+import { mappedHttpGet, systemHttpGet } from './server-config/http-get.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
 import { gcSafePoint } from './txn/gc-safe-point.js';
 import { ClusterFeatures } from './versions/cluster-features.js';
@@ -111,7 +111,7 @@ export class TikvClient {
     this.#clock = clock;
     const telemetry = new Telemetry(deps, clock);
     this.#telemetry = telemetry;
-    const rpc = createStoreRpc({ ...options.rpc, channel: channelOptions(options) }, { transport, clock, logger });
+    const rpc = createStoreRpc({ ...options.rpc, ...connectionOptions(options) }, { transport, clock, logger });
     this.#rpc = rpc;
     const modeOf = (data: KeyMode): ModeRequester => (data === 'raw' ? this.#raw : this.#openedTxn.mode);
     this.admin = new AdminClient({ pd, rpc, clock, apiVersion, keyspaceId: keyspace?.id, modeOf });
@@ -377,11 +377,12 @@ export async function createTikvClient(
   const { tls, pdClient, timeoutMs, versionCheckTimeoutMs } = resolved;
   const { clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
   const transport = deps.transport ?? createGrpcTransport({ clock, logger });
-  const http = deps.http ?? (deps.transport === undefined ? systemHttpGet(tls) : undefined);
+  const httpGet = deps.http ?? (deps.transport === undefined ? systemHttpGet(tls) : undefined);
+  const http = mappedHttpGet(httpGet, resolved.addressMap);
   const { deadline, signal } = resolveCall(clock, callOptions, timeoutMs, InvalidArgumentError.of);
   const startTimeoutMs = callOptions?.timeoutMs ?? resolved.startTimeoutMs;
   const pd = await createPdClient(
-    { ...pdClient, startTimeoutMs, endpoints: resolved.pd, channel: channelOptions(resolved) },
+    { ...pdClient, startTimeoutMs, endpoints: resolved.pd, ...connectionOptions(resolved) },
     { transport, clock, random, logger },
     { deadline, signal },
   );
@@ -404,8 +405,12 @@ export async function createTikvClient(
   }
 }
 
-function channelOptions({ channel, tls }: TikvClientOptions): ChannelOptions {
-  return tls === undefined ? { ...channel } : { ...channel, tls };
+function connectionOptions({
+  channel,
+  tls,
+  addressMap,
+}: TikvClientOptions): Pick<StoreRpcOptions, 'channel' | 'addressMap'> {
+  return { channel: tls === undefined ? { ...channel } : { ...channel, tls }, addressMap };
 }
 
 function count(counts: Record<string, number>, name: string): void {

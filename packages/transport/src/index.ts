@@ -16,6 +16,7 @@ export type {
   Listener,
   Lookup,
   Metadata,
+  MetadataInit,
   RpcOptions,
   Server,
   ServerCall,
@@ -37,11 +38,15 @@ export type {
 } from '@tikv-client/http2';
 export { settleChannelOptions } from '@tikv-client/http2/building-blocks';
 export type { SettledChannelOptions } from '@tikv-client/http2/building-blocks';
+export { resolveAddressMap } from './client/address-map.js';
+export type { AddressMap, AddressMapper } from './client/address-map.js';
 export { callMethod } from './client/call-method.js';
 export { Endpoints } from './client/endpoints.js';
 export type { EndpointsOptions } from './client/endpoints.js';
 export { createGrpcTransport } from './client/grpc-transport.js';
 export type { GrpcTransportDeps } from './client/grpc-transport.js';
+export { MappedTransport } from './client/mapped-transport.js';
+export type { MappedTransportOptions } from './client/mapped-transport.js';
 export type { FaultKind, UndoFault } from './faults/fault-kind.js';
 export { planFault } from './faults/planned-fault.js';
 export type { PlannedFault } from './faults/planned-fault.js';

@@ -217,8 +217,8 @@ export class PdCaller {
     const status = 'response' in outcome ? undefined : outcome.status;
     // A call cut short by its own deadline says nothing about the member.
     const impatient = status?.code === StatusCode.DEADLINE_EXCEEDED && deadline === limits.deadline;
-    if (status === undefined || !isUnreachable(status)) directory.noteSuccess(endpoint);
-    else if (!impatient) directory.noteFailure(endpoint, channel);
+    if ('response' in outcome || status === undefined || !isUnreachable(status)) directory.noteSuccess(endpoint);
+    else if (!impatient) directory.noteFailure(endpoint, outcome.verdict.reason, channel);
     const hasFailed = status !== undefined && (isUnreachable(status) || status.code === StatusCode.RESOURCE_EXHAUSTED);
     admission?.ended(impatient ? 'unknown' : hasFailed ? 'failed' : 'answered');
     return outcome;

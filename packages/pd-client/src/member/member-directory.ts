@@ -1,8 +1,9 @@
+import { AsyncResource } from 'node:async_hooks';
 import { ClusterMismatchError, PdError } from '@tikv-client/errors';
 import { pdMethods } from '@tikv-client/kvproto';
 import type { pdpb } from '@tikv-client/kvproto';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
-import { addressOf, Endpoints, StatusCode } from '@tikv-client/transport';
+import { addressOf, Endpoints, MappedTransport, StatusCode } from '@tikv-client/transport';
 import type { Channel, Metadata, Transport } from '@tikv-client/transport';
 import { judgeHeader } from './verdict.js';
 import type { PdClientSettings } from '../options.js';
@@ -44,6 +45,9 @@ const lookMs = 1000;
 export class MemberDirectory {
   readonly #deps: DirectoryDeps;
   readonly #endpoints: Endpoints;
+  readonly #transport: MappedTransport;
+  /** A refresh serves all callers, so it runs in the async context in which the client was created. */
+  readonly #context = new AsyncResource('PdMembers');
   readonly #listeners = new Set<(endpoint: string) => void>();
   #clusterId = 0n;
   #members: readonly PdMember[] = [];
@@ -58,14 +62,19 @@ export class MemberDirectory {
   #leaderChanges = 0;
   /** Attempts in a row that found nobody at the leader's address. */
   #leaderFailures = 0;
+  /** The error of the last of those attempts. */
+  #leaderFailure: PdError | ClusterMismatchError | undefined;
   #lookedAt = -Infinity;
   #turn = 0;
   readonly #resting = new Map<string, number>();
 
   constructor(deps: DirectoryDeps) {
     this.#deps = deps;
-    const { transport, clock, settings } = deps;
-    const { endpoints: configured, channel } = settings;
+    const { clock, logger, settings } = deps;
+    const { endpoints: configured, channel, addressMap: mapper } = settings;
+    const isAdvertised = (address: string): boolean => !configured.includes(address);
+    const transport = new MappedTransport(deps.transport, { mapper, isAdvertised, logger });
+    this.#transport = transport;
     this.#endpoints = new Endpoints({ transport, clock, configured, channel });
   }
 
@@ -109,13 +118,35 @@ export class MemberDirectory {
     return this.#lastFailure ?? new PdError({ kind: 'noLeader', message: 'there is no leader', endpoint });
   }
 
+  /**
+   * Why calls may be failing. Members can report a leader that is unreachable from here, as when a forwarded port serves GetMembers
+   * and the leader advertises an internal address.
+   */
+  get trouble(): PdError | ClusterMismatchError | undefined {
+    const { leader } = this;
+    if (this.#health !== 'ready' || leader === undefined) return this.lastFailure;
+    const state = this.#endpoints.stateOf(leader);
+    if (state === 'ready') return undefined;
+    if (this.#leaderFailures > 0 && this.#leaderFailure !== undefined) return this.#leaderFailure;
+    if (state === 'idle') return undefined;
+    const message = this.#transport.explain(leader, 'no connection yet');
+    return new PdError({ kind: 'unreachable', message, endpoint: leader }, { trace: false });
+  }
+
   channel(address: string): Channel {
     return this.#endpoints.channel(address);
   }
 
+  get transport(): Pick<MappedTransport, 'explain' | 'snapshot'> {
+    return this.#transport;
+  }
+
   /** Nobody answered there, on this channel. */
-  noteFailure(address: string, channel?: Channel): void {
-    if (this.#endpoints.isLeader(address)) this.#leaderFailures += 1;
+  noteFailure(address: string, reason: PdError | ClusterMismatchError, channel?: Channel): void {
+    if (this.#endpoints.isLeader(address)) {
+      this.#leaderFailures += 1;
+      this.#leaderFailure = reason;
+    }
     this.#endpoints.noteFailure(address, channel);
   }
 
@@ -199,10 +230,12 @@ export class MemberDirectory {
 
   /** Asks who the members are, once for all who call at the same time. Never rejects. */
   refresh(): Promise<void> {
-    this.#round ??= this.#refreshOnce().finally(() => {
-      this.#round = undefined;
-      this.#roundEnd = this.#deps.clock.monotonic();
-    });
+    this.#round ??= this.#context
+      .runInAsyncScope(() => this.#refreshOnce())
+      .finally(() => {
+        this.#round = undefined;
+        this.#roundEnd = this.#deps.clock.monotonic();
+      });
     return this.#round;
   }
 
@@ -250,10 +283,11 @@ export class MemberDirectory {
       const channel = this.channel(address);
       channel.unary(path, request.encode(request.fromPartial({})), { deadline }, (status, bytes) => {
         if (status !== undefined || bytes === undefined) {
-          this.noteFailure(address, channel);
           const isOther = status?.code === StatusCode.UNIMPLEMENTED;
           const message = this.#endpoints.reasonOf(address, isOther ? { ...status, message: noPd } : status);
-          return fail(new PdError({ kind: 'unreachable', message, endpoint: address }, { trace: false }));
+          const reason = new PdError({ kind: 'unreachable', message, endpoint: address }, { trace: false });
+          this.noteFailure(address, reason, channel);
+          return fail(reason);
         }
         this.#heard = true;
         this.noteSuccess(address);

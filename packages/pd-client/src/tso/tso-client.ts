@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import { Backoffer, backoffKinds } from '@tikv-client/backoff';
 import { ClosedError, DeadlineExceededError, PdError, TimestampFallbackError } from '@tikv-client/errors';
 import type { FailedAttempt } from '@tikv-client/errors';
@@ -88,6 +89,8 @@ export class TsoClient {
   readonly #deps: TsoDeps;
   readonly #guard = new TimestampGuard();
   readonly #calls: WaitingCalls;
+  /** The stream serves all callers, so it runs in the async context in which the client was created. */
+  readonly #context = new AsyncResource('PdTso');
   #connection: Connection = resting;
   /** The next turn of the event loop will dispatch. */
   #isScheduled = false;
@@ -168,7 +171,7 @@ export class TsoClient {
     this.#deps.clock.nextTurn(() => {
       this.#isScheduled = false;
       if (this.#calls.size === 0) return;
-      if (this.#connection.kind === 'resting') void this.#seek();
+      if (this.#connection.kind === 'resting') void this.#context.runInAsyncScope(() => this.#seek());
       else if (this.#connection.kind === 'open') this.#send(this.#connection);
     });
   }
@@ -330,12 +333,13 @@ export class TsoClient {
   #onFailure({ endpoint, at }: Open, status: Status): void {
     const ended =
       status.code === StatusCode.OK ? { code: StatusCode.UNAVAILABLE, message: 'the stream ended' } : status;
+    const verdict = judgeStatus(ended, endpoint, this.#deps.directory.clusterId);
     if (ended.code === StatusCode.UNAVAILABLE || ended.code === StatusCode.DEADLINE_EXCEEDED) {
-      this.#deps.directory.noteFailure(at);
+      this.#deps.directory.noteFailure(at, verdict.reason);
     }
     // Another one is taken for the next stream.
     if (at !== endpoint) this.#deps.directory.rest(at);
-    this.#afterFailure(judgeStatus(ended, endpoint, this.#deps.directory.clusterId), endpoint);
+    this.#afterFailure(verdict, endpoint);
   }
 
   #afterFailure(verdict: Verdict, endpoint: string): void {
@@ -361,12 +365,16 @@ export class TsoClient {
       open.stall = clock.setTimer(left, () => this.#watchForStall(open));
       return;
     }
-    const message = `no timestamps for ${Math.round(patienceMs)} ms`;
+    const message = this.#deps.directory.transport.explain(open.at, `no timestamps for ${Math.round(patienceMs)} ms`);
     this.#onFailure(open, { code: StatusCode.DEADLINE_EXCEEDED, message });
   }
 
   #deadlineError(): DeadlineExceededError {
-    const last = this.#failures > 0 ? this.#lastFailure : undefined;
+    const { clock, directory } = this.#deps;
+    // The deadline may pass before the first attempt has failed.
+    const { trouble } = directory;
+    const pending = trouble === undefined ? undefined : { kind: undefined, reason: trouble, time: clock.now() };
+    const last = this.#failures > 0 ? this.#lastFailure : pending;
     return new DeadlineExceededError({ what: 'PD Tso', attempts: last === undefined ? [] : [last] });
   }
 }

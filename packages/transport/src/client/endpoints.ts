@@ -1,6 +1,6 @@
 import type { Clock } from '@tikv-client/runtime';
 import { StatusCode, describeStatus } from '@tikv-client/http2';
-import type { Channel, ChannelOptions, Status, Transport } from '@tikv-client/http2';
+import type { Channel, ChannelOptions, ChannelState, Status, Transport } from '@tikv-client/http2';
 import { hedgedRound } from './hedged-round.js';
 
 export interface EndpointsOptions {
@@ -59,6 +59,11 @@ export class Endpoints {
     const endpoint = this.#endpoint(address);
     endpoint.channel ??= this.#options.transport.open(address, this.#options.channel);
     return endpoint.channel;
+  }
+
+  /** The state of the channel to an address, without opening one. */
+  stateOf(address: string): ChannelState {
+    return this.#endpoints.get(address)?.channel?.state ?? 'idle';
   }
 
   /** Those that answered last come first, the leader before the others. */

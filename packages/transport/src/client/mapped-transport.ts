@@ -1,0 +1,210 @@
+import { StatusCode, formatAddress, parseAddress } from '@tikv-client/http2';
+import type {
+  Channel,
+  ChannelOptions,
+  ChannelState,
+  ClientStream,
+  RpcOptions,
+  Status,
+  StreamHandlers,
+  Transport,
+  UnaryDone,
+} from '@tikv-client/http2';
+import type { Logger } from '@tikv-client/runtime';
+import type { AddressMapper } from './address-map.js';
+
+export interface MappedTransportOptions {
+  /** Undefined: no address is mapped. */
+  readonly mapper: AddressMapper | undefined;
+  /** Whether the address came from the cluster and not from the user. Errors suggest mapping it until it has been reached. */
+  readonly isAdvertised: (address: string) => boolean;
+  readonly logger: Logger;
+}
+
+/** What is known of one advertised address. */
+interface Route {
+  readonly address: string;
+  readonly isAdvertised: boolean;
+  target: string;
+  hasConnected: boolean;
+}
+
+/** The channel that carries the calls to an advertised address. `target` is undefined where there is none to connect to. */
+interface Leg {
+  readonly target: string | undefined;
+  readonly channel: Channel;
+}
+
+/** Addresses come and go. Beyond this many, the one that was opened longest ago is forgotten. */
+const maxRoutes = 4096;
+
+/**
+ * A transport that connects to mapped addresses. Only the TCP destination changes: `Channel.address`, `:authority` and the name that
+ * TLS verifies remain the advertised address. Callers therefore never see a mapped address and cannot pass one on to a server.
+ */
+export class MappedTransport implements Transport {
+  readonly #inner: Transport;
+  readonly #options: MappedTransportOptions;
+  readonly #routes = new Map<string, Route>();
+
+  constructor(inner: Transport, options: MappedTransportOptions) {
+    this.#inner = inner;
+    this.#options = options;
+  }
+
+  /** While the mapper fails for this address, calls on the channel fail with UNAVAILABLE and the mapper's message. */
+  open(address: string, options?: ChannelOptions): Channel {
+    const route = this.#route(address);
+    return new MappedChannel(route, (current) => this.#connect(route, options, current));
+  }
+
+  /** The mapped addresses that have been opened, by advertised address. Absent without a mapper. */
+  snapshot(): { readonly mappedAddresses?: Record<string, string> } {
+    if (this.#options.mapper === undefined) return {};
+    const pairs = Array.from(this.#routes, ([address, { target }]) => [address, target] as const);
+    return { mappedAddresses: Object.fromEntries(pairs.filter(([address, target]) => address !== target)) };
+  }
+
+  /** Appends to the message of a connection failure where the address is mapped to, or that it may need mapping. */
+  explain(address: string, message: string): string {
+    const route = this.#routes.get(address);
+    return route === undefined ? message : explained(message, route);
+  }
+
+  /** A channel to the address that the mapper returns now: `current`, if that has not changed. */
+  #connect(route: Route, options: ChannelOptions | undefined, current: Leg | undefined): Leg {
+    const { address } = route;
+    let target: string;
+    try {
+      target = this.#options.mapper?.(address) ?? address;
+    } catch (error) {
+      return failingLeg(address, error);
+    }
+    if (target === current?.target) return current;
+    if (target !== route.target) this.#options.logger.debug('address mapped', { address, target });
+    route.target = target;
+    return {
+      target,
+      channel: this.#inner.open(target, target === address ? options : withAuthority(options, address)),
+    };
+  }
+
+  #route(address: string): Route {
+    const isAdvertised = this.#options.isAdvertised(address);
+    const route = this.#routes.get(address) ?? { address, isAdvertised, target: address, hasConnected: false };
+    this.#routes.delete(address);
+    this.#routes.set(address, route);
+    const [oldest] = this.#routes.keys();
+    if (this.#routes.size > maxRoutes && oldest !== undefined) this.#routes.delete(oldest);
+    return route;
+  }
+}
+
+function explained(message: string, { address, target, isAdvertised, hasConnected }: Route): string {
+  if (target !== address) return `${message} (${address} is mapped to ${target})`;
+  if (hasConnected || !isAdvertised) return message;
+  return `${message} (the cluster advertises ${address}; if that is not reachable from here, set the addressMap option)`;
+}
+
+/** The authority that a direct connection to `address` would have. */
+function withAuthority(options: ChannelOptions | undefined, address: string): ChannelOptions | undefined {
+  const parsed = parseAddress(address);
+  if (parsed === undefined || options?.authority !== undefined) return options;
+  return { ...options, authority: formatAddress(options?.tls?.serverName ?? parsed.host, parsed.port) };
+}
+
+/** Passes calls through and explains their connection failures. After such a failure it maps its address again. */
+class MappedChannel implements Channel {
+  readonly address: string;
+  readonly #route: Route;
+  readonly #connect: (current: Leg | undefined) => Leg;
+  #leg: Leg;
+  #hasFailed = false;
+  #isClosed = false;
+
+  constructor(route: Route, connect: (current: Leg | undefined) => Leg) {
+    this.address = route.address;
+    this.#route = route;
+    this.#connect = connect;
+    this.#leg = connect(undefined);
+  }
+
+  get state(): ChannelState {
+    return this.#leg.channel.state;
+  }
+
+  get bytesReceived(): number {
+    return this.#leg.channel.bytesReceived;
+  }
+
+  get bytesSent(): number {
+    return this.#leg.channel.bytesSent;
+  }
+
+  unary(path: string, request: Uint8Array, options: RpcOptions, done: UnaryDone): () => void {
+    return this.#channel().unary(path, request, options, (failure, response) => {
+      if (failure === undefined) this.#route.hasConnected = true;
+      done(failure === undefined ? undefined : this.#ended(failure), response);
+    });
+  }
+
+  stream(path: string, options: RpcOptions, handlers: StreamHandlers): ClientStream {
+    return this.#channel().stream(path, options, {
+      onMessage: (message) => {
+        this.#route.hasConnected = true;
+        return handlers.onMessage(message);
+      },
+      onEnd: (status) => handlers.onEnd(this.#ended(status)),
+      onDrain: () => handlers.onDrain?.(),
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#leg.channel.close();
+  }
+
+  #channel(): Channel {
+    const before = this.#leg;
+    if (!this.#hasFailed || this.#isClosed) return before.channel;
+    this.#hasFailed = false;
+    if (before.channel.state === 'ready') return before.channel;
+    try {
+      this.#leg = this.#connect(before);
+    } catch (error) {
+      this.#leg = failingLeg(this.address, error);
+    }
+    // Closing ends the calls that wait there, whose callbacks must not run inside another caller's call.
+    if (this.#leg !== before) queueMicrotask(() => before.channel.close());
+    return this.#leg.channel;
+  }
+
+  #ended(status: Status): Status {
+    if (status.unsent !== true) this.#route.hasConnected = true;
+    if (status.code !== StatusCode.UNAVAILABLE && status.code !== StatusCode.DEADLINE_EXCEEDED) return status;
+    this.#hasFailed ||= status.unsent === true;
+    if (this.#leg.target === undefined) return status;
+    return { ...status, message: explained(status.message, this.#route) };
+  }
+}
+
+function failingLeg(address: string, error: unknown): Leg {
+  const message = error instanceof Error ? error.message : String(error);
+  const status: Status = { code: StatusCode.UNAVAILABLE, message, unsent: true };
+  const channel: Channel = {
+    address,
+    state: 'transientFailure',
+    bytesReceived: 0,
+    bytesSent: 0,
+    unary(_path, _request, _options, done) {
+      queueMicrotask(() => done(status, undefined));
+      return () => {};
+    },
+    stream(_path, _options, handlers) {
+      queueMicrotask(() => handlers.onEnd(status));
+      return { send: () => true, end() {}, cancel() {} };
+    },
+    close() {},
+  };
+  return { target: undefined, channel };
+}
