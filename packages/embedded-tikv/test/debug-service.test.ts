@@ -23,6 +23,7 @@ describe('debugpb.Debug', () => {
       const { props } = await txn.sim.call(GetRegionProperties, 1n, { regionId: txn.sim.region(key).id });
       return new Map(props.map(({ name, value }) => [name, value]));
     };
+    for (const cf of ['write', 'default']) await txn.sim.call(Compact, 1n, { db: DB.KV, cf });
     const ofA = await propertiesAt('a');
     const border = Buffer.from(encodeBytes(utf8('b'))).toString('hex');
     expect(Object.fromEntries(ofA)).toMatchObject({
@@ -40,6 +41,19 @@ describe('debugpb.Debug', () => {
     const ofB = await propertiesAt('c');
     expect([ofB.get('mvcc.num_deletes'), ofB.get('region.start_key')]).toEqual(['1', border]);
     await expect(txn.sim.call(GetRegionProperties, 1n, { regionId: 99n })).rejects.toThrow('5 region 99');
+  });
+
+  test('properties of a region count only flushed data, and fail for a region without any data', async () => {
+    const rows = async (): Promise<string | undefined> => {
+      const { props } = await txn.sim.call(GetRegionProperties, 1n, { regionId: txn.sim.region('a').id });
+      return props.find(({ name }) => name === 'mvcc.num_rows')?.value;
+    };
+    await expect(rows()).rejects.toThrow('2 all CFs are empty');
+    await txn.put({ a: '1', b: '1' }, 10n, 11n);
+    expect(await rows()).toBe('0');
+    await txn.sim.call(Compact, 1n, { db: DB.KV, cf: 'write' });
+    await txn.put({ c: '1' }, 20n, 21n);
+    expect(await rows()).toBe('2');
   });
 
   test('compaction refuses families that a database does not have', async () => {

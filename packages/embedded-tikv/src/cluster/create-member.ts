@@ -75,7 +75,7 @@ export function createMember(id: bigint, resolved: ResolvedClusterOptions, deps:
       highestIssuedTs: () => reports()?.highestIssuedTs() ?? 0n,
       violations: deps.violations,
       onSafeTs: (safeTs) => reports()?.reportSafeTs(id, safeTs),
-      gcSafePoints: () => reports()?.gcSafePointsFor(id),
+      gcSafePoint: () => reports()?.gcSafePointsFor(id)?.common,
       detector: () => {
         const first = members.leaderOfFirstRegion();
         return first === undefined || links.reach(id, first.storeId) === undefined ? undefined : first.txn.ownDetector;

@@ -350,6 +350,11 @@ export class EmbeddedCluster implements ClusterOperator {
     if (!frozen) this.#heartbeat();
   }
 
+  /** Makes the stores fetch the cluster's GC safe point at once. Otherwise they poll for it every 10 s, as real ones do. */
+  pollGcSafePoint(): void {
+    for (const { store } of this.#members.all()) if (store.running) store.gc.poll();
+  }
+
   /** Arms a fault; what comes back tells how often it has struck. */
   addFault(fault: Fault): InjectedFault {
     return this.#faults.add(fault);

@@ -25,7 +25,7 @@ interface Move {
  */
 export class GarbageCollector {
   readonly #pd: Pick<PlacementDriver, 'timestamp' | 'collectBelow'>;
-  readonly #members: Pick<ClusterMembers, 'bestPeers' | 'get'>;
+  readonly #members: Pick<ClusterMembers, 'all' | 'bestPeers' | 'get'>;
   readonly #lifeTimeMs: number;
   #movedAt: number | undefined;
   #move: Move | undefined;
@@ -33,7 +33,7 @@ export class GarbageCollector {
   /** `lifeTimeMs`: `Infinity` keeps everything. */
   constructor(
     pd: Pick<PlacementDriver, 'timestamp' | 'collectBelow'>,
-    members: Pick<ClusterMembers, 'bestPeers' | 'get'>,
+    members: Pick<ClusterMembers, 'all' | 'bestPeers' | 'get'>,
     lifeTimeMs: number,
   ) {
     this.#pd = pd;
@@ -63,7 +63,10 @@ export class GarbageCollector {
     if (this.#move === undefined || !passLocks(this.#move)) return;
     const { safePoint } = this.#move;
     this.#move = undefined;
-    if (safePoint > 0n) this.#pd.collectBelow(safePoint);
+    if (safePoint <= 0n) return;
+    this.#pd.collectBelow(safePoint);
+    // Without this, a lifetime below the stores' polling interval would have no effect.
+    for (const { store } of this.#members.all()) store.gc.pollSoon();
   }
 }
 

@@ -61,7 +61,7 @@ function serve<Req extends object, Res extends object>(
   const handle = (store: Store, request: Req, done: (response: Res) => void): void =>
     carryOut(store, request, done, (refusal) => {
       const isPanic = refusal.by === 'storage' && refusal.isPanic === true;
-      const told = isPanic ? otherRefusal(store.recordPanic(command.name, refusal.error.display)) : refusal;
+      const told = isPanic ? otherRefusal(store.violations.panic(command.name, refusal.error.display)) : refusal;
       done({ ...command.response.fromPartial({} as DeepPartial<Res>), ...tell(told, request) });
     });
   // The pair was checked here, by the types of the arguments; from here on it travels together.

@@ -1,5 +1,4 @@
 import { createMemoryEngine, WriteBatch } from '@tikv-client/engine';
-import type { EngineRange } from '@tikv-client/engine';
 import type { errorpb, kvrpcpb, metapb } from '@tikv-client/kvproto';
 import type { Clock, Random } from '@tikv-client/runtime';
 import type { LinkedStore, StoreLinks } from './store-links.js';
@@ -16,7 +15,7 @@ import type { KeySpan } from '../region/region-range.js';
 import { bordersOfSplit } from '../region/split-region.js';
 import type { StoreDisks } from '../region/store-disks.js';
 import type { DeadlockDetector } from './txn/deadlock/deadlock-detector.js';
-import type { GcSafePoints } from './gc/gc-safe-points.js';
+import { FlushedFiles } from './flushed-files.js';
 import { VersionGc } from './gc/version-gc.js';
 import { TxnState } from './txn/txn-state.js';
 import type { TxnOptions } from './txn/txn-state.js';
@@ -28,7 +27,8 @@ import { isImpatient, SafeTsAdvancer } from './safe-ts-advancer.js';
 import type { SafeTsHost } from './safe-ts-advancer.js';
 import { SizeSplits } from './size-splits.js';
 import type { Release } from '../version/release.js';
-import type { ClusterViolation, ViolationLog } from './violations.js';
+import { StoreViolations } from './violations.js';
+import type { ViolationLog } from './violations.js';
 
 export interface StoreOptions {
   readonly id: bigint;
@@ -59,8 +59,8 @@ export interface StoreDeps {
   readonly violations: ViolationLog;
   /** The safe time stamp of the whole store has moved. */
   readonly onSafeTs: (safeTs: bigint) => void;
-  /** PD's GC safe points; undefined while the store cannot learn them. */
-  readonly gcSafePoints: () => GcSafePoints | undefined;
+  /** The cluster's GC safe point; undefined while the store cannot reach PD. */
+  readonly gcSafePoint: () => bigint | undefined;
   /** The cluster's deadlock detector as far as the store can reach it. */
   readonly detector: () => DeadlockDetector | undefined;
 }
@@ -77,6 +77,9 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   readonly options: StoreOptions;
   readonly clock: Clock;
   readonly replicaReads: ReplicaReads;
+  readonly gc: VersionGc;
+  readonly files = new FlushedFiles();
+  readonly violations: StoreViolations;
   /** See `EmbeddedCluster.setStoreLoad`. */
   transportLoad = 0n;
   /** See `EmbeddedCluster.setStoreBusy`. */
@@ -89,12 +92,10 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   readonly #absorbed = new Set<bigint>();
   #latches: KeyLatches;
   #txn: TxnState;
-  readonly #gc: VersionGc;
   #running = false;
   #startedAtSeconds = 0;
   #feedbackSequence = 0n;
   #hasNewSafeTs = false;
-  #highestIssuedTs = 0n;
   readonly #sizeSplits: SizeSplits;
 
   constructor(options: StoreOptions, deps: StoreDeps) {
@@ -105,7 +106,8 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     const { maxParkedReads, electionTimeoutMs } = options.peers;
     this.replicaReads = new ReplicaReads(this, { maxWaiting: maxParkedReads, patienceMs: 2 * electionTimeoutMs });
     this.#safeTs = new SafeTsAdvancer(this, options.safeTsIntervalMs);
-    this.#gc = new VersionGc(options.mode === 'V2');
+    this.gc = new VersionGc({ clock: deps.clock, peers: () => this.peers, fetchSafePoint: deps.gcSafePoint });
+    this.violations = new StoreViolations(options.id, deps.violations, deps.highestIssuedTs);
     this.#sizeSplits = new SizeSplits(options.splitKeys, deps.clock, (regionId, borderIn) => {
       this.#splitIfLed(regionId, borderIn);
     });
@@ -133,28 +135,6 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   /** A time stamp from PD; undefined while the store cannot get one. */
   timestamp(): bigint | undefined {
     return this.#deps.timestamp();
-  }
-
-  /** Whether PD has issued `ts` or a higher timestamp. */
-  isIssued(ts: bigint): boolean {
-    return ts <= this.#highestIssuedTs || ts <= this.highestIssuedTs;
-  }
-
-  get highestIssuedTs(): bigint {
-    const issued = this.#deps.highestIssuedTs();
-    if (issued > this.#highestIssuedTs) this.#highestIssuedTs = issued;
-    return this.#highestIssuedTs;
-  }
-
-  recordViolation(kind: ClusterViolation['kind'], command: string, message: string): void {
-    this.#deps.violations.record({ kind, storeId: this.storeId, command, message });
-  }
-
-  /** Records a request that would end a real store's process, and returns the text of the error that it gets here. */
-  recordPanic(command: string, cause: string): string {
-    const message = `${command} would panic a real TiKV: ${cause}`;
-    this.recordViolation('panic', command, message);
-    return message;
   }
 
   get peers(): Iterable<RegionPeer> {
@@ -197,6 +177,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   start(): void {
     this.#running = true;
     this.#startedAtSeconds = this.nowSeconds();
+    this.gc.pollSoon();
     for (const peer of this.#peers.values()) peer.resume();
   }
 
@@ -224,17 +205,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
       this.#hasNewSafeTs = false;
       this.#deps.onSafeTs(this.safeTs());
     }
-    const safePoints = this.#deps.gcSafePoints();
-    if (safePoints !== undefined) this.#gc.run(this.#peers.values(), safePoints);
-  }
-
-  /** Drops at once what nobody can read any more in a range of engine keys, as a compaction does; others have their turns meanwhile. */
-  async compact(range: EngineRange): Promise<void> {
-    const safePoints = this.#deps.gcSafePoints();
-    if (safePoints === undefined) return;
-    for (const wasIdle of this.#gc.sweep([...this.#peers.values()], safePoints, range)) {
-      if (!wasIdle) await new Promise<void>((resolve) => this.clock.nextTurn(resolve));
-    }
+    this.gc.tick();
   }
 
   /** The smallest safe time stamp of the regions here that have one and, where a range is given, meet it; 0: there is none. */

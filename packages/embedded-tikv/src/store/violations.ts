@@ -45,3 +45,42 @@ export class ViolationLog {
     this.#counts = { panic: 0, timestampAhead: 0 };
   }
 }
+
+/** One store's access to the cluster's record. */
+export class StoreViolations {
+  readonly #storeId: bigint;
+  readonly #log: ViolationLog;
+  readonly #fetchHighestIssued: () => bigint;
+  #highestIssued = 0n;
+
+  constructor(storeId: bigint, log: ViolationLog, fetchHighestIssued: () => bigint) {
+    this.#storeId = storeId;
+    this.#log = log;
+    this.#fetchHighestIssued = fetchHighestIssued;
+  }
+
+  /** The highest timestamp that PD had issued when `isIssued` last returned false, or later. */
+  get highestIssued(): bigint {
+    return this.#highestIssued;
+  }
+
+  /** Whether PD has issued `ts` or a higher timestamp. */
+  isIssued(ts: bigint): boolean {
+    if (ts <= this.#highestIssued) return true;
+    const issued = this.#fetchHighestIssued();
+    if (issued > this.#highestIssued) this.#highestIssued = issued;
+    return ts <= issued;
+  }
+
+  timestampAhead(command: string, ts: bigint): void {
+    const message = `${command} carries timestamp ${ts}, but the highest that PD has issued is ${this.#highestIssued}`;
+    this.#log.record({ kind: 'timestampAhead', storeId: this.#storeId, command, message });
+  }
+
+  /** Records a request that would end a real store's process, and returns the text of the error that it gets here. */
+  panic(command: string, cause: string): string {
+    const message = `${command} would panic a real TiKV: ${cause}`;
+    this.#log.record({ kind: 'panic', storeId: this.#storeId, command, message });
+    return message;
+  }
+}

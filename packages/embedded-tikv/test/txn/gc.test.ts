@@ -1,8 +1,8 @@
 import { keyspacePrefix } from '@tikv-client/codec';
-import { commands, kvrpcpb, pdMethods } from '@tikv-client/kvproto';
+import { commands, debugCommands, debugpb, kvrpcpb, pdMethods } from '@tikv-client/kvproto';
 import type { DeepPartial, Method } from '@tikv-client/kvproto';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { TxnClient, textOf, utf8 } from './txn-client.js';
+import { TxnClient, utf8 } from './txn-client.js';
 
 let txn: TxnClient;
 let own: number;
@@ -43,7 +43,6 @@ async function advance(keyspaceId: number | undefined, target: bigint): Promise<
   const asked = { target, ...(keyspaceScope === undefined ? {} : { keyspaceScope }) };
   expect((await askPd(pdMethods.AdvanceTxnSafePoint, asked)).newTxnSafePoint).toBe(target);
   expect((await askPd(pdMethods.AdvanceGCSafePoint, asked)).newGcSafePoint).toBe(target);
-  await txn.sim.clock.advance(200);
 }
 
 const context = { apiVersion: kvrpcpb.APIVersion.V2 };
@@ -74,30 +73,39 @@ const keysOf = (keyspaceId: number): Uint8Array[] => {
 const versions = (keyspaceId: number): number[] =>
   keysOf(keyspaceId).map((key) => txn.sim.cluster.mvcc(key).writes.length);
 
-test('each keyspace that manages its own GC loses versions by its own safe point, all others by the common one', async () => {
-  const shared = own - 1;
-  for (const id of [0, shared, own, own + 1]) await fill(id);
-  await advance(undefined, 50n);
-  expect([0, shared, own, own + 1].map(versions)).toEqual([
-    [1, 1, 1],
-    [1, 1, 1],
-    [2, 2, 2],
-    [1, 1, 1],
-  ]);
-  const old = await txn.ask(commands.KvGet, 'x\0\0\u0002a', { context, key: keysOf(own)[1] ?? utf8(''), version: 25n });
-  expect(textOf(old.value)).toBe('10');
-  await advance(own, 45n);
-  expect(versions(own)).toEqual([1, 1, 1]);
+const pollIntervalMs = 10_000;
+
+test("a keyspace's own safe point frees nothing", async () => {
+  await fill(own);
+  await advance(own, 50n);
+  await txn.sim.clock.advance(2 * pollIntervalMs);
+  expect(versions(own)).toEqual([2, 2, 2]);
 });
 
-test('what becomes a keyspace of its own keeps its versions from then on', async () => {
-  const next = await createKeyspace('next', { gc_management_type: 'keyspace_level' });
-  await fill(next);
+test("the cluster's safe point applies to every keyspace, also to one that manages its own GC", async () => {
+  const ids = [0, own - 1, own, own + 1];
+  for (const id of ids) await fill(id);
   await advance(undefined, 50n);
-  await fill(own + 5);
-  await advance(undefined, 60n);
-  expect([versions(next), versions(own + 5)]).toEqual([
-    [2, 2, 2],
-    [1, 1, 1],
-  ]);
+  await txn.sim.clock.advance(pollIntervalMs + 200);
+  expect(ids.flatMap(versions)).toEqual(Array.from({ length: 12 }, () => 1));
+});
+
+test('a compaction frees nothing until the store has polled the safe point', async () => {
+  const compact = (): Promise<unknown> => txn.sim.call(debugCommands.Compact, 1n, { db: debugpb.DB.KV, cf: 'write' });
+  await fill(0);
+  await advance(undefined, 50n);
+  await txn.sim.clock.advance(pollIntervalMs / 2);
+  await compact();
+  expect(versions(0)).toEqual([2, 2, 2]);
+  txn.sim.cluster.pollGcSafePoint();
+  await compact();
+  expect(versions(0)).toEqual([1, 1, 1]);
+});
+
+test('the metrics show the safe point that the store has polled, and make it poll early', async () => {
+  const metrics = async (): Promise<string> => (await txn.sim.call(debugCommands.GetMetrics, 1n, {})).prometheus;
+  await advance(undefined, 50n);
+  expect(await metrics()).toBe('tikv_gcworker_autogc_safe_point 0\n');
+  await txn.sim.clock.advance(100);
+  expect(await metrics()).toBe('tikv_gcworker_autogc_safe_point 50\n');
 });

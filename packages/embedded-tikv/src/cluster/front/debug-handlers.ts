@@ -1,7 +1,9 @@
-import { countVersions } from '@tikv-client/percolator';
+import type { VersionCounts } from '@tikv-client/percolator';
 import { debugCommands, debugpb } from '@tikv-client/kvproto';
 import { methodHandler, StatusCode, StatusError } from '@tikv-client/transport';
 import type { UnaryHandler } from '@tikv-client/transport';
+import { columnFamilies } from '../../region/region-command.js';
+import type { FlushedFile } from '../../store/flushed-files.js';
 import { middleOf } from '../../store/size-splits.js';
 import type { Store } from '../../store/store.js';
 
@@ -21,9 +23,10 @@ const databaseNames: ReadonlyMap<debugpb.DB, string> = new Map([
 
 /** `debugpb.Debug` of one store, as far as it is about data. What is refused is a status, as TiKV has it. */
 export function debugHandlers(store: Store): Record<string, UnaryHandler> {
-  const { Compact, GetRegionProperties } = debugCommands;
+  const { Compact, GetMetrics, GetRegionProperties } = debugCommands;
   return {
     [Compact.path]: methodHandler(Compact, async (request) => compact(store, request)),
+    [GetMetrics.path]: methodHandler(GetMetrics, () => metrics(store)),
     [GetRegionProperties.path]: methodHandler(GetRegionProperties, ({ regionId }) => regionProperties(store, regionId)),
   };
 }
@@ -40,10 +43,21 @@ async function compact(
   if (db === debugpb.DB.KV && cf === 'write') {
     const [start, end] = [fromKey, toKey].map(dataKey);
     if (start !== 'behind' && end !== 'before') {
-      await store.compact({ start: start === 'before' ? undefined : start, end: end === 'behind' ? undefined : end });
+      await store.gc.compact({
+        start: start === 'before' ? undefined : start,
+        end: end === 'behind' ? undefined : end,
+      });
     }
   }
+  if (db === debugpb.DB.KV && (cf === 'write' || cf === 'default')) store.files.flush(cf, store.peers);
   return {};
+}
+
+/** The one metric that clients read. A client reads it to wait for a new safe point, so the store polls early and tests stay fast. */
+function metrics(store: Store): debugpb.GetMetricsResponse {
+  const prometheus = `tikv_gcworker_autogc_safe_point ${Number(store.gc.safePoint)}\n`;
+  store.gc.pollSoon();
+  return debugpb.GetMetricsResponse.fromPartial({ prometheus, storeId: store.storeId });
 }
 
 /** The key without the prefix of data; where it lies when it has another one. Empty: no bound. */
@@ -58,9 +72,14 @@ function regionProperties(store: Store, regionId: bigint): debugpb.GetRegionProp
   const peer = store.peer(regionId);
   if (peer === undefined) throw new StatusError(StatusCode.NOT_FOUND, `region ${regionId}`);
   const { data, region } = peer;
-  const counts = countVersions(data, {});
+  const [writes, values] = [store.files.overlapping('write', region), store.files.overlapping('default', region)];
+  if (writes.length + values.length === 0 && columnFamilies.every((family) => data.countKeys({}, family) === 0)) {
+    throw new StatusError(StatusCode.UNKNOWN, 'all CFs are empty');
+  }
+  const counts = writes.flatMap(({ versions }) => versions ?? []).reduce(addCounts, noVersions);
+  const entries = (files: readonly FlushedFile[]): number => files.reduce((sum, file) => sum + file.entries, 0);
   const hex = (key: Uint8Array | undefined): string => Buffer.from(key ?? []).toString('hex');
-  // In memory there are neither files nor marks of what was deleted.
+  // There are no file names and no tombstones here.
   const properties: Readonly<Record<string, string | number | bigint>> = {
     'mvcc.min_ts': counts.minTs,
     'mvcc.max_ts': counts.maxTs,
@@ -69,16 +88,30 @@ function regionProperties(store: Store, regionId: bigint): debugpb.GetRegionProp
     'mvcc.num_deletes': counts.deletes,
     'mvcc.num_versions': counts.versions,
     'mvcc.max_row_versions': counts.mostVersions,
-    'writecf.num_entries': data.countKeys({}, 'write'),
+    'writecf.num_entries': entries(writes),
     'writecf.num_deletes': 0,
-    'writecf.num_files': 0,
+    'writecf.num_files': writes.length,
     'writecf.sst_files': '',
-    'defaultcf.num_entries': data.countKeys({}, 'default'),
-    'defaultcf.num_files': 0,
+    'defaultcf.num_entries': entries(values),
+    'defaultcf.num_files': values.length,
     'defaultcf.sst_files': '',
     'region.start_key': hex(region.startKey),
     'region.end_key': hex(region.endKey),
-    'region.middle_key_by_approximate_size': hex(middleOf(peer)),
+    'region.middle_key_by_approximate_size': hex(writes.length + values.length === 0 ? undefined : middleOf(peer)),
   };
   return { props: Object.entries(properties).map(([name, value]) => ({ name, value: String(value) })) };
+}
+
+const noVersions: VersionCounts = { minTs: 0n, maxTs: 0n, keys: 0, puts: 0, deletes: 0, versions: 0, mostVersions: 0 };
+
+function addCounts(a: VersionCounts, b: VersionCounts): VersionCounts {
+  return {
+    minTs: a.versions === 0 || (b.versions > 0 && b.minTs < a.minTs) ? b.minTs : a.minTs,
+    maxTs: a.maxTs > b.maxTs ? a.maxTs : b.maxTs,
+    keys: a.keys + b.keys,
+    puts: a.puts + b.puts,
+    deletes: a.deletes + b.deletes,
+    versions: a.versions + b.versions,
+    mostVersions: Math.max(a.mostVersions, b.mostVersions),
+  };
 }

@@ -38,7 +38,7 @@ export function raiseMaxTs(
 ): Refusal | undefined {
   const { txn } = store;
   if (ts === newestTs || txn.options.seededBugs.maxTsNotRaisedByRead === true) return undefined;
-  const refused = store.isIssued(ts) ? undefined : checkUnissued(store, command, ts, context);
+  const refused = store.violations.isIssued(ts) ? undefined : checkUnissued(store, command, ts, context);
   if (refused === undefined) txn.maxTs.raise(ts);
   return refused;
 }
@@ -49,21 +49,16 @@ function checkUnissued(
   ts: bigint,
   context: kvrpcpb.Context | undefined,
 ): Refusal | undefined {
-  const issued = store.highestIssuedTs;
-  store.recordViolation(
-    'timestampAhead',
-    command,
-    `${command} carries timestamp ${ts}, but the highest that PD has issued is ${issued}`,
-  );
+  store.violations.timestampAhead(command, ts);
   const action = store.options.release.onInvalidMaxTs;
   if (action === 'none') return undefined;
   const isExact = limits[command] === 'exact' && context?.requestOrigin !== kvrpcpb.RequestOrigin.RequestOriginTiDB;
   const allowance = isExact ? 0n : driftAllowance;
-  if (ts <= issued + allowance) return undefined;
+  if (ts <= store.violations.highestIssued + allowance) return undefined;
   // TiKV confirms with a fresh timestamp, and accepts the request if it cannot get one.
   const fresh = store.timestamp();
   if (fresh === undefined || ts <= fresh + allowance) return undefined;
   const message = `invalid max_ts update: ${ts} exceeds the limit ${fresh + allowance}`;
   if (action === 'error') return byRegion(regionErrors.message(message));
-  return byRegion(regionErrors.message(store.recordPanic(command, message)));
+  return byRegion(regionErrors.message(store.violations.panic(command, message)));
 }

@@ -78,7 +78,7 @@ export function replicaQuery(
   const scope = { ...scopeOf(context, version), bypass: [] };
   const guard: ReadGuard = (leader) => {
     // The timestamp of a stale read has not been checked against PD's.
-    const raises = !isStaleRead(context, version) || store.isIssued(version);
+    const raises = !isStaleRead(context, version) || store.violations.isIssued(version);
     if (raises && leader.options.seededBugs.maxTsNotRaisedByRead !== true) leader.maxTs.raise(version);
     return leader.options.seededBugs.guardedLocksIgnored === true ? undefined : conflict(leader.guarded, scope);
   };

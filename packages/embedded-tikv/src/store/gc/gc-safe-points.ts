@@ -1,9 +1,7 @@
-/** Below these time stamps nobody reads any more. The object is another one when anything in it is. */
+/** The timestamps below which no client reads any more. */
 export interface GcSafePoints {
-  /** For all keys that no keyspace below has; 0: none yet. */
+  /** The cluster's safe point, or 0. Stores apply it to all keys. */
   readonly common: bigint;
-  /** Of the keyspaces that manage their own GC, by id, ascending. */
+  /** The safe points of keyspaces that manage their own GC, by ID. Stores ignore them, as TiKV does. */
   readonly keyspaces: ReadonlyMap<number, bigint>;
 }
-
-export const noSafePoints: GcSafePoints = { common: 0n, keyspaces: new Map() };

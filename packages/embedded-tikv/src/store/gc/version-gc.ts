@@ -1,95 +1,89 @@
-import { encodeBytes, keyspaceEnd, keyspacePrefix } from '@tikv-client/codec';
 import type { EngineRange } from '@tikv-client/engine';
 import { gc } from '@tikv-client/percolator';
+import type { Clock } from '@tikv-client/runtime';
 import type { RegionPeer } from '../../region/region-peer.js';
-import { higherStart, lowerEnd } from '../../region/region-range.js';
-import { noSafePoints } from './gc-safe-points.js';
-import type { GcSafePoints } from './gc-safe-points.js';
 
-/** Records looked at in one step. */
+/** How often TiKV asks PD for the safe point. */
+const pollIntervalMs = 10_000;
+/** Records examined in one step. */
 const stepRecords = 512;
-/** Ranges that one step goes through as long as there is nothing to drop in them. */
-const stepRanges = 256;
+/** Regions that one tick passes as long as there is nothing to drop in them. */
+const stepRegions = 256;
 
-interface Stretch {
-  readonly range: EngineRange;
-  readonly safePoint: bigint;
+export interface VersionGcDeps {
+  readonly clock: Clock;
+  readonly peers: () => Iterable<RegionPeer>;
+  /** The cluster's GC safe point, or `undefined` while PD is unreachable. */
+  readonly fetchSafePoint: () => bigint | undefined;
 }
 
 /**
- * Drops versions that nobody can read any more, a step at a time. Every store does so by itself, past the log, as TiKV's
- * compactions do: at or above the safe point no read can tell.
+ * Drops one store's unreadable versions, a step at a time. It bypasses the log, as TiKV's compactions do: no read at or
+ * above the safe point can notice. Like TiKV it polls for the safe point, so it can be 10 s behind PD.
  */
 export class VersionGc {
-  readonly #hasKeyspaces: boolean;
-  #safePoints = noSafePoints;
+  readonly #deps: VersionGcDeps;
+  #safePoint = 0n;
+  #pollAt = -Infinity;
+  /** The safe point of the latest round. */
+  #sweptBelow = 0n;
   #round: Iterator<boolean> | undefined;
 
-  /** `hasKeyspaces`: keys begin with that of their keyspace, as under API v2. */
-  constructor(hasKeyspaces: boolean) {
-    this.#hasKeyspaces = hasKeyspaces;
+  constructor(deps: VersionGcDeps) {
+    this.#deps = deps;
   }
 
-  /** Goes on with a round, or begins one if the safe points have moved since the last. */
-  run(peers: Iterable<RegionPeer>, safePoints: GcSafePoints): void {
-    // A round goes on to its end, or the last regions would never have their turn; except that a keyspace which has become its own
-    // must not lose what the round would still drop by the common safe point.
-    const isBetweenRounds = this.#round === undefined;
-    if (safePoints !== this.#safePoints && (isBetweenRounds || !sameKeyspaces(safePoints, this.#safePoints))) {
-      this.#safePoints = safePoints;
-      this.#round = this.sweep([...peers], safePoints, {});
+  /** The safe point as of the last poll, or 0. */
+  get safePoint(): bigint {
+    return this.#safePoint;
+  }
+
+  /** Makes the next tick poll. */
+  pollSoon(): void {
+    this.#pollAt = -Infinity;
+  }
+
+  poll(): void {
+    this.#pollAt = this.#deps.clock.monotonic() + pollIntervalMs;
+    this.#safePoint = this.#deps.fetchSafePoint() ?? this.#safePoint;
+  }
+
+  tick(): void {
+    if (this.#deps.clock.monotonic() >= this.#pollAt) this.poll();
+    // A round runs to its end, or the last regions would never be reached.
+    if (this.#round === undefined && this.#safePoint !== this.#sweptBelow) {
+      this.#sweptBelow = this.#safePoint;
+      this.#round = this.#sweep({});
     }
-    for (let ranges = 0; ranges < stepRanges && this.#step(); ranges += 1);
+    for (let regions = 0; regions < stepRegions && this.#step(); regions += 1);
   }
 
-  /** Drops what can be dropped in a range of encoded keys, a step for each value, which tells whether there was nothing to drop. */
-  *sweep(peers: readonly RegionPeer[], safePoints: GcSafePoints, within: EngineRange): Generator<boolean, void> {
-    const stretches = this.#hasKeyspaces
-      ? stretchesOf(safePoints)
-      : [{ range: {}, safePoint: safePoints.common }].filter(({ safePoint }) => safePoint > 0n);
-    for (const peer of peers) {
-      for (const { range, safePoint } of stretches) {
-        const both = intersection(range, within);
-        for (let { start } = both, isDone = false; !isDone;) {
-          const { batch, next } = gc({ reader: peer.data }, { ...both, start }, safePoint, stepRecords);
-          if (!batch.isEmpty) peer.data.write(batch);
-          start = next;
-          isDone = next === undefined;
-          yield isDone && batch.isEmpty;
-        }
+  /** Drops all that can be dropped in a range of encoded keys, yielding to the event loop between steps. */
+  async compact(range: EngineRange): Promise<void> {
+    for (const wasIdle of this.#sweep(range)) {
+      if (!wasIdle) await new Promise<void>((resolve) => this.#deps.clock.nextTurn(resolve));
+    }
+  }
+
+  /** Yields after each step: whether it found nothing to drop in a whole region. */
+  *#sweep(range: EngineRange): Generator<boolean, void> {
+    const safePoint = this.#safePoint;
+    if (safePoint === 0n) return;
+    for (const peer of Array.from(this.#deps.peers())) {
+      for (let { start } = range, isDone = false; !isDone;) {
+        const { batch, next } = gc({ reader: peer.data }, { ...range, start }, safePoint, stepRecords);
+        if (!batch.isEmpty) peer.data.write(batch);
+        start = next;
+        isDone = next === undefined;
+        yield isDone && batch.isEmpty;
       }
     }
   }
 
-  /** Whether there is more to do, and nothing has been done yet. */
+  /** Returns whether the round goes on and the step was idle. */
   #step(): boolean {
     const step = this.#round?.next();
     if (step?.done === true) this.#round = undefined;
     return step?.done === false && step.value;
   }
-}
-
-function intersection(a: EngineRange, b: EngineRange): EngineRange {
-  const start = a.start === undefined || b.start === undefined ? (a.start ?? b.start) : higherStart(a.start, b.start);
-  const end = a.end === undefined || b.end === undefined ? (a.end ?? b.end) : lowerEnd(a.end, b.end);
-  return { start, end };
-}
-
-function sameKeyspaces({ keyspaces }: GcSafePoints, { keyspaces: others }: GcSafePoints): boolean {
-  return keyspaces.size === others.size && [...keyspaces.keys()].every((id) => others.has(id));
-}
-
-/** What each safe point is for, in key order. */
-function stretchesOf({ common, keyspaces }: GcSafePoints): Stretch[] {
-  const stretches: Stretch[] = [];
-  let start: Uint8Array | undefined;
-  for (const [id, safePoint] of keyspaces) {
-    const prefix = keyspacePrefix('txn', id);
-    const from = encodeBytes(prefix);
-    const to = encodeBytes(keyspaceEnd(prefix));
-    stretches.push({ range: { start, end: from }, safePoint: common }, { range: { start: from, end: to }, safePoint });
-    start = to;
-  }
-  stretches.push({ range: { start, end: undefined }, safePoint: common });
-  return stretches.filter(({ safePoint }) => safePoint > 0n);
 }
