@@ -32,7 +32,10 @@ export async function readFlushed(
         { ...batch, operation: 'read of flushed writes' },
         ({ error, pairs }) => {
           if (error !== undefined) throw keyErrorOf(error, settings.redactKeys);
-          for (const pair of pairs) found.set(textOf(pair.key), pair.value);
+          for (const pair of pairs) {
+            if (pair.error !== undefined) throw keyErrorOf(pair.error, settings.redactKeys);
+            found.set(textOf(pair.key), pair.value);
+          }
         },
       ),
   });

@@ -15,6 +15,8 @@ import { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import { flushMutations } from './flush-mutations.js';
 import { FlushPace } from './flush-pace.js';
+import { FlushedDeletes } from './flushed-deletes.js';
+import { readFlushed } from './own-writes.js';
 import type { FlushSettings } from './pipelined-options.js';
 import { resolveFlushed } from './resolve-flushed.js';
 
@@ -61,6 +63,7 @@ export class PipelinedWrites {
   readonly #settings: FlushSettings;
   readonly #pace: FlushPace;
   readonly #onEnd: () => void;
+  readonly #deletes = new FlushedDeletes();
   readonly #end = new AbortController();
   #gathering: MemBuffer;
   #flushing: MemBuffer | undefined;
@@ -301,10 +304,13 @@ export class PipelinedWrites {
 
   async #send(buffer: MemBuffer, generation: bigint, limits: CallLimits): Promise<void> {
     const { core } = this;
-    const { mutations, primary } = planMutations(buffer.entries(), { pessimistic: false, primary: core.primary });
+    const plan = planMutations(buffer.entries(), { pessimistic: false, primary: core.primary });
+    const mutations = await this.#deletes.prepare(plan.mutations, (keys) =>
+      readFlushed(this.#components, core.startTs, keys, limits),
+    );
     for (const mutation of mutations) if (leavesLock(mutation)) this.#widen(mutation.key);
     let rest = mutations;
-    const chosen = core.primary === undefined ? mutations[primary] : undefined;
+    const chosen = core.primary === undefined ? mutations[plan.primary] : undefined;
     if (chosen !== undefined) {
       // Before all others: who meets another lock asks for this one.
       core.primary = chosen.key;
