@@ -100,12 +100,13 @@ describe('what the placement driver does when it is asked', () => {
     await simulated.run(gcBarriers.set({ id: 'audit', timestamp: now + 1n, ttlSeconds: 60n }, { everywhere: true }));
     expect(await simulated.run(gcBarriers.list())).toEqual([{ id: 'backup', timestamp: now, ttlSeconds: undefined }]);
     expect(await simulated.run(gcBarriers.list({ everywhere: true }))).toMatchObject([{ id: 'audit' }]);
-    const held = await simulated.run(pd.advanceTxnSafePoint(now + 10n));
+    const target = await simulated.run(pd.getTimestamps(10)).then((issued) => issued.at(-1) ?? 0n);
+    const held = await simulated.run(pd.advanceTxnSafePoint(target));
     expect([held.newTxnSafePoint, held.blockerDescription]).toEqual([now, expect.stringContaining('backup')]);
     expect(await simulated.run(gcBarriers.remove('backup'))).toMatchObject({ id: 'backup', timestamp: now });
     expect(await simulated.run(gcBarriers.remove('backup'))).toBeUndefined();
     await simulated.clock.advance(61_000);
-    expect((await simulated.run(pd.advanceTxnSafePoint(now + 10n))).newTxnSafePoint).toBe(now + 10n);
+    expect((await simulated.run(pd.advanceTxnSafePoint(target))).newTxnSafePoint).toBe(target);
   });
 
   test('external and lowest timestamps', async () => {

@@ -7,14 +7,7 @@ import { jsonReady, silentLogger, systemClock, systemRandom, waitWithin } from '
 import type { CallLimits, Clock, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcTransport } from '@tikv-client/transport';
 import type { Transport } from '@tikv-client/transport';
-import {
-  checkKey,
-  checkLimit,
-  checkOptions,
-  checkRanges,
-  checkServicePoint,
-  checkUint64,
-} from './call/check-arguments.js';
+import { checkKey, checkLimit, checkOptions, checkRanges, checkUint64 } from './call/check-arguments.js';
 import { PdCaller } from './call/pd-caller.js';
 import type { CallRules, CallerDeps } from './call/pd-caller.js';
 import { scopeOf } from './keyspace.js';
@@ -36,10 +29,10 @@ import type {
   UpdateServiceGcSafePointArgs,
 } from './pd-client.js';
 import { GcBarrierCalls } from './part/gc-barriers.js';
+import { GcSafePointCalls } from './part/gc-safe-points.js';
 import { KeyspaceCalls } from './part/keyspace-calls.js';
 import { RegionOperationCalls } from './part/region-operations.js';
 import { ResourceGroupCalls } from './part/resource-groups.js';
-import { advanceTxnSafePoint } from './part/txn-safe-point.js';
 import { regionOf, regionsOf } from './region-answer.js';
 import { TsoStreams } from './tso/tso-streams.js';
 
@@ -115,6 +108,7 @@ class DirectPdClient implements PdClient {
   readonly #directory: MemberDirectory;
   readonly #caller: PdCaller;
   readonly #tso: TsoStreams;
+  readonly #safePoints: GcSafePointCalls;
   readonly keyspaces: KeyspaceCalls;
   readonly gcBarriers: GcBarrierCalls;
   readonly operations: RegionOperationCalls;
@@ -127,6 +121,7 @@ class DirectPdClient implements PdClient {
   constructor(directory: MemberDirectory, caller: PdCaller, tso: TsoStreams, readsFollowers: boolean) {
     this.keyspaces = new KeyspaceCalls(caller);
     this.gcBarriers = new GcBarrierCalls(caller);
+    this.#safePoints = new GcSafePointCalls(caller, (limits) => this.getTimestamp(limits));
     this.operations = new RegionOperationCalls(caller);
     this.resourceGroups = new ResourceGroupCalls(caller);
     this.readsFollowers = readsFollowers;
@@ -281,21 +276,16 @@ class DirectPdClient implements PdClient {
     return safePoint;
   }
 
-  async updateGcSafePoint(safePoint: bigint, options?: PdCallOptions): Promise<bigint> {
-    checkTimestamp('safePoint', safePoint, 0n);
-    const { newSafePoint } = await this.#caller.call(pdMethods.UpdateGCSafePoint, { safePoint }, options);
-    return newSafePoint;
+  updateGcSafePoint(safePoint: bigint, options?: PdCallOptions): Promise<bigint> {
+    return this.#safePoints.updateGc(safePoint, options);
   }
 
-  async updateServiceGcSafePoint(args: UpdateServiceGcSafePointArgs, options?: PdCallOptions): Promise<bigint> {
-    checkServicePoint(args);
-    const fields = {
-      serviceId: new TextEncoder().encode(args.serviceId),
-      TTL: args.ttlSeconds,
-      safePoint: args.safePoint,
-    };
-    const { minSafePoint } = await this.#caller.call(pdMethods.UpdateServiceGCSafePoint, fields, options);
-    return minSafePoint;
+  updateServiceGcSafePoint(args: UpdateServiceGcSafePointArgs, options?: PdCallOptions): Promise<bigint> {
+    return this.#safePoints.updateService(args, options);
+  }
+
+  getKeyspaceGcSafePoints(options?: PdCallOptions): Promise<{ keyspaceId: number; safePoint: bigint }[]> {
+    return this.#safePoints.ofKeyspaces(options);
   }
 
   async getGcState(keyspaceId?: number, options?: PdCallOptions): Promise<pdpb.GCState | undefined> {
@@ -309,14 +299,11 @@ class DirectPdClient implements PdClient {
     keyspaceId?: number,
     options?: PdCallOptions,
   ): Promise<AdvanceTxnSafePointResult> {
-    return advanceTxnSafePoint(this.#caller, target, keyspaceId, options);
+    return this.#safePoints.advanceTxn(target, keyspaceId, options);
   }
 
   async advanceGcSafePoint(target: bigint, keyspaceId?: number, options?: PdCallOptions): Promise<bigint> {
-    checkTimestamp('target', target, 0n);
-    const fields = { keyspaceScope: scopeOf(keyspaceId), target };
-    const { newGcSafePoint } = await this.#caller.call(pdMethods.AdvanceGCSafePoint, fields, options);
-    return newGcSafePoint;
+    return this.#safePoints.advanceGc(target, keyspaceId, options);
   }
 
   async loadKeyspace(name: string, options?: PdCallOptions): Promise<Keyspace | undefined> {

@@ -228,10 +228,15 @@ export interface PdClient {
 
   /** Versions below it may be gone. `getGcState` tells of the transaction safe point, which goes before it. */
   getGcSafePoint(options?: PdCallOptions): Promise<bigint>;
-  /** Moves the GC safe point forward; resolves to the one in force, which may be later. */
+  /**
+   * Moves the GC safe point forward; resolves to the one in force, which may be later. Rejects with `FutureTimestampError` for a
+   * timestamp that PD has not reached, as `advanceTxnSafePoint` does.
+   */
   updateGcSafePoint(safePoint: bigint, options?: PdCallOptions): Promise<bigint>;
   /** Registers a service's safe point; resolves to the lowest over all services. */
   updateServiceGcSafePoint(args: UpdateServiceGcSafePointArgs, options?: PdCallOptions): Promise<bigint>;
+  /** The GC safe points of the keyspaces that have their own. Empty on a PD before 7.5. */
+  getKeyspaceGcSafePoints?(options?: PdCallOptions): Promise<{ keyspaceId: number; safePoint: bigint }[]>;
   getGcState(keyspaceId?: number, options?: PdCallOptions): Promise<pdpb.GCState | undefined>;
   /**
    * `keyspaceId`: of a keyspace with a GC of its own (`getGcState(id)` says `isKeyspaceLevelGc`); left out: the cluster's, also

@@ -138,7 +138,9 @@ describe('garbage collection', () => {
 
   test.each([
     [9n, { oldTxnSafePoint: 4n, newTxnSafePoint: 9n, blockerDescription: '' }],
-    [3n, { oldTxnSafePoint: 4n, newTxnSafePoint: 3n, blockerDescription: 'service backup' }],
+    [6n, { oldTxnSafePoint: 4n, newTxnSafePoint: 6n, blockerDescription: 'service backup' }],
+    // A safe point never moves back.
+    [3n, { oldTxnSafePoint: 4n, newTxnSafePoint: 4n, blockerDescription: 'service backup' }],
   ])('a PD without GC states takes the collector for one of its services: the least is at %s', async (least, told) => {
     const { pd, connect, run } = await createWorld();
     const client = await connect();

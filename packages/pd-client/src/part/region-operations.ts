@@ -2,7 +2,7 @@ import { InvalidArgumentError, PdError } from '@tikv-client/errors';
 import { pdMethods, pdpb } from '@tikv-client/kvproto';
 import { jsonReady } from '@tikv-client/runtime';
 import { checkKey, checkUint64 } from '../call/check-arguments.js';
-import type { PdCaller } from '../call/pd-caller.js';
+import type { PdCaller, RunningLimits } from '../call/pd-caller.js';
 import type { OperatorStatus, PdCallOptions, RegionOperations, RegionOperator, SplitResult } from '../pd-client.js';
 
 const statuses: ReadonlyMap<number, OperatorStatus> = new Map([
@@ -12,6 +12,9 @@ const statuses: ReadonlyMap<number, OperatorStatus> = new Map([
   [pdpb.OperatorStatus.REPLACE, 'replaced'],
   [pdpb.OperatorStatus.RUNNING, 'running'],
 ]);
+
+/** PD rounds its percentage up: in a larger request, one failure would still count as 100. */
+const regionsPerScatter = 100;
 
 /** Splits and moves of regions that PD sees to. */
 export class RegionOperationCalls implements RegionOperations {
@@ -30,16 +33,35 @@ export class RegionOperationCalls implements RegionOperations {
   async scatter(regionIds: readonly bigint[], group = '', options?: PdCallOptions): Promise<bigint[]> {
     if (!Array.isArray(regionIds)) throw InvalidArgumentError.of('regionIds', 'an array', regionIds);
     for (const [i, id] of regionIds.entries()) checkUint64(`regionIds[${i}]`, id);
-    if (regionIds.length === 0) return [];
-    const fields = { regionsId: [...regionIds], group };
+    const ids = [...regionIds];
+    return this.#caller.within(options, async (limits) => {
+      const failed: bigint[] = [];
+      for (let from = 0; from < ids.length; from += regionsPerScatter) {
+        failed.push(...(await this.#scatterBatch(ids.slice(from, from + regionsPerScatter), group, limits)));
+      }
+      return jsonReady(failed);
+    });
+  }
+
+  /** Resolves to the regions that PD did not accept. */
+  async #scatterBatch(regionsId: bigint[], group: string, limits: RunningLimits): Promise<bigint[]> {
     try {
-      const answer = await this.#caller.call(pdMethods.ScatterRegion, fields, options);
-      return jsonReady([...answer.failedRegionsId]);
+      const answer = await this.#caller.callWithin(pdMethods.ScatterRegion, { regionsId, group }, limits);
+      if (answer.failedRegionsId.length > 0 || answer.finishedPercentage >= 100n) return answer.failedRegionsId;
     } catch (error) {
-      // What it says when it knows none of them.
-      if (error instanceof PdError && error.kind === 'regionNotFound') return jsonReady([...regionIds]);
+      // PD knows none of the regions.
+      if (error instanceof PdError && error.kind === 'regionNotFound') return regionsId;
       throw error;
     }
+    if (regionsId.length === 1) return regionsId;
+    // PD up to 8.1 reports only a percentage. Regions that are moving were accepted; the others are submitted one at a time.
+    const failed: bigint[] = [];
+    for (const id of regionsId) {
+      const operator = await this.operator(id, limits);
+      if (operator?.status === 'running' && operator.description === 'scatter-region') continue;
+      failed.push(...(await this.#scatterBatch([id], group, limits)));
+    }
+    return failed;
   }
 
   async operator(regionId: bigint, options?: PdCallOptions): Promise<RegionOperator | undefined> {
