@@ -20,7 +20,8 @@ function takeTurn(client: TikvClient, now: number): Promise<boolean> {
 async function collect(client: TikvClient, keepMs: number): Promise<void> {
   // Timestamps count milliseconds, and 18 bits within each.
   const target = (await client.pd.getTimestamp()) - (BigInt(keepMs) << 18n);
-  await client.txn.collectGarbage(client.pd, target);
+  // This covers the whole cluster: under API v2, every keyspace.
+  await client.admin.collectGarbage(target);
 }
 
 export async function main(print: (line: string) => void): Promise<void> {
@@ -39,7 +40,8 @@ export async function main(print: (line: string) => void): Promise<void> {
   const turns = await Promise.all([takeTurn(client, now), takeTurn(client, now)]);
   print(`turns taken: ${turns.filter(Boolean).length}`);
 
-  // A program keeps an hour, say. Here the last version is all that is kept, and the stores are told to clean up at once.
+  // A program keeps an hour, say. Here the last version is all that is kept, and compaction frees the rest as soon as the
+  // stores have polled the new safe point, which real ones do every 10 s.
   await collect(client, 0);
   await client.admin.compact();
   print(`versions after that: ${await versions()}`);

@@ -25,6 +25,26 @@ describe('unsafeDestroyRange', () => {
       expect(await values(client, 'a', 'b', 'b5', 'c', 'd')).toEqual(['1', undefined, undefined, undefined, '1']);
     }));
 
+  test.each([
+    ['waits for', 1000, false],
+    ['resolves the locks of', 8000, true],
+  ])('first %s its own commit that takes %i ms', async (_, commitMs, resolves) =>
+    withTxn(
+      async ({ client, setup }) => {
+        setup.hold = ({ command }) => (command.name === 'KvCommit' ? setup.sleep(commitMs) : undefined);
+        const txn = await client.begin();
+        for (const key of ['a', 'b']) txn.put(key, '1');
+        await txn.commit();
+        await client.admin.unsafeDestroyRange({ start: 'b', end: 'c' });
+        expect(client.txn.debugSnapshot().backgroundTasks > 0).toBe(resolves);
+        expect(setup.requests('KvResolveLock').length > 0).toBe(resolves);
+        await client.txn.backgroundIdle();
+        expect(await values(client, 'a', 'b')).toEqual(['1', undefined]);
+      },
+      { txn: { asyncCommit: true } },
+    ),
+  );
+
   test('names the store that is down; the others have done it, and the next call does the rest', async () =>
     withTxn(async ({ client, cluster }) => {
       await put(client, { a: '1', b: '1' });
@@ -136,7 +156,8 @@ describe('lockWaits', () => {
         expect(more).toEqual([]);
         expect(wait).toMatchObject({ startTs: waiter.startTs, holderStartTs: holder.startTs });
         expect([text(wait?.key), text(wait?.resourceGroupTag)]).toEqual(['k', 'tag']);
-        expect(Number(wait?.waitedMs)).toBeGreaterThan(200);
+        // TiKV does not report the time, and 0 would be untrue.
+        expect(wait?.waitedMs).not.toBe(0n);
         expect(JSON.stringify(wait)).toContain(`"startTs":"${waiter.startTs}"`);
         await holder.rollback();
         await waiting;

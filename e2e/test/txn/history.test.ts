@@ -81,6 +81,28 @@ describe('the locks of a range', () => {
       expect(await client.txn.locks({ start: 'k', end: 'l' }, { limit: 5 })).toHaveLength(5);
     }));
 
+  test('are read in pages of 65,536, and a shared key at the end of a page keeps all its holders', async () =>
+    withTxn(
+      async ({ client, setup }) => {
+        const singles = Array.from({ length: 65_534 }, (_, i) =>
+          kvrpcpb.LockInfo.fromPartial({ key: Buffer.from(`k${100_000 + i}`), lockVersion: 1n }),
+        );
+        setup.answer = ({ command, request }) => {
+          if (command.name !== 'KvScanLock') return undefined;
+          const { limit, startKey } = request as kvrpcpb.ScanLockRequest;
+          const before = singles.filter(({ key }) => Buffer.compare(key, startKey) >= 0);
+          const sharedLockInfos = [1n, 2n, 3n].slice(0, limit - before.length).map((lockVersion) => ({ lockVersion }));
+          const shared = kvrpcpb.LockInfo.fromPartial({ key: Buffer.from('kz'), sharedLockInfos });
+          return { ...kvrpcpb.ScanLockResponse.fromPartial({}), locks: [...before, shared] };
+        };
+        expect(await client.txn.locks({ start: 'k', end: 'l' })).toHaveLength(65_537);
+        expect(setup.requests<kvrpcpb.ScanLockRequest>('KvScanLock').map(({ limit }) => limit)).toEqual([
+          65_536, 65_536,
+        ]);
+      },
+      { txn: { maxScanLimit: 1_000_000 } },
+    ));
+
   test('are asked for up to now at most, or stores would commit later than that', async () =>
     withTxn(
       async ({ client, setup }) => {

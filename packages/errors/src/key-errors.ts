@@ -143,6 +143,7 @@ export class DeadlockError extends KeyError implements DeadlockFields {
   readonly lockTs: bigint;
   readonly lockKey: Uint8Array;
   readonly deadlockKeyHash: bigint;
+  /** The key of this transaction that closes the cycle. Empty, which no key is, if the store did not report it. */
   readonly deadlockKey: Uint8Array;
   readonly waitChain: readonly DeadlockEdge[];
   /** The deadlock was about a key of this very statement: the statement can be retried without rolling back. */

@@ -3,6 +3,7 @@ export { resolveTikvClientOptions } from './options.js';
 export type { ApiVersion, ResolvedTikvClientOptions, TikvClientOptions } from './options.js';
 export { TikvClient, createTikvClient } from './tikv-client.js';
 export type { AdminClient, AdminRangeOptions, CompactOptions, SplitRegionsOptions } from './admin/admin-client.js';
+export type { ClusterGcResult, CollectGarbageOptions } from './admin/collect-cluster-garbage.js';
 export type { BottommostCompaction } from './admin/compaction.js';
 export type { WrittenKey } from './admin/find-transaction.js';
 export type { LockWait } from './admin/lock-waits.js';
@@ -106,6 +107,7 @@ export type {
   BeginOptions,
   BeginPipelinedOptions,
   Checkpoint,
+  CollectedGarbage,
   CommitOptions,
   CommitResult,
   GcCallOptions,

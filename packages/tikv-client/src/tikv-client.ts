@@ -114,7 +114,17 @@ export class TikvClient {
     const rpc = createStoreRpc({ ...options.rpc, ...connectionOptions(options) }, { transport, clock, logger });
     this.#rpc = rpc;
     const modeOf = (data: KeyMode): ModeRequester => (data === 'raw' ? this.#raw : this.#openedTxn.mode);
-    this.admin = new AdminClient({ pd, rpc, clock, apiVersion, keyspaceId: keyspace?.id, modeOf });
+    this.admin = new AdminClient({
+      pd,
+      rpc,
+      clock,
+      apiVersion,
+      keyspaceId: keyspace?.id,
+      modeOf,
+      logger,
+      txn: () => this.txn,
+      modeParts: () => this.#parts,
+    });
     this.#safeTs = new SafeTimestamps(
       safeTsSource({ pd, rpc, http: deps.http, clock }),
       clock,

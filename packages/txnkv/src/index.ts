@@ -6,7 +6,7 @@ export { toRange } from './arguments/range.js';
 export type { TxnRange } from './arguments/range.js';
 export type { ResolvingLock } from './lock/lock-resolver.js';
 export type { TxnStatus } from './lock/txn-status.js';
-export type { GcCallOptions, GcControl, TxnKeyspace } from './gc/collect-garbage.js';
+export type { CollectedGarbage, GcCallOptions, GcControl, TxnKeyspace } from './gc/collect-garbage.js';
 export type { ResolvedLocks } from './gc/resolve-locks.js';
 export type { HeldLock } from './gc/scan-locks.js';
 export type { LocksOptions } from './client/locks-options.js';

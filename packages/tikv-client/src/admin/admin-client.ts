@@ -1,27 +1,37 @@
 import { createKeyspaceCodec } from '@tikv-client/codec';
 import type { KeyMode, KeyRange, KeyspaceCodec } from '@tikv-client/codec';
-import { InvalidArgumentError, PdError, ServerError, checkTimestamp } from '@tikv-client/errors';
+import {
+  ConfigError,
+  DeadlineExceededError,
+  InvalidArgumentError,
+  PdError,
+  ServerError,
+  checkTimestamp,
+} from '@tikv-client/errors';
 import { commands, debugCommands } from '@tikv-client/kvproto';
-import type { metapb } from '@tikv-client/kvproto';
 import type { PdClient } from '@tikv-client/pd-client';
-import type { CallLimits, CallOptions } from '@tikv-client/runtime';
+import { RpcError } from '@tikv-client/rpc';
+import type { CallLimits, CallOptions, Logger } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
 import { toKey, toRange } from '@tikv-client/txnkv';
-import type { Bytes, TxnRange } from '@tikv-client/txnkv';
-import type { ModeRequester } from '../mode/mode-requester.js';
+import type { Bytes, TxnClient, TxnRange } from '@tikv-client/txnkv';
+import type { ModeParts, ModeRequester } from '../mode/mode-requester.js';
 import { callOptionNames, checkOptionNames } from '../option-names.js';
 import type { ApiVersion } from '../options.js';
 import { listRegions } from '../regions/list-regions.js';
 import type { RegionPlace } from '../regions/list-regions.js';
-import { scatterRegions, splitRegionsAt } from '../regions/split-regions.js';
+import { scatterRegions, splitRegionsAt, waitUntilReported } from '../regions/split-regions.js';
 import { askEveryStore, askStore } from '../stores/ask-stores.js';
 import type { StoreAccess } from '../stores/ask-stores.js';
+import { collectClusterGarbage } from './collect-cluster-garbage.js';
+import type { ClusterGcResult, CollectGarbageOptions } from './collect-cluster-garbage.js';
 import { bottommostLevels, compactStore } from './compaction.js';
 import type { BottommostCompaction } from './compaction.js';
 import { findTransaction } from './find-transaction.js';
 import type { WrittenKey } from './find-transaction.js';
-import { lockWaitsOf } from './lock-waits.js';
+import { lockWaitsOf, withSharedHolders } from './lock-waits.js';
 import type { LockWait } from './lock-waits.js';
+import { waitForSafePoint } from './store-safe-point.js';
 
 export interface AdminRangeOptions extends CallOptions {
   /** Whose keys the range is of. @default 'txn'; 'raw' where the stores run API v1 with TTL */
@@ -47,7 +57,12 @@ export interface SplitRegionsOptions extends AdminRangeOptions {
 }
 
 export interface AdminParts extends StoreAccess {
-  readonly pd: Pick<PdClient, 'getAllStores' | 'getRegionById' | 'operations'>;
+  readonly pd: PdClient;
+  readonly logger: Logger;
+  /** The client's transactions, opened on first use. */
+  readonly txn: () => TxnClient;
+  /** What further requesters are built from. */
+  readonly modeParts: () => ModeParts;
   /** The way to one kind of data. */
   readonly modeOf: (data: KeyMode) => ModeRequester;
   readonly apiVersion: ApiVersion;
@@ -62,6 +77,8 @@ const compactTimeoutMs = 3_600_000;
 const splitTimeoutMs = 300_000;
 const findTimeoutMs = 300_000;
 const lookTimeoutMs = 30_000;
+/** How long `unsafeDestroyRange` waits for the client's background commits. */
+const idleMs = 5000;
 const mostThreads = 256;
 
 /**
@@ -83,9 +100,12 @@ export class AdminClient {
 
   /**
    * Frees the disk space of a range at once, on every store: deletes its files and whatever else it has, past the log of regions,
-   * transactions and snapshots. **Nobody may ever use the range again**: replicas may differ there from now on, and what was written
-   * just before comes back on those that had yet to apply it, so leave minutes after the last write. `deleteRange` is for ranges that
-   * live on. Both `start` and `end` are needed. Transactional data, and raw data under API v2 (`{ data: 'raw' }`).
+   * transactions and snapshots. **Never use the range again**: its replicas may differ from now on. Use `deleteRange` for a range
+   * that stays in use. Both `start` and `end` are needed. Transactional data, and raw data under API v2 (`{ data: 'raw' }`).
+   *
+   * A write that a replica applies after the call survives there. Followers apply an acknowledged write up to 2 s after their leader,
+   * and much later if they lag, so wait minutes after the last write or repeat the call then. This client's background commits
+   * are finished first. Those of other clients are not.
    *
    * Rejects with `ServerError` that names the stores that have failed; the others have done it. Call it again then, until it resolves.
    * @default timeoutMs 300000
@@ -103,17 +123,46 @@ export class AdminClient {
     }
     const command = commands.UnsafeDestroyRange;
     const encoded = codec.encodeRange({ startKey, endKey });
-    await this.#onEveryStore(command.name, options, destroyTimeoutMs, async (store, limits) => {
-      const request = { context: undefined, startKey: encoded.startKey, endKey: encoded.endKey };
-      const { error } = await askStore(this.#parts, store, command, request, limits);
-      if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
+    const limits = this.#limits(options, destroyTimeoutMs);
+    await this.#counted(async () => {
+      if (codec.mode === 'txn') await this.#finishOwnCommits({ start: startKey, end: endKey }, limits);
+      await askEveryStore(this.#parts, command.name, limits, async (store) => {
+        const request = { context: undefined, startKey: encoded.startKey, endKey: encoded.endKey };
+        const { error } = await askStore(this.#parts, store, command, request, limits);
+        if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
+      });
     });
+  }
+
+  /**
+   * Collects the garbage of the whole cluster, all keyspaces included: under API v2 the only collection that frees space. It
+   * forbids reads below `target`, resolves all locks below it, and then moves the cluster's GC safe point. Stores drop the old
+   * versions as they compact; `compact` makes them do it at once.
+   *
+   * The safe point stops at GC barriers, at service safe points, and at the safe points of other keyspaces that have their own. The
+   * result names what stopped it. **Keyspaces without their own safe point lose their old versions too.** Do not call it on a cluster
+   * that TiDB uses: TiDB runs the collection there.
+   *
+   * Rejects with `FutureTimestampError` for a target that PD has not reached. @default timeoutMs 3600000
+   */
+  async collectGarbage(target: bigint, options: CollectGarbageOptions = {}): Promise<ClusterGcResult> {
+    checkOptionNames(options, ['allKeyspaces', ...callOptionNames]);
+    const { allKeyspaces = false } = options;
+    if (typeof allKeyspaces !== 'boolean')
+      throw InvalidArgumentError.of('options.allKeyspaces', 'a boolean', allKeyspaces);
+    const { pd, apiVersion, modeParts } = this.#parts;
+    if (apiVersion === 'v1ttl')
+      throw new ConfigError('apiVersion', "is 'v1ttl', which keeps no old versions to collect");
+    return this.#counted(async () => collectClusterGarbage({ pd, modeParts: modeParts() }, target, options));
   }
 
   /**
    * Compacts a range (all of the client's data without one) on every store, as `tikv-ctl compact-cluster` does: frees the space of
    * what was deleted or is older than the safe point, and makes scans over it fast again. It takes disk and CPU of all stores, for
    * minutes to hours; a store goes on with it when the call has ended before.
+   *
+   * Stores poll the GC safe point every 10 s, so each store is first given up to 25 s to learn the current one. A store that is still
+   * behind is compacted anyway, and a warning is logged.
    *
    * Rejects with `ServerError` that names the stores that have failed. @default timeoutMs 3600000
    */
@@ -127,9 +176,23 @@ export class AdminClient {
       throw InvalidArgumentError.of('options.bottommost', "'skip', 'default' or 'force'", bottommost);
     }
     const plan = { codec: this.#codec(options), range: toKeyRange(range), threads, bottommost };
-    await this.#onEveryStore('Compact', options, compactTimeoutMs, async (store, limits) =>
-      compactStore(this.#parts, store, plan, limits),
-    );
+    const limits = this.#limits(options, compactTimeoutMs);
+    const { pd, logger, apiVersion } = this.#parts;
+    // Raw data has versions only under API v2.
+    const hasVersions = plan.codec.mode === 'txn' || apiVersion === 'v2';
+    await this.#counted(async () => {
+      const safePoint = hasVersions
+        ? await pd.getGcSafePoint({ deadline: limits.deadline, signal: limits.signal })
+        : 0n;
+      await askEveryStore(this.#parts, 'Compact', limits, async (store) => {
+        if (!(await waitForSafePoint(this.#parts, store, safePoint, limits))) {
+          logger.warn('compacting a store that has not polled the GC safe point: old versions may stay', {
+            storeId: store.id,
+          });
+        }
+        await compactStore(this.#parts, store, plan, limits);
+      });
+    });
   }
 
   /**
@@ -151,6 +214,7 @@ export class AdminClient {
     return this.#counted(async () => {
       const limits = this.#limits(options, splitTimeoutMs);
       const { made, there } = await splitRegionsAt(modeOf(mode), borders, mode === 'raw', limits);
+      await waitUntilReported(pd, clock, made, limits);
       if (scatter !== false) await scatterRegions(pd, clock, scatter === 'all' ? [...made, ...there] : made, limits);
       return jsonReady([...made]);
     });
@@ -158,21 +222,34 @@ export class AdminClient {
 
   /**
    * The regions that a range touches (all of the client's data without one), in the order of their keys: where they begin and end, and
-   * which stores have them. As the placement driver knows them, which hears of a split a moment later. @default timeoutMs 30000
+   * which stores have them. The list is PD's: it shows a split by `splitRegions` once that call has resolved, and other splits a moment
+   * after they happen. While PD's list has a gap, the call waits. @default timeoutMs 30000
    */
   async regions(range: TxnRange = {}, options: AdminRangeOptions = {}): Promise<RegionPlace[]> {
     checkOptionNames(options, ['data', ...callOptionNames]);
     const keys = toKeyRange(range);
     const { mode } = this.#codec(options);
     return this.#counted(async () =>
-      jsonReady(await listRegions(this.#parts.modeOf(mode).loader, keys, this.#limits(options, lookTimeoutMs))),
+      jsonReady(
+        await listRegions(
+          this.#parts.modeOf(mode).loader,
+          this.#parts.clock,
+          keys,
+          this.#limits(options, lookTimeoutMs),
+        ),
+      ),
     );
   }
 
   /**
    * What the leader's store knows of a region, by TiKV's names (`mvcc.num_rows`, `mvcc.num_versions`, `mvcc.num_deletes`,
-   * `writecf.num_entries`, …): whether compaction would free anything. Rejects with `PdError` for a region that there is not, and with
-   * `RpcError` when its store does not answer. @default timeoutMs 30000
+   * `writecf.num_entries`, …): whether compaction would free anything.
+   *
+   * The numbers are sums over the SST files that overlap the region. They omit writes that are still in memtables, and include the keys
+   * of other regions in those files. `compact` flushes a range first.
+   *
+   * Rejects with `PdError` for an unknown region, with `ServerError` if the store has no data of the region to measure, and with
+   * `RpcError` if the store does not respond. @default timeoutMs 30000
    */
   async regionProperties(regionId: bigint, options: CallOptions = {}): Promise<Readonly<Record<string, string>>> {
     checkOptionNames(options, callOptionNames);
@@ -188,7 +265,11 @@ export class AdminClient {
       const store = stores.find(({ id }) => id === storeId);
       if (store === undefined) throw new PdError({ kind: 'regionNotFound', message: `there is no region ${regionId}` });
       const command = debugCommands.GetRegionProperties;
-      const { props } = await askStore(this.#parts, store, command, { regionId }, limits);
+      const { props } = await askStore(this.#parts, store, command, { regionId }, limits).catch((error: unknown) => {
+        if (!(error instanceof RpcError && error.message.includes('all CFs are empty'))) throw error;
+        const message = `region ${regionId} is empty or has no data in SST files yet; admin.compact() flushes its range`;
+        throw new ServerError({ command: command.name, message, address: store.address }, { cause: error });
+      });
       return Object.fromEntries(props.map(({ name, value }) => [name, value]));
     });
   }
@@ -201,12 +282,17 @@ export class AdminClient {
     checkOptionNames(options, callOptionNames);
     const codec = this.#codec({ data: 'txn' });
     const command = commands.GetLockWaitInfo;
-    const found = await this.#onEveryStore(command.name, options, lookTimeoutMs, async (store, limits) => {
-      const { error, entries } = await askStore(this.#parts, store, command, { context: undefined }, limits);
-      if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
-      return lockWaitsOf(entries, codec);
+    const limits = this.#limits(options, lookTimeoutMs);
+    return this.#counted(async () => {
+      const found = await askEveryStore(this.#parts, command.name, limits, async (store) => {
+        const { error, entries } = await askStore(this.#parts, store, command, { context: undefined }, limits);
+        if (error !== '') throw new ServerError({ command: command.name, message: error, address: store.address });
+        return lockWaitsOf(entries, codec);
+      });
+      return jsonReady(
+        await withSharedHolders(found.flat(), (range) => this.#parts.txn().locks(range, this.#remaining(limits))),
+      );
     });
-    return jsonReady(found.flat());
   }
 
   /**
@@ -223,21 +309,32 @@ export class AdminClient {
     checkOptionNames(options, callOptionNames);
     checkTimestamp('startTs', startTs);
     const keys = toKeyRange(range);
-    return this.#counted(async () =>
-      findTransaction(this.#parts.modeOf('txn'), startTs, keys, this.#limits(options, findTimeoutMs)),
-    );
+    return this.#counted(async () => {
+      const limits = this.#limits(options, findTimeoutMs);
+      const found = await findTransaction(this.#parts.modeOf('txn'), startTs, keys, limits);
+      if (found?.lock === undefined) return found;
+      // The search returns an incomplete lock.
+      return jsonReady({ key: found.key, ...(await this.#parts.txn().history(found.key, this.#remaining(limits))) });
+    });
   }
 
-  async #onEveryStore<T>(
-    operation: string,
-    options: CallOptions,
-    defaultTimeoutMs: number,
-    ask: (store: metapb.Store, limits: CallLimits) => Promise<T>,
-  ): Promise<T[]> {
-    const limits = this.#limits(options, defaultTimeoutMs);
-    return this.#counted(async () =>
-      askEveryStore(this.#parts, operation, limits, async (store) => ask(store, limits)),
-    );
+  /** A commit in the background would write its keys again after they are destroyed. */
+  async #finishOwnCommits(range: TxnRange, limits: CallLimits): Promise<void> {
+    const { clock, pd } = this.#parts;
+    const txn = this.#parts.txn();
+    const { deadline, signal } = limits;
+    try {
+      await txn.backgroundIdle(this.#remaining({ deadline: Math.min(deadline, clock.monotonic() + idleMs), signal }));
+    } catch (error) {
+      if (!(error instanceof DeadlineExceededError)) throw error;
+      // A busy client is never idle. Resolving the locks commits whatever is left in the range.
+      await txn.resolveLocks(range, await pd.getTimestamp({ deadline, signal }), this.#remaining(limits));
+    }
+  }
+
+  /** The rest of a call's time, as options for a public method. */
+  #remaining({ deadline, signal }: CallLimits): CallOptions {
+    return { signal, timeoutMs: Math.max(1, deadline - this.#parts.clock.monotonic()) };
   }
 
   async #counted<T>(work: () => Promise<T>): Promise<T> {

@@ -1,6 +1,7 @@
-import { copyBytes, startsWith } from '@tikv-client/codec';
+import { copyBytes, nextKey, startsWith } from '@tikv-client/codec';
 import type { KeyspaceCodec } from '@tikv-client/codec';
 import type { deadlock } from '@tikv-client/kvproto';
+import type { TxnRange } from '@tikv-client/txnkv';
 
 /** A pessimistic transaction that waits for a key which another one has locked. */
 export interface LockWait {
@@ -9,8 +10,8 @@ export interface LockWait {
   /** Start timestamp of the one that has the lock. */
   readonly holderStartTs: bigint;
   readonly key: Uint8Array;
-  /** How long it has been waiting, ms; a request that waits longer than its store lets it asks again, and begins anew. */
-  readonly waitedMs: bigint;
+  /** How long the current lock request has waited, in milliseconds, if the store reports it. No TiKV release does. */
+  readonly waitedMs?: bigint | undefined;
   /** The `resourceGroupTag` of the one that waits; empty: it has none. */
   readonly resourceGroupTag: Uint8Array;
 }
@@ -23,7 +24,27 @@ export function lockWaitsOf(entries: readonly deadlock.WaitForEntry[], codec: Ke
       startTs: txn,
       holderStartTs: waitForTxn,
       key: copyBytes(codec.decodeKey(key)),
-      waitedMs: waitTime,
+      ...(waitTime > 0n && { waitedMs: waitTime }),
       resourceGroupTag: copyBytes(resourceGroupTag),
     }));
+}
+
+/** A store reports the holder 0 for a wait behind shared locks. This replaces such a wait by one for each current holder. */
+export async function withSharedHolders(
+  waits: readonly LockWait[],
+  locksOf: (range: TxnRange) => Promise<readonly { readonly startTs: bigint }[]>,
+): Promise<LockWait[]> {
+  const complete: LockWait[] = [];
+  for (const wait of waits) {
+    if (wait.holderStartTs !== 0n) {
+      complete.push(wait);
+      continue;
+    }
+    for (const { startTs } of await locksOf({ start: wait.key, end: nextKey(wait.key) })) {
+      if (startTs === wait.startTs) continue;
+      const [key, resourceGroupTag] = [copyBytes(wait.key), copyBytes(wait.resourceGroupTag)];
+      complete.push({ ...wait, holderStartTs: startTs, key, resourceGroupTag });
+    }
+  }
+  return complete;
 }

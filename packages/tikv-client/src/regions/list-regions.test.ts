@@ -1,4 +1,5 @@
 import type { LoadOptions } from '@tikv-client/region-cache';
+import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { listRegions } from './list-regions.js';
 
@@ -29,10 +30,15 @@ test('thousands of regions are asked for in parts, and each is told once', async
     },
   };
   const limits = { deadline: 1, signal: undefined };
-  const all = await listRegions(loader as never, { startKey: key(0), endKey: key(0) }, limits);
+  const all = await listRegions(loader as never, new SimulatedClock(), { startKey: key(0), endKey: key(0) }, limits);
   expect(all.map(({ id }) => id)).toEqual(regions.map(({ meta }) => meta.id));
   expect(asked).toEqual([1024, 1024, 452]);
-  const some = await listRegions(loader as never, { startKey: key(10), endKey: key(1100) }, limits);
+  const some = await listRegions(
+    loader as never,
+    new SimulatedClock(),
+    { startKey: key(10), endKey: key(1100) },
+    limits,
+  );
   expect([some.length, some[0]?.id, some.at(-1)?.id]).toEqual([1090, 11n, 1100n]);
 });
 
@@ -49,8 +55,29 @@ test('none is left out: where a member lags behind, the leader is asked, and whe
   };
   const nothing = new Uint8Array(0);
   const list = async () =>
-    listRegions(loader as never, { startKey: nothing, endKey: nothing }, { deadline: 1, signal: undefined });
+    listRegions(
+      loader as never,
+      new SimulatedClock(),
+      { startKey: nothing, endKey: nothing },
+      { deadline: 1, signal: undefined },
+    );
   expect((await list()).map(({ id }) => id)).toEqual([1n, 2n, 3n]);
   isLeaderWhole = false;
   await expect(list()).rejects.toMatchObject({ code: 'PD', kind: 'regionNotFound' });
+});
+
+test('a gap that fills before the deadline is waited for', async () => {
+  const clock = new SimulatedClock();
+  const borders = ['', 'b', 'd', ''].map((border) => Buffer.from(border));
+  const regions = borders.slice(1).map((endKey, index) => ({
+    meta: { id: BigInt(index + 1), startKey: borders[index], endKey, peers: [] },
+  }));
+  const loader = {
+    scanRegions: async () => Promise.resolve(regions.filter(({ meta }) => meta.id !== 2n || clock.monotonic() > 5000)),
+  };
+  const all = { startKey: new Uint8Array(0), endKey: new Uint8Array(0) };
+  const listed = await clock.runUntil(
+    listRegions(loader as never, clock, all, { deadline: 30_000, signal: undefined }),
+  );
+  expect(listed?.map(({ id }) => id)).toEqual([1n, 2n, 3n]);
 });

@@ -1,8 +1,9 @@
-import { copyBytes } from '@tikv-client/codec';
+import { compareBytes, copyBytes } from '@tikv-client/codec';
 import type { KeyRange } from '@tikv-client/codec';
+import { PdError } from '@tikv-client/errors';
 import { allRegions } from '@tikv-client/region-cache';
-import type { RegionLoader } from '@tikv-client/region-cache';
-import type { CallLimits } from '@tikv-client/runtime';
+import type { RegionInfo, RegionLoader } from '@tikv-client/region-cache';
+import type { CallLimits, Clock } from '@tikv-client/runtime';
 
 /** A region as the placement driver knows it, with its borders in the keys of the user. */
 export interface RegionPlace {
@@ -18,24 +19,45 @@ export interface RegionPlace {
 
 /** Regions of one request to the placement driver. */
 const regionsAtOnce = 1024;
+const maxPauseMs = 1000;
 
-/** The regions that a range touches, in the order of their keys, and without a gap. */
+/**
+ * The regions that a range touches, in key order and without a gap. PD has a gap for a moment after each split, and for up to a minute
+ * after a crash. The listing continues from there once it is filled, and rejects with `PdError` if it is not by the deadline.
+ */
 export async function listRegions(
   loader: Pick<RegionLoader, 'scanRegions'>,
+  clock: Clock,
   range: KeyRange,
   { deadline, signal }: CallLimits,
 ): Promise<RegionPlace[]> {
   const places: RegionPlace[] = [];
-  for await (const page of allRegions(loader, () => ({ deadline, signal }), range, regionsAtOnce)) {
-    for (const { meta, leader } of page) {
-      places.push({
-        id: meta.id,
-        startKey: copyBytes(meta.startKey),
-        endKey: copyBytes(meta.endKey),
-        leaderStoreId: leader?.storeId,
-        storeIds: meta.peers.map(({ storeId }) => storeId),
-      });
+  for (let pauseMs = 10; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
+    const rest = { startKey: places.at(-1)?.endKey ?? range.startKey, endKey: range.endKey };
+    try {
+      for await (const page of allRegions(loader, () => ({ deadline, signal }), rest, regionsAtOnce)) {
+        for (const region of page) append(places, region);
+      }
+      return places;
+    } catch (error) {
+      const isGap = error instanceof PdError && error.kind === 'regionNotFound';
+      if (!isGap || clock.monotonic() + pauseMs >= deadline) throw error;
     }
+    await clock.sleep(pauseMs, signal);
   }
-  return places;
+}
+
+/** A region that merged since the previous page replaces the regions that it covers. */
+function append(places: RegionPlace[], { meta, leader }: RegionInfo): void {
+  for (let last = places.at(-1); last !== undefined; last = places.at(-1)) {
+    if (compareBytes(last.startKey, meta.startKey) < 0) break;
+    places.pop();
+  }
+  places.push({
+    id: meta.id,
+    startKey: copyBytes(meta.startKey),
+    endKey: copyBytes(meta.endKey),
+    leaderStoreId: leader?.storeId,
+    storeIds: meta.peers.map(({ storeId }) => storeId),
+  });
 }

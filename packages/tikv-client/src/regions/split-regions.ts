@@ -11,6 +11,7 @@ const bytesAtOnce = 1024 * 1024;
 const lookMs = 100;
 /** How often regions are named to the placement driver that it does not take, a longer pause before each time. */
 const scatterRounds = 5;
+const maxReportMs = 10_000;
 
 const nothing = new Uint8Array(0);
 
@@ -66,6 +67,27 @@ export async function splitRegionsAt(
     },
   });
   return { made: [...made], there: [...there] };
+}
+
+/**
+ * Waits until PD knows these new regions, which stores report a moment after a split. Gives up after 10 s, because a region can
+ * be merged away before PD has seen it.
+ */
+export async function waitUntilReported(
+  pd: Pick<PdClient, 'getRegionById'>,
+  clock: Clock,
+  regionIds: readonly bigint[],
+  { deadline, signal }: CallLimits,
+): Promise<void> {
+  const end = Math.min(deadline, clock.monotonic() + maxReportMs);
+  let pauseMs = 5;
+  for (const id of regionIds) {
+    while ((await pd.getRegionById(id, { deadline, signal, leaderOnly: true })) === undefined) {
+      if (clock.monotonic() + pauseMs >= end) return;
+      await clock.sleep(pauseMs, signal);
+      pauseMs = Math.min(2 * pauseMs, lookMs);
+    }
+  }
 }
 
 /**

@@ -32,6 +32,18 @@ describe('gcSafePoint', () => {
     ]);
   });
 
+  test.each([
+    [3n, 5n],
+    [7n, 7n],
+  ])(
+    "in a keyspace with its own safe point %s, the cluster's counts if it is higher",
+    async (txnSafePoint, expected) => {
+      const pd = new FakePd();
+      pd.getGcState = async () => Promise.resolve(pdpb.GCState.fromPartial({ txnSafePoint, isKeyspaceLevelGc: true }));
+      expect(await gcSafePoint(pd, 1).txnSafePoint()).toBe(expected);
+    },
+  );
+
   test('client-go: integration_tests/gc_test.go TestLoadTxnSafePointFallback: a PD without GC states is asked for them once, and then for its safe point', async () => {
     const pd = new FakePd();
     pd.failure = 'unimplemented';

@@ -11,10 +11,17 @@ export function gcSafePoint(
   keyspaceId: number | undefined,
 ): SafePointSource {
   let hasStates = true;
+  const fromState: SafePointSource['txnSafePoint'] = async (options) => {
+    const state = await pd.getGcState(keyspaceId, options);
+    if (keyspaceId === undefined || state?.isKeyspaceLevelGc !== true) return state?.txnSafePoint;
+    // Stores apply the cluster's safe point to every keyspace, and its collector may ignore the safe point of this one.
+    const ofCluster = await pd.getGcSafePoint(options);
+    return ofCluster > state.txnSafePoint ? ofCluster : state.txnSafePoint;
+  };
   return {
     async txnSafePoint(options) {
       try {
-        if (hasStates) return (await pd.getGcState(keyspaceId, options))?.txnSafePoint;
+        if (hasStates) return await fromState(options);
       } catch (error) {
         if (!(error instanceof PdError && error.kind === 'unimplemented')) throw error;
         hasStates = false;

@@ -34,9 +34,10 @@ import { PipelinedTransaction } from '../pipelined/pipelined-transaction.js';
 import type { BroadcastStatus } from '../pipelined/pipelined-writes.js';
 import { PipelinedWrites } from '../pipelined/pipelined-writes.js';
 import { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
-import type { GcControl, TxnKeyspace } from '../gc/collect-garbage.js';
+import type { CollectedGarbage, GcControl, TxnKeyspace } from '../gc/collect-garbage.js';
 import { collectGarbage } from '../gc/collect-garbage.js';
 import { deleteRange } from '../gc/delete-range.js';
+import { describeKey } from '../gc/describe-key.js';
 import type { ResolvedLocks } from '../gc/resolve-locks.js';
 import { resolveLocks } from '../gc/resolve-locks.js';
 import type { HeldLock } from '../gc/scan-locks.js';
@@ -48,7 +49,6 @@ import type { ObserveWork } from '../request/observed-work.js';
 import { withRequestSettings } from '../request/request-settings.js';
 import type { OpenSnapshotOptions } from '../snapshot/open-snapshot.js';
 import { checkReadTimestamp, openSnapshot } from '../snapshot/open-snapshot.js';
-import { readHistory } from '../snapshot/read-history.js';
 import type { SafePointSource } from '../snapshot/safe-point.js';
 import { SafePoint } from '../snapshot/safe-point.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
@@ -229,8 +229,9 @@ export class TxnClient {
   }
 
   /**
-   * Ends every transaction that began at or before `maxTs` and holds locks in the range, however young it is, and removes its
-   * locks there. For whoever runs garbage collection.
+   * Removes the locks in the range of all transactions that began at or before `maxTs`, whatever their TTL, as garbage collection
+   * needs. A transaction that has prewritten there is committed or rolled back. One that holds only pessimistic locks loses them, and
+   * can still commit if no other transaction writes those keys. TiKV up to 7.5 does not report in-memory pessimistic locks: they stay.
    * @default timeoutMs 3600000
    */
   async resolveLocks(range: TxnRange, maxTs: bigint, options?: CallOptions): Promise<ResolvedLocks> {
@@ -247,16 +248,14 @@ export class TxnClient {
   /**
    * Makes versions older than `target` collectable, as far as nobody reads them any more: `control` (a `PdClient`) moves the
    * safe point of transactions, the locks below are resolved, and then stores may collect. Resolves to the safe point in force.
-   * In a keyspace that is the keyspace's own; rejects with `ConfigError` where it has none (`gc_management_type` is not
-   * `keyspace_level`), because locks of other keyspaces cannot be resolved from here, and with `FutureTimestampError` for a target that
-   * has not come yet.
+   * Rejects with `FutureTimestampError` for a target that PD has not reached.
+   *
+   * **Under API v2, use `admin.collectGarbage` to free space.** This call moves only the keyspace's own safe point, which stores do not
+   * read. It rejects with `ConfigError` where the keyspace has none (that takes `gc_management_type: keyspace_level` and a PD newer
+   * than 8.5).
    * @default timeoutMs 3600000
    */
-  async collectGarbage(
-    control: GcControl,
-    target: bigint,
-    options?: CallOptions,
-  ): Promise<ResolvedLocks & { readonly safePoint: bigint }> {
+  async collectGarbage(control: GcControl, target: bigint, options?: CallOptions): Promise<CollectedGarbage> {
     checkOptions(options, callOptionNames);
     this.#demandOpen();
     const given: Partial<GcControl> = (control as GcControl | undefined | null) ?? {};
@@ -284,7 +283,8 @@ export class TxnClient {
 
   /**
    * Which transactions hold locks in the range right now, in the order of keys, and of those that began at or before `maxTs` alone if that
-   * is given. It removes none. `limit`: 1 to the client's `maxScanLimit`, which is also the default.
+   * is given. It removes none. `limit`: 1 to the client's `maxScanLimit`, which is also the default. TiKV up to 7.5 omits
+   * the pessimistic locks that it keeps in memory; `history` shows those.
    */
   async locks(range: TxnRange = {}, options: LocksOptions = {}): Promise<HeldLock[]> {
     const { maxTs: given, limit } = toLocksOptions(options, this.#options.maxScanLimit);
@@ -298,7 +298,7 @@ export class TxnClient {
   /** All that the store has of a key, whatever became of it: for finding out what happened. */
   async history(key: Bytes, options?: CallOptions): Promise<KeyHistory> {
     checkOptions(options, callOptionNames);
-    return readHistory(this.#components, toKey(key, 'key', this.#options.maxKeyBytes), this.#limits(options));
+    return describeKey(this.#components, toKey(key, 'key', this.#options.maxKeyBytes), this.#limits(options));
   }
 
   /** Resolves once no commit of secondaries and no clean-up runs any more: without a `timeoutMs`, however long that takes. Only the wait is ended. */

@@ -25,6 +25,8 @@ export interface GcControl {
     keyspaceId?: number,
     options?: GcCallOptions,
   ): Promise<{ readonly newTxnSafePoint: bigint }>;
+  /** The cluster's GC safe point. */
+  getGcSafePoint?(options?: GcCallOptions): Promise<bigint>;
   /** Lets stores collect versions of the whole cluster below; resolves to the safe point in force. */
   updateGcSafePoint(safePoint: bigint, options?: GcCallOptions): Promise<bigint>;
   /** The same for one keyspace with a garbage collection of its own. */
@@ -37,6 +39,16 @@ export interface TxnKeyspace {
   readonly name: string;
 }
 
+export interface CollectedGarbage extends ResolvedLocks {
+  /** The GC safe point in force: in a keyspace, that of the keyspace. */
+  readonly safePoint: bigint;
+  /**
+   * Only in a keyspace: the cluster's GC safe point. Stores read no other, so versions above it stay on disk until
+   * `admin.collectGarbage` has moved it.
+   */
+  readonly clusterSafePoint?: bigint | undefined;
+}
+
 const nothing = new Uint8Array(0);
 /** The regions of a large cluster take minutes; a placement driver that is silent is told of sooner. */
 const askMs = 30_000;
@@ -45,7 +57,8 @@ const askMs = 30_000;
  * Makes versions older than `target` collectable: nobody may read below it any more, the locks below it are resolved, and then
  * the stores are told. The safe point that comes out is lower than `target` when somebody still reads there. In a keyspace all
  * of that is the keyspace's own; one that shares the cluster's safe point is refused with `ConfigError`: transactions of other
- * keyspaces, whose locks nobody would have resolved, would lose their data.
+ * keyspaces, whose locks nobody would have resolved, would lose their data. A keyspace's safe point frees no space by itself: see
+ * `CollectedGarbage.clusterSafePoint`.
  */
 export async function collectGarbage(
   components: ReadComponents,
@@ -53,7 +66,7 @@ export async function collectGarbage(
   target: bigint,
   limits: CallLimits,
   keyspace?: TxnKeyspace,
-): Promise<ResolvedLocks & { readonly safePoint: bigint }> {
+): Promise<CollectedGarbage> {
   const asking = (): CallLimits => {
     const deadline = Math.min(limits.deadline, deadlineAfter(components.clock, askMs));
     return { deadline, signal: limits.signal };
@@ -66,20 +79,19 @@ export async function collectGarbage(
   // A transaction may begin at the safe point itself, and read there: only those from before it are over.
   const lastEnded = newTxnSafePoint > 0n ? newTxnSafePoint - 1n : 0n;
   const resolved = await resolveLocks(components, { start: nothing, end: nothing }, lastEnded, limits);
-  const safePoint =
-    keyspace === undefined
-      ? await control.updateGcSafePoint(newTxnSafePoint, asking())
-      : await control.advanceGcSafePoint(newTxnSafePoint, keyspace.id, asking());
-  return jsonReady({ ...resolved, safePoint });
+  if (keyspace === undefined) {
+    return jsonReady({ ...resolved, safePoint: await control.updateGcSafePoint(newTxnSafePoint, asking()) });
+  }
+  const safePoint = await control.advanceGcSafePoint(newTxnSafePoint, keyspace.id, asking());
+  return jsonReady({ ...resolved, safePoint, clusterSafePoint: await control.getGcSafePoint?.(asking()) });
 }
 
 async function demandOwnGc(control: GcControl, { id, name }: TxnKeyspace, limits: CallLimits): Promise<void> {
   if (await hasOwnGc(control, id, limits)) return;
   throw new ConfigError(
     'keyspace',
-    `'${name}' has no garbage collection of its own: it shares the safe point of the cluster, and this client cannot see the ` +
-      'locks of other keyspaces below it. Create the keyspace with the config gc_management_type: keyspace_level, or leave ' +
-      'garbage collection to what runs it for the whole cluster',
+    `'${name}' has no garbage collection of its own (that takes gc_management_type: keyspace_level and a PD newer than 8.5). ` +
+      'Call client.admin.collectGarbage(target), which collects the garbage of the whole cluster',
   );
 }
 

@@ -21,8 +21,10 @@ export interface ResolvedLocks {
 }
 
 /**
- * Ends every transaction that began at or before `maxTs` and has locks in the range, however young it is, and removes its locks
- * there: region by region, in ascending order.
+ * Removes the locks in the range of all transactions that began at or before `maxTs`, whatever their TTL: region by region, in
+ * ascending order. A transaction that has prewritten there is committed or rolled back. One that holds only pessimistic locks loses
+ * them, and can still commit if no other transaction writes those keys. TiKV up to 7.5 does not report in-memory pessimistic locks,
+ * so they stay; garbage collection is safe regardless, because they hold no data.
  */
 export async function resolveLocks(
   components: ReadComponents,

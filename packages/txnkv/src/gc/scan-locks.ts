@@ -1,5 +1,6 @@
 import type { Backoffer } from '@tikv-client/backoff';
 import { backoffBudgets, backoffKinds } from '@tikv-client/backoff';
+import { equalBytes, nextKey } from '@tikv-client/codec';
 import { KeyLockedError } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
@@ -13,6 +14,7 @@ import { keyErrorOf } from '../request/key-error.js';
 import type { KeyLock } from '../request/mvcc-get-by-key.js';
 import { lockKindOf } from '../request/mvcc-get-by-key.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
+import { maxScanRequestLimit } from '../request/scan-limit.js';
 import { scanLockRequest } from '../request/scan-lock.js';
 import { singleLocks } from '../request/single-locks.js';
 import type { TxnRequester } from '../request/txn-requester.js';
@@ -68,7 +70,7 @@ export interface HeldLock extends KeyLock {
   readonly key: Uint8Array;
 }
 
-/** At most `limit` locks of a range, in the order of keys. Nothing happens to them. */
+/** At most `limit` locks of a range, in key order. TiKV up to 7.5 omits the pessimistic locks that it keeps in memory. */
 export async function heldLocks(
   components: RequestComponents,
   range: KeyBounds,
@@ -76,18 +78,26 @@ export async function heldLocks(
   limits: CallLimits,
 ): Promise<HeldLock[]> {
   const found: HeldLock[] = [];
-  let cursor: Uint8Array | undefined = isEmptyBounds(range) ? undefined : range.start;
+  let cursor: Uint8Array | undefined = range.start;
   let backoffer = lazyBackoffer(components, backoffBudgets.gcResolveLock, limits);
-  while (cursor !== undefined && found.length < limit) {
-    // All that are wanted at once: of those who share a key, a page that ends there has the first only, and there is no way to ask for more.
-    const wanted = { maxTs, limit: limit - found.length };
+  while (cursor !== undefined && !isEmptyBounds({ start: cursor, end: range.end }) && found.length < limit) {
+    const wanted = { maxTs, limit: Math.min(limit - found.length, maxScanRequestLimit) };
     const context = { ...limits, backoffer };
-    const { locks, region } = await scanRegionLocks(components, { start: cursor, end: range.end }, wanted, context);
+    const page = await scanRegionLocks(components, { start: cursor, end: range.end }, wanted, context);
+    const isCutShort = page.locks.length >= wanted.limit && found.length + page.locks.length < limit;
+    const { locks, next } = isCutShort ? wholeKeysOf(page) : { ...page, next: afterRegion(range.end, page.region) };
     for (const lock of locks) if (found.length < limit) found.push(heldLockOf(lock));
-    cursor = afterRegion(range.end, region);
+    cursor = next;
     backoffer = lazyBackoffer(components, backoffBudgets.gcResolveLock, limits);
   }
   return jsonReady(found);
+}
+
+/** The locks of a full page, and where the next page starts. A shared last key may lack holders, so it is left to that page. */
+function wholeKeysOf({ locks, isLastShared }: FoundLocks): { locks: FoundLocks['locks']; next: Uint8Array } {
+  const lastKey = locks.at(-1)?.key ?? new Uint8Array(0);
+  const before = isLastShared ? locks.filter(({ key }) => !equalBytes(key, lastKey)) : [];
+  return before.length > 0 ? { locks: before, next: lastKey } : { locks, next: nextKey(lastKey) };
 }
 
 function heldLockOf(lock: kvrpcpb.LockInfo): HeldLock {

@@ -27,6 +27,19 @@ describe('what a store says about a key', () => {
       'DeadlockError',
       { retryable: false, waitChain: [{ txn: 1n, waitForTxn: 2n, key, keyHash: 0n }] },
     ],
+    [
+      {
+        deadlock: {
+          deadlockKeyHash: 7n,
+          waitChain: [
+            { key: Buffer.from('other'), keyHash: 6n },
+            { key, keyHash: 7n },
+          ],
+        },
+      },
+      'DeadlockError',
+      { deadlockKey: key },
+    ],
   ])('%o', (error, name, fields) => {
     const thrown = errorOf(error as Parameters<typeof errorOf>[0]);
     expect(thrown.name).toBe(name);

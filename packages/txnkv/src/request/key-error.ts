@@ -74,7 +74,10 @@ export function keyLockedError(
 }
 
 export function deadlockError(deadlock: kvrpcpb.Deadlock, retryable: boolean, redact: RedactMode): DeadlockError {
-  const { lockTs, lockKey, deadlockKeyHash, deadlockKey, waitChain } = deadlock;
+  const { lockTs, lockKey, deadlockKeyHash, waitChain } = deadlock;
+  // TiKV sends only the hash of this key. The wait chain has the key itself.
+  const inChain = waitChain.find(({ keyHash }) => keyHash === deadlockKeyHash)?.key;
+  const deadlockKey = deadlock.deadlockKey.length > 0 ? deadlock.deadlockKey : (inChain ?? deadlock.deadlockKey);
   const edges = waitChain.map(({ txn, waitForTxn, key, keyHash }) => ({ txn, waitForTxn, key, keyHash }));
   return new DeadlockError({ lockTs, lockKey, deadlockKeyHash, deadlockKey, waitChain: edges, retryable }, { redact });
 }

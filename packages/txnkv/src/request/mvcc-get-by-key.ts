@@ -21,6 +21,7 @@ export interface KeyLock {
   /** `pessimistic`: nothing is written yet. */
   readonly kind: 'put' | 'delete' | 'lock' | 'pessimistic';
   readonly startTs: bigint;
+  /** 0n for an optimistic transaction. */
   readonly forUpdateTs: bigint;
   readonly primary: Uint8Array;
   /** How long it lives from `startTs` on, ms, unless that is prolonged. */
@@ -40,7 +41,10 @@ export function mvccGetByKeyRequest(key: Uint8Array): kvrpcpb.MvccGetByKeyReques
   return { context: undefined, key };
 }
 
-/** What it is answered with, in memory of its own. */
+/**
+ * Copies a store's response. TiKV leaves `forUpdateTs`, `ttlMs` and `asyncCommit` of the lock at their zero values:
+ * `TxnClient.history` fills them in.
+ */
 export function keyHistoryOf(info: kvrpcpb.MvccInfo | undefined): KeyHistory {
   const values = new Map(info?.values.map(({ startTs, value }) => [startTs, value]));
   const versions = (info?.writes ?? []).map(({ type, startTs, commitTs, shortValue }): KeyVersion => {

@@ -5,6 +5,7 @@ import { commands } from '@tikv-client/kvproto';
 import type { SendOptions } from '@tikv-client/region-request';
 import type { CallLimits } from '@tikv-client/runtime';
 import { copyOf } from '../arguments/bytes.js';
+import { maxScanRequestLimit } from '../request/scan-limit.js';
 import { scanRequest } from '../request/scan.js';
 import { keyErrorOf } from '../request/key-error.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
@@ -37,15 +38,16 @@ export function firstCursor({ range, reverse }: ScanPlan): Uint8Array | undefine
   return reverse ? range.end : range.start;
 }
 
-/** Asks the region at `cursor` for at most `limit` pairs. Keys that were locked are read again one by one. */
+/** Asks the region at `cursor` for at most `wanted` pairs. Keys that were locked are read again one by one. */
 export async function fetchPage(
   components: ReadComponents,
   reader: SnapshotReader,
   plan: ScanPlan,
   cursor: Uint8Array,
-  limit: number,
+  wanted: number,
   limits: CallLimits,
 ): Promise<ScanPage> {
+  const limit = Math.min(wanted, maxScanRequestLimit);
   const { range, reverse, keyOnly } = plan;
   const backoffer = lazyBackoffer(components, backoffBudgets.scan, limits);
   const { deadline, signal } = limits;

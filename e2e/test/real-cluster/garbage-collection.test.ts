@@ -1,0 +1,77 @@
+import type { TikvClient } from 'tikv-client';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { put, values } from '../txn/txn-setup.js';
+import { clusterUnderTest } from './cluster-under-test.js';
+
+const embedded = { gcLifeTimeMs: Infinity };
+const ownGc = { gc_management_type: 'keyspace_level' };
+
+async function overwrite(client: TikvClient, key: string): Promise<void> {
+  for (const value of ['1', '2', '3']) await put(client, { [key]: value });
+}
+
+async function versionsOf(client: TikvClient, key: string): Promise<number> {
+  return (await client.txn.history(key)).versions.length;
+}
+
+describe('garbage collection', () => {
+  it('followed at once by compact frees old versions', async () => {
+    const cluster = await clusterUnderTest({ embedded });
+    const client = await cluster.connect();
+    const key = cluster.key('k');
+    await overwrite(client, key);
+    await client.txn.collectGarbage(client.pd, await client.pd.getTimestamp());
+    await client.admin.compact({ prefix: cluster.prefix });
+    expect(await versionsOf(client, key)).toBe(1);
+  });
+
+  it('of the cluster frees old versions in every keyspace, after resolving their locks', async () => {
+    const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded });
+    const own = await cluster.connect({ keyspace: await cluster.createKeyspace(ownGc) });
+    const shared = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    for (const client of [own, shared]) await overwrite(client, 'k');
+    const holder = await shared.begin({ mode: 'pessimistic' });
+    await holder.lockKeys(['locked']);
+    const target = await own.pd.getTimestamp();
+
+    await expect(shared.txn.collectGarbage(shared.pd, target)).rejects.toThrow(/admin\.collectGarbage/);
+    const result = await own.admin.collectGarbage(target, { allKeyspaces: true });
+    expect(result).toMatchObject({ safePoint: target, blockedBy: undefined });
+    expect(await shared.txn.locks()).toEqual([]);
+    await holder.rollback();
+    for (const client of [own, shared]) {
+      await client.admin.compact();
+      expect([await versionsOf(client, 'k'), await values(client, 'k')]).toEqual([1, ['3']]);
+    }
+  });
+
+  it('of the cluster stops at the barrier of a keyspace', async () => {
+    const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded });
+    const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const backup = await cluster.connect({ keyspace: await cluster.createKeyspace(ownGc) });
+    const scope = { keyspaceId: backup.keyspace?.id };
+    const timestamp = await backup.pd.getTimestamp();
+    await backup.pd.gcBarriers.set({ id: 'backup', timestamp }, scope);
+    onTestFinished(async () => void (await backup.pd.gcBarriers.remove('backup', scope)));
+    const { safePoint, blockedBy } = await client.admin.collectGarbage(await client.pd.getTimestamp(), {
+      allKeyspaces: true,
+    });
+    expect(safePoint).toBe(timestamp);
+    expect(blockedBy).toMatch(/^keyspace 'case\w+': .*backup/);
+  });
+
+  it('cannot be given a safe point that PD has not reached', async () => {
+    const { pd, admin } = await (await clusterUnderTest({ embedded })).connect();
+    const before = await pd.getGcSafePoint();
+    const future = (await pd.getTimestamp()) + (3_600_000n << 18n);
+    for (const call of [
+      () => pd.advanceTxnSafePoint(future),
+      () => pd.updateGcSafePoint(future),
+      () => pd.updateServiceGcSafePoint({ serviceId: 'gc_worker', safePoint: future, ttlSeconds: 2n ** 63n - 1n }),
+      () => admin.collectGarbage(future),
+    ]) {
+      await expect(call()).rejects.toMatchObject({ code: 'FUTURE_TIMESTAMP' });
+    }
+    expect(await pd.getGcSafePoint()).toBe(before);
+  });
+});

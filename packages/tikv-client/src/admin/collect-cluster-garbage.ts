@@ -1,0 +1,53 @@
+import type { CallOptions } from '@tikv-client/runtime';
+import { jsonReady } from '@tikv-client/runtime';
+import { createTxnClient } from '@tikv-client/txnkv';
+import type { ResolvedLocks } from '@tikv-client/txnkv';
+import { createModeRequester } from '../mode/mode-requester.js';
+import type { ModeParts } from '../mode/mode-requester.js';
+import type { ClusterGcPd } from './cluster-gc.js';
+import { ClusterGc } from './cluster-gc.js';
+
+export interface CollectGarbageOptions extends CallOptions {
+  /**
+   * Also advances the safe points of other keyspaces that have their own (`gc_management_type: keyspace_level`), as far as their
+   * barriers allow. Without it, the lowest of those safe points limits the collection. @default false
+   */
+  readonly allKeyspaces?: boolean | undefined;
+}
+
+/** The result of a cluster-wide garbage collection. `regions` were scanned, and `locks` were resolved. */
+export interface ClusterGcResult extends ResolvedLocks {
+  /** The cluster's GC safe point: stores may drop versions that were overwritten or deleted before it. */
+  readonly safePoint: bigint;
+  /** The barrier, service or keyspace that held the safe point below the target; undefined if none did. */
+  readonly blockedBy: string | undefined;
+}
+
+export interface ClusterGcParts {
+  readonly pd: ClusterGcPd & { getTimestamp(options?: CallOptions): Promise<bigint> };
+  readonly modeParts: ModeParts;
+}
+
+/** Resolves the old locks of the whole cluster, whatever their keyspace, and then moves the safe point that stores read. */
+export async function collectClusterGarbage(
+  { pd, modeParts }: ClusterGcParts,
+  target: bigint,
+  { allKeyspaces = false, ...options }: CollectGarbageOptions,
+): Promise<ClusterGcResult> {
+  // Keys without a keyspace prefix reach everything. Stores of API v2 accept such requests for locks, as TiDB's collector sends them.
+  const { requester, cache } = createModeRequester('txn', { ...modeParts, apiVersion: 'v1', keyspaceId: undefined });
+  const { clock, random, logger } = modeParts.cacheDeps;
+  const { redactKeys, backoffWeight } = modeParts.requester;
+  const everyKeyspace = createTxnClient(
+    { redactKeys, backoffWeight },
+    { requester, oracle: pd, clock, random, logger },
+  );
+  try {
+    const gc = new ClusterGc(pd, (keyspaceId) => allKeyspaces || keyspaceId === modeParts.keyspaceId);
+    const { regions, locks, safePoint } = await everyKeyspace.collectGarbage(gc, target, options);
+    return jsonReady({ regions, locks, safePoint, blockedBy: gc.blockedBy });
+  } finally {
+    await everyKeyspace.close();
+    cache.close();
+  }
+}
