@@ -135,7 +135,7 @@ export class TikvClient {
       options.resourceControl === true
         ? new ResourceControl({ groups: groupSource(resourceGroups, keyspace?.id), clock, random, logger })
         : undefined;
-    // Outside of all others: nobody is to take a wait for request units for a slow store.
+    // Outermost, so that other interceptors see the priority and penalty that it adds.
     const layers =
       this.#resourceControl === undefined ? interceptors : [this.#resourceControl, ...(interceptors ?? [])];
     this.#parts = {
@@ -169,6 +169,7 @@ export class TikvClient {
         tracer: telemetry.requestTracer,
         meter,
         interceptors: layers,
+        admission: this.#resourceControl,
         onRegionError: (kind) => count(this.#regionErrors, kind),
         onBackoff: (kind) => count(this.#backoffs, kind.name),
       },
