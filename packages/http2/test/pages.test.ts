@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { once } from 'node:events';
 import { connect, constants } from 'node:http2';
 import type { ClientHttp2Session, IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http2';
@@ -112,4 +113,16 @@ test('who gives requests up gets no more handlers at work than who waits for the
   expect((await ask(session, { ':path': '/' })).headers[':status']).toBe(503);
   release();
   expect((await ask(session, { ':path': '/' })).headers[':status']).toBe(200);
+});
+
+test('a handler does not see the async context that an earlier request on its connection entered', async () => {
+  const tenant = new AsyncLocalStorage<string>();
+  onTestFinished(() => tenant.disable());
+  const session = await serve(({ url }) => {
+    const body = tenant.getStore() ?? 'none';
+    tenant.enterWith(url);
+    return { status: 200, body };
+  });
+  const responses = await Promise.all(['/a', '/b', '/c'].map((path) => ask(session, { ':path': path })));
+  expect(responses.map(({ body }) => body.toString())).toEqual(['none', 'none', 'none']);
 });

@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import { types } from 'node:util';
 import type { Connection } from '../../connection/connection.js';
 import type { Stream } from '../../connection/stream.js';
@@ -97,7 +98,8 @@ export class PageRequest {
       clientName: this.#host.clientName,
       isSecure: this.#host.isSecure,
     };
-    await this.#send(await this.#handler(request));
+    // A separate async context, as for a gRPC call: the socket's is shared by all its requests.
+    await this.#send(await new AsyncResource('HttpRequest').runInAsyncScope(this.#handler, undefined, request));
   }
 
   async #send({ status, headers = {}, body = '' }: HttpResponse): Promise<void> {
