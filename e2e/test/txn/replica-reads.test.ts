@@ -45,6 +45,15 @@ async function open(client: TikvClient, options: OpenSnapshotOptions): Promise<S
   return client.snapshot({ cache: false, ...options });
 }
 
+function leaderOfA({ cluster }: TxnSetup): bigint {
+  return cluster.regions().find(({ startKey }) => text(startKey)?.startsWith('a') === true)?.leaderStoreId ?? 0n;
+}
+
+/** The zone of a store that does not lead the region of `a`. */
+function followerZone(setup: TxnSetup): Record<string, string> {
+  return { zone: leaderOfA(setup) === 1n ? 'z2' : 'z1' };
+}
+
 describe('a leader whose queue is long', () => {
   test('is left alone by reads that would wait there longer than they may', async () =>
     withTxn(async ({ setup, client, cluster }) => {
@@ -218,7 +227,9 @@ describe('stale reads', () => {
           const { result, sent } = await readsOf(setup, () => everything(snapshot));
           expect(result).toEqual(Array<string>(7).fill('1'));
           expect(new Set(sent.map(({ storeId }) => storeId))).toEqual(new Set([BigInt(zone.slice(1))]));
-          expect(sent.every(({ context }) => context?.staleRead === true && !context.replicaRead)).toBe(true);
+          expect(sent.every(({ context, isLeader }) => context?.staleRead === !isLeader && !context.replicaRead)).toBe(
+            true,
+          );
         }
       },
       {},
@@ -246,6 +257,39 @@ describe('stale reads', () => {
     );
   });
 
+  test('leave a partitioned leader after half a second', async () => {
+    await withTxn(
+      async (started) => {
+        const { setup, cluster, client } = started;
+        await put(client, { a1: '1' });
+        const timestamp = await settled(started);
+        const leader = leaderOfA(setup);
+        const snapshot = await open(client, { timestamp, staleRead: true, matchLabels: { zone: `z${leader}` } });
+        cluster.partitionStore(leader);
+        for (let read = 0; read < 10; read += 1) {
+          expect(text(await snapshot.get('a1', { timeoutMs: 700 }))).toBe('1');
+        }
+      },
+      {},
+      fast,
+    );
+  });
+
+  test('are served by the last replica when its peers are down', async () => {
+    await withTxn(
+      async (started) => {
+        const { setup, cluster, client } = started;
+        await put(client, { a1: '1' });
+        const snapshot = await open(client, { timestamp: await settled(started), staleRead: true });
+        const leader = leaderOfA(setup);
+        for (const { id } of cluster.stores) if (id !== leader) await cluster.stopStore(id);
+        expect(text(await snapshot.get('a1'))).toBe('1');
+      },
+      {},
+      fast,
+    );
+  });
+
   test('a lock that is met there is asked about at the leader', async () => {
     await withTxn(
       async (started) => {
@@ -256,7 +300,7 @@ describe('stale reads', () => {
         // It began before, and locks only now.
         writer.put('a2', 'never');
         await setup.dieAfterPrewrite(writer);
-        const snapshot = await open(client, { timestamp, staleRead: true });
+        const snapshot = await open(client, { timestamp, staleRead: true, matchLabels: followerZone(setup) });
         const { result, sent } = await readsOf(setup, () => snapshot.get('a2'));
         expect(result).toBeUndefined();
         expect(sent[0]?.context?.staleRead).toBe(true);
@@ -297,7 +341,7 @@ describe('stale reads', () => {
         await setup.sleep(1000);
         await put(client, { a1: '2' });
         await setup.sleep(500);
-        const snapshot = await open(client, { stalenessMs: 1000, staleRead: true });
+        const snapshot = await open(client, { stalenessMs: 1000, staleRead: true, matchLabels: followerZone(setup) });
         const { result, sent } = await readsOf(setup, () => snapshot.get('a1'));
         expect([text(result), sent.length, sent[0]?.context?.staleRead]).toEqual(['1', 1, true]);
         for (const options of [

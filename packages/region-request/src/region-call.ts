@@ -8,8 +8,9 @@ import type { LocateOptions, PendingBackoff, Region, Target } from '@tikv-client
 import { ReplicaSelector, sameVerId } from '@tikv-client/region-cache';
 import { RpcError } from '@tikv-client/rpc';
 import { AskedValues } from './decide/asked-values.js';
-import { deadlineError, redacted, serverError } from './decide/call-errors.js';
-import { mayBeApplied } from './decide/may-be-applied.js';
+import { deadlineError, redacted, serverError, tooLargeError } from './decide/call-errors.js';
+import { canFailOver, failoverMs } from './decide/failover.js';
+import { mayBeApplied, settlesEarlierAttempts } from './decide/may-be-applied.js';
 import { regionBackoffKinds } from './decide/region-backoff.js';
 import { regionUnavailable } from './decide/region-unavailable.js';
 import { isReplaceable, leaderTarget, selectOptions } from './decide/select-options.js';
@@ -56,7 +57,12 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #startedAt = 0;
   /** An attempt may have been carried out, and its answer has not been heard. */
   #unheard = false;
-  readonly #values: AskedValues | undefined;
+  /** The same of the attempts before the current one. */
+  #unheardBefore = false;
+  /** Set for reads of values, and for any other request once a response was too large. */
+  #values: AskedValues | undefined;
+  /** The current attempt has the short timeout of `failoverMs`. */
+  #failsOver = false;
   /** No replica has answered within the caller's own time for an attempt. */
   #patient = false;
   /** To whom the first attempt went: see `wayTo`. */
@@ -149,7 +155,14 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const wanted = this.#patient ? undefined : this.#options.attemptTimeoutMs;
     const waitsLonger = patience.isRaised && wanted === undefined && this.#repeatable && !isReplaceable(target);
     const usual = waitsLonger ? patience.of(options.attemptTimeoutMs) : (wanted ?? options.attemptTimeoutMs);
-    const timeout = attemptTimeout(rest, usual, this.#repeatable);
+    const fullTimeout = attemptTimeout(rest, usual, this.#repeatable);
+    this.#failsOver =
+      this.#attempt === 1 &&
+      wanted === undefined &&
+      fullTimeout > failoverMs &&
+      canFailOver(region, target, this.#options);
+    const timeout = this.#failsOver ? failoverMs : fullTimeout;
+    this.#unheardBefore = this.#unheard;
     // Without a selector it goes to the leader.
     const isPlain = this.#attempt === 1 && this.#selector === undefined && this.#options.context === undefined;
     const isUsual = isPlain && timeout === contexts.usualMs;
@@ -182,7 +195,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const own = this.#options.interceptors;
     if (interceptors === undefined && own === undefined) {
       rpc.send(address, this.#command, request, attempt, (error, answer) => {
-        if (this.#options.decisive === true || this.#options.onUnheard !== undefined) {
+        if (this.#options.decisive === true || this.#options.onUnheard !== undefined || !this.#repeatable) {
           this.#unheard ||= mayBeApplied(error, answer);
         }
         this.#done(error, answer);
@@ -296,9 +309,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
         this.#recover(this.#afterRegionError(region, target, response.regionError));
         return;
       }
-      learnFromAnswer(this.#parts.cache, region, target, this.#values === undefined ? undefined : response);
-      // Whatever this makes of the answer, it has been heard.
-      this.#unheard = false;
+      learnFromAnswer(this.#parts.cache, region, target, this.#options.items === undefined ? undefined : response);
+      this.#unheard = this.#unheardBefore && !settlesEarlierAttempts(response);
       result = this.#read(response, region, this.#values?.count ?? 0);
     } catch (failure) {
       this.#fail(redacted(failure, this.#parts.options.redactKeys));
@@ -318,6 +330,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   #fail(reason: unknown): void {
+    this.#tellUnheard();
     const open = this.#unheard && this.#options.decisive === true && !(reason instanceof UndeterminedError);
     this.#end(undefined, { reason: open ? new UndeterminedError(this.#operation, { cause: reason }) : reason });
   }
@@ -411,11 +424,12 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const selector = this.#selectorFor(region, target);
     selector.spent(target.index, this.#parts.clock.monotonic() - this.#startedAt);
     const met = { region, target, selector, error, address: this.#address };
-    const caller = { repeatable: this.#repeatable, shortTimeout: this.#hurries };
+    const caller = { repeatable: this.#repeatable, shortTimeout: this.#hurries || this.#failsOver };
     const { action, backoff, reason } = await settleRegionError(this.#parts, { ...met, ...caller }, this.#options);
-    if (action === 'fail') {
-      throw reason.kind === 'undeterminedResult' ? new UndeterminedError(this.#operation, { cause: reason }) : reason;
+    if (!this.#repeatable && (this.#unheard || reason.kind === 'undeterminedResult')) {
+      throw new UndeterminedError(this.#operation, { cause: reason });
     }
+    if (action === 'fail') throw reason;
     if (backoff !== undefined) await this.#backoff().backoff(backoff, reason);
     if (action === 'handUp') await this.#handUp();
     else this.#send(region);
@@ -427,16 +441,12 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const { clock, cache, rpc, options } = this.#parts;
     if (signal?.aborted === true) throw signal.reason;
     if (!(error instanceof RpcError)) {
-      // Closed under way, or answered without a body: the store may have applied it.
-      const open = error instanceof BodyMissingError || error instanceof ClosedError;
+      // Closed in flight, answered without a body, or failed by an interceptor: the store may have applied it.
+      const open = this.#unheard || error instanceof BodyMissingError || error instanceof ClosedError;
       throw open && !this.#repeatable ? new UndeterminedError(this.#operation, { cause: error }) : error;
     }
-    if (error.tooLarge && this.#values !== undefined) {
-      const valueBytes = this.#values.refused(region.valueBytes);
-      if (valueBytes === 'never') throw serverError(this.#command.name, error);
-      if (valueBytes !== 'elsewhere') region.valueBytes = valueBytes;
-      if (valueBytes !== 'elsewhere' && this.#options.region !== undefined) this.#end(regroup, undefined);
-      else this.#send(region);
+    if (error.tooLarge && this.#repeatable) {
+      this.#afterTooLarge(region, error);
       return;
     }
     const { store } = target.proxy ?? target.replica;
@@ -447,6 +457,13 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       waitedMs: now - this.#startedAt,
       callerGaveUp: now >= deadline || this.#hurries,
     });
+    if (verdict.timedOut && this.#failsOver) {
+      // The probe keeps later reads away from a store that is down. This read does not wait for it.
+      void cache.stores.probeAfterFailure(store, Infinity, options.forwarding && target.index === region.leader);
+      this.#selectorFor(region, target).flag(target.index, 'deadline');
+      this.#send(region);
+      return;
+    }
     if (verdict.action === 'undetermined') throw new UndeterminedError(this.#operation, { cause: error });
     if (verdict.action === 'fail') throw serverError(this.#command.name, error);
     if (verdict.timedOut && error.sent && !isReplaceable(target)) store.patience.gaveUp(now - this.#startedAt);
@@ -466,6 +483,16 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     await this.#backoff().backoff(backoffKinds.tikvRpc, error);
     if (region.valid) this.#send(region);
     else await this.#handUp();
+  }
+
+  /** Retries with fewer values or on the other connection. Throws when neither can help. */
+  #afterTooLarge(region: Region, error: RpcError): void {
+    this.#values ??= AskedValues.indivisible();
+    const valueBytes = this.#values.refused(region.valueBytes);
+    if (valueBytes === 'never') throw tooLargeError(this.#command.name, error);
+    if (valueBytes !== 'elsewhere') region.valueBytes = valueBytes;
+    if (valueBytes !== 'elsewhere' && this.#options.region !== undefined) this.#end(regroup, undefined);
+    else this.#send(region);
   }
 
   get #operation(): string {

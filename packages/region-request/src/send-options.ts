@@ -45,7 +45,10 @@ export interface SendOptions extends RouteOptions {
   /** Absolute, on the monotonic scale of the clock. Bounds lookups, attempts and backoffs together. */
   readonly deadline: number;
   readonly signal?: AbortSignal | undefined;
-  /** False: an attempt without an answer ends in `UndeterminedError` instead of another attempt. @default true */
+  /**
+   * False: an attempt that may have been applied ends the call with `UndeterminedError` and is not retried. That is an
+   * attempt without a response, or with a region error that a store can return after proposing the write. @default true
+   */
   readonly repeatable?: boolean | undefined;
   /**
    * The request decides what its caller has to know the truth of, as the commit of a primary does. It is repeated like any other, but
@@ -68,7 +71,8 @@ export interface SendOptions extends RouteOptions {
   readonly operation?: string | undefined;
   /**
    * How long an attempt of this call waits while nothing moves. A read with less than 30 s goes on to the next replica then, at once;
-   * when none has answered in time it goes on with the requester's. @default the requester's
+   * when none has answered in time it goes on with the requester's. @default the requester's, and 500 ms for the first attempt
+   * of a stale or follower read that another replica can serve
    */
   readonly attemptTimeoutMs?: number | undefined;
   /** Called for the backoffer at the first obstacle; calls that share one share its budget. */

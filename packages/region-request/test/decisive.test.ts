@@ -33,6 +33,9 @@ async function failing(replies: readonly Reply[], interceptors?: RpcInterceptor)
 
 const notLeader: Reply = { regionError: { notLeader: {} } };
 const lost: Reply = { status: 14, sent: true };
+const removed: Reply = { regionError: { message: 'region 1 not found', regionNotFound: {} } };
+const lockNotFound: Reply = { response: { error: { retryable: 'Error(Mvcc(Error(TxnLockNotFound { .. })))' } } };
+const ioError: Reply = { response: { error: { abort: 'Error(Engine(Error(Other(IoError))))' } } };
 
 describe('a decisive call that fails', () => {
   test.each<[name: string, replies: readonly Reply[], open: boolean]>([
@@ -46,7 +49,11 @@ describe('a decisive call that fails', () => {
     ['sent, and silence', ['silent'], true],
     ['an answer without a body', ['noBody'], true],
     ['an answer to another attempt does not speak for the lost one', [lost, notLeader], true],
-    ['an answer speaks for the lost ones before it', [lost, { response: { error: { abort: 'no' } } }], false],
+    ['an answer speaks for the lost ones before it', [lost, lockNotFound], false],
+    ['a key error rules out its own attempt', [ioError], false],
+    ['an error of the storage engine does not speak for a lost attempt', [lost, ioError], true],
+    ['a stale command may have been committed', [{ regionError: { staleCommand: {} } }, notLeader], true],
+    ['so may the proposal of a removed peer', [removed, notLeader], true],
   ])('%s', async (_name, replies, open) => {
     const error = await failing(replies);
     expect(error).toBeInstanceOf(Error);

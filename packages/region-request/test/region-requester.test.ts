@@ -295,7 +295,7 @@ describe('requests that must not be repeated', () => {
   test.each<[string, Reply]>([
     ['what never left', { status: 14, sent: false }],
     ['a region error', { regionError: { notLeader: {} } }],
-    ['another region error', { regionError: { staleCommand: {} } }],
+    ['another region error', { regionError: { epochNotMatch: {} } }],
   ])('%s may be sent again', async (_name, reply) => {
     const setup = setUp([reply, { response: { succeed: true } }]);
     expect(await swap(setup)).toBe(true);

@@ -11,11 +11,12 @@ function perform(rows: readonly Row[]): void {
   });
 }
 
+// Two differences from client-go: the leader never gets a stale read, and a silent first replica costs no backoff.
 const file = 'client-go: internal/locate/replica_selector_test.go';
 
 describe(`${file} > TestReplicaReadAccessPathByCase, TestReplicaReadAccessPathByCaseUsingAsyncAPI`, () => {
   perform([
-    [1, 'stale', 'notReady busy', '1s 2r 3r | served'],
+    [1, 'stale', 'notReady busy', '1 2r 3r | served'],
     [1, 'stale at=2', 'notReady', '2s 1 | served'],
     [1, 'stale at=2', 'notReady busy', '2s 1 2s | served'],
     [1, 'stale at=2 hurried', 'notReady leads2', '2s 1 2 | served'],
@@ -24,14 +25,14 @@ describe(`${file} > TestReplicaReadAccessPathByCase, TestReplicaReadAccessPathBy
     [1, 'leader hurried', 'leads3 silent', '1 3 2r | served'],
     [1, 'write hurried', 'leads3 silent', '1 3 2 | tikvRPC*1 | served'],
     [1, 'leader hurried', 'notLeader silent leads2', '1 2 3 | regionScheduling*1 | regroup'],
-    [1, 'stale hurried', 'silent busy busy', '1s 2s 3s | tikvServerBusy*1 | regroup'],
+    [1, 'stale hurried', 'silent busy busy', '1 2s 3s | tikvServerBusy*1 | regroup'],
     [1, 'mixed hurried', 'busy busy silent', '1 2r 3r | tikvServerBusy*1 | regroup'],
     [1, 'stale at=3', 'busy busy', '3s 1 2s | served'],
     [1, 'stale at=2', 'notReady busy busy busy', '2s 1 2s 3s | tikvServerBusy*1 | regroup!'],
     [2, 'stale', 'notReady busy busy', '1s 2 3s 1s | served'],
     [2, 'stale', 'notReady busy busy busy', '1s 2 3s 1s | tikvServerBusy*1 | regroup!'],
     [1, 'mixed at=2 hurried', 'silent busy', '2r 1 3r | served'],
-    [1, 'stale hurried', 'busy busy10ms', '1s 2s 3s | served'],
+    [1, 'stale hurried', 'busy busy10ms', '1 2s 3s | served'],
     [3, 'mixed', 'busy busy busy', '1r 2r 3 | tikvServerBusy*1 | regroup!'],
     [3, 'preferLeader', 'busy busy busy', '3 1r 2r | tikvServerBusy*1 | regroup!'],
     [3, 'preferLeader at=2', 'busy busy busy', '2r 3 1r | tikvServerBusy*1 | regroup!'],
@@ -44,14 +45,14 @@ describe(`${file} > TestReplicaReadAccessPathByCase2, TestReplicaReadAccessPathB
     [1, 'leader hurried', 'notLeader leads3 silent', '1 2 3 | regionScheduling*1 | regroup'],
     [1, 'stale at=3', 'notReady notLeader', '3s 1 3r | regionScheduling*1 | served'],
     [1, 'mixed at=2 hurried', 'flashback', '2r 1 | served'],
-    [1, 'stale at=1 hurried', 'notReady busy', '1s 2r 3r | served'],
+    [1, 'stale at=1 hurried', 'notReady busy', '1 2r 3r | served'],
     [
       1,
       'write',
       'silent notLeader leads2 busy silent',
       '1 2 3 2 2 | regionScheduling*1 | tikvRPC*2 | tikvServerBusy*1 | regroup!',
     ],
-    [1, 'stale', 'silent notInitialized silent', '1s 2r 3r | regionNotInitialized*1 | tikvRPC*2 | regroup!'],
+    [1, 'stale', 'silent notInitialized silent', '1 2s 3s | regionNotInitialized*1 | tikvRPC*1 | regroup'],
     [2, 'mixed at=3 hurried', 'silent busy', '3r 2 1r | served'],
   ]);
 });
@@ -63,7 +64,7 @@ describe(`${file} > TestReplicaReadAccessPathByBasicCase, TestReplicaReadAccessP
     ['follower', '2r 3r', '2r 3r'],
     ['mixed', '1 2r', '1 2r'],
     ['preferLeader', '1 2r', '1 2r'],
-    ['stale', '1s 2r', '1s 2s'],
+    ['stale', '1 2r', '1 2s'],
   ];
   const pauses: Readonly<Record<string, string>> = {
     staleCommand: '',
@@ -130,7 +131,7 @@ describe(`${file} > TestReplicaReadAccessPathByFollowerCase, TestReplicaReadAcce
     [1, 'follower', '', '2r | served'],
     [1, 'follower', 'busy10ms busy', '2r 3r 1 | served'],
     [1, 'follower', 'busy busy10ms busy', '2r 3r 1 | tikvServerBusy*1 | regroup!'],
-    [1, 'follower', 'silent busy', '2r 3r 1 | tikvRPC*1 | served'],
+    [1, 'follower', 'silent busy', '2r 3r 1 | served'],
     [1, 'follower hurried', 'silent busy', '2r 3r 1 | served'],
   ]);
 });
@@ -144,9 +145,9 @@ describe(`${file} > TestReplicaReadAccessPathByMixedAndPreferLeaderCase, TestRep
       [1, request, 'silent busy', '1 2r 3r | tikvRPC*1 | served'],
       [1, `${request} hurried`, 'silent busy', '1 2r 3r | served'],
     ]),
-    [1, 'mixed at=2', 'silent busy', '2r 1 3r | tikvRPC*1 | served'],
+    [1, 'mixed at=2', 'silent busy', '2r 1 3r | served'],
     [3, 'preferLeader', 'silent busy', '3 1r 2r | tikvRPC*1 | served'],
-    [3, 'preferLeader at=2', 'silent busy', '2r 3 1r | tikvRPC*1 | served'],
+    [3, 'preferLeader at=2', 'silent busy', '2r 3 1r | served'],
   ]);
 
   test('a leader on a store that was busy is avoided by the reads that follow', async () => {
@@ -199,7 +200,7 @@ describe(`${file} > TestReplicaSelectorLeaderBusyProbe`, () => {
     [1, 'leader', 'busy leads2 busy busy', '1 1 2 2 3 | tikvServerBusy*2 | served'],
     [1, 'leader', 'busy busy10ms busy', '1 1 1 2 | tikvServerBusy*2 | served'],
     [1, 'leader', 'busy busy notLeader notLeader', '1 1 2 3 1 | regionScheduling*2 | tikvServerBusy*2 | served'],
-    [1, 'stale', 'busy busy', '1s 2s 3s | served'],
+    [1, 'stale', 'busy busy', '1 2s 3s | served'],
     [1, 'follower', 'busy busy', '2r 3r 1 | served'],
   ]);
 });
@@ -249,7 +250,7 @@ describe(`${file} > TestReplicaReadAvoidSlowStore`, () => {
     ['mixed', '1r', '2r', '1r 2r', '2r 3'],
     ['mixed at=1', '1r', '3', '1r 3', '3 2r'],
     ['stale', '1s', '2s', '1s 3', '2s 3'],
-    ['stale at=1', '1s', '3s', '1s 3', '3s 2s'],
+    ['stale at=1', '1s', '3', '1s 3', '3 2s'],
   ])('%s', async (request, usual, slow, busy, both) => {
     const run = async (isSlow: boolean, replies: string): Promise<string> => {
       const journey = new Journey({ leader: 3 });

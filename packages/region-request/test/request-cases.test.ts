@@ -124,8 +124,8 @@ test('client-go: internal/locate/region_cache_test.go > TestShouldNotRetryFlashb
 });
 
 test('client-go: internal/locate/region_cache_test.go > TestFollowerReadFallback, TestMixedReadFallback, TestLabelSelectorTiKVPeer: who fails is left for the others', async () => {
-  expect(await new Journey().send('follower', 'silent silent')).toBe('2r 3r 1 | tikvRPC*2 | served');
-  expect(await new Journey().send('mixed at=3', 'silent silent')).toBe('3r 1 2r | tikvRPC*2 | served');
+  expect(await new Journey().send('follower', 'silent silent')).toBe('2r 3r 1 | tikvRPC*1 | served');
+  expect(await new Journey().send('mixed at=3', 'silent silent')).toBe('3r 1 2r | tikvRPC*1 | served');
 });
 
 describe('client-go: internal/locate/region_request3_test.go', () => {
@@ -198,7 +198,7 @@ describe('client-go: internal/locate/region_request3_test.go', () => {
       'stale_follower_test',
       'retry_stale_follower_leader_test',
     ]);
-    expect(await sources('stale at=1', 'notReady')).toEqual(['stale_leader_test', 'retry_stale_leader_follower_test']);
+    expect(await sources('stale at=1', 'notReady')).toEqual(['leader_test', 'retry_leader_follower_test']);
   });
 
   test('TestDoNotTryUnreachableLeader, TestPreferLeader: the leader as long as it can be reached', async () => {

@@ -57,15 +57,15 @@ async function walk({ label, leader = 1n, replies }: Path): Promise<Omit<Path, '
 
 describe('client-go: internal/locate/replica_selector_test.go > TestReplicaReadAccessPathByStaleReadCase', () => {
   test.each<readonly [string, Path]>([
-    ['served at once', { label: 1n, replies: [], path: ['1 stale'] }],
-    ['the leader has not got as far', { label: 1n, replies: [notReady], path: ['1 stale', '# replica'] }],
+    ['served at once', { label: 1n, replies: [], path: ['1 leader'] }],
+    ['the leader has not got as far', { label: 1n, replies: [notReady], path: ['1 leader', '# replica'] }],
     ['a follower has not: the leader', { label: 2n, replies: [notReady], path: ['2 stale', '1 leader'] }],
     [
       'nobody is left after the leader and busy replicas',
       {
         label: 1n,
         replies: [notReady, busy, busy],
-        path: ['1 stale', '# replica', '# replica'],
+        path: ['1 leader', '# replica', '# replica'],
         backoffs: ['tikvServerBusy'],
         handedUp: true,
       },
@@ -136,8 +136,54 @@ describe('client-go: internal/locate/replica_selector_test.go > TestReplicaReadA
 describe('client-go: internal/locate/region_request3_test.go', () => {
   test('TestStaleReadTryFollowerAfterTimeout: the leader that is nearest gives no answer: a follower does', async () => {
     const { path, handedUp } = await walk({ label: 1n, replies: [lost], path: [] });
-    expect(path.map((step) => step.replace(/^[23]/, '#'))).toEqual(['1 stale', '# replica']);
+    expect(path.map((step) => step.replace(/^[23]/, '#'))).toEqual(['1 leader', '# replica']);
     expect(handedUp).toBe(false);
+  });
+});
+
+describe('a stale read at the leader', () => {
+  test('is an ordinary read, which raises max_ts', async () => {
+    expect((await walk({ label: 1n, replies: [], path: [] })).path).toEqual(['1 leader']);
+  });
+
+  test('goes on as a stale read when the leader has stepped down, in the end at that replica too', async () => {
+    const { path, handedUp } = await walk({ label: 1n, replies: [notLeader, busy, busy], path: [] });
+    expect(path.toSorted()).toEqual(['1 leader', '1 stale', '2 stale', '3 stale']);
+    expect(handedUp).toBe(false);
+  });
+});
+
+describe.each([
+  ['stale read', 1n, { staleRead: true }],
+  ['stale read', 2n, { staleRead: true }],
+  ['follower read', 2n, { replicaRead: 'follower' }],
+] as const)('a %s that prefers store %s', (_name, store, route) => {
+  const key = Buffer.from('a');
+  const address = `store-${store}:1`;
+  const reader = (cluster: ScriptedCluster): (() => Promise<unknown>) => {
+    const { requester } = cluster.create();
+    const request = { context: undefined, key, version: 5n, needCommitTs: false };
+    const options = { ...route, key, deadline: 30_000, matchLabels: [{ key: 'id', value: `${store}` }] };
+    return () => cluster.clock.runUntil(requester.send(commands.KvGet, request, options, () => undefined));
+  };
+
+  test('leaves the store after 500 ms of silence, and the next read avoids it', async () => {
+    const cluster = new ScriptedCluster();
+    cluster.liveness.set(address, 'unreachable');
+    cluster.respond = (seen) => (seen.address === address ? 'silent' : { response: {} });
+    const read = reader(cluster);
+    await read();
+    await read();
+    expect(cluster.seen.map((seen) => seen.address === address)).toEqual([true, false, false]);
+    expect(cluster.clock.monotonic()).toBeLessThan(600);
+    expect(cluster.closed).toEqual([]);
+  });
+
+  test('gives the second replica the full timeout', async () => {
+    const cluster = new ScriptedCluster();
+    cluster.script = ['silent', { response: {} }];
+    await reader(cluster)();
+    expect(cluster.seen.map(({ context }) => context.maxExecutionDurationMs)).toEqual([500n, 5000n]);
   });
 });
 

@@ -236,9 +236,18 @@ export class ReplicaSelector {
     const best = this.#best({ replicaRead: this.#strategy, preferences: this.#options });
     if (best === undefined) return undefined;
     // Replicas can ask a leader that answers; otherwise what is final at them is all there is.
-    const leaderAnswers = trial.attempts > 0 && !trial.has('deadline') && !trial.has('busy');
-    if (stale && !leaderAnswers) return { ...best, replicaRead: false, staleRead: true };
+    const leaderAnswers = trial.attempts > 0 && !trial.has('deadline') && !trial.has('busy') && !this.#lacksLeader;
+    // From TiKV 7.5 a leader serves a stale read above its safe timestamp without raising max_ts, so a delayed one-phase
+    // or async commit could land below the snapshot. The leader gets an ordinary read.
+    const mayLead = best.index === leader && !trial.has('notLeader');
+    if (stale && !leaderAnswers && !mayLead) return { ...best, replicaRead: false, staleRead: true };
     return { ...best, replicaRead: this.#options.read && best.index !== leader };
+  }
+
+  /** The presumed leader has stepped down, and no replica has reported that its data is too old for this stale read. */
+  get #lacksLeader(): boolean {
+    if (!this.#isStale || !this.#trial(this.region.leader).has('notLeader')) return false;
+    return !this.#trials.some((trial) => trial.has('dataNotReady'));
   }
 
   /** With a busy threshold, a read leaves a leader that announced a longer wait for a replica that did not. */
@@ -306,8 +315,9 @@ export class ReplicaSelector {
     if (!isLeader && (replica.peer.isWitness || this.#options.leaderOnly === true)) return false;
     if (!isLeader && replicaRead === 'preferLeader' && store.slow) return false;
     const trial = this.#trial(index);
-    // Who had no stale data yet can still ask the leader.
-    return trial.attempts < (trial.has('dataNotReady') && !isLeader ? 2 : 1);
+    // A follower without the stale data can still ask the leader. A former leader can still serve a stale read.
+    const hasSecondWay = isLeader ? this.#lacksLeader : trial.has('dataNotReady');
+    return trial.attempts < (hasSecondWay ? 2 : 1);
   }
 
   /** Whether this replica can be asked as the leader. One whose store does not answer for sure would only cost time. */

@@ -45,13 +45,21 @@ export function bytesAfterRefusal(valueBytes: number, items: number, limitBytes:
 /** The fields that values come in, over all reads. */
 interface ValuesInAnswer {
   readonly value?: Uint8Array | undefined;
+  readonly values?: readonly Uint8Array[] | undefined;
   readonly pairs?: readonly { readonly value: Uint8Array }[] | undefined;
   readonly kvs?: readonly { readonly value: Uint8Array }[] | undefined;
 }
 
 /** `Region.valueBytes` after this answer. */
 export function learntFrom(answer: object, valueBytes: number): number {
-  const { value, pairs: found, kvs } = answer as ValuesInAnswer;
+  const { value, values, pairs: found, kvs } = answer as ValuesInAnswer;
+  if (values !== undefined) {
+    return learntBytes(
+      valueBytes,
+      values.length,
+      values.reduce((sum, one) => sum + one.length, 0),
+    );
+  }
   const pairs = found ?? kvs;
   if (pairs === undefined) {
     return value === undefined || value.length === 0 ? valueBytes : learntBytes(valueBytes, 1, value.length);

@@ -18,6 +18,11 @@ export class AskedValues {
     this.#allAtOnce = allAtOnce;
   }
 
+  /** For a request that cannot ask for less, after its response was too large for the shared connection. */
+  static indivisible(): AskedValues {
+    return new AskedValues(0, true);
+  }
+
   get count(): number {
     return this.#count;
   }

@@ -20,6 +20,12 @@ export function serverError(command: string, error: RpcError): ServerError {
   return new ServerError({ message, command, address }, { cause: error });
 }
 
+/** For a response that exceeds the receive limit and cannot be requested in smaller parts. */
+export function tooLargeError(command: string, error: RpcError): ServerError {
+  const message = `the response is too large; request less data or raise channel.maxReceiveBytes (${error.message})`;
+  return new ServerError({ message, command, address: error.address }, { cause: error });
+}
+
 /** A store's words may quote keys. */
 export function redacted(failure: unknown, mode: RedactMode): unknown {
   if (mode === 'off' || !(failure instanceof ServerError)) return failure;

@@ -15,6 +15,7 @@ import { countInRegion, sendKeyBatches } from '../request/key-batches.js';
 import { twoPhase } from './commit-mode.js';
 import { passForeignLocks } from './foreign-locks.js';
 import type { CommitLife } from './commit-life.js';
+import { rulesOutCommit } from './final-rejection.js';
 import { lockTtlMs } from './lock-ttl.js';
 import type { MutationPlan } from './mutation-plan.js';
 import { leavesLock } from './mutation-plan.js';
@@ -166,11 +167,9 @@ export class Prewrite {
 
   #read(response: kvrpcpb.PrewriteResponse, mode: CommitMode, batch: Batch): readonly kvrpcpb.LockInfo[] {
     if (response.errors.length > 0) {
-      // What a store refuses for another reason than a lock it refuses for ever, in whatever order attempts arrive.
-      batch.isRefused = true;
-      const locks = locksInPrewrite(response, this.#components.settings.redactKeys);
-      batch.isRefused = false;
-      return locks;
+      const mutations = chosen(this.#plan.mutations, batch.indexes);
+      batch.isRefused = response.errors.some((error) => rulesOutCommit(error, mutations));
+      return locksInPrewrite(response, this.#components.settings.redactKeys);
     }
     if (mode.kind === '2pc') return noLocks;
     const commitTs = mode.kind === '1pc' ? response.onePcCommitTs : response.minCommitTs;
@@ -229,7 +228,7 @@ export class Prewrite {
 /** Mutations on their way in one request. */
 interface Batch {
   readonly indexes: readonly number[];
-  /** A store has refused them for good. */
+  /** No attempt has written them, and none will: see `rulesOutCommit`. */
   isRefused: boolean;
 }
 

@@ -32,6 +32,7 @@ export async function lockKeys(
       bytes: (at) => targets[indexes[at] ?? 0]?.key.length ?? 0,
       budget: backoffBudgets.pessimisticLock,
       limits,
+      readsValues: attempt.wish.returnValues,
       send: async (part, where) => {
         const mine = part.flatMap((at) => indexes[at] ?? []);
         const its = mine.flatMap((index) => targets[index] ?? []);

@@ -11,6 +11,8 @@ type Region = Parameters<RegionRequester['sendToRegion']>[2]['region'];
 export interface BatchTarget extends CallLimits {
   readonly region: Region;
   readonly backoffer: () => Backoffer;
+  /** `SendOptions.items`, for a job that reads values. */
+  readonly items?: number | undefined;
 }
 
 /** Keys in ascending order that are sent in batches by region. */
@@ -22,6 +24,8 @@ export interface KeyBatchJob {
   readonly limits: CallLimits;
   /** A batch that fails ends no other. @default false */
   readonly independent?: boolean | undefined;
+  /** Responses hold a value for each key: a batch whose response is too large is split. @default false */
+  readonly readsValues?: boolean | undefined;
   /** Sends one batch; `regroup` makes its keys be located again. */
   readonly send: (indexes: readonly number[], target: BatchTarget) => Promise<unknown>;
 }
@@ -37,7 +41,14 @@ export async function sendKeyBatches(components: RequestComponents, job: KeyBatc
     const indexes: number[] = [];
     for (let index = 0; index < count; index += 1) indexes.push(index);
     const { deadline, signal } = limits;
-    const target: BatchTarget = { region, deadline, signal, backoffer: lazyBackoffer(components, budget, limits) };
+    const items = job.readsValues === true ? count : undefined;
+    const target: BatchTarget = {
+      region,
+      deadline,
+      signal,
+      items,
+      backoffer: lazyBackoffer(components, budget, limits),
+    };
     if ((await send(indexes, target)) !== regroup) return;
   }
   await requester.sendShards({
@@ -50,6 +61,7 @@ export async function sendKeyBatches(components: RequestComponents, job: KeyBatc
     deadline: limits.deadline,
     signal: limits.signal,
     independent: job.independent,
+    readsValues: job.readsValues,
     newBackoffer: (signal) => newBackoffer(components, budget, { deadline: limits.deadline, signal }),
     send,
   });
