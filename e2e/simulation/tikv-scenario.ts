@@ -44,5 +44,5 @@ function assertNoViolations(cluster: EmbeddedCluster): void {
   const lines = violations
     .slice(0, maxShownViolations)
     .map(({ kind, storeId, command, message }) => `${kind}: ${command} at store ${storeId}: ${message}`);
-  throw new BrokenHistory([`stores received ${violations.length} unsafe requests`, ...lines].join('\n'));
+  throw new BrokenHistory([`violated: stores received ${violations.length} unsafe requests`, ...lines].join('\n'));
 }

@@ -1,4 +1,6 @@
+import { composeTimestamp, extractPhysical } from '@tikv-client/codec';
 import { commands, kvrpcpb } from '@tikv-client/kvproto';
+import type { Clock } from '@tikv-client/runtime';
 import type { RpcCall, RpcInterceptor } from 'tikv-client';
 
 const skip = kvrpcpb.PrewriteRequest_PessimisticAction.SKIP_PESSIMISTIC_CHECK;
@@ -54,11 +56,48 @@ function forgetFairLocks(): RpcInterceptor {
   };
 }
 
+/** Before a stale read, the client reads at "now" as its local clock extrapolates it, which overtakes PD between two of PD's steps. */
+function readAtLocalTime(clock: Clock): RpcInterceptor {
+  let newest = { timestamp: 0n, seenAt: 0 };
+  return {
+    name: 'bug',
+    async intercept(call, next) {
+      const request = call.request as { readonly version?: bigint; readonly context: kvrpcpb.Context };
+      const { version = 0n, context } = request;
+      if (version > newest.timestamp) newest = { timestamp: version, seenAt: clock.monotonic() };
+      if (context.staleRead) {
+        const nowMs = Math.floor(extractPhysical(newest.timestamp) + clock.monotonic() - newest.seenAt);
+        const replicaRead = { ...context, staleRead: false, replicaRead: true };
+        await next({ ...call, request: { ...request, context: replicaRead, version: composeTimestamp(nowMs, 0) } });
+      }
+      return next(call);
+    },
+  };
+}
+
+/** After a fair lock's conflict, the next lock request carries the conflict's timestamp, which a store computed and PD may not have issued. */
+function reuseConflictTimestamp(): RpcInterceptor {
+  return {
+    name: 'bug',
+    async intercept(call, next) {
+      const response = await next(call);
+      if (call.command.name !== commands.KvPessimisticLock.name) return response;
+      const [result] = (response as kvrpcpb.PessimisticLockResponse).results;
+      if (result?.type !== lockedWithConflict) return response;
+      const request = call.request as kvrpcpb.PessimisticLockRequest;
+      await next({ ...call, request: { ...request, forUpdateTs: result.lockedWithConflictTs, checkExistence: true } });
+      return response;
+    },
+  };
+}
+
 /**
  * Bugs of clients that were put in on purpose, between them and their stores, made anew for every client: the simulation has to find
  * each.
  */
-export const clientBugs: Readonly<Record<string, () => RpcInterceptor>> = {
+export const clientBugs: Readonly<Record<string, (clock: Clock) => RpcInterceptor>> = {
+  'read-at-local-time': readAtLocalTime,
+  'conflict-timestamp-reused': reuseConflictTimestamp,
   'fair-lock-forgotten-on-retry': forgetFairLocks,
   /** Async and one-phase commits do not ask for the timestamp that keeps them after whoever has ended before. */
   'commit-timestamp-not-asked-for': () => ({

@@ -205,7 +205,7 @@ class TxnRun {
   ): Promise<TikvClient> {
     const { random } = this.#world;
     const ways = random.fork(`${name}.${started}.ways`);
-    const bug = clientBugs[this.#options.bug ?? '']?.();
+    const bug = clientBugs[this.#options.bug ?? '']?.(clock);
     return createTikvClient(
       {
         pd: cluster.pdEndpoints,
