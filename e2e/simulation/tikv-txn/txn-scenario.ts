@@ -1,5 +1,4 @@
 import { TransactionRecorder } from '@tikv-client/checkers';
-import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { Random } from '@tikv-client/runtime';
 import { mostClockDrift } from '@tikv-client/simulator';
@@ -17,6 +16,8 @@ import { clientName } from '../faults/simulated-fault.js';
 import { TsoRewind } from '../faults/tso-rewind.js';
 import type { ScenarioOptions } from '../scenario-options.js';
 import { bugOf } from '../seeded-bugs.js';
+import { tikvScenario } from '../tikv-scenario.js';
+import type { StartCluster } from '../tikv-scenario.js';
 import { traceAttempts } from '../trace-attempts.js';
 import { clientBugs } from './client-bugs.js';
 import { ClientHost } from './client-host.js';
@@ -41,6 +42,7 @@ const longestLifeMs = 4000;
 const sessionsPerClient = 3;
 const callsPerSession = 49;
 const callsPerPipelinedSession = 24;
+const versionsWithoutPipelining: readonly (string | undefined)[] = ['6.5', '7.1', '7.5'];
 const shortCommitSessions = 2;
 const callsPerShortCommitSession = 33;
 const stores = 3;
@@ -97,7 +99,7 @@ const methods = [
  * outlives its deadline; and when locks cannot be got rid of.
  */
 export function txnScenario(options: ScenarioOptions = {}): Scenario {
-  return { name: 'txn', limitMs: 600_000, run: (world) => new TxnRun(world, options).run() };
+  return tikvScenario('txn', options, (world, startCluster) => new TxnRun(world, options).run(startCluster));
 }
 
 class TxnRun {
@@ -117,7 +119,7 @@ class TxnRun {
     this.#rewind = new TsoRewind(world.network);
   }
 
-  async run(): Promise<void> {
+  async run(startCluster: StartCluster): Promise<void> {
     const { clock, random } = this.#world;
     const { totals } = this.#options;
     const listener = new DuplicatingListener(this.#rewind, {
@@ -129,7 +131,7 @@ class TxnRun {
         totals?.count('duplicatedRequests');
       },
     });
-    const cluster = await createEmbeddedCluster(
+    const cluster = await startCluster(
       { pds, stores, regions: 1, replicationDelay: { minMs: 0.2, maxMs: 3 }, heartbeatMs: 1000 },
       {
         clock,
@@ -250,7 +252,9 @@ class TxnRun {
       ...Array.from({ length: sessionsPerClient }, (_, at) =>
         runTxnSession(this.#sessionParts(host, `c${index}s${at}`), callsPerSession),
       ),
-      runPipelinedSession(this.#sessionParts(host, `pipelined${index}`), callsPerPipelinedSession),
+      ...(versionsWithoutPipelining.includes(this.#options.tikvVersion)
+        ? []
+        : [runPipelinedSession(this.#sessionParts(host, `pipelined${index}`), callsPerPipelinedSession)]),
     ];
   }
 
