@@ -101,6 +101,11 @@ describe('safe points', () => {
     expect(await update('backup', 0n, 0n)).toEqual(['gc_worker', 30n]);
   });
 
+  test('a released PD lists no keyspace whose safe point was never set', async () => {
+    const { call } = await pdOf('8.5');
+    expect((await call(pdMethods.GetAllGCSafePointV2, { header })).gcSafePoints).toEqual([]);
+  });
+
   test('only the keyspace service reports an unknown keyspace as ENTRY_NOT_FOUND', async () => {
     const { call } = await pdOf('main');
     const keyspaceScope = { keyspace: { $case: 'keyspaceId', keyspaceId: 77 } } as const;

@@ -212,6 +212,8 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
         gcSafePoints: gc
           .states()
           .filter((one) => one.keyspaceId !== nullKeyspaceId)
+          // Releases list only the safe points that have been set.
+          .filter((one) => release.hasGcStates || one.gcSafePoint > 0n)
           .map((one) => ({
             keyspace: { $case: 'keyspaceId' as const, keyspaceId: one.keyspaceId },
             gcSafePoint: one.gcSafePoint,

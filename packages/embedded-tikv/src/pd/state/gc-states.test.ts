@@ -76,12 +76,12 @@ describe('GcStates', () => {
     gc.setBarrier(1, 'backup', 30n, 10n, nowMs);
     const points = () => [gc.gcSafePoints().common, gc.gcSafePoints().keyspaces.get(1)];
     gc.collectBelow(50n, nowMs);
-    expect(points()).toEqual([50n, 30n]);
-    gc.collectBelow(40n, nowMs);
-    expect(points()).toEqual([50n, 30n]);
+    expect(points()).toEqual([30n, 30n]);
+    gc.collectBelow(20n, nowMs);
+    expect(points()).toEqual([30n, 30n]);
     gc.deleteBarrier(1, 'backup');
     gc.collectBelow(40n, nowMs);
-    expect(points()).toEqual([50n, 40n]);
+    expect(points()).toEqual([40n, 40n]);
   });
 
   test('a barrier ends with its time, for good', () => {

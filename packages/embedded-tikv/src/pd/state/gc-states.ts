@@ -181,14 +181,23 @@ export class GcStates {
     return { before, after: target };
   }
 
-  /** Moves both safe points of the unified GC, and of each keyspace that has its own, up to `target` where barriers allow it. */
+  /**
+   * Moves both safe points of each keyspace that has its own GC, and then of the unified GC, up to `target` where barriers
+   * allow it. Stores apply the unified safe point to every keyspace, so it stays behind the keyspace that lags most.
+   */
   collectBelow(target: bigint, now: number): void {
     const own = this.#keyspaces.list(0, 0).filter(({ id }) => this.isKeyspaceLevel(id));
-    for (const id of [nullKeyspaceId, ...own.map((keyspace) => keyspace.id)]) {
+    const collect = (id: number, limit: bigint): bigint => {
       const { txnSafePoint, gcSafePoint } = this.#scope(id);
-      const reached = target > txnSafePoint ? this.advanceTxnSafePoint(id, target, now).after : txnSafePoint;
+      const reached = limit > txnSafePoint ? this.advanceTxnSafePoint(id, limit, now).after : txnSafePoint;
       if (reached > gcSafePoint) this.advanceGcSafePoint(id, reached);
-    }
+      return reached;
+    };
+    const points = own.map(({ id }) => collect(id, target));
+    collect(
+      nullKeyspaceId,
+      points.reduce((least, point) => (point < least ? point : least), target),
+    );
   }
 
   /**
