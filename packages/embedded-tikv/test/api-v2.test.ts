@@ -234,7 +234,7 @@ describe('borders of regions', () => {
       const evenly = [0x40, 0x80, 0xc0].map((first) =>
         Buffer.from(encodeBytes(Uint8Array.of(first, 0))).toString('hex'),
       );
-      const ofKeyspace0 = ['72000000', '72000001', '78000000', '78000001'].map((prefix) => `${prefix}00000000fb`);
+      const ofKeyspace0 = ['78000000', '78000001'].map((prefix) => `${prefix}00000000fb`);
       expect(borders).toEqual(['', ...evenly, ...(version === 2 ? ofKeyspace0 : [])].sort());
       await cluster.close();
     }
@@ -247,16 +247,25 @@ describe('borders of regions', () => {
     const reply = await cluster.run(cluster.network.http(cluster.cluster.pdEndpoints[0] ?? '', request));
     expect(reply).toMatchObject({ status: 200 });
     const borders = cluster.cluster.regions().map(({ startKey }) => Buffer.from(startKey).toString('hex'));
-    for (const prefix of ['72000001', '72000002', '78000001', '78000002']) {
-      expect(borders).toContain(`${prefix}00000000fb`);
-    }
-    expect(borders).toHaveLength(1 + 6);
+    expect(borders).toEqual(['', ...['78000000', '78000001', '78000002'].map((prefix) => `${prefix}00000000fb`)]);
+    await cluster.close();
+  });
+
+  test.each([
+    ['6.5', ''],
+    ['7.1', 'rrxx'],
+    ['8.5', 'rrxx'],
+    ['main', 'xx'],
+  ] as const)('PD %s splits the default keyspace at the modes "%s"', async (version, modes) => {
+    const cluster = await SimCluster.start({ apiVersion: 2, version });
+    const firstBytes = cluster.cluster.regions().map(({ startKey }) => startKey.subarray(0, 1));
+    expect(Buffer.concat(firstBytes).toString()).toBe(modes);
     await cluster.close();
   });
 
   test('SplitRegion: raw and transactional keys alike are encoded under v2', async () => {
     for (const isRawKv of [true, false]) {
-      const cluster = await SimCluster.start({ apiVersion: 2 });
+      const cluster = await SimCluster.start({ apiVersion: 2, version: '8.5' });
       const splitKey = isRawKv ? v2('m') : utf8('x\0\0\0m');
       const context = cluster.context(isRawKv ? inKeyspace0 : 'x\0\0\0a', undefined, { apiVersion });
       const asked = { context, splitKeys: [splitKey], isRawKv };
@@ -275,8 +284,8 @@ describe('borders of regions', () => {
     const pairs = Array.from({ length: 10 }, (_, i) => ({ key: v2(`key-${i}`), value: utf8('v') }));
     await ask(commands.RawBatchPut, { pairs }, cluster);
     await cluster.clock.advance(10);
-    const regions = cluster.cluster.regions().slice(1, 3);
-    expect(cluster.cluster.regions()).toHaveLength(6);
+    const regions = cluster.cluster.regions().slice(0, 2);
+    expect(cluster.cluster.regions()).toHaveLength(4);
     expect(Buffer.from(regions[1]?.startKey ?? [])).toEqual(Buffer.from(encodeBytes(v2('key-5'))));
     const outside = await ask(commands.RawGet, { key: v2('key-1') }, cluster, {
       regionId: regions[1]?.id ?? 0n,

@@ -106,7 +106,7 @@ export class EmbeddedCluster implements ClusterOperator {
     const layout = initialLayout(
       resolved.stores,
       resolved.regions,
-      resolved.apiVersion === 2 ? keyspaceBorders(defaultKeyspaceId) : [],
+      resolved.apiVersion === 2 ? keyspaceBorders(defaultKeyspaceId, resolved.release) : [],
     );
     const clusterId = resolved.clusterId ?? drawClusterId(random);
     // What needs the cluster is only called once it is there.
@@ -143,6 +143,7 @@ export class EmbeddedCluster implements ClusterOperator {
       {
         clusterId,
         release: resolved.release,
+        splitReportDelayMs: resolved.splitReportDelayMs,
         pds: resolved.pds,
         addresses: pdAddresses(resolved),
         firstFreeId: layout.firstFreeId,
@@ -205,7 +206,7 @@ export class EmbeddedCluster implements ClusterOperator {
   splitRegion(
     at: Uint8Array | string | { readonly regionId: bigint; readonly keys: readonly Uint8Array[] },
   ): Promise<bigint[]> {
-    return this.#splits.splitRegion(at);
+    return this.#splits.splitRegion(at).finally(() => this.#pd.applyDelayedReports?.());
   }
 
   /** As PD's SplitRegions: names the regions that now begin with the keys. Keys that were borders before do not count as done. */
@@ -213,7 +214,7 @@ export class EmbeddedCluster implements ClusterOperator {
     keys: readonly Uint8Array[],
     options: { readonly deadline: number },
   ): Promise<{ regionIds: bigint[]; finishedPercentage: number }> {
-    return this.#splits.splitRegions(keys, options);
+    return this.#splits.splitRegions(keys, options).finally(() => this.#pd.applyDelayedReports?.());
   }
 
   /** Makes a region a part of its neighbour, with all its keys; the neighbour keeps its id. Rejects when they do not touch. */

@@ -88,7 +88,8 @@ function create(call: HttpCall) {
     const { keyspaces } = call.state;
     let created: KeyspaceRecord | undefined;
     const response = answer(() => (created = keyspaces.create(name ?? '', filled, call.state.unixSeconds())));
-    if (created !== undefined && call.state.apiVersion === 2) await call.splitAt(keyspaceBorders(created.id));
+    if (created !== undefined && call.state.apiVersion === 2)
+      await call.splitAt(keyspaceBorders(created.id, call.state.release));
     return response;
   });
 }

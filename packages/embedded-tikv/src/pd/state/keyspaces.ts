@@ -1,5 +1,4 @@
 import { encodeBytes, keyspaceEnd, keyspacePrefix } from '@tikv-client/codec';
-import { releases } from '../../version/release.js';
 import type { Release } from '../../version/release.js';
 import { PdStateError } from './pd-error.js';
 
@@ -34,7 +33,7 @@ function keyspaceNotFound(): PdStateError {
 }
 
 /** The encoded keys at which PD splits regions for a keyspace. */
-export function keyspaceBorders(id: number, release: Release = releases['8.5']): Uint8Array[] {
+export function keyspaceBorders(id: number, release: Release): Uint8Array[] {
   return release.keyspaceSplits.flatMap((mode) => {
     const prefix = keyspacePrefix(mode, id);
     return [encodeBytes(prefix), encodeBytes(keyspaceEnd(prefix))];
