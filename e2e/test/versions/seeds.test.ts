@@ -1,0 +1,34 @@
+import { tikvVersions } from '@tikv-client/embedded-tikv';
+import { describeSeed, runSeed } from '@tikv-client/simulator';
+import { describe, expect, test } from 'vitest';
+import { replayCommand } from '../../simulation/replay.js';
+import { scenarios } from '../../simulation/scenarios.js';
+import { Totals } from '../../simulation/totals.js';
+import { blockTimeoutMs, testedSeeds } from '../simulation/run-block.js';
+
+/** The other simulation tests run on main. */
+const released = tikvVersions.filter((version) => version !== 'main');
+
+describe.each(released)('simulation on TiKV %s', (tikvVersion) => {
+  test.each([
+    { name: 'txn', count: 3, work: 'committed' },
+    { name: 'raw', count: 2, work: 'attempts' },
+  ] as const)(
+    '$count seeds of $name hold their invariants',
+    async ({ name, count, work }) => {
+      const totals = new Totals();
+      const scenario = scenarios[name].make({ tikvVersion, totals });
+      const replay = replayCommand(name, undefined, tikvVersion);
+      // Seeds that no other test runs.
+      const from = testedSeeds + released.indexOf(tikvVersion) * count;
+      const failures: string[] = [];
+      for (let seed = from; seed < from + count; seed += 1) {
+        const result = await runSeed(seed, scenario, { replay });
+        if (!result.ok) failures.push(describeSeed(result));
+      }
+      expect(failures).toEqual([]);
+      expect(totals.get(work)).toBeGreaterThan(0);
+    },
+    blockTimeoutMs,
+  );
+});
