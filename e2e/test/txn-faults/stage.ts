@@ -49,6 +49,9 @@ export class Stage {
     };
     const stage = new Stage(sim, await connect('actor', [fault]), await connect('rival', []));
     await sim.run(put(stage.rival, Object.fromEntries(keys.map((key) => [key, 'old']))));
+    // That commit's timestamp can equal PD's next one. A transaction that starts at it must abort if a store loses its
+    // in-memory locks, so use that timestamp up.
+    await sim.run(stage.rival.pd.getTimestamp());
     return stage;
   }
 
