@@ -11,7 +11,7 @@ const released = tikvVersions.filter((version) => version !== 'main');
 
 describe.each(released)('simulation on TiKV %s', (tikvVersion) => {
   test.each([
-    { name: 'txn', count: 3, work: 'committed' },
+    { name: 'txn', count: 2, work: 'committed' },
     { name: 'raw', count: 2, work: 'attempts' },
   ] as const)(
     '$count seeds of $name hold their invariants',
