@@ -50,6 +50,12 @@ export interface Release {
   readonly hasResourceControl: boolean;
   /** PD reports a missing resource group with an error code. Otherwise the text is "resource group not found". */
   readonly hasResourceGroupErrorCodes: boolean;
+  /** Each keyspace has its own resource groups. Otherwise PD ignores the keyspace of a request. */
+  readonly hasKeyspaceResourceGroups: boolean;
+  /** A burst limit of -2 lets a group exceed its rate moderately. Otherwise every negative limit means unlimited. */
+  readonly hasModeratedBursts: boolean;
+  /** Unit costs include a price per batch. */
+  readonly hasBatchUnitCosts: boolean;
   /** PD serves GC states: `GetGCState`, the transaction safe point and GC barriers. */
   readonly hasGcStates: boolean;
   /** PD serves the safe points of keyspaces (`UpdateGCSafePointV2` and the related RPCs). */
@@ -99,6 +105,9 @@ const v6_5: Release = {
   onInvalidMaxTs: 'none',
   hasResourceControl: false,
   hasResourceGroupErrorCodes: false,
+  hasKeyspaceResourceGroups: false,
+  hasModeratedBursts: false,
+  hasBatchUnitCosts: false,
   hasGcStates: false,
   hasKeyspaceSafePoints: false,
   hasGetClusterInfo: false,
@@ -133,6 +142,7 @@ const v7_5: Release = {
   ...v7_1,
   name: '7.5',
   version: '7.5.7',
+  hasBatchUnitCosts: true,
   hasTxnStatusCache: true,
   hasKeyspaceSafePoints: true,
   hasGetMinTs: true,
@@ -180,6 +190,8 @@ const main: Release = {
   reportsRuV2: true,
   onInvalidMaxTs: 'panic',
   hasResourceGroupErrorCodes: true,
+  hasKeyspaceResourceGroups: true,
+  hasModeratedBursts: true,
   hasGcStates: true,
   hasLoadKeyspaceById: true,
   keyspaceSplits: ['txn'],

@@ -2,7 +2,7 @@ import { resourceManagerMethods } from '@tikv-client/kvproto';
 import type { Method } from '@tikv-client/kvproto';
 import { StatusCode, StatusError, decodeRequest } from '@tikv-client/transport';
 import type { Handlers, UnaryHandler } from '@tikv-client/transport';
-import { ResourceGroupError, keyspaceOf, notThere } from '../state/resource-groups.js';
+import { ResourceGroupError, keyspaceOf } from '../state/resource-groups.js';
 import { notLeader, servedByLeader } from './admission.js';
 import type { MemberContext } from './member-context.js';
 import { failStream } from './stream-method.js';
@@ -33,11 +33,10 @@ export function resourceManagerHandlers(context: MemberContext): Handlers {
         error: undefined,
         groups: resourceGroups.list(keyspaceOf(keyspaceId)),
       })),
-      [methods.GetResourceGroup.path]: method(methods.GetResourceGroup, ({ keyspaceId, resourceGroupName }) => {
-        const group = resourceGroups.get(keyspaceOf(keyspaceId), resourceGroupName);
-        if (group === undefined) throw notThere(resourceGroupName);
-        return { error: undefined, group };
-      }),
+      [methods.GetResourceGroup.path]: method(methods.GetResourceGroup, ({ keyspaceId, resourceGroupName }) => ({
+        error: undefined,
+        group: resourceGroups.demand(keyspaceOf(keyspaceId), resourceGroupName),
+      })),
       [methods.AddResourceGroup.path]: method(methods.AddResourceGroup, ({ group }) => {
         if (group !== undefined) resourceGroups.add(group);
         return done;

@@ -45,7 +45,7 @@ export class PdState {
   readonly gc: GcStates;
   readonly legacySafePoints: LegacySafePoints;
   readonly meta = new MetaKv();
-  readonly resourceGroups = new ResourceGroups(this.meta);
+  readonly resourceGroups: ResourceGroups;
   /** By name, in milliseconds since the Unix epoch. */
   readonly checkersPausedUntil = new Map<string, number>();
   /** Set by clients, 0 before. Never decreases, never beyond the oracle. */
@@ -57,6 +57,7 @@ export class PdState {
 
   constructor(options: PdStateOptions) {
     this.release = options.release;
+    this.resourceGroups = new ResourceGroups(this.meta, options.release);
     this.clusterId = options.clusterId;
     this.apiVersion = options.apiVersion;
     this.maxReplicas = options.maxReplicas;

@@ -1,5 +1,6 @@
 import { resource_manager } from '@tikv-client/kvproto';
 import { describe, expect, test } from 'vitest';
+import { releases } from '../../version/release.js';
 import { MetaKv } from './meta-kv.js';
 import { ResourceGroups, nullKeyspaceId } from './resource-groups.js';
 import { TokenSlots } from './token-slots.js';
@@ -31,7 +32,7 @@ describe('ResourceGroups', () => {
     meta.watch(Buffer.from('resource_group/settings'), Buffer.from('resource_group/settingt'), 0n, (events) => {
       for (const { type, kv } of events) seen.push(`${type} ${Buffer.from(kv.key).toString()}`);
     });
-    const groups = new ResourceGroups(meta);
+    const groups = new ResourceGroups(meta, releases.main);
     groups.add(group('web', 100n));
     groups.add(group('web', 7n, { keyspaceId: { keyspace: { $case: 'value', value: 3 } } }));
     expect(groups.list(nullKeyspaceId).map(({ name }) => name)).toEqual(['default', 'web']);
@@ -50,8 +51,35 @@ describe('ResourceGroups', () => {
     expect(() => groups.add(group('x', 1n, { priority: 17 }))).toThrow('please check the group priority');
   });
 
+  test('main knows a keyspace only once it has a group; releases have plain errors and no keyspaces', () => {
+    const inKeyspace = group('web', 1n, { keyspaceId: { keyspace: { $case: 'value', value: 3 } } });
+    const main = new ResourceGroups(new MetaKv(), releases.main);
+    for (const call of [() => main.modify(inKeyspace), () => main.demand(3, 'web'), () => main.delete(3, 'web')]) {
+      expect(call).toThrow('ErrKeyspaceNotExists');
+    }
+    main.list(3);
+    expect(() => main.demand(3, 'web')).toThrow('ErrGroupNotExists');
+    const released = new ResourceGroups(new MetaKv(), releases['8.5']);
+    expect(() => released.demand(3, 'web')).toThrow(/^resource group not found$/);
+    expect(() => released.modify(inKeyspace)).toThrow('ErrGroupNotExists');
+    expect(() => released.delete(3, 'web')).not.toThrow();
+    released.add(inKeyspace);
+    expect(released.demand(nullKeyspaceId, 'web').keyspaceId).toBeUndefined();
+  });
+
+  test('releases treat a moderated burst as unlimited', () => {
+    const moderated = group('web', 1n, { rUSettings: { rU: { settings: { fillRate: 1n, burstLimit: -2n } } } });
+    const limits = [releases['8.5'], releases.main].map((release) => {
+      const groups = new ResourceGroups(new MetaKv(), release);
+      groups.add(moderated);
+      const granted = groups.acquire(asking('web', 1e6), { id: 1n, periodMs }, 0)?.grantedRUTokens[0];
+      return granted?.grantedTokens?.tokens === 1e6 ? 'unlimited' : 'limited';
+    });
+    expect(limits).toEqual(['unlimited', 'limited']);
+  });
+
   test('what was used is added up; background work is counted and granted nothing', () => {
-    const groups = new ResourceGroups(new MetaKv());
+    const groups = new ResourceGroups(new MetaKv(), releases.main);
     const client = { id: 1n, periodMs };
     const consumptionSinceLastRequest = resource_manager.Consumption.fromPartial({
       rRU: 2,

@@ -1,4 +1,5 @@
 import { resource_manager } from '@tikv-client/kvproto';
+import type { Release } from '../../version/release.js';
 import type { MetaKv } from './meta-kv.js';
 import { TokenSlots } from './token-slots.js';
 
@@ -12,6 +13,7 @@ const defaultGroupName = 'default';
 const unlimited = 2_147_483_647n;
 const highestPriority = 16;
 const longestName = 32;
+const controllerConfigPath = 'resource_group/controller';
 
 interface Group {
   settings: resource_manager.ResourceGroup;
@@ -25,14 +27,19 @@ const noLimits: resource_manager.TokenLimitSettings = { fillRate: unlimited, bur
 export class ResourceGroups {
   readonly #meta: MetaKv;
   readonly #groups = new Map<string, Group>();
+  readonly #release: Release;
 
-  constructor(meta: MetaKv) {
+  constructor(meta: MetaKv, release: Release) {
     this.#meta = meta;
+    this.#release = release;
+    if (!release.hasResourceControl) return;
+    meta.put(Buffer.from(controllerConfigPath), Buffer.from(JSON.stringify({ 'request-unit': unitCosts(release) })));
+    this.#find(nullKeyspaceId, defaultGroupName);
   }
 
   list(keyspaceId: number): resource_manager.ResourceGroup[] {
     this.#find(keyspaceId, defaultGroupName);
-    const prefix = pathOf(keyspaceId, '');
+    const prefix = this.#pathOf(keyspaceId, '');
     return [...this.#groups]
       .filter(([path]) => path.startsWith(prefix))
       .map(([, group]) => shown(group))
@@ -44,13 +51,22 @@ export class ResourceGroups {
     return group === undefined ? undefined : shown(group);
   }
 
+  /** As `get`, but throws PD's error if the group does not exist. */
+  demand(keyspaceId: number, name: string): resource_manager.ResourceGroup {
+    if (!this.#release.hasResourceGroupErrorCodes && this.#find(keyspaceId, name) === undefined) {
+      throw new ResourceGroupError('resource group not found');
+    }
+    return shown(this.#demand(keyspaceId, name));
+  }
+
   /** Takes the place of one that is there already. */
   add(settings: resource_manager.ResourceGroup): void {
     check(settings);
-    const { name, rUSettings } = settings;
-    this.#put(keyspaceOf(settings.keyspaceId), name, {
-      settings,
-      slots: new TokenSlots(rUSettings?.rU?.settings ?? noLimits),
+    const keyspaceId = keyspaceOf(settings.keyspaceId);
+    this.#find(keyspaceId, defaultGroupName);
+    this.#put(keyspaceId, settings.name, {
+      settings: this.#stored(settings),
+      slots: new TokenSlots(this.#limitsOf(settings)),
       consumption: resource_manager.Consumption.fromPartial({}),
     });
   }
@@ -62,8 +78,8 @@ export class ResourceGroups {
     if (settings.rUSettings === undefined) {
       throw new ResourceGroupError('invalid resource group settings, RU mode should set RU settings');
     }
-    group.settings = settings;
-    group.slots.configure(settings.rUSettings.rU?.settings ?? noLimits);
+    group.settings = this.#stored(settings);
+    group.slots.configure(this.#limitsOf(settings));
     this.#put(keyspaceId, settings.name, group);
   }
 
@@ -71,9 +87,11 @@ export class ResourceGroups {
     if (name === defaultGroupName) {
       throw new ResourceGroupError('[PD:resourcemanager:ErrDeleteReservedGroup]cannot delete reserved group');
     }
-    this.#demand(keyspaceId, name);
-    this.#groups.delete(pathOf(keyspaceId, name));
-    this.#meta.delete(Buffer.from(pathOf(keyspaceId, name)), new Uint8Array(0));
+    // Releases report success for a group that does not exist.
+    if (this.#release.hasResourceGroupErrorCodes) this.#demand(keyspaceId, name);
+    const path = this.#pathOf(keyspaceId, name);
+    this.#groups.delete(path);
+    this.#meta.delete(Buffer.from(path), new Uint8Array(0));
   }
 
   /** Counts what a client has used, and grants it more. Undefined: there is no such group, or it was background work. */
@@ -101,51 +119,75 @@ export class ResourceGroups {
   }
 
   #find(keyspaceId: number, name: string): Group | undefined {
-    const found = this.#groups.get(pathOf(keyspaceId, name));
+    const found = this.#groups.get(this.#pathOf(keyspaceId, name));
     if (found !== undefined || name !== defaultGroupName) return found;
-    // Every keyspace has one from the beginning.
+    // The default group of a keyspace is created on first use.
     const group: Group = {
-      settings: resource_manager.ResourceGroup.fromPartial({
-        name: defaultGroupName,
-        mode: resource_manager.GroupMode.RUMode,
-        rUSettings: { rU: { settings: noLimits } },
-        priority: highestPriority / 2,
-        keyspaceId: { keyspace: { $case: 'value', value: keyspaceId } },
-      }),
+      settings: this.#stored(
+        resource_manager.ResourceGroup.fromPartial({
+          name: defaultGroupName,
+          mode: resource_manager.GroupMode.RUMode,
+          rUSettings: { rU: { settings: noLimits } },
+          priority: highestPriority / 2,
+          keyspaceId: { keyspace: { $case: 'value', value: keyspaceId } },
+        }),
+      ),
       slots: new TokenSlots(noLimits),
       consumption: resource_manager.Consumption.fromPartial({}),
     };
-    this.#groups.set(pathOf(keyspaceId, name), group);
+    this.#groups.set(this.#pathOf(keyspaceId, name), group);
     return group;
   }
 
   #demand(keyspaceId: number, name: string): Group {
     const group = this.#find(keyspaceId, name);
-    if (group === undefined) throw notThere(name);
-    return group;
+    if (group !== undefined) return group;
+    // The resource manager knows a keyspace only once it has a group, whether or not the keyspace exists.
+    throw new ResourceGroupError(
+      this.#groups.has(this.#pathOf(keyspaceId, defaultGroupName))
+        ? `[PD:resourcemanager:ErrGroupNotExists]the ${name} resource group does not exist`
+        : `[PD:resourcemanager:ErrKeyspaceNotExists]the keyspace does not exist with id ${keyspaceId}`,
+    );
+  }
+
+  #stored(settings: resource_manager.ResourceGroup): resource_manager.ResourceGroup {
+    return this.#release.hasKeyspaceResourceGroups ? settings : { ...settings, keyspaceId: undefined };
+  }
+
+  #limitsOf({ rUSettings }: resource_manager.ResourceGroup): resource_manager.TokenLimitSettings {
+    const limits = rUSettings?.rU?.settings ?? noLimits;
+    return limits.burstLimit < 0n && !this.#release.hasModeratedBursts ? noLimits : limits;
+  }
+
+  /** Where PD keeps the settings, and clients watch them. */
+  #pathOf(keyspaceId: number, name: string): string {
+    return keyspaceId === nullKeyspaceId || !this.#release.hasKeyspaceResourceGroups
+      ? `resource_group/settings/${name}`
+      : `resource_group/keyspace/settings/${keyspaceId}/${name}`;
   }
 
   #put(keyspaceId: number, name: string, group: Group): void {
-    const path = pathOf(keyspaceId, name);
+    const path = this.#pathOf(keyspaceId, name);
     this.#groups.set(path, group);
     this.#meta.put(Buffer.from(path), resource_manager.ResourceGroup.encode(group.settings).finish());
   }
 }
 
-export function notThere(name: string): ResourceGroupError {
-  return new ResourceGroupError(`[PD:resourcemanager:ErrGroupNotExists]the ${name} resource group does not exist`);
+/** PD's default prices, by their names in its configuration. */
+function unitCosts({ hasBatchUnitCosts }: Release): Record<string, number> {
+  return {
+    'read-base-cost': hasBatchUnitCosts ? 1 / 8 : 1 / 4,
+    'read-cost-per-byte': 1 / (64 * 1024),
+    'write-base-cost': 1,
+    'write-cost-per-byte': 1 / 1024,
+    'read-cpu-ms-cost': 1 / 3,
+    ...(hasBatchUnitCosts ? { 'read-per-batch-base-cost': 1 / 2, 'write-per-batch-base-cost': 1 } : {}),
+  };
 }
 
 /** Without a keyspace: what lies in none. */
 export function keyspaceOf(id: resource_manager.KeyspaceIDValue | undefined): number {
   return id?.keyspace?.$case === 'value' ? id.keyspace.value : nullKeyspaceId;
-}
-
-/** Where PD keeps the settings, and clients watch them. */
-function pathOf(keyspaceId: number, name: string): string {
-  return keyspaceId === nullKeyspaceId
-    ? `resource_group/settings/${name}`
-    : `resource_group/keyspace/settings/${keyspaceId}/${name}`;
 }
 
 function check({ name, priority, mode }: resource_manager.ResourceGroup): void {
