@@ -181,6 +181,25 @@ describe('calls that give up while they wait for units', () => {
     expectSuccess(await on.timed(async () => client.raw.get('k')), 100);
   });
 
+  test('under sustained overload the calls that succeed use the rate of the group', async () => {
+    const { on, client } = await start();
+    const puts: Promise<unknown>[] = [];
+    const overload = async (seconds: number): Promise<void> => {
+      for (let step = 0; step < 4 * seconds; step += 1) {
+        for (let i = 0; i < 10; i += 1)
+          puts.push(on.outcome(async () => client.raw.put('k', 'x', { timeoutMs: 1000 })));
+        await on.clock.sleep(250);
+      }
+    };
+    await on.run(overload(10));
+    const before = writeUnits(client);
+    await on.run(overload(30));
+    const perSecond = (writeUnits(client) - before) / 30;
+    expect(perSecond).toBeGreaterThan(0.9 * unitsPerSecond);
+    expect(perSecond).toBeLessThan(1.1 * unitsPerSecond);
+    await on.run(Promise.all(puts));
+  });
+
   test('the waiters behind cancelled calls move up', async () => {
     const { on, client } = await start();
     const abort = new AbortController();

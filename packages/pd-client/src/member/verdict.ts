@@ -15,6 +15,20 @@ export type Verdict =
 /** Texts by which PD says, in whatever field, that another member leads. */
 const elsewhereTexts = ['not leader', 'no leader', 'is not served', 'not primary', 'mismatch callee'];
 
+/**
+ * Errors that no retry heals. PD sends them with the status UNKNOWN, like transient failures of its storage, so only the text
+ * distinguishes them. Releases up to 8.5 send many of them without an error code. The first match applies.
+ */
+const permanentErrors: readonly (readonly [RegExp, PdErrorKind])[] = [
+  [/ErrRegionNotFound|ErrEmptyRegion|^region not found$|^empty region$/, 'regionNotFound'],
+  // The resource manager reports a keyspace as missing until it has a group.
+  [/\[PD:resourcemanager:Err(Group|Keyspace)NotExists\]|^resource group not found$/, 'entryNotFound'],
+  [/\[PD:(resourcemanager:|gc:|common:ErrInvalidArgument)/, 'invalidValue'],
+  [/^invalid resource group |^only support reconfigure in same mode/, 'invalidValue'],
+  [/^service id of service safepoint cannot be empty|^TTL of gc_worker's service safe point/, 'invalidValue'],
+  [/^cannot remove service safe point of gc_worker|^don't allow update (gc|service) safe point/, 'invalidValue'],
+];
+
 /** A gRPC status that is not OK. */
 export function judgeStatus(status: Status, endpoint: string, clusterId: bigint): Verdict {
   const { code, message } = status;
@@ -22,17 +36,15 @@ export function judgeStatus(status: Status, endpoint: string, clusterId: bigint)
   if (message.includes('mismatch cluster id')) {
     return { kind: 'refuse', reason: mismatch(message, endpoint, clusterId) };
   }
+  const kind = permanentErrors.find(([pattern]) => pattern.test(message))?.[1];
+  if (kind !== undefined) return { kind: 'refuse', reason: new PdError({ kind, message, endpoint }, { trace: false }) };
   const elsewhere = judgeText(message);
   if (elsewhere !== undefined) {
     return { kind: 'elsewhere', reason: new PdError({ kind: elsewhere, message: text, endpoint }, { trace: false }) };
   }
-  if (message.includes('ErrRegionNotFound') || message.includes('ErrEmptyRegion')) {
-    const reason = new PdError({ kind: 'regionNotFound', message, endpoint }, { trace: false });
-    return { kind: 'refuse', reason };
-  }
-  // PD's own words about a resource group come with a status that says nothing.
-  if (message.includes('[PD:resourcemanager:')) {
-    return { kind: 'refuse', reason: new PdError({ kind: refusalOf(message), message, endpoint }, { trace: false }) };
+  if (code === StatusCode.RESOURCE_EXHAUSTED && /larger than max|the limit is/i.test(message)) {
+    const advice = `the message is too large: request less data or raise channel.maxReceiveBytes (${text})`;
+    return { kind: 'refuse', reason: new PdError({ kind: 'unknown', message: advice, endpoint }, { trace: false }) };
   }
   switch (code) {
     case StatusCode.UNAVAILABLE:
@@ -78,10 +90,6 @@ const kinds: Readonly<Record<number, PdErrorKind>> = {
   [pdpb.ErrorType.DATA_COMPACTED]: 'dataCompacted',
   [pdpb.ErrorType.REGIONS_NOT_CONTAIN_ALL_KEY_RANGE]: 'regionsNotContainAllKeyRange',
 };
-
-function refusalOf(message: string): PdErrorKind {
-  return message.includes('ErrGroupNotExists') ? 'entryNotFound' : 'invalidValue';
-}
 
 function judgeText(message: string): 'noLeader' | 'notLeader' | undefined {
   const lower = message.toLowerCase();

@@ -2,7 +2,7 @@ import { InvalidArgumentError, PdError } from '@tikv-client/errors';
 import { metaStorageMethods, resourceManagerMethods as methods, resource_manager } from '@tikv-client/kvproto';
 import type { Method, meta_storagepb } from '@tikv-client/kvproto';
 import { checkNames } from '../call/check-arguments.js';
-import type { PdCaller, PdFields, WithHeader } from '../call/pd-caller.js';
+import type { PdCaller, PdFields, RunningLimits, WithHeader } from '../call/pd-caller.js';
 import type {
   PdCallOptions,
   RequestUnitCosts,
@@ -46,34 +46,40 @@ export class ResourceGroupCalls implements ResourceGroups {
   }
 
   async list(scope?: ResourceGroupScope, options?: PdCallOptions): Promise<ResourceGroup[]> {
-    const { groups } = await this.#call(methods.ListResourceGroups, { keyspaceId: scopeOf(scope) }, options);
+    const fields = { keyspaceId: scopeOf(scope) };
+    const { groups } = await this.#within(options, async (limits) =>
+      this.#call(methods.ListResourceGroups, fields, limits),
+    );
     return groups.map(groupOf);
   }
 
   async get(name: string, scope?: ResourceGroupScope, options?: PdCallOptions): Promise<ResourceGroup | undefined> {
     const fields = { resourceGroupName: named(name), keyspaceId: scopeOf(scope) };
-    try {
-      const { group } = await this.#call(methods.GetResourceGroup, fields, options);
-      return group === undefined ? undefined : groupOf(group);
-    } catch (error) {
-      if (error instanceof PdError && error.kind === 'entryNotFound') return undefined;
-      throw error;
-    }
+    return this.#within(options, async (limits) => this.#find(fields, limits));
   }
 
   async put(group: ResourceGroup, scope?: ResourceGroupScope, options?: PdCallOptions): Promise<void> {
-    const message = { ...settingsOf(group), keyspaceId: scopeOf(scope) };
-    try {
-      await this.#call(methods.ModifyResourceGroup, { group: message }, options);
-    } catch (error) {
-      if (!(error instanceof PdError) || error.kind !== 'entryNotFound') throw error;
-      await this.#call(methods.AddResourceGroup, { group: message }, options);
-    }
+    const fields = { group: { ...settingsOf(group), keyspaceId: scopeOf(scope) } };
+    await this.#within(options, async (limits) => {
+      try {
+        // Adding an existing group would reset its token bucket.
+        await this.#call(methods.ModifyResourceGroup, fields, limits);
+      } catch (error) {
+        if (!isNotFound(error)) throw error;
+        await this.#call(methods.AddResourceGroup, fields, limits);
+      }
+    });
   }
 
   async remove(name: string, scope?: ResourceGroupScope, options?: PdCallOptions): Promise<void> {
     const fields = { resourceGroupName: named(name), keyspaceId: scopeOf(scope) };
-    await this.#call(methods.DeleteResourceGroup, fields, options);
+    await this.#within(options, async (limits) => {
+      // Releases up to 8.5 report success for the deletion of a missing group.
+      if ((await this.#find(fields, limits)) === undefined) {
+        throw new PdError({ kind: 'entryNotFound', message: `the ${name} resource group does not exist` });
+      }
+      await this.#call(methods.DeleteResourceGroup, fields, limits);
+    });
   }
 
   async acquireTokens(
@@ -91,7 +97,9 @@ export class ResourceGroupCalls implements ResourceGroups {
       targetRequestPeriodMs: BigInt(client.periodMs),
       clientUniqueId: client.clientId,
     };
-    const { responses } = await this.#call(methods.AcquireTokenBuckets, fields, options);
+    const { responses } = await this.#within(options, async (limits) =>
+      this.#call(methods.AcquireTokenBuckets, fields, limits),
+    );
     return responses.flatMap(({ resourceGroupName, grantedRUTokens: [granted] }) =>
       granted === undefined ? [] : [grantOf(resourceGroupName, granted)],
     );
@@ -99,20 +107,50 @@ export class ResourceGroupCalls implements ResourceGroups {
 
   async unitCosts(options?: PdCallOptions): Promise<RequestUnitCosts> {
     const method = metaStorageMethods.Get as Method<meta_storagepb.GetRequest, meta_storagepb.GetResponse & WithHeader>;
-    const { kvs } = await this.#caller.call(method, { key: new TextEncoder().encode(configPath) }, options);
+    const fields = { key: new TextEncoder().encode(configPath) };
+    const { kvs } = await this.#within(options, async (limits) => this.#caller.callWithin(method, fields, limits));
     return costsOf(kvs[0]?.value);
+  }
+
+  async #find(
+    fields: PdFields<resource_manager.GetResourceGroupRequest>,
+    limits: RunningLimits,
+  ): Promise<ResourceGroup | undefined> {
+    try {
+      const { group } = await this.#call(methods.GetResourceGroup, fields, limits);
+      return group === undefined ? undefined : groupOf(group);
+    } catch (error) {
+      if (isNotFound(error)) return undefined;
+      throw error;
+    }
+  }
+
+  /** Runs the requests of one call under one deadline, and explains the error of a PD that has no resource control. */
+  async #within<T>(options: PdCallOptions | undefined, work: (limits: RunningLimits) => Promise<T>): Promise<T> {
+    try {
+      return await this.#caller.within(options, work);
+    } catch (cause) {
+      if (!(cause instanceof PdError) || cause.kind !== 'unimplemented') throw cause;
+      const message =
+        'resource groups are not supported: upgrade to PD 7.1 or newer, or create the client without resourceControl';
+      throw new PdError({ kind: 'unimplemented', message, endpoint: cause.endpoint }, { cause });
+    }
   }
 
   /** This service has errors of its own in the place of PD's header. */
   async #call<Req, Res extends { readonly error: resource_manager.Error | undefined }>(
     method: Method<Req, Res>,
     fields: PdFields<Req>,
-    options: PdCallOptions | undefined,
+    limits: RunningLimits,
   ): Promise<Res> {
-    const answer = await this.#caller.call(method as Method<Req, Res & WithHeader>, fields, options);
+    const answer = await this.#caller.callWithin(method as Method<Req, Res & WithHeader>, fields, limits);
     if (answer.error !== undefined) throw new PdError({ kind: 'unknown', message: answer.error.message });
     return answer;
   }
+}
+
+function isNotFound(error: unknown): boolean {
+  return error instanceof PdError && error.kind === 'entryNotFound';
 }
 
 type KeyspaceValue = { keyspace: { $case: 'value'; value: number } };

@@ -1,0 +1,58 @@
+import { describe, expect, test } from 'vitest';
+import { clusterUnderTest, until } from './cluster-under-test.js';
+
+/** Unique on a cluster that tests share, and within PD's limit of 32 bytes. */
+function groupName({ prefix }: { readonly prefix: string }): string {
+  return `g${prefix.replaceAll(/[^a-z0-9]/gi, '').slice(-24)}`;
+}
+
+describe('resource groups', () => {
+  test('the first group of a keyspace can be created and used', async () => {
+    const cluster = await clusterUnderTest({ apiVersion: 'v2' });
+    const name = groupName(cluster);
+    const keyspace = await cluster.createKeyspace();
+    const client = await cluster.connect({ keyspace, resourceGroup: name, resourceControl: true });
+    const groups = client.pd.resourceGroups;
+    const scope = { keyspaceId: client.keyspace?.id };
+    expect(await groups.get(name, scope)).toBeUndefined();
+    await expect(groups.remove(name, scope)).rejects.toMatchObject({ kind: 'entryNotFound' });
+    await groups.put({ name, unitsPerSecond: 2000 }, scope);
+    expect(await groups.get(name, scope)).toMatchObject({ name, unitsPerSecond: 2000 });
+    await client.raw.put('k', 'v');
+    expect(client.debugSnapshot().resourceGroups?.[name]?.writeUnits).toBeGreaterThan(1.7);
+  });
+
+  test('a missing group is reported, and PD has unit costs', async () => {
+    const cluster = await clusterUnderTest();
+    const name = groupName(cluster);
+    const client = await cluster.connect({ resourceGroup: name, resourceControl: true });
+    await expect((await client.snapshot()).get(cluster.key('a'))).rejects.toMatchObject({ kind: 'entryNotFound' });
+    expect(await client.pd.resourceGroups.unitCosts()).toMatchObject({ read: 1 / 8, write: 1, writeByte: 1 / 1024 });
+  });
+
+  test('commits that wait for units longer than the window of 1PC succeed in one phase', async () => {
+    const cluster = await clusterUnderTest();
+    const name = groupName(cluster);
+    const other = await cluster.connect();
+    await other.pd.resourceGroups.put({ name, unitsPerSecond: 50 });
+    const client = await cluster.connect({ resourceGroup: name, resourceControl: true, timeoutMs: 50_000 });
+    let written = 0;
+    const commit = async (): Promise<string | undefined> => {
+      const txn = await client.begin();
+      txn.put(cluster.key(`row/${(written += 1)}`), 'x');
+      return (await txn.commit()).mode;
+    };
+    await commit();
+    const state = { done: false };
+    const count = Math.ceil(250 / (client.debugSnapshot().resourceGroups?.[name]?.writeUnits ?? 1));
+    const commits = Promise.all(Array.from({ length: count }, commit)).finally(() => (state.done = true));
+    // Reads keep the store's `max_ts` current.
+    const reads = until('the commits are done', async () => {
+      await (await other.snapshot()).get(cluster.key('elsewhere'));
+      return state.done;
+    });
+    const [modes] = await Promise.all([commits, reads]);
+    expect(new Set(modes)).toEqual(new Set(['1pc']));
+    expect(client.debugSnapshot().resourceGroups?.[name]?.waitedMs).toBeGreaterThan(count * 1000);
+  });
+});
