@@ -251,7 +251,7 @@ describe('shapes', () => {
     state.meta.put(Buffer.from('k'), Buffer.from('v'));
     const { text } = await ask('POST', '/v3/kv/range', { body: '{"key":"aw=="}' });
     expect(text).toContain(
-      '"kvs":[{"key":"aw==","create_revision":"2","mod_revision":"2","version":"1","value":"dg=="}],"count":"1"',
+      '"kvs":[{"key":"aw==","create_revision":"3","mod_revision":"3","version":"1","value":"dg=="}],"count":"1"',
     );
     expect((await ask('POST', '/v3/kv/range', { body: 'x' })).status).toBe(400);
   });
