@@ -52,5 +52,5 @@ function sitePathOf(path: string): string {
 
 function listingOf(path: string, source: string): string {
   const fence = '`'.repeat(5);
-  return `---\nsearch: false\n---\n\n# ${path}\n\n${fence}${extname(path).slice(1)}\n${source}\n${fence}\n`;
+  return `---\nsearch: false\n---\n\n# ${path}\n\n${fence}${extname(path).replace(/^\.[cm]?(?=[jt]s$)|^\./, '')}\n${source}\n${fence}\n`;
 }

@@ -67,7 +67,6 @@ const etcd = connect({ endpoints: [pdAddress] });`,
 
 /** Surroundings of single programs, by page and number on the page. */
 const byProgram: Readonly<Record<string, Surroundings>> = {
-  'docs/guides/testing.md 1': { notRun: fragment },
   'packages/engine/README.md 2': {
     before:
       "declare function createMyEngine(options: { families: string[] }): import('@tikv-client/engine').OrderedEngine;",
@@ -104,9 +103,4 @@ const workload = async (_world: World): Promise<void> => {};`,
     notRun: fragment,
   },
   'packages/test-harness/README.md 4': { notRun: 'it needs a server for SQL' },
-  'packages/tikv-client/README.md 2': {
-    before: `${cluster("apiVersion: 'v2'")}
-await fetch('http://' + pdAddress + '/pd/api/v2/keyspaces', { method: 'POST', body: JSON.stringify({ name: 'shop' }) });`,
-    after: stop,
-  },
 };

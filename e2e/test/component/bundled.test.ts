@@ -19,8 +19,8 @@ const run = async () => {
 };
 run();`;
 
-/** The line that the README gives for ES modules. */
-const readme = readFileSync(join(import.meta.dirname, '../../../packages/tikv-client/README.md'), 'utf8');
+/** The line that the manual gives for ES modules. */
+const readme = readFileSync(join(import.meta.dirname, '../../../docs/tikv/deployment.md'), 'utf8');
 const banner = /--banner:js="(.*)"/.exec(readme)?.[1] ?? '';
 
 test.each([

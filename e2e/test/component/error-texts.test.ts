@@ -84,7 +84,7 @@ describe('a client that never reaches its PD', () => {
 });
 
 test('the guide to errors has every error that a caller can meet', () => {
-  const guide = readFileSync(new URL('../../../docs/guides/errors.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../../docs/reference/errors.md', import.meta.url), 'utf8');
   const names = Object.entries(tikvClient as Record<string, unknown>)
     .filter(([, value]) => typeof value === 'function' && value.prototype instanceof TikvError)
     .map(([name]) => name)

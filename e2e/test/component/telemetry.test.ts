@@ -119,8 +119,8 @@ describe('a meter', () => {
     const client = await connect({ meter: noting });
     // Transactions are opened by the first.
     await client.snapshot();
-    const page = readFileSync(new URL('../../../docs/metrics.md', import.meta.url), 'utf8');
-    const [table = ''] = page.split('What client-go measures beyond that');
+    const page = readFileSync(new URL('../../../docs/reference/metrics.md', import.meta.url), 'utf8');
+    const [table = ''] = page.split('## client-go metrics that are not exported');
     const rows = table.split('\n').filter((line) => line.startsWith('| `'));
     const names = rows.flatMap((row) =>
       [...(row.split(' | ')[0] ?? '').matchAll(/`([a-z_]+)/g)].map(([, name]) => name),
