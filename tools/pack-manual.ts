@@ -31,8 +31,8 @@ function repack(tarball: string): void {
     const member = members.find(({ manifest }) => manifest.name === name);
     if (member === undefined) throw new Error(`${tarball}: ${name} is not a package of this workspace`);
     write(contents, packedManual(files, member.folder));
-    // COPYFILE_DISABLE keeps macOS from adding its metadata files.
-    execFileSync('tar', ['-czf', tarball, '-C', scratch, 'package'], {
+    // ustar is the format that npm writes. COPYFILE_DISABLE keeps macOS from adding its metadata files.
+    execFileSync('tar', ['--format=ustar', '-czf', tarball, '-C', scratch, 'package'], {
       env: { ...process.env, COPYFILE_DISABLE: '1' },
     });
   } finally {

@@ -63,6 +63,11 @@ describe('the Markdown of a packed package', () => {
     expect(checkLinks({ files: packed })).toEqual([]);
   });
 
+  test("keeps links to the package's own docs folder", () => {
+    const withRules = new Map([['packages/a/README.md', '[rules](docs/rules.md)']]);
+    expect(packedManual(withRules, 'packages/a').get('README.md')).toBe('[rules](docs/rules.md)');
+  });
+
   test('links to the hosted repository when its URL is known', () => {
     expect(Object.fromEntries(packedManual(files, 'packages/a', 'https://example.com/r'))).toEqual({
       'README.md':

@@ -27,7 +27,8 @@ export function packedManual(
       if (destination === undefined || destination.path === page) return undefined;
       const { path, anchor } = destination;
       const hash = anchor === undefined ? '' : `#${anchor}`;
-      const copy = packed.get(path);
+      // A package publishes its own `docs` folder.
+      const copy = path.startsWith(`${folder}/docs/`) ? path.slice(folder.length + 1) : packed.get(path);
       if (copy !== undefined) return `[${text}](${posix.relative(posix.dirname(packedPage), copy)}${hash})`;
       return baseUrl === undefined ? `${text} (\`${path}\` in the repository)` : `[${text}](${baseUrl}/${path}${hash})`;
     });
