@@ -12,6 +12,7 @@ export default defineConfig({
   title: 'tikv-client',
   description: 'TiKV and etcd for Node.js',
   srcDir,
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
   themeConfig: {
     search: { provider: 'local' },
     outline: [2, 3],

@@ -13,7 +13,9 @@ const MermaidDiagram = defineComponent({
     let renders = 0;
     const render = async () => {
       const { default: mermaid } = await import('mermaid');
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral' });
+      // The page's line height would clip labels of several lines.
+      const themeCSS = 'p { line-height: 1.5; }';
+      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral', themeCSS });
       svg.value = (await mermaid.render(`diagram-${id}-${renders++}`, decodeURIComponent(props.source))).svg;
     };
     onMounted(render);
