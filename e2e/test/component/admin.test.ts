@@ -12,7 +12,7 @@ describe('unsafeDestroyRange', () => {
       const holder = await client.begin({ mode: 'pessimistic' });
       await holder.lockKeys(['b1']);
       // Replicas that have yet to apply a write would do so after the call.
-      await setup.sleep(1000);
+      await setup.sleep(2500);
       await client.admin.unsafeDestroyRange({ start: 'b', end: 'd' });
       expect(await values(client, 'a', 'b', 'b5', 'c', 'd')).toEqual(['1', undefined, undefined, undefined, '1']);
       expect(setup.locks()).toEqual([]);
@@ -118,11 +118,15 @@ describe('compaction', () => {
         async ({ client, cluster }) => {
           for (const value of ['old', 'new']) await put(client, { a: value, b: value });
           const versions = (): number[] => ['a', 'b'].map((key) => cluster.mvcc(Buffer.from(key)).writes.length);
+          const region = cluster.regions().find(({ startKey }) => text(startKey)?.startsWith('a') === true);
+          const properties = async () => client.admin.regionProperties(region?.id ?? 0n);
+          // Properties describe files, and compaction writes them.
+          expect(await properties()).toMatchObject({ 'mvcc.num_rows': '0' });
+          await client.admin.compact(range);
           await client.txn.collectGarbage(client.pd, await client.pd.getTimestamp());
           expect(versions()).toEqual([2, 2]);
-          const region = cluster.regions().find(({ startKey }) => text(startKey)?.startsWith('a') === true);
-          const properties = await client.admin.regionProperties(region?.id ?? 0n);
-          expect(properties).toMatchObject({ 'mvcc.num_rows': '1', 'mvcc.num_versions': '2' });
+          expect(await properties()).toMatchObject({ 'mvcc.num_rows': '1', 'mvcc.num_versions': '2' });
+          cluster.pollGcSafePoint();
           await client.admin.compact(range);
           expect(versions()).toEqual(left);
           expect(await values(client, 'a', 'b')).toEqual(['new', 'new']);
@@ -131,6 +135,12 @@ describe('compaction', () => {
         still,
       ),
   );
+
+  test('is suggested for a region whose properties cannot be measured', async () =>
+    withTxn(async ({ client, cluster }) => {
+      const error = await failure(client.admin.regionProperties(cluster.regions()[0]?.id ?? 0n));
+      expect(error).toMatchObject({ code: 'SERVER', message: expect.stringContaining('admin.compact()') as string });
+    }));
 
   test('refuses what no store would do', async () =>
     withTxn(async ({ client }) => {

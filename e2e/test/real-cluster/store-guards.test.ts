@@ -40,6 +40,19 @@ describe('raw calls that would crash a store', () => {
   });
 });
 
+it('a priority override above 16, which would crash a store, is rejected', async () => {
+  const cluster = await clusterUnderTest();
+  const client = await cluster.connect();
+  const withPriority = (overridePriority: bigint) => ({
+    context: { resourceControlContext: { resourceGroupName: 'default', penalty: undefined, overridePriority } },
+  });
+  const rejected = { field: 'context.resourceControlContext.overridePriority' };
+  await expect(client.snapshot(withPriority(17n))).rejects.toMatchObject(rejected);
+  await expect(client.begin(withPriority(17n))).rejects.toMatchObject(rejected);
+  await expect(client.beginPipelined(withPriority(17n))).rejects.toMatchObject(rejected);
+  expect(await (await client.snapshot(withPriority(16n))).get(cluster.key('k'))).toBeUndefined();
+});
+
 describe('raw calls at the limits', () => {
   it.each(['v1ttl', 'v2'] as const)('getKeyTtl probes the stores once under API %s', async (apiVersion) => {
     const cluster = await clusterUnderTest({ data: 'raw', apiVersion });

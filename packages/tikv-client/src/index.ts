@@ -172,6 +172,6 @@ export type {
 } from '@tikv-client/region-request';
 export type { StoreConnectionSnapshot, StorePoolSnapshot, StoreRpcOptions, StoreRpcSnapshot } from '@tikv-client/rpc';
 export type { CallOptions, Clock, LogFields, Logger, Random, Timer } from '@tikv-client/runtime';
-export type { ChannelOptions, ChannelState, ChannelTls, Transport } from '@tikv-client/transport';
+export type { AddressMap, ChannelOptions, ChannelState, ChannelTls, Transport } from '@tikv-client/transport';
 export { bigint, DecodeError, json, text } from '@tikv-client/codec';
 export type { EntryRange, PrefixEntry, ValueCodec } from '@tikv-client/codec';

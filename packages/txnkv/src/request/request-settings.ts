@@ -38,6 +38,11 @@ export function checkRequestSettings(settings: RequestSettings): void {
     if (value === undefined || isRight(value)) continue;
     throw new InvalidArgumentError(name, wanted, typeof value === 'string' ? value : typeof value);
   }
+  // From 7.5 on, a store's scheduler panics on any other priority. 0 means that of the group.
+  const override = settings.context?.resourceControlContext?.overridePriority ?? 0n;
+  if (!(override >= 0n && override <= 16n)) {
+    throw InvalidArgumentError.of('context.resourceControlContext.overridePriority', 'from 0 to 16', override);
+  }
 }
 
 /** The components with a requester that sees to the settings; the same ones when there are none. */
