@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest';
+import { slugOf } from './markdown.js';
 import { packedManual } from './packed-manual.js';
 import { repositoryOf } from './repository.js';
 import { checkLinks } from './rules/links.js';
 import { formatProblem, tidy } from './tidy.js';
+
+test('a heading has the anchor that a git host gives it, which the site uses too', () => {
+  expect(slugOf('1PC, `max_ts` and HTTP/2')).toBe('1pc-max_ts-and-http2');
+});
 
 describe('the link check', () => {
   const findings = (page: string) =>
