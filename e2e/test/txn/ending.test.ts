@@ -86,7 +86,8 @@ describe('client-go: integration_tests/2pc_test.go', () => {
         await writer.lockKeys(['a0']);
         // Stores do not remove locks that they hold in memory alone together with the others.
         const named = (name: string): unknown[] => setup.requests<{ keys: unknown }>(name).map(({ keys: at }) => at);
-        expect([named('KvResolveLock'), named('KVPessimisticRollback')]).toEqual([[[]], [[]]]);
+        expect(named('KvResolveLock')).toEqual([[]]);
+        expect(named('KVPessimisticRollback')).toEqual([[new Uint8Array(Buffer.from('a0'))], []]);
         expect(setup.locks()).toEqual(['a0', 'a1']);
         await writer.rollback();
         expect(setup.locks()).toEqual([]);

@@ -127,11 +127,11 @@ export class RecentTimestamp {
 
   /**
    * How long to wait for a live lock before it is looked at again: the newest timestamp may be old, so the time since then is
-   * taken off, but for a last bit that keeps the waiting from becoming a spin.
+   * taken off. The minimum prevents a spin while PD's physical time stands still.
    */
   waitMs(startTs: bigint, ttlMs: bigint): number {
     const left = Math.max(0, this.untilExpiredMs(startTs, ttlMs));
-    return Math.max(Math.min(left, shortestWaitMs), left - this.#ageMs);
+    return left === 0 ? 0 : Math.max(shortestWaitMs, left - this.#ageMs);
   }
 
   get #ageMs(): number {
