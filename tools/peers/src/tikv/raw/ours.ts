@@ -40,6 +40,7 @@ const operations = [
   'ttlPerPair',
   'ttlForAll',
   'cf',
+  'guardedCf',
 ];
 
 const [apiVersion, ...rest] = process.argv.slice(2) as ['v1' | 'v1ttl' | 'v2', ...string[]];

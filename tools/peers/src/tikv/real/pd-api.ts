@@ -11,6 +11,7 @@ interface PdRegion {
 interface PdStore {
   readonly id: number;
   readonly address: string;
+  readonly state_name: string;
 }
 
 const requestTimeoutMs = 30_000;

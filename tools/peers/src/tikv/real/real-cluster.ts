@@ -134,10 +134,10 @@ export class RealCluster implements CaseCluster {
     await this.#until('PD has a leader', () => this.#pdApi.hasLeader());
     for (const store of this.#stores) store.process.start();
     await Promise.all(this.#stores.map((store) => this.#untilServing(store)));
-    await this.#until('all stores are registered', async () => {
-      for (const { id, address } of await this.#pdApi.stores()) {
+    await this.#until('all stores are up', async () => {
+      for (const { id, address, state_name: state } of await this.#pdApi.stores()) {
         const store = this.#stores.find((candidate) => candidate.address === address);
-        if (store !== undefined) this.#storesById.set(id, store);
+        if (store !== undefined && state === 'Up') this.#storesById.set(id, store);
       }
       return this.#storesById.size === this.#stores.length;
     });

@@ -18,7 +18,10 @@ enable-telemetry = false
 `;
 }
 
-/** A store's configuration. It reduces memory, disk, thread and file usage, and keeps the default timing. */
+/**
+ * A store's configuration. It reduces memory, disk, thread and file usage. Timing is the default, except for store
+ * heartbeats: PD takes a store for down, and gives it no replicas, until the first one.
+ */
 export function storeConfig(api: ApiVersion): string {
   return `
 [server]
@@ -34,6 +37,7 @@ scheduler-worker-pool-size = 2
 capacity = "64MiB"
 [raftstore]
 capacity = "10GiB"
+pd-store-heartbeat-tick-interval = "2s"
 [rocksdb]
 max-open-files = 256
 [raftdb]
