@@ -4,6 +4,12 @@ import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
+/** Servers that must not outlive the runner, even if it exits on an uncaught error. */
+const running = new Set<ChildProcess>();
+process.once('exit', () => {
+  for (const child of running) child.kill('SIGKILL');
+});
+
 /** A `pd-server` or `tikv-server` that can be killed, paused and restarted. Its output goes to a log file. */
 export class ServerProcess {
   readonly #program: string;
@@ -30,10 +36,9 @@ export class ServerProcess {
     const child = spawn(this.#program, this.#args, { stdio: ['ignore', log, log] });
     closeSync(log);
     this.#child = child;
-    const killOnExit = (): void => void child.kill('SIGKILL');
-    process.once('exit', killOnExit);
+    running.add(child);
     const onEnd = (cause: string): void => {
-      process.off('exit', killOnExit);
+      running.delete(child);
       if (this.#child !== child) return;
       this.#child = undefined;
       this.#crash ??= `${basename(this.#program)} ${cause}: ${this.#fatalLine()}`;
