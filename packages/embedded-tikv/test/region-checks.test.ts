@@ -181,8 +181,8 @@ describe('region checks (§7.1)', () => {
     const value = new Uint8Array(8 * 1024 * 1024);
     const reply = await sim.call(commands.RawPut, store, { context, key: utf8('k'), value });
     expect(reply.regionError?.raftEntryTooLarge?.regionId).toBe(context.regionId);
-    expect(reply.regionError?.raftEntryTooLarge?.entrySize).toBeGreaterThan(8n * 1024n * 1024n);
-    const fits = await sim.call(commands.RawPut, store, { context, key: utf8('k'), value: value.subarray(1024) });
+    expect(reply.regionError?.raftEntryTooLarge?.entrySize).toBe(8n * 1024n * 1024n + 36n);
+    const fits = await sim.call(commands.RawPut, store, { context, key: utf8('k'), value: value.subarray(36) });
     expect(fits.regionError).toBeUndefined();
   });
 

@@ -38,18 +38,6 @@ export interface RegionState {
 /** Outcome of a command: undefined when it was applied, else why it was not. */
 export type CommandDone = (refused: errorpb.Error | undefined) => void;
 
-/** Bytes that a write takes in the log: keys, values and a little for each operation, much as TiKV's encoding has it. */
-export function commandBytes(batch: WriteBatch): number {
-  let bytes = 64;
-  for (const operation of batch.operations) {
-    bytes += 16;
-    if (operation.kind === 'put') bytes += operation.key.length + operation.value.length;
-    else if (operation.kind === 'delete') bytes += operation.key.length;
-    else bytes += operation.start.length + operation.end.length;
-  }
-  return bytes;
-}
-
 /** Why a region cannot apply a batch: a range that ends before it begins, or a key or bound that it does not hold. */
 export function refuseBatch(batch: WriteBatch, region: metapb.Region): errorpb.Error | undefined {
   for (const operation of batch.operations) {

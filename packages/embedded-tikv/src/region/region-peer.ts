@@ -17,7 +17,7 @@ import type { PeerHost, PeerMessage } from './peer-host.js';
 import type { PeerOptions } from './peer-options.js';
 import { PendingProposals } from './pending-proposals.js';
 import { refuseProposal } from './refuse-proposal.js';
-import { commandBytes } from './region-command.js';
+import { entryBytes } from './entry-bytes.js';
 import type { CommandDone, RegionCommand, RegionState } from './region-command.js';
 import { regionErrors } from './region-errors.js';
 import { userSpanOf } from './region-range.js';
@@ -164,7 +164,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   write(batch: WriteBatch, diskFullOpt: kvrpcpb.DiskFullOpt | undefined, done: CommandDone, lost?: () => void): void {
     const command: RegionCommand = { kind: 'write', version: this.#version, write: new MemoryBatch(batch) };
     if (this.#hasRoom(diskFullOpt, done))
-      this.#propose(command, commandBytes(batch), this.deposal.intercept(done), lost);
+      this.#propose(command, entryBytes(batch, this.region, this.peer), this.deposal.intercept(done), lost);
   }
 
   /** Splits at ascending keys inside the region (see `refuseSplit`); the host supplies one set of ids per key. */
