@@ -300,6 +300,8 @@ describe('stale reads', () => {
         // It began before, and locks only now.
         writer.put('a2', 'never');
         await setup.dieAfterPrewrite(writer);
+        // Followers apply the lock after the next heartbeat.
+        await setup.sleep(2100);
         const snapshot = await open(client, { timestamp, staleRead: true, matchLabels: followerZone(setup) });
         const { result, sent } = await readsOf(setup, () => snapshot.get('a2'));
         expect(result).toBeUndefined();

@@ -9,6 +9,7 @@ import { Replica } from '../replication/replica.js';
 import type { ReplicaHost } from '../replication/replica.js';
 import { AppliedReads } from './applied-reads.js';
 import { applyCommand } from './apply-command.js';
+import { CommitAnnouncements } from './commit-announcements.js';
 import { Deposal } from './deposal.js';
 import { LeaderContact } from './leader-contact.js';
 import { ParkedReads } from './parked-reads.js';
@@ -50,6 +51,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   readonly #proposals = new PendingProposals();
   readonly #parked: ParkedReads;
   readonly #contact: LeaderContact;
+  readonly #announcements: CommitAnnouncements;
   #transfer: { readonly to: bigint; readonly until: number } | undefined;
   #hasLed = false;
   /** Nothing is read or written any more: a neighbour takes the region in. */
@@ -68,6 +70,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.#parked = new ParkedReads(options.maxParkedReads);
     this.#peer = peerOn(state.region, this.#host.storeId);
     this.#contact = new LeaderContact(options.electionTimeoutMs, () => host.random(), host.now());
+    this.#announcements = new CommitAnnouncements(host.now());
     this.replica = new Replica<RegionCommand, RegionState>(
       {
         id: host.storeId,
@@ -240,7 +243,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
       this.deposal.finish();
     }
     if (this.replica.isLeader) {
-      this.replica.beat();
+      this.replica.beat(this.#announcements.due(now, this.replica.commitIndex, this.safeTs.value));
       if (this.#group.hasMajority) this.#contact.seen();
       else this.#contact.missed(now);
       if (this.#contact.silence(now) > this.#options.electionTimeoutMs) this.replica.forgetRole();
@@ -289,6 +292,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     const refused = entry.data === undefined ? undefined : this.#applyCommand(entry.data, entry.index);
     this.#proposals.applied(entry.index, entry.term, refused);
     this.#reached(entry.index);
+    if (entry.data?.kind !== 'write') this.#announcements.expedite(entry.index);
     if (entry.data === undefined) this.#retryParked();
   }
 

@@ -154,15 +154,20 @@ export class Replica<T, S> {
     if (this.#role !== 'leader') throw new Error('only a leader proposes');
     const entry: LogEntry<T> = { index: this.log.last.index + 1, term: this.#term, data, bytes };
     this.log.append(entry);
-    for (const progress of this.#progress) this.#replicate(progress, false);
+    // All followers get the same commit index, although a direct call to the first can commit the entry.
+    const commit = this.#commit;
+    for (const progress of this.#progress) this.#replicate(progress, false, commit);
     this.#advanceCommit();
     return entry;
   }
 
-  /** Sends again what followers lack, or only the commit index. To be called every now and then on a leader. */
-  beat(): void {
+  /**
+   * Resends entries that followers lack, and the commit index to followers that know less than `announced`. To be called
+   * periodically on a leader.
+   */
+  beat(announced = this.#commit): void {
     for (const progress of this.#progress) {
-      if (progress.match === this.log.last.index && progress.commit === this.#commit) continue;
+      if (progress.match === this.log.last.index && progress.commit >= announced) continue;
       progress.snapshotPending = false;
       if (!progress.probing) progress.sent = progress.match;
       progress.probeSent = false;
@@ -314,7 +319,7 @@ export class Replica<T, S> {
     if (this.#role === 'leader' && progress.sent < this.log.last.index) this.#replicate(progress, false);
   }
 
-  #replicate(progress: Progress, evenIfEmpty: boolean): void {
+  #replicate(progress: Progress, evenIfEmpty: boolean, commit = this.#commit): void {
     if (progress.snapshotPending || (progress.probing && progress.probeSent)) return;
     if (progress.sent < this.log.base.index) {
       progress.snapshotPending = true;
@@ -328,7 +333,7 @@ export class Replica<T, S> {
     const previous = { index: progress.sent, term: this.log.termAt(progress.sent) ?? 0 };
     if (progress.probing) progress.probeSent = true;
     else progress.sent += entries.length;
-    this.#host.send(progress.id, { kind: 'append', term: this.#term, previous, entries, commit: this.#commit });
+    this.#host.send(progress.id, { kind: 'append', term: this.#term, previous, entries, commit });
   }
 
   #advanceCommit(): void {

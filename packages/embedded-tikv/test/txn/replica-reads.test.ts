@@ -152,7 +152,8 @@ describe('stale reads (§2.6)', () => {
     // A transaction that began long ago locks only now: below what is final already, its lock is in the way nevertheless.
     const late = locked - 1n;
     await txn.prewrite({ b: '1' }, late);
-    await txn.sim.clock.advance(50);
+    // The follower applies the lock after the next heartbeat.
+    await txn.sim.clock.advance(2100);
     expect((await get('b', locked, one, stale)).error?.locked?.lockVersion).toBe(late);
     await txn.commit(['a'], locked, txn.ts(1));
     await txn.commit(['b'], late, txn.ts(1));
