@@ -6,6 +6,7 @@ export const tikvBugs = {
     'old-leader-answers': { oldLeaderAnswers: true },
     'split-drops-border-key': { splitDropsBorderKey: true },
     'stale-region-reads': { staleRegionReads: true },
+    'committed-writes-rejected': { committedWritesRejected: true },
   },
   txn: {
     'max-ts-not-raised-by-read': { maxTsNotRaisedByRead: true },
@@ -16,6 +17,7 @@ export const tikvBugs = {
     'guarded-locks-ignored': { guardedLocksIgnored: true },
     'replica-reads-unasked': { replicaReadsUnasked: true },
     'stale-reads-unchecked': { staleReadsUnchecked: true },
+    'committed-writes-rejected': { committedWritesRejected: true },
   },
 } as const satisfies Record<string, Record<string, SeededBugs>>;
 

@@ -19,6 +19,8 @@ interface Deps {
   readonly clock: Clock;
   readonly random: Random;
   readonly onDuplicate: OnDuplicate;
+  /** Requests that must arrive at most once, as they do over gRPC. Their frames are never duplicated. */
+  readonly isExempt?: ((request: object) => boolean) | undefined;
 }
 
 const batchCommands = '/tikvpb.Tikv/BatchCommands';
@@ -58,7 +60,7 @@ export class DuplicatingListener implements Listener {
     return async (request, call) => {
       let isRefused = false;
       this.#maybeAgain(() => {
-        if (isRefused) return;
+        if (isRefused || this.#isExempt(command, request)) return;
         this.#deps.onDuplicate(address, command, command.request.decode(request));
         // Nobody hears of the second copy's outcome.
         const carryOut = async (): Promise<unknown> => handler(request, call);
@@ -94,7 +96,7 @@ export class DuplicatingListener implements Listener {
       return {
         onMessage: (message) => {
           this.#maybeAgain(() => {
-            if (closed || isAnyOf(message, refused)) return;
+            if (closed || isAnyOf(message, refused) || this.#hasExempt(message)) return;
             decodeBatchRequest(message, (_id, tag, body) => {
               const command = commandByBatchTag(tag);
               if (command?.family === this.#deps.family)
@@ -112,6 +114,16 @@ export class DuplicatingListener implements Listener {
         },
       };
     };
+  }
+
+  #isExempt(command: AnyCommand | undefined, request: Uint8Array): boolean {
+    return command !== undefined && this.#deps.isExempt?.(command.request.decode(request)) === true;
+  }
+
+  #hasExempt(frame: Uint8Array): boolean {
+    let isFound = false;
+    decodeBatchRequest(frame, (_id, tag, body) => (isFound ||= this.#isExempt(commandByBatchTag(tag), body)));
+    return isFound;
   }
 
   #maybeAgain(again: () => void): void {

@@ -16,7 +16,16 @@ export interface FaultMix {
 
 /** What scenarios of every kind meet. Those that move regions come oftener. */
 export const commonFaults: FaultMix = {
-  always: ['packet-loss', 'packet-delay', 'duplicate-requests', 'rpc-drop', 'split', 'transfer-leader', 'stop-store'],
+  always: [
+    'packet-loss',
+    'packet-delay',
+    'duplicate-requests',
+    'rpc-drop',
+    'split',
+    'transfer-leader',
+    'stop-store',
+    'depose-after-commit',
+  ],
   sometimes: [
     'split',
     'split',
@@ -24,6 +33,7 @@ export const commonFaults: FaultMix = {
     'merge',
     'transfer-leader',
     'transfer-leader',
+    'depose-after-commit',
     'duplicate-requests',
     'rpc-drop',
     'rpc-delay',

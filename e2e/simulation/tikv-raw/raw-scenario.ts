@@ -1,6 +1,5 @@
 import { HistoryRecorder } from '@tikv-client/checkers';
 import type { Value } from '@tikv-client/checkers';
-import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { TikvError } from '@tikv-client/errors';
 import type { Scenario, World } from '@tikv-client/simulator';
@@ -25,12 +24,16 @@ import type { FaultMix } from '../faults/plan-faults.js';
 import { clientName } from '../faults/simulated-fault.js';
 import type { ScenarioOptions } from '../scenario-options.js';
 import { bugOf } from '../seeded-bugs.js';
+import { tikvScenario } from '../tikv-scenario.js';
+import type { StartCluster } from '../tikv-scenario.js';
 import { traceAttempts } from '../trace-attempts.js';
+import { Counter, counterKey } from './counter.js';
 import { firstSplits, keys, laterSplits } from './raw-keys.js';
 
 const clients = 3;
 const sessionsPerClient = 4;
 const operationsPerSession = 43;
+const incrementsPerClient = 40;
 const stores = 3;
 const pds = 3;
 const faultsWithinMs = 1500;
@@ -66,16 +69,16 @@ const expected: ReadonlySet<string> = new Set(['DEADLINE_EXCEEDED', 'RETRIES_EXH
 /**
  * Real clients on a real cluster over a network that misbehaves: sessions read and write a few keys around region borders while
  * regions split, leaders move, stores restart and messages get lost, late or doubled. Fails when a history is not linearizable,
- * an acknowledged write is gone, a call outlives its deadline, or the keys cannot be read once all is healed.
+ * an acknowledged write is gone, an increment counts twice, a call outlives its deadline, or the keys cannot be read once all is healed.
  */
 export function rawScenario(options: ScenarioOptions = {}): Scenario {
-  return { name: 'raw', limitMs: 600_000, run: (world) => new RawRun(world, options).run() };
+  return tikvScenario('raw', options, (world, startCluster) => new RawRun(world, options).run(startCluster));
 }
 
 /** A call that has ended, however it did. */
 interface EndedCall {
   readonly session: string;
-  readonly call: RawCall | { readonly kind: 'timestamp' };
+  readonly call: RawCall | { readonly kind: 'timestamp' | 'increment' };
   readonly timeoutMs: number;
   /** As people read it. */
   readonly outcome: string;
@@ -87,6 +90,7 @@ class RawRun {
   readonly #world: World;
   readonly #options: ScenarioOptions;
   readonly #recorder: HistoryRecorder;
+  readonly #counter = new Counter();
 
   constructor(world: World, options: ScenarioOptions) {
     this.#world = world;
@@ -94,14 +98,19 @@ class RawRun {
     this.#recorder = new HistoryRecorder({ time: () => world.clock.monotonic() });
   }
 
-  async run(): Promise<void> {
+  async run(startCluster: StartCluster): Promise<void> {
     const { clock, random, links, network } = this.#world;
     const { totals } = this.#options;
-    const attempts = recordRawAttempts(this.#recorder) as RpcInterceptor;
+    const history = recordRawAttempts(this.#recorder) as RpcInterceptor;
+    const attempts: RpcInterceptor = {
+      name: history.name,
+      intercept: (call, next) => (isOnCounter(call.request as object) ? next(call) : history.intercept(call, next)),
+    };
     const listener = new DuplicatingListener(network, {
       clock,
       random: random.fork('duplicates'),
       family: 'raw',
+      isExempt: isOnCounter,
       onDuplicate: (address, command, request) => {
         this.#world.note(`duplicate ${command.name} at ${address}`);
         totals?.count('duplicatedRequests');
@@ -110,7 +119,7 @@ class RawRun {
         void attempts.intercept(call as Parameters<RpcInterceptor['intercept']>[0], () => new Promise(() => undefined));
       },
     });
-    const cluster = await createEmbeddedCluster(
+    const cluster = await startCluster(
       { pds, stores, regions: 1, replicationDelay: { minMs: 0.2, maxMs: 3 }, heartbeatMs: 1000 },
       {
         clock,
@@ -142,6 +151,7 @@ class RawRun {
     };
     await Promise.all([disturb(), ...opened.flatMap((client, at) => this.#sessions(client, clientName(at)))]);
     const final = await this.#readAll(opened);
+    const counted = await Promise.all(opened.slice(0, 1).map((client) => this.#counter.check(client, healedReadMs)));
     totals?.count('simulatedMs', clock.monotonic());
     for (const client of opened) void client.close();
     await cluster.close();
@@ -150,7 +160,7 @@ class RawRun {
     if (clock.pendingTimers > 0)
       throw new BrokenPromise(`${clock.pendingTimers} timers are left after closing everything`);
     const all = [...this.#recorder.byKey().values()].flat();
-    demandKept(judgeRawHistory(this.#recorder, (key) => final.get(key) ?? null));
+    demandKept([...judgeRawHistory(this.#recorder, (key) => final.get(key) ?? null), ...counted]);
     totals?.count('attempts', all.length);
     totals?.count('openAttempts', all.filter(({ outcome }) => outcome === 'info').length);
   }
@@ -174,9 +184,19 @@ class RawRun {
   }
 
   #sessions(client: TikvClient, name: string): Promise<void>[] {
-    return Array.from({ length: sessionsPerClient }, (_, at) =>
-      this.#runSession(client, `${name.replace('client-', 'c')}s${at}`),
-    );
+    const prefix = name.replace('client-', 'c');
+    const sessions = Array.from({ length: sessionsPerClient }, (_, at) => this.#runSession(client, `${prefix}s${at}`));
+    return [...sessions, this.#runIncrements(client, `${prefix}i`)];
+  }
+
+  async #runIncrements(client: TikvClient, session: string): Promise<void> {
+    const { clock, random: root } = this.#world;
+    const random = root.fork(session);
+    for (let done = 0; done < incrementsPerClient; done += 1) {
+      await clock.sleep(random.next() * 2 * meanPauseMs);
+      const timeoutMs = timeouts[random.below(timeouts.length)] ?? timeouts[0];
+      await this.#call(session, { kind: 'increment' }, timeoutMs, () => this.#counter.increment(client, timeoutMs));
+    }
   }
 
   async #runSession(client: TikvClient, name: string): Promise<void> {
@@ -199,20 +219,32 @@ class RawRun {
         random.below(100) < timestampShare
           ? ({ kind: 'timestamp' } as const)
           : drawRawCall(random, keys, () => `${name}.${written++}`);
-      const from = clock.monotonic();
-      let outcome: string;
-      let error: unknown;
-      try {
-        outcome = await (call.kind === 'timestamp'
+      await this.#call(name, call, timeoutMs, () =>
+        call.kind === 'timestamp'
           ? nextTimestamp(timeoutMs)
-          : session.perform(rawTargetOf(client, { timeoutMs }), call));
-      } catch (failure) {
-        if (failure instanceof BrokenPromise) throw failure;
-        error = failure;
-        outcome = failure instanceof Error ? failure.name : String(failure);
-      }
-      this.#ended({ session: name, call, timeoutMs, outcome, error, elapsedMs: clock.monotonic() - from });
+          : session.perform(rawTargetOf(client, { timeoutMs }), call),
+      );
     }
+  }
+
+  async #call(
+    session: string,
+    call: EndedCall['call'],
+    timeoutMs: number,
+    perform: () => Promise<string>,
+  ): Promise<void> {
+    const { clock } = this.#world;
+    const from = clock.monotonic();
+    let outcome: string;
+    let error: unknown;
+    try {
+      outcome = await perform();
+    } catch (failure) {
+      if (failure instanceof BrokenPromise) throw failure;
+      error = failure;
+      outcome = failure instanceof Error ? failure.name : String(failure);
+    }
+    this.#ended({ session, call, timeoutMs, outcome, error, elapsedMs: clock.monotonic() - from });
   }
 
   #ended({ session, call, timeoutMs, outcome, error, elapsedMs }: EndedCall): void {
@@ -241,9 +273,13 @@ class RawRun {
   }
 }
 
+function isOnCounter(request: object): boolean {
+  return 'key' in request && request.key instanceof Uint8Array && textOf(request.key) === counterKey;
+}
+
 function isExpected(kind: EndedCall['call']['kind'], error: unknown): boolean {
   if (!(error instanceof TikvError)) return false;
-  if (kind === 'compareAndSwap' && error.code === 'UNDETERMINED') return true;
+  if ((kind === 'compareAndSwap' || kind === 'increment') && error.code === 'UNDETERMINED') return true;
   if (kind === 'timestamp' && error.code === 'TIMESTAMP_FALLBACK') return true;
   return expected.has(error.code);
 }

@@ -2,6 +2,7 @@ import type { Random } from '@tikv-client/runtime';
 import { planFault } from '@tikv-client/transport';
 import type { PlannedFault } from '@tikv-client/transport';
 import { busyStore } from './busy-store.js';
+import { deposeAfterCommit } from './depose-after-commit.js';
 import { fullDisk } from './full-disk.js';
 import { merge } from './merge.js';
 import { moveStoreAddress } from './move-store-address.js';
@@ -58,6 +59,7 @@ export const tikvFaults = [
   row(rpcDelay),
   row(rpcDuplicate),
   row(rpcError),
+  row(deposeAfterCommit),
 ] as const;
 
 export type TikvFaultName = (typeof tikvFaults)[number]['name'];

@@ -1,4 +1,5 @@
 import type { FaultKind } from '@tikv-client/transport';
+import type { DeposalError } from '../deposal-error.js';
 import type { DiskUsage } from '../disk-usage.js';
 import type { Fault, InjectedFault } from '../fault-table.js';
 
@@ -13,6 +14,7 @@ export interface FaultableCluster {
   splitRegion(at: Uint8Array): Promise<unknown>;
   mergeRegions(sourceId: bigint, targetId: bigint): Promise<void>;
   transferLeader(regionId: bigint, storeId: bigint): boolean;
+  deposeAfterCommit?(id: bigint, error: DeposalError | undefined): void;
   stopStore(id: bigint): Promise<void>;
   startStore(id: bigint): Promise<void>;
   slowStore(id: bigint, ms: number): void;
