@@ -41,6 +41,8 @@ export class GroupLimiter {
   readonly #holders = new LockHolders();
   #timer: Timer | undefined;
   #reviewedAt = -Infinity;
+  /** Claims that were made up to this time have passed their check. */
+  #checkedUntil = -Infinity;
 
   /** @param requestTokens Called when the account is due to contact PD. */
   constructor(account: GroupAccount, clock: Clock, requestTokens: () => void) {
@@ -118,16 +120,22 @@ export class GroupLimiter {
 
   /** Rejects new work that has no units in sight. Each claim is checked once, after PD has had time to respond. */
   #review(now: number): void {
-    const checkedUntil = this.#reviewedAt - grantDelayMs;
+    const checkedUntil = this.#checkedUntil;
     const dueUntil = now - grantDelayMs;
     this.#reviewedAt = now;
     const queue = this.#queue;
     const account = this.#account;
-    if (account.waitMs(queue.units, now) <= maxExpectedWaitMs) return;
+    if (account.waitMs(queue.units, now) <= maxExpectedWaitMs) {
+      this.#checkedUntil = dueUntil;
+      return;
+    }
     const fresh = queue.waiters('new');
     const started = queue.waiters('started');
     // A PD that has not responded has denied nothing.
     if ([...started, ...fresh].some(({ since }) => since <= dueUntil)) account.goOnWithout(now);
+    // Nor has one that granted all that was requested: the check waits for its response to the present demand.
+    if (account.needsMore(now)) return;
+    this.#checkedUntil = dueUntil;
     let ahead = started.reduce((sum, { units }) => sum + units, 0);
     for (const claim of fresh) {
       const isDue = claim.since > checkedUntil && claim.since <= dueUntil;

@@ -167,3 +167,16 @@ test('the queue is bounded, and a cancelled request frees its place', async () =
   expect(writeUnits(control)).toBeCloseTo(2 * 1.7);
   control.close();
 });
+
+test('a late grant for less than what has queued up since throttles nothing', async () => {
+  const { clock, control, send } = metered(17, async ([request]) => {
+    await clock.sleep(1000);
+    return [{ group: 'web', units: request?.units ?? 0, overMs: 0, isLimited: true }];
+  });
+  // The first token request is sent before the burst, so its grant does not cover it.
+  await clock.runUntil(send());
+  const burst = Promise.allSettled(Array.from({ length: 100 }, send));
+  const settled = await clock.runUntil(burst);
+  expect(settled?.filter(({ status }) => status === 'rejected')).toHaveLength(0);
+  control.close();
+});
