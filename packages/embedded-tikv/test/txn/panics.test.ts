@@ -108,6 +108,18 @@ const rows: Row[] = [
       return txn.ask(commands.KvBatchRollback, 'a', { keys: [key], startVersion: 10n });
     },
   ],
+  [
+    'a scan with a huge limit',
+    'KvScan',
+    'memory allocation',
+    () => txn.ask(commands.KvScan, 'a', { limit: 2 ** 32 - 1, version: 5n }),
+  ],
+  [
+    'a lock scan with a huge limit',
+    'KvScanLock',
+    'memory allocation',
+    () => txn.prewrite({ a: '1' }, 10n).then(() => txn.ask(commands.KvScanLock, 'a', { limit: 2 ** 32 - 1 })),
+  ],
   ['an import', 'KvImport', 'not implemented', () => txn.sim.call(commands.KvImport, 1n, {})],
 ];
 

@@ -3,9 +3,10 @@ import { mvccGetByKey, mvccGetByStartTs, scanLock } from '@tikv-client/percolato
 import { checkBusy } from '../admission.js';
 import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
-import { byKey } from '../refusal.js';
+import { byKey, byPanic } from '../refusal.js';
 import type { RegionPeer } from '../../region/region-peer.js';
 import { raiseMaxTs } from './raise-max-ts.js';
+import { scanLimitPanic } from './request-panics.js';
 import { keyOutside, seekOutside, tryRead, viewOf } from './txn-request.js';
 
 /** What looks at locks and versions rather than at data. */
@@ -26,7 +27,11 @@ export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLoc
     store,
     context,
     (peer) => {
-      const beyond = startKey.length === 0 ? undefined : seekOutside(peer, startKey);
+      const tooMany = scanLimitPanic(request.limit);
+      const beyond =
+        (startKey.length === 0 ? undefined : seekOutside(peer, startKey)) ??
+        // TiKV allocates only once it has found a lock.
+        (tooMany !== undefined && peer.data.countKeys({}, 'lock') > 0 ? byPanic(tooMany) : undefined);
       const view = store.options.release.scansMemoryLocks ? viewOf(store, peer) : { reader: peer.data };
       if (beyond === undefined) tryRead(() => scanLock(view, request), done, refuse);
       else refuse(beyond);

@@ -7,6 +7,7 @@ import { readRegion } from '../read-region.js';
 import type { CommandHandler } from '../read-region.js';
 import { byKey, byPanic } from '../refusal.js';
 import type { Refusal, Refuse } from '../refusal.js';
+import { scanLimitPanic } from './request-panics.js';
 import {
   guardedConflict,
   keyOutside,
@@ -120,6 +121,7 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
     (peer) => {
       const outside =
         rangeOutside(peer, request) ??
+        byPanic(scanLimitPanic(request.limit)) ??
         // The first seek; for no rows there is none. An empty start is the lowest key, also in a reverse scan.
         (request.limit > 0 && (reverse || request.startKey.length > 0)
           ? seekOutside(peer, request.startKey)
