@@ -2,19 +2,22 @@ import { bytesOf } from '@tikv-client/test-harness';
 import type { TransactionHandle, TxnTarget } from '@tikv-client/test-harness';
 import { BrokenHistory } from '../broken-history.js';
 
-/** Transactions are ordered as they ended: one whose commit begins when another has ended gets a later timestamp. */
+/**
+ * A commit that begins after another has been acknowledged does not get an earlier timestamp. The two can be equal: a store can commit
+ * at the timestamp that PD issues next, and a two-phase commit can be the one to receive it. No snapshot then lies between them.
+ */
 export class CommitOrder {
   #latest = 0n;
   #violation: string | undefined;
 
-  /** Commits, and notes a timestamp that is not above all that were told before. */
+  /** Commits, and notes a timestamp below one that was acknowledged before. */
   async watch(txn: Pick<TransactionHandle, 'commit' | 'commitTs'>): Promise<void> {
     const before = this.#latest;
     await txn.commit();
     const { commitTs } = txn;
     if (commitTs === undefined) return;
-    if (commitTs <= before) {
-      this.#violation ??= `violated: committed at ${commitTs}, after somebody was told of a commit at ${before}`;
+    if (commitTs < before) {
+      this.#violation ??= `violated: committed at ${commitTs}, after a commit at ${before} was acknowledged`;
     }
     if (commitTs > this.#latest) this.#latest = commitTs;
   }
