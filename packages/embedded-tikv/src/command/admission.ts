@@ -4,7 +4,7 @@ import { regionErrors } from '../region/region-errors.js';
 import { hexKey } from '../region/region-range.js';
 import type { StorageMode } from '../store/storage-mode.js';
 import type { Store } from '../store/store.js';
-import { byRegion, byStorage } from './refusal.js';
+import { byPanic, byRegion, byStorage } from './refusal.js';
 import type { Refusal } from './refusal.js';
 
 /** Number of each API version in `Context.api_version`. */
@@ -187,10 +187,20 @@ export const ttlLengthsDiffer = byStorage({
   debug: 'Error(TtlLenNotEqualsToPairs)',
 });
 
-/** The answers of a store that cannot take the request in time (§7.3), undefined if it can. */
+const maxPriority = 16n;
+
+/** Why a store does not queue the request: it cannot take it in time (§7.3), or its priority is out of range. */
 export function checkBusy(store: Store, context: kvrpcpb.Context | undefined): Refusal | undefined {
   const { slowMs, isBusy } = store;
   if (isBusy) return byRegion(regionErrors.serverIsBusy('scheduler is busy'));
+  const priority = context?.resourceControlContext?.overridePriority;
+  if (
+    priority !== undefined &&
+    BigInt.asUintN(32, priority) > maxPriority &&
+    store.options.release.readsOverridePriority
+  ) {
+    return byPanic(`override_priority ${priority} is above ${maxPriority}`);
+  }
   if (slowMs === 0 || context === undefined) return undefined;
   if (context.maxExecutionDurationMs > 0n && context.maxExecutionDurationMs <= BigInt(Math.floor(slowMs))) {
     return byRegion(regionErrors.serverIsBusy('deadline is exceeded', { message: 'Deadline is exceeded' }));

@@ -33,6 +33,8 @@ export interface Release {
   readonly checksBusyThreshold: boolean;
   /** A leader serves a stale read above its safe timestamp as an ordinary read. Otherwise it responds with `DataIsNotReady`. */
   readonly servesStaleReadsAsLeader: boolean;
+  /** Stores read `override_priority` of the resource control context, and panic above 16. */
+  readonly readsOverridePriority: boolean;
   /** A request for another peer gets `MismatchPeerId`. Otherwise the region error has only a message. */
   readonly hasMismatchPeerId: boolean;
   /** `Get` and `BatchGet` read `need_commit_ts`. */
@@ -97,6 +99,7 @@ const v6_5: Release = {
   checksClusterId: false,
   checksBusyThreshold: false,
   servesStaleReadsAsLeader: false,
+  readsOverridePriority: false,
   hasMismatchPeerId: false,
   returnsCommitTs: false,
   heartbeatPushesMinCommitTs: false,
@@ -149,6 +152,7 @@ const v7_5: Release = {
   hasGetAllKeyspaces: true,
   scopesMinResolvedTs: true,
   servesStaleReadsAsLeader: true,
+  readsOverridePriority: true,
   hasMismatchPeerId: true,
   tsoSaveIntervalMs: 5000,
 };

@@ -120,6 +120,15 @@ const rows: Row[] = [
     'memory allocation',
     () => txn.prewrite({ a: '1' }, 10n).then(() => txn.ask(commands.KvScanLock, 'a', { limit: 2 ** 32 - 1 })),
   ],
+  [
+    'a priority above 16',
+    'KvGet',
+    'override_priority 17',
+    () =>
+      txn.get('a', 5n, {
+        resourceControlContext: kvrpcpb.ResourceControlContext.fromPartial({ overridePriority: 17n }),
+      }),
+  ],
   ['an import', 'KvImport', 'not implemented', () => txn.sim.call(commands.KvImport, 1n, {})],
 ];
 
