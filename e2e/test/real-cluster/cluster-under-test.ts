@@ -10,7 +10,7 @@ import { keyspaceApi } from '../api-v2/keyspaces.js';
 const controlUrl = process.env['TIKV_CONTROL_URL'];
 
 /** Whether the tests of this folder run on real TiKV and PD processes. By default they run on the embedded cluster. */
-export const isRealCluster = controlUrl !== undefined;
+const isRealCluster = controlUrl !== undefined;
 
 export interface ClusterKind {
   /** The data that the test writes. Under API v1 the two kinds cannot share a cluster. @default 'txn' */
