@@ -130,12 +130,12 @@ describe('stale reads (§2.6)', () => {
     expect((await get('a', far, one, stale)).notFound).toBe(true);
   });
 
-  test('a stale read that the leader serves as any other lets nobody commit below it', async () => {
+  test('a stale read that the leader serves above its safe timestamp does not keep a commit from landing below it', async () => {
     await start({ safeTsIntervalMs: 60_000 });
     const [begin, version] = [txn.ts(), await txn.issuedTs(100)];
     await get('a', version, leaderOf('a'), stale);
     const { onePcCommitTs } = await txn.prewrite({ a: '1' }, begin, { tryOnePc: true });
-    expect(onePcCommitTs).toBe(version + 1n);
+    expect(onePcCommitTs).toBeLessThan(version);
   });
 
   test('the oldest lock holds the safe time stamp of its region and of the store, not of others; a lock that blocks still does', async () => {

@@ -41,7 +41,7 @@ export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (s
       else refuse(outside);
     },
     refuse,
-    replicaQuery(store, context, version, (locks, scope) => locks.conflict([key], scope)),
+    replicaQuery(context, version, (locks, scope) => locks.conflict([key], scope)),
   );
 };
 
@@ -99,7 +99,7 @@ function readKeys<Res>(
       else refuse(outside);
     },
     refuse,
-    replicaQuery(store, context, version, (locks, scope) => locks.conflict(keys, scope)),
+    replicaQuery(context, version, (locks, scope) => locks.conflict(keys, scope)),
   );
 }
 
@@ -130,6 +130,6 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
       else refuse(outside);
     },
     refuse,
-    replicaQuery(store, context, version, (locks, scope) => locks.conflictInRange(lower, upper, scope)),
+    replicaQuery(context, version, (locks, scope) => locks.conflictInRange(lower, upper, scope)),
   );
 };

@@ -67,7 +67,6 @@ export function guardedConflict(
 
 /** What a read brings along that a replica may serve; undefined if it is the leader's. `conflict`: of the locks of writes under way. */
 export function replicaQuery(
-  store: Store,
   context: Context,
   version: bigint,
   conflict: (guarded: GuardedLocks, scope: ReadScope) => kvrpcpb.KeyError | undefined,
@@ -77,8 +76,8 @@ export function replicaQuery(
   // Locks that the reader says it knows block it all the same: the leader does not ask what it knows.
   const scope = { ...scopeOf(context, version), bypass: [] };
   const guard: ReadGuard = (leader) => {
-    // The timestamp of a stale read has not been checked against PD's.
-    const raises = !isStaleRead(context, version) || store.violations.isIssued(version);
+    // TiKV leaves max_ts alone even when a leader serves a stale read above its safe timestamp, so a commit can land below that read.
+    const raises = !isStaleRead(context, version);
     if (raises && leader.options.seededBugs.maxTsNotRaisedByRead !== true) leader.maxTs.raise(version);
     return leader.options.seededBugs.guardedLocksIgnored === true ? undefined : conflict(leader.guarded, scope);
   };
