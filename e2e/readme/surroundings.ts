@@ -57,6 +57,16 @@ const client = await connect({ pd: [pdAddress] });`,
 await fetch('http://' + pdAddress + '/pd/api/v2/keyspaces', { method: 'POST', body: JSON.stringify({ name: 'shop' }) });`,
     after: stop,
   },
+  'custom engine': {
+    before:
+      "declare function createMyEngine(options: { families: string[] }): import('@tikv-client/engine').OrderedEngine;",
+    notRun: fragment,
+  },
+  'disk engine': {
+    before: `
+import { createMemoryEngine } from '@tikv-client/engine';
+const onDisk = createMemoryEngine();`,
+  },
   etcd: {
     before: `${etcdCluster}
 import { createEtcdClient as connect } from '@tikv-client/etcd-client';
@@ -67,16 +77,6 @@ const etcd = connect({ endpoints: [pdAddress] });`,
 
 /** Surroundings of single programs, by page and number on the page. */
 const byProgram: Readonly<Record<string, Surroundings>> = {
-  'packages/engine/README.md 2': {
-    before:
-      "declare function createMyEngine(options: { families: string[] }): import('@tikv-client/engine').OrderedEngine;",
-    notRun: fragment,
-  },
-  'packages/engine/README.md 3': {
-    before: `
-import { createMemoryEngine } from '@tikv-client/engine';
-const onDisk = createMemoryEngine();`,
-  },
   'packages/region-cache/README.md 1': { before: `${placementDriver}\nconst pdClient = pd;`, after: stopPd },
   'packages/region-request/README.md 1': {
     before: `${placementDriver}

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
 import { featureGates } from './feature-gates.js';
-import { idleFlags } from './flags.js';
+import { flags, idleFlags } from './flags.js';
 import { durationMs, FlagError, parseFlags } from './parse-flags.js';
 import { serverConfig } from './server-config.js';
 
@@ -70,9 +70,16 @@ describe('flags', () => {
     expect(() => read([], { ETCD_MAX_TXN_OPS: 'many' })).toThrow(new FlagError(message));
   });
 
-  test('every flag without effect is in the README, with the reason', async () => {
-    const readme = await readFile(new URL('../../README.md', import.meta.url), 'utf8');
-    const listed = readme.slice(readme.indexOf('## Flags without effect'), readme.indexOf('## Dependencies'));
+  const readManual = (page: string) => readFile(new URL(`../../../../docs/${page}`, import.meta.url), 'utf8');
+
+  test('every flag is in the manual', async () => {
+    const listed = (await readManual('reference/etcd-raft-cli.md')) + (await readManual('etcd-server/tls.md'));
+    expect(Object.keys(flags).filter((name) => !listed.includes(`\`--${name}\``))).toEqual([]);
+  });
+
+  test('every flag without effect is in the manual, with the reason', async () => {
+    const page = await readManual('reference/etcd-raft-cli.md');
+    const listed = page.slice(page.indexOf('## Flags without effect'));
     expect(Object.keys(idleFlags).filter((name) => !listed.includes(`\`${name}\``))).toEqual([]);
   });
 

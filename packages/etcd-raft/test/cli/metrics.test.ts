@@ -22,10 +22,10 @@ function metricsIn(text: string): ReadonlyMap<string, Metric> {
   return new Map(types.map(([, name = '', type = '']) => [name, { type, labels: labels.get(name) ?? [] }]));
 }
 
-/** Those that the README says are missing; a star stands for anything. */
-async function missingByReadme(): Promise<(name: string) => boolean> {
-  const readme = await readFile(new URL('../../README.md', import.meta.url), 'utf8');
-  const [, section = ''] = /\n### Monitoring\n(.*?)\n### /s.exec(readme) ?? [];
+/** The metrics that the manual lists as missing. `*` is a wildcard. */
+async function documentedAsMissing(): Promise<(name: string) => boolean> {
+  const page = await readFile(new URL('../../../../docs/etcd-server/monitoring.md', import.meta.url), 'utf8');
+  const [, section = ''] = /\n## Missing metrics\n(.*?)\n## /s.exec(page) ?? [];
   const rows = section.split('\n').filter((line) => line.startsWith('| `'));
   const patterns = rows.flatMap((row) => [...row.split('|')[1]!.matchAll(/`([\w*]+)`/g)].map(([, name]) => name!));
   expect(patterns.length).toBeGreaterThan(10);
@@ -33,7 +33,7 @@ async function missingByReadme(): Promise<(name: string) => boolean> {
   return (name) => known.test(name);
 }
 
-test('every metric of etcd 3.7.1 is there with its type and labels, or the README says that it is not', async () => {
+test('every metric of etcd 3.7.1 is there with its type and labels, or the manual says that it is not', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
   const server = new Command(
     runServer,
@@ -49,7 +49,7 @@ test('every metric of etcd 3.7.1 is there with its type and labels, or the READM
   await page('/readyz');
   await fetch(`http://${endpoint}/v3/kv/put`, { method: 'POST', body: '{"key":"YQ=="}' });
   const ours = metricsIn(await page('/metrics'));
-  const isMissing = await missingByReadme();
+  const isMissing = await documentedAsMissing();
   const recorded = await readFile(new URL('etcd-metrics.txt', import.meta.url), 'utf8');
   const wrong: string[] = [];
   for (const line of recorded.trimEnd().split('\n')) {

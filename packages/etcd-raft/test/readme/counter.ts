@@ -45,7 +45,7 @@ const nodes = await Promise.all(
       () => ({ kind: 'bootstrap', identity, members }),
       { name: `node-${id}` },
       {
-        disk: new MemoryDisk(), // or createSystemDisk('/var/lib/counter'), of a folder that is there
+        disk: new MemoryDisk(), // or createSystemDisk('/var/lib/counter'), on an existing directory
         transport: network.from(`node-${id}`),
         clock: systemClock,
         random: systemRandom,
@@ -57,7 +57,7 @@ const nodes = await Promise.all(
     return node;
   }),
 );
-nodes[0]!.campaign(); // otherwise one of them stands for election after a while
+nodes[0]!.campaign(); // optional: skips the first election timeout
 console.log(await nodes[0]!.propose(Uint8Array.of(2))); // 2
 console.log(await nodes[1]!.propose(Uint8Array.of(3))); // 5
 await Promise.all(nodes.map((node) => node.close()));

@@ -3,11 +3,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** What an example of the README prints. It stands there word for word, but for where the package comes from. */
-async function run(name: string, load: () => Promise<unknown>): Promise<unknown[]> {
-  const readme = await readFile(new URL('../../README.md', import.meta.url), 'utf8');
+/** Runs an example and returns what it prints. `page` must contain it verbatim, apart from the import path. */
+async function run(page: string, name: string, load: () => Promise<unknown>): Promise<unknown[]> {
+  const text = await readFile(new URL(page, import.meta.url), 'utf8');
   const source = await readFile(new URL(`${name}.ts`, import.meta.url), 'utf8');
-  expect(readme).toContain(source.replaceAll('../../src/index.js', '@tikv-client/etcd-raft'));
+  expect(text).toContain(source.replaceAll('../../src/index.js', '@tikv-client/etcd-raft'));
   const printed: unknown[] = [];
   vi.spyOn(console, 'log').mockImplementation((line) => void printed.push(line));
   await load();
@@ -15,10 +15,11 @@ async function run(name: string, load: () => Promise<unknown>): Promise<unknown[
 }
 
 test('the cluster of the README runs', async () => {
-  const [endpoints] = await run('cluster', () => import('./cluster.js'));
+  const [endpoints] = await run('../../README.md', 'cluster', () => import('./cluster.js'));
   expect(endpoints).toHaveLength(3);
 });
 
-test('the counter of the README counts', async () => {
-  expect(await run('counter', () => import('./counter.js'))).toEqual([2, 5]);
+test('the counter of the manual counts', async () => {
+  const page = '../../../../docs/etcd-server/replicated-services.md';
+  expect(await run(page, 'counter', () => import('./counter.js'))).toEqual([2, 5]);
 });
