@@ -22,11 +22,13 @@ async function behindForwards(outside: Outside) {
         : elsewhere.open(address, options),
   };
   const cluster = await clock.runUntil(createEmbeddedCluster({ stores: 1 }, { clock, random, listener: network }));
+  if (cluster === undefined) throw new Error('the cluster did not start');
   onTestFinished(() => clock.runUntil(cluster.close()));
   const [pd = ''] = cluster.pdEndpoints;
   const connect = async (options: Partial<TikvClientOptions> = {}, deps: TikvClientDeps = {}): Promise<TikvClient> => {
     const all = { transport, clock, random, ...deps };
     const client = await clock.runUntil(createTikvClient({ pd: `forward-${pd}`, ...options }, all));
+    if (client === undefined) throw new Error('the client did not connect');
     onTestFinished(() => clock.runUntil(client.close()));
     return client;
   };
