@@ -8,6 +8,8 @@ import type { Heartbeat } from '../lock/heartbeat.js';
 import { SnapshotReader } from '../snapshot/snapshot-reader.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import type { LockAttempt, LockFinding, LockTarget } from '../request/pessimistic-lock.js';
+import type { HeldTarget } from './inspect-held.js';
+import { inspectHeld, learnt } from './inspect-held.js';
 import { lockKeys } from './lock-keys.js';
 import type { LockWish } from './lock-options.js';
 import { LockReleases } from './lock-releases.js';
@@ -29,6 +31,8 @@ export class PessimisticLocks {
   readonly #refused = new Set<string>();
   /** Keys that were to be absent and are not. */
   readonly #existing = new Set<string>();
+  /** A delayed copy of a fair request can replace a lost lock despite a conflict, so the prewrite checks these locks' timestamps. */
+  readonly #requestedFairly = new Set<string>();
   readonly #releases: LockReleases;
   /** Locks at the timestamp at hand may just be on their way out. */
   #needsNewTs = false;
@@ -154,7 +158,7 @@ export class PessimisticLocks {
         const value = values[index];
         const finding = { exists: value !== undefined, value };
         const lockedAt = this.#components.clock.monotonic();
-        this.#hold({ key, primary, ...finding, valueKnown: true, shared: true, fairTs: undefined, lockedAt });
+        this.#hold({ key, primary, ...finding, valueKnown: true, shared: true, forUpdateTs, lockedAt });
         return finding;
       });
     } catch (error) {
@@ -184,7 +188,8 @@ export class PessimisticLocks {
 
   /** The timestamp that the lock of a key has to have; undefined: whatever it has will do. */
   fairTs(key: Uint8Array): bigint | undefined {
-    return this.#held.get(textOf(key))?.fairTs;
+    const name = textOf(key);
+    return this.#requestedFairly.has(name) ? this.#held.get(name)?.forUpdateTs : undefined;
   }
 
   get inStatement(): boolean {
@@ -268,13 +273,16 @@ export class PessimisticLocks {
   ): Promise<LockFinding[]> {
     const findings = new Map<string, LockFinding>();
     const wanted = new Map<string, LockTarget>();
+    const unread = new Map<string, HeldTarget>();
     for (const target of targets) {
       const name = textOf(target.key);
       const held = this.#held.get(name) ?? this.#takeOver(target, wish);
-      if (held !== undefined && this.#suffices(held, target, wish)) findings.set(name, held);
-      else wanted.set(name, target);
+      if (held === undefined) wanted.set(name, target);
+      else if (this.#suffices(held, target, wish)) findings.set(name, held);
+      else unread.set(name, { ...target, held });
     }
-    const missing = [...wanted.values()].sort((a, b) => compareBytes(a.key, b.key));
+    if (unread.size > 0) await this.#inspect(inKeyOrder(unread), wish, limits, findings);
+    const missing = inKeyOrder(wanted);
     let forUpdateTs = firstTs;
     // Which key can be the primary shows only when one has been found to exist.
     while (missing.length > 1 && wish.lockOnlyIfExists && this.#core.primary === undefined) {
@@ -282,6 +290,23 @@ export class PessimisticLocks {
     }
     if (missing.length > 0) await this.#lockAnew(missing, wish, limits, forUpdateTs, newTs, findings);
     return targets.map(({ key }) => findings.get(textOf(key)) ?? unknown);
+  }
+
+  async #inspect(
+    targets: readonly HeldTarget[],
+    wish: LockWish,
+    limits: CallLimits,
+    findings: Map<string, LockFinding>,
+  ): Promise<void> {
+    try {
+      for (const held of await inspectHeld(this.#components, this.#core, targets, wish, limits)) {
+        this.#hold(held);
+        findings.set(textOf(held.key), held);
+      }
+    } catch (error) {
+      if (error instanceof KeyExistsError) this.#existing.add(textOf(error.key));
+      throw error;
+    }
   }
 
   /** Whether what is known about a held key answers the call. */
@@ -311,6 +336,7 @@ export class PessimisticLocks {
     const isFirstLock = this.#held.size === 0 && !isSwitch && targets.length === 1;
     // What must not have changed is refused when it has.
     const isFair = this.#components.settings.fairLocking && newTs !== undefined && targets.length === 1 && !wish.shared;
+    if (isFair) for (const { key } of targets) this.#requestedFairly.add(textOf(key));
     for (;;) {
       const attempt = { primary, forUpdateTs, isFirstLock, isFair, wish };
       try {
@@ -343,19 +369,18 @@ export class PessimisticLocks {
     targets: readonly LockTarget[],
     found: readonly LockFinding[],
     wish: LockWish,
-    { primary, forUpdateTs, isFair }: LockAttempt,
+    { primary, forUpdateTs }: LockAttempt,
     findings: Map<string, LockFinding>,
   ): void {
     const lockedAt = this.#components.clock.monotonic();
-    for (const [index, { key, mustBeAbsent }] of targets.entries()) {
-      const { value, exists = mustBeAbsent ? false : undefined, conflictTs = forUpdateTs } = found[index] ?? unknown;
-      if (conflictTs > this.#core.forUpdateTs) this.#core.forUpdateTs = conflictTs;
-      const name = textOf(key);
-      findings.set(name, { exists, value });
+    for (const [index, target] of targets.entries()) {
+      const { key } = target;
+      const lockTs = found[index]?.conflictTs ?? forUpdateTs;
+      if (lockTs > this.#core.forUpdateTs) this.#core.forUpdateTs = lockTs;
+      const { exists, value, valueKnown } = learnt(target, found[index], wish);
+      findings.set(textOf(key), { exists, value });
       if (wish.lockOnlyIfExists && exists === false) continue;
-      const valueKnown = wish.returnValues || exists === false || value !== undefined;
-      const fairTs = isFair ? conflictTs : undefined;
-      this.#hold({ key, primary, exists, value, valueKnown, shared: wish.shared, fairTs, lockedAt });
+      this.#hold({ key, primary, exists, value, valueKnown, shared: wish.shared, forUpdateTs: lockTs, lockedAt });
     }
   }
 
@@ -377,7 +402,6 @@ export class PessimisticLocks {
   #refuse(targets: readonly LockTarget[], forUpdateTs: bigint, chosen: Uint8Array | undefined, error: unknown): void {
     if (chosen !== undefined && this.#core.primary === chosen) this.#core.primary = undefined;
     const keys = targets.flatMap(({ key }) => (this.holds(key) ? [] : [key]));
-    for (const { key } of targets) this.#forgetTime(key);
     const certain = error instanceof WriteConflictError || error instanceof KeyExistsError;
     if (error instanceof KeyExistsError) this.#existing.add(textOf(error.key));
     else for (const key of keys) this.#refused.add(textOf(key));
@@ -386,17 +410,14 @@ export class PessimisticLocks {
     this.#releaseLater(keys, forUpdateTs, !(error instanceof KeyError));
   }
 
-  /** A request for a lock that was held already may have moved its time, unheard. */
-  #forgetTime(key: Uint8Array): void {
-    const name = textOf(key);
-    const held = this.#held.get(name);
-    if (held?.fairTs !== undefined) this.#held.set(name, { ...held, fairTs: undefined });
-  }
-
   /** Gives locks back in the background, those taken at `forUpdateTs` or before; the next call of the transaction waits for that. */
   #releaseLater(keys: readonly Uint8Array[], forUpdateTs = this.#core.forUpdateTs, unheard = false): void {
     if (keys.length === 0) return;
     this.#needsNewTs = true;
     this.#releases.start(keys, forUpdateTs, unheard);
   }
+}
+
+function inKeyOrder<Target extends LockTarget>(targets: ReadonlyMap<string, Target>): Target[] {
+  return [...targets.values()].sort((a, b) => compareBytes(a.key, b.key));
 }

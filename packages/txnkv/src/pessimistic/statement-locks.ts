@@ -9,8 +9,8 @@ export interface Held extends LockFinding {
   readonly valueKnown: boolean;
   /** Others may have the lock too. */
   readonly shared: boolean;
-  /** When it was locked for this transaction alone and by itself: the timestamp of the lock, for the prewrite to compare. */
-  readonly fairTs: bigint | undefined;
+  /** The timestamp of the lock in its store. */
+  readonly forUpdateTs: bigint;
   /** On the monotonic scale, ms. */
   readonly lockedAt: number;
 }

@@ -1,0 +1,52 @@
+import type { CallLimits } from '@tikv-client/runtime';
+import type { LockFinding, LockTarget } from '../request/pessimistic-lock.js';
+import type { ReadComponents } from '../snapshot/components.js';
+import type { TransactionCore } from '../state/transaction-core.js';
+import { lockKeys } from './lock-keys.js';
+import type { LockWish } from './lock-options.js';
+import type { Held } from './statement-locks.js';
+
+/** A key that the transaction holds, and whose value or existence a call needs. */
+export interface HeldTarget extends LockTarget {
+  readonly held: Held;
+}
+
+/**
+ * Reads keys that the transaction holds, by repeating each lock request at the lock's own `for_update_ts`. A later timestamp would
+ * silently replace a lock that was lost and hide what others have committed since; this way that is a `WriteConflictError`.
+ * `targets` are in ascending order of keys.
+ */
+export async function inspectHeld(
+  components: ReadComponents,
+  core: TransactionCore,
+  targets: readonly HeldTarget[],
+  wish: LockWish,
+  limits: CallLimits,
+): Promise<Held[]> {
+  const byTimestamp = new Map<bigint, HeldTarget[]>();
+  for (const target of targets) {
+    const group = byTimestamp.get(target.held.forUpdateTs);
+    if (group === undefined) byTimestamp.set(target.held.forUpdateTs, [target]);
+    else group.push(target);
+  }
+  const inspected: Held[] = [];
+  for (const [forUpdateTs, group] of byTimestamp) {
+    const primary = core.primary ?? new Uint8Array(0);
+    const attempt = { primary, forUpdateTs, isFirstLock: false, isFair: false, wish };
+    const found = await lockKeys(components, core, group, attempt, false, limits);
+    for (const [index, target] of group.entries())
+      inspected.push({ ...target.held, ...learnt(target, found[index], wish) });
+  }
+  return inspected;
+}
+
+/** What a successful lock request shows about its key. */
+export function learnt(
+  { mustBeAbsent }: LockTarget,
+  finding: LockFinding | undefined,
+  wish: LockWish,
+): Pick<Held, 'exists' | 'value' | 'valueKnown'> {
+  const exists = finding?.exists ?? (mustBeAbsent ? false : undefined);
+  const value = finding?.value;
+  return { exists, value, valueKnown: wish.returnValues || exists === false || value !== undefined };
+}
