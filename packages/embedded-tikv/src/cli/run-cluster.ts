@@ -42,12 +42,13 @@ export async function runCluster(io: CliProcess): Promise<number> {
     return options.exitCode;
   }
   let cluster: EmbeddedCluster | undefined;
-  // Clients that are disconnected mostly dial again without a word: here is where their owners find out.
-  const logger = createLineLogger({ write: (line) => io.writeError(line), clock: systemClock, format: 'text' });
-  const plain = createGrpcListener({ logger });
+  // Reports what clients rarely show themselves: closed connections, and requests that would harm a real cluster.
+  const lines = { write: (line: string) => io.writeError(line), clock: systemClock, format: 'text' } as const;
+  const logger = createLineLogger({ ...lines, level: 'warn' });
+  const plain = createGrpcListener({ logger: createLineLogger(lines) });
   const listener = options.admin ? withAdmin(plain, () => cluster) : plain;
   try {
-    cluster = await createEmbeddedCluster(options.cluster, { listener });
+    cluster = await createEmbeddedCluster(options.cluster, { listener, logger });
   } catch (error) {
     io.writeError(`error: ${oneLine(error)}\n`);
     return 1;

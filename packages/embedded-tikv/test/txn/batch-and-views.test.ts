@@ -190,7 +190,8 @@ describe('keys and locks to look at', () => {
     await txn.commit(['b'], 60n, 65n);
     expect(txn.sim.cluster.mvcc('a').writes).toHaveLength(5);
     await advanceSafePoint(70n);
-    await txn.sim.clock.advance(100);
+    // Stores poll the safe point every 10 s.
+    await txn.sim.clock.advance(10_100);
     expect(txn.sim.cluster.mvcc('a').writes.map(({ commitTs }) => commitTs)).toEqual([55n]);
     expect(txn.sim.cluster.mvcc('b').writes).toEqual([]);
     expect(await txn.read('a', 80n)).toBe('5');
@@ -206,7 +207,8 @@ describe('keys and locks to look at', () => {
     for (const key of strangers) await txn.ask(commands.RawPut, key, { key: utf8(key), cf: 'write' });
     for (let i = 1n; i <= 2n; i += 1n) await txn.put({ a: `${i}` }, i * 10n, i * 10n + 5n);
     await advanceSafePoint(70n);
-    await txn.sim.clock.advance(100);
+    // Stores poll the safe point every 10 s.
+    await txn.sim.clock.advance(10_100);
     expect(await txn.read('a', 80n)).toBe('2');
     const { kvs } = await txn.ask(commands.RawScan, '', { cf: 'write', limit: 10 });
     expect(kvs.map(({ key }) => textOf(key))).toEqual(expect.arrayContaining(strangers));
