@@ -62,6 +62,24 @@ function writeUnits(client: TikvClient): number {
 
 describe('transactions behind a backlog', () => {
   test.each([
+    { mode: 'optimistic', asyncCommit: true },
+    { mode: 'optimistic', asyncCommit: false },
+    { mode: 'pessimistic', asyncCommit: true },
+  ] as const)('one that times out before any request is sent rolls nothing back: %o', async (options) => {
+    const setup = await start();
+    const { on, client, sent } = setup;
+    await on.run(client.admin.splitRegions(['m'], { data: 'txn' }));
+    const txn = await on.run(client.begin(options));
+    const { done } = await backlog(setup);
+    txn.put('a', 'x');
+    txn.put('z', 'x');
+    sent.length = 0;
+    await expect(on.run(txn.commit({ timeoutMs: 500 }))).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+    await on.run(done);
+    expect(sent.map(({ command }) => command).filter((command) => command !== 'RawPut')).toEqual([]);
+  });
+
+  test.each([
     { mode: '1pc', count: twentySeconds, keys: ['a'], options: {} },
     { mode: 'async', count: twentySeconds / 4, keys: ['a', 'z'], options: {} },
     { mode: '2pc', count: twentySeconds / 4, keys: ['a', 'z'], options: { asyncCommit: false } },

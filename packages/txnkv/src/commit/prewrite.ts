@@ -55,6 +55,8 @@ export class Prewrite {
   #unheard: Set<number> | undefined;
   /** Some mutations are certainly not written, and will not be: whatever became of the others, nothing is committed by that. */
   #isIncomplete = false;
+  /** A store has processed a request, or may have. Until then there is nothing to roll back. */
+  #hasReachedStore = false;
   /** Set once a request has waited for admission. */
   #renewWindow: PrewritePlan['renewWindow'];
 
@@ -67,7 +69,7 @@ export class Prewrite {
 
   /** Whether it has left locks, or may have. */
   get leavesLocks(): boolean {
-    return this.#mode.kind !== '1pc' || this.#unheard !== undefined;
+    return this.#mode.kind === '1pc' ? this.#unheard !== undefined : this.#hasReachedStore;
   }
 
   /**
@@ -139,7 +141,8 @@ export class Prewrite {
     const mode = this.#mode;
     const { indexes } = batch;
     const onUnheard = (): void => {
-      this.#unheard = withAll(this.#unheard, indexes);
+      this.#hasReachedStore = true;
+      if (mode.kind !== '2pc') this.#unheard = withAll(this.#unheard, indexes);
     };
     return this.#components.requester.sendToRegion(
       commands.KvPrewrite,
@@ -153,7 +156,7 @@ export class Prewrite {
         operation: 'prewrite',
         onAdmissionWait: this.#onAdmissionWait,
         context: isRetryRequest ? retryContext : undefined,
-        onUnheard: mode.kind === '2pc' ? undefined : onUnheard,
+        onUnheard,
       },
       (response) => this.#read(response, mode, batch),
     );
@@ -166,6 +169,7 @@ export class Prewrite {
   }
 
   #read(response: kvrpcpb.PrewriteResponse, mode: CommitMode, batch: Batch): readonly kvrpcpb.LockInfo[] {
+    this.#hasReachedStore = true;
     if (response.errors.length > 0) {
       const mutations = chosen(this.#plan.mutations, batch.indexes);
       batch.isRefused = response.errors.some((error) => rulesOutCommit(error, mutations));

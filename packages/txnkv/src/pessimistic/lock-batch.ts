@@ -29,7 +29,7 @@ export async function lockBatch(
   target: BatchTarget,
 ): Promise<readonly LockFinding[] | Regroup> {
   const { clock, requester, settings, resolver, trouble } = components;
-  const { wish } = attempt;
+  const { wish, onReachedStore } = attempt;
   const deadline = Math.min(target.deadline, trouble?.deadline ?? Infinity);
   let lifeMs: number | undefined;
   let obstacle: Error | undefined;
@@ -44,8 +44,11 @@ export async function lockBatch(
           const waitMs = storeWaitMs(wish.wait, now, deadline - now, lifeMs);
           return pessimisticLockRequest(core, targets, attempt, settings.managedLockTtlMs, waitMs);
         },
-        { ...target, operation: 'lock keys' },
-        (response) => readPessimisticLocks(response, targets, wish, settings.redactKeys),
+        { ...target, operation: 'lock keys', onUnheard: onReachedStore },
+        (response) => {
+          onReachedStore?.();
+          return readPessimisticLocks(response, targets, wish, settings.redactKeys);
+        },
       )
       .catch((error: unknown) => {
         throw naming(obstacle, error, clock.now());

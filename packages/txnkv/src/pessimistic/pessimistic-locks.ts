@@ -337,8 +337,10 @@ export class PessimisticLocks {
     // What must not have changed is refused when it has.
     const isFair = this.#components.settings.fairLocking && newTs !== undefined && targets.length === 1 && !wish.shared;
     if (isFair) for (const { key } of targets) this.#requestedFairly.add(textOf(key));
+    let hasReachedStore = false;
+    const onReachedStore = (): void => void (hasReachedStore = true);
     for (;;) {
-      const attempt = { primary, forUpdateTs, isFirstLock, isFair, wish };
+      const attempt = { primary, forUpdateTs, isFirstLock, isFair, wish, onReachedStore };
       try {
         const found = await lockKeys(this.#components, this.#core, targets, attempt, chosen !== undefined, limits);
         this.#note(targets, found, wish, attempt, findings);
@@ -359,7 +361,7 @@ export class PessimisticLocks {
             throw failure;
           }
         }
-        this.#refuse(targets, forUpdateTs, chosen, error);
+        this.#refuse(targets, hasReachedStore ? forUpdateTs : undefined, chosen, error);
         throw error;
       }
     }
@@ -398,15 +400,20 @@ export class PessimisticLocks {
     else buffer.setFlags(key, locked, exists ? 'setLockedValueExists' : 'setLockedValueNotExists');
   }
 
-  /** Gives back whatever a failed call may have locked. */
-  #refuse(targets: readonly LockTarget[], forUpdateTs: bigint, chosen: Uint8Array | undefined, error: unknown): void {
+  /** Gives back whatever a failed call may have locked. `forUpdateTs` is undefined if none of its requests reached a store. */
+  #refuse(
+    targets: readonly LockTarget[],
+    forUpdateTs: bigint | undefined,
+    chosen: Uint8Array | undefined,
+    error: unknown,
+  ): void {
     if (chosen !== undefined && this.#core.primary === chosen) this.#core.primary = undefined;
     const keys = targets.flatMap(({ key }) => (this.holds(key) ? [] : [key]));
     const certain = error instanceof WriteConflictError || error instanceof KeyExistsError;
     if (error instanceof KeyExistsError) this.#existing.add(textOf(error.key));
     else for (const key of keys) this.#refused.add(textOf(key));
     // A store locks all keys of a request or none; a single one that it refused for certain is not locked.
-    if (keys.length === 0 || (certain && targets.length === 1)) return;
+    if (forUpdateTs === undefined || keys.length === 0 || (certain && targets.length === 1)) return;
     this.#releaseLater(keys, forUpdateTs, !(error instanceof KeyError));
   }
 

@@ -46,7 +46,12 @@ export function keyErrorOf(error: kvrpcpb.KeyError, redact: RedactMode): Error {
       options,
     );
   }
-  if (error.abort !== '') return new TxnAbortedError(redactText(error.abort, redact));
+  if (error.abort !== '') {
+    const hint = /InvalidKeyMode|ApiVersionNotMatched/.test(error.abort)
+      ? " (does the client's apiVersion match the cluster's?)"
+      : '';
+    return new TxnAbortedError(redactText(error.abort, redact) + hint);
+  }
   if (commitTsTooLarge !== undefined) return new CommitTsTooLargeError(commitTsTooLarge.commitTs);
   if (txnNotFound !== undefined) {
     return new TxnNotFoundError({ startTs: txnNotFound.startTs, primary: txnNotFound.primaryKey }, options);

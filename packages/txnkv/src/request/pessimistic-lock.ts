@@ -38,6 +38,8 @@ export interface LockAttempt<Wish extends LockQuestion = LockQuestion> {
   /** A store that has waited for the key hands the lock over, also when the key has changed meanwhile. For a single key. */
   readonly isFair: boolean;
   readonly wish: Wish;
+  /** Called when a store has processed one of the requests, or may have. */
+  readonly onReachedStore?: (() => void) | undefined;
 }
 
 /** KvPessimisticLock: locks all keys, or none. `waitTimeout`: see `storeWaitMs`. */

@@ -355,7 +355,10 @@ interface BatchGet {
 
 function commitTsOf({ commitTs }: kvrpcpb.KvPair): bigint {
   if (commitTs > 0n) return commitTs;
-  throw new ServerError({ message: 'the store does not tell when values were committed: it is too old for that' });
+  throw new ServerError({
+    message:
+      'the store does not tell when values were committed: it is too old for that (TiKV 8.5.6 or later is needed)',
+  });
 }
 
 /** Undefined when there is nothing to say: such requests share their contexts. */
