@@ -6,7 +6,7 @@ export function entryBytes(batch: WriteBatch, { id, regionEpoch }: metapb.Region
   const epoch = integerField(regionEpoch?.confVer ?? 0n) + integerField(regionEpoch?.version ?? 0n);
   let bytes = field(integerField(id) + field(integerField(peer.id) + integerField(peer.storeId)) + field(epoch));
   for (const operation of batch.operations) {
-    const { family = 'default' } = operation;
+    const { family } = operation;
     let body = family === 'default' && operation.kind !== 'deleteRange' ? 0 : field(family.length);
     if (operation.kind === 'deleteRange') body += field(operation.start.length) + field(operation.end.length);
     else body += field(operation.key.length) + (operation.kind === 'put' ? field(operation.value.length) : 0);
