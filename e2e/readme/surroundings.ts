@@ -67,6 +67,16 @@ await fetch('http://' + pdAddress + '/pd/api/v2/keyspaces', { method: 'POST', bo
 import { createMemoryEngine } from '@tikv-client/engine';
 const onDisk = createMemoryEngine();`,
   },
+  'simulated workload': {
+    before: `
+import type { World } from '@tikv-client/simulator';
+const perform = async (_action: string): Promise<void> => {};
+const workload = async (_world: World): Promise<void> => {};`,
+  },
+  'scripted node': {
+    before: 'declare const node: { perform(name: string, args: unknown, input: string): string };',
+    notRun: fragment,
+  },
   etcd: {
     before: `${etcdCluster}
 import { createEtcdClient as connect } from '@tikv-client/etcd-client';
@@ -92,15 +102,4 @@ import { createStoreRpc } from '@tikv-client/rpc';
 const rpc = createStoreRpc();`,
     after: `rpc.close();\ncache.close();\n${stopPd}`,
   },
-  'packages/simulator/README.md 1': {
-    before: `
-import type { World } from '@tikv-client/simulator';
-const perform = async (_action: string): Promise<void> => {};
-const workload = async (_world: World): Promise<void> => {};`,
-  },
-  'packages/simulator/README.md 2': {
-    before: 'declare const node: { perform(name: string, args: unknown, input: string): string };',
-    notRun: fragment,
-  },
-  'packages/test-harness/README.md 4': { notRun: 'it needs a server for SQL' },
 };

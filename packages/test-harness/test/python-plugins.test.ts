@@ -35,18 +35,19 @@ async function run(file: string, options: Partial<PythonRunOptions> = {}): Promi
 
 const verdicts = join(import.meta.dirname, 'plugins/verdicts.py');
 
+const manual = join(import.meta.dirname, '../../../docs/testing/python-plugins.md');
+
 describe('plugins in Python', () => {
-  test('the example of the README finds a lost update on what MariaDB answered', async () => {
-    const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
-    const file = write('lost_update.py', /```python\n(.*?)```/s.exec(readme)?.[1] ?? '');
+  test('the example of the manual finds a lost update on what MariaDB answered', async () => {
+    const file = write('lost_update.py', /```python\n(.*?)```/s.exec(readFileSync(manual, 'utf8'))?.[1] ?? '');
     const recorded = readFileSync(join(import.meta.dirname, 'recordings/lost-update.jsonl'), 'utf8');
     const recording = parseRecording(recorded.replaceAll('"lost_update.py', `"${file}`));
     const [result] = await run(file, { server: replayServer(recording) });
     expect(result).toMatchObject({ outcome: 'failed', reason: expect.stringContaining("Ann's change is lost") });
   });
 
-  test('the workflow of the README goes through its states, and sees a session wait', async () => {
-    const [, , example = ''] = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8').split('```python\n');
+  test('the workflow of the manual goes through its states, and sees a session wait', async () => {
+    const [, , example = ''] = readFileSync(manual, 'utf8').split('```python\n');
     const file = write('shop.py', example.split('```')[0] ?? '');
     const recorded = readFileSync(join(import.meta.dirname, 'recordings/shop.jsonl'), 'utf8');
     const server = replayServer(parseRecording(recorded.replaceAll('"shop.py', `"${file}`)));

@@ -8,7 +8,7 @@ import { harnessFolder, runHarness } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
 import type { SqlCase } from './sql-case.js';
 
-/** The README's tests that kill their server, in TypeScript and Python, as somebody would copy them. */
+/** Runs the manual's TypeScript and Python tests that kill their server, exactly as printed. */
 async function runKillers(product: DatabaseProduct, flushAtCommit: 0 | 1): Promise<readonly HarnessResult[]> {
   await using server = await DatabaseServer.start({ product, flushAtCommit });
   // From here on it is the program's to start.
@@ -17,8 +17,9 @@ async function runKillers(product: DatabaseProduct, flushAtCommit: 0 | 1): Promi
   try {
     mkdirSync(join(folder, 'node_modules/@tikv-client'), { recursive: true });
     symlinkSync(harnessFolder, join(folder, 'node_modules/@tikv-client/test-harness'));
-    const readme = readFileSync(join(harnessFolder, 'README.md'), 'utf8');
-    const blocks = readme.split('```').filter((block) => block.includes('kill-server') && block.includes('INSERT'));
+    const blocks = ['writing-tests.md', 'python-plugins.md']
+      .flatMap((page) => readFileSync(join(harnessFolder, '../../docs/testing', page), 'utf8').split('```'))
+      .filter((block) => block.includes('kill-server') && block.includes('INSERT'));
     const results = blocks.flatMap((block) => {
       const [, language = '', code = ''] = /^(\w+)\n(.*)$/s.exec(block) ?? [];
       const file = join(folder, language === 'js' ? 'survives.mjs' : 'survives.py');

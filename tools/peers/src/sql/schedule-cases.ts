@@ -42,8 +42,8 @@ export const scheduleCases: readonly SqlCase[] = [
   {
     id: 'the order in which two buyers lose a sale is found, made small, and fails again',
     async run({ server }) {
-      const readme = readFileSync(join(harnessFolder, 'README.md'), 'utf8');
-      const buyers = /```text\n(# Two buyers\n.*?)```/s.exec(readme)?.[1] ?? '';
+      const page = readFileSync(join(harnessFolder, '../../docs/testing/sql-schedules.md'), 'utf8');
+      const buyers = /```text\n(# Two buyers\n.*?)```/s.exec(page)?.[1] ?? '';
       const { failure } = await findFailingOrder(server, buyers);
       equal(failure?.inTurn, false);
       const again = runSchedule(server, failure?.text ?? '');
