@@ -1,3 +1,4 @@
+import { extractPhysical } from '@tikv-client/codec';
 import { TransactionRecorder } from '@tikv-client/checkers';
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { Random } from '@tikv-client/runtime';
@@ -26,6 +27,7 @@ import { countWays } from './count-ways.js';
 import type { EndedCall } from './life.js';
 import { lockLives } from './lock-lives.js';
 import { runPipelinedSession } from './pipelined-session.js';
+import { commitAfterRollback, lockAfterOnePhaseCommit } from './quiet-steps.js';
 import { ShortCommitSession } from './short-commit-session.js';
 import { StoreCaller } from './store-caller.js';
 import { borderOf, firstSplits, laterSplits, workloads } from './txn-keys.js';
@@ -65,6 +67,7 @@ export const txnFaults: FaultMix = {
     'crash-client',
     'rpc-delay',
     'rpc-delay',
+    'rpc-error',
   ],
   extra: 6,
 };
@@ -245,6 +248,9 @@ class TxnRun {
     });
     this.#openedAt = opening?.commitTs ?? 0n;
     await client?.txn.backgroundIdle();
+    if (client === undefined) return;
+    await lockAfterOnePhaseCommit(client);
+    await commitAfterRollback(client);
   }
 
   #sessions(host: ClientHost, index: number): Promise<void>[] {
@@ -320,7 +326,9 @@ class TxnRun {
   async #readEverything(opened: readonly TikvClient[]): Promise<void> {
     const { clock } = this.#world;
     const from = clock.monotonic();
-    const timing = { timeoutMs: healedReadMs };
+    // Each change of PD's leader puts its time seconds ahead, and locks do not age until the clock has caught up.
+    const now = (await opened[0]?.pd.getTimestamp({ timeoutMs: healedReadMs })) ?? 0n;
+    const timing = { timeoutMs: healedReadMs + Math.max(0, extractPhysical(now) - clock.now()) };
     const all = { start: bytesOf('a'), end: bytesOf('z') };
     await Promise.all(
       opened.map(async (client) => (await client.snapshot(timing)).scan(all, { limit: 1000, ...timing })),

@@ -5,10 +5,12 @@ import { blockTimeoutMs } from './run-block.js';
 
 /** Where to look first. */
 const usuallyFoundBy: Readonly<Record<string, number>> = {
-  'min-commit-ts-ignored': 25,
-  'unanswered-commit-taken-for-done': 6,
-  'fair-lock-forgotten-on-retry': 13,
-  'stale-reads-unchecked': 33,
+  'min-commit-ts-ignored': 7,
+  'replica-reads-unasked': 3,
+  'stale-reads-unchecked': 16,
+  'committed-writes-rejected': 6,
+  'fair-lock-forgotten-on-retry': 2,
+  'unanswered-commit-taken-for-done': 13,
 };
 
 describe('bugs of transactions that were put in on purpose', () => {
