@@ -191,6 +191,17 @@ test.each(['optimistic', 'pessimistic'] as const)(
   },
 );
 
+test('a transaction cannot commit after another has written with its start timestamp', async () => {
+  const cluster = await clusterUnderTest();
+  const client = await cluster.connect();
+  const owner = await client.begin();
+  const borrower = await client.begin({ startTs: owner.startTs });
+  borrower.put(cluster.key('k'), 'first');
+  await borrower.commit();
+  owner.put(cluster.key('k'), 'second');
+  await expect(owner.commit()).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', field: 'startTs' });
+});
+
 test('shared locks work on the main branch of TiKV', async () => {
   const cluster = await clusterUnderTest();
   const client = await cluster.connect();

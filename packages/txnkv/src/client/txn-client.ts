@@ -52,7 +52,7 @@ import { checkReadTimestamp, openSnapshot } from '../snapshot/open-snapshot.js';
 import type { SafePointSource } from '../snapshot/safe-point.js';
 import { SafePoint } from '../snapshot/safe-point.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
-import { StartTsCheck } from '../snapshot/start-ts-check.js';
+import { BorrowedTimestamps, StartTsCheck } from '../snapshot/start-ts-check.js';
 import type { TimestampOracle } from '../timestamp/timestamp-oracle.js';
 import { Trouble } from '../request/trouble.js';
 import type { TxnRequester } from '../request/txn-requester.js';
@@ -102,6 +102,7 @@ export class TxnClient {
   readonly #broadcast: BroadcastStatus | undefined;
   readonly #stores: Pick<TxnClientDeps, 'demandPipelining' | 'allowsFairLocks'>;
   readonly #open: OpenTransactions;
+  readonly #borrowed = new BorrowedTimestamps();
   #closing: Promise<void> | undefined;
 
   constructor(options: TxnClientOptions, deps: TxnClientDeps) {
@@ -121,6 +122,7 @@ export class TxnClient {
       resolver: observe === undefined ? new LockResolver(components) : new ObservedLockResolver(components, observe),
       safePoint: new SafePoint(deps.safePoint, clock, background),
       latches: settings.localLatches ? new LatchScheduler() : undefined,
+      borrowed: this.#borrowed,
       splitRegions: deps.splitRegions,
       demandSharedLocks: deps.demandSharedLocks,
     };
@@ -346,7 +348,7 @@ export class TxnClient {
     if (given !== undefined) {
       await checkReadTimestamp(components, given, limits);
       ageMs = Math.max(0, Number((components.timestamps.latest >> 18n) - (given >> 18n)));
-      components = { ...components, startTsCheck: new StartTsCheck(components, given) };
+      components = { ...components, startTsCheck: new StartTsCheck(components, given, this.#borrowed) };
     }
     const wantsFairLocks = mode === 'pessimistic' && components.settings.fairLocking;
     if (wantsFairLocks && (await this.#stores.allowsFairLocks?.(limits)) === false) {

@@ -89,7 +89,7 @@ export class Committer {
    */
   async commit(demands: CommitDemands, limits: CallLimits): Promise<CommitResult> {
     const core = this.#core;
-    const { clock, latches, safePoint, startTsCheck } = this.#components;
+    const { clock, latches, safePoint, startTsCheck, borrowed } = this.#components;
     core.moveTo({ kind: 'committing' });
     let latch: LatchGuard | undefined;
     let done: Committed = nothingCommitted;
@@ -103,7 +103,8 @@ export class Committer {
       demandOwnPrimary(plan);
       core.primary ??= plan.mutations[Math.max(0, plan.primary)]?.key;
       if (plan.mutations.length > 0) {
-        if (startTsCheck !== undefined) await startTsCheck.demandUnused(plan.mutations, limits);
+        if (startTsCheck === undefined) borrowed?.demandUnused(core.startTs);
+        else await startTsCheck.demandUnused(plan.mutations, limits);
         if (latches !== undefined && !core.pessimistic) latch = await this.#latch(latches, plan, limits);
         done = await this.#commitPlan(plan, demands, limits);
       }

@@ -255,11 +255,12 @@ export class PessimisticLocks {
   }
 
   async #ready(targets: readonly LockTarget[], limits: CallLimits): Promise<void> {
-    const { settings, startTsCheck } = this.#components;
+    const { settings, startTsCheck, borrowed } = this.#components;
     if (this.#core.ageMs > settings.maxTxnAgeMs) {
       throw new InvalidArgumentError('transaction', `at most ${settings.maxTxnAgeMs} ms old to take locks`);
     }
-    if (startTsCheck !== undefined) await startTsCheck.demandUnused(targets, limits);
+    if (startTsCheck === undefined) borrowed?.demandUnused(this.#core.startTs);
+    else await startTsCheck.demandUnused(targets, limits);
     await this.#releases.before(targets, limits);
   }
 

@@ -7,6 +7,25 @@ import { readHistory } from './read-history.js';
 /** Keys whose histories are read at the same time. */
 const concurrency = 64;
 
+/** Timestamps that `BorrowedTimestamps` remembers. */
+const maxBorrowed = 4096;
+
+/** The newest start timestamps that callers have passed to `begin` of one client, and then locked or written with. */
+export class BorrowedTimestamps {
+  readonly #timestamps = new Set<bigint>();
+
+  add(startTs: bigint): void {
+    this.#timestamps.add(startTs);
+    const [oldest] = this.#timestamps;
+    if (oldest !== undefined && this.#timestamps.size > maxBorrowed) this.#timestamps.delete(oldest);
+  }
+
+  /** For the transaction to which PD issued `startTs`: throws `InvalidArgumentError` if another one has used it. */
+  demandUnused(startTs: bigint): void {
+    if (this.#timestamps.size > 0 && this.#timestamps.has(startTs)) throw reuseError(startTs);
+  }
+}
+
 /**
  * Guards a transaction whose start timestamp the caller chose. Stores identify a transaction by that timestamp alone. If a second one
  * writes a key that the first has committed, its prewrite is taken for a retry and reports the first one's commit; and rolling back its
@@ -18,9 +37,11 @@ const concurrency = 64;
 export class StartTsCheck {
   readonly #components: RequestComponents;
   readonly #startTs: bigint;
+  readonly #borrowed: BorrowedTimestamps;
   readonly #checked = new Set<string>();
 
-  constructor(components: RequestComponents, startTs: bigint) {
+  constructor(components: RequestComponents, startTs: bigint, borrowed: BorrowedTimestamps) {
+    this.#borrowed = borrowed;
     this.#components = components;
     this.#startTs = startTs;
   }
@@ -31,15 +52,18 @@ export class StartTsCheck {
     for (let from = 0; from < unchecked.length; from += concurrency) {
       await Promise.all(unchecked.slice(from, from + concurrency).map(async ({ key }) => this.#check(key, limits)));
     }
+    this.#borrowed.add(this.#startTs);
   }
 
   async #check(key: Uint8Array, limits: CallLimits): Promise<void> {
     const { lock, versions } = await readHistory(this.#components, key, limits);
     const isCommitted = versions.some(({ startTs, kind }) => startTs === this.#startTs && kind !== 'rollback');
-    if (isCommitted || lock?.startTs === this.#startTs) {
-      const got = `${this.#startTs}, with which another transaction has written one of these keys`;
-      throw new InvalidArgumentError('startTs', 'used by only one transaction that writes or locks', got);
-    }
+    if (isCommitted || lock?.startTs === this.#startTs) throw reuseError(this.#startTs);
     this.#checked.add(textOf(key));
   }
+}
+
+function reuseError(startTs: bigint): InvalidArgumentError {
+  const got = `${startTs}, which another transaction has used for that`;
+  return new InvalidArgumentError('startTs', 'used by only one transaction that writes or locks', got);
 }
