@@ -33,6 +33,17 @@ describe('admin.collectGarbage', () => {
     expect(await own()).toMatchObject({ safePoint: target, clusterSafePoint: target });
   });
 
+  test('on version 8.5 does not pass a keyspace that manages its own collection and has not run one', async () => {
+    const cluster = await startV2({ version: '8.5', stores: 1 });
+    const config = { gc_management_type: 'keyspace_level_gc' };
+    await keyspaceApi(cluster.pdEndpoints[0], 'POST', '', { name: 'own', config });
+    const { admin, pd } = await connectV2(cluster, 'DEFAULT');
+    const target = await pd.getTimestamp();
+    const blockedBy = expect.stringMatching(/^keyspace 'own'/) as string;
+    expect(await admin.collectGarbage(target)).toMatchObject({ safePoint: 0n, blockedBy });
+    expect(await admin.collectGarbage(target, { allKeyspaces: true })).toMatchObject({ safePoint: target });
+  });
+
   test.each(['6.5', '8.5'] as const)('frees space and stops at a service safe point on version %s', async (version) => {
     const cluster = await startV2({ version, stores: 1 });
     const client = await connectV2(cluster, 'DEFAULT');

@@ -188,7 +188,10 @@ export interface RegionOperator {
 
 /** Work on regions that PD sees to. Keys are encoded, as regions have them. */
 export interface RegionOperations {
-  /** Splits regions at these keys. */
+  /**
+   * Splits regions at these keys, which nothing checks. In transactional or API v2 data an unencoded key makes both regions unusable
+   * until they are merged. `admin.splitRegions` of `tikv-client` encodes keys for you.
+   */
   split(keys: readonly Uint8Array[], options?: PdCallOptions): Promise<SplitResult>;
   /** Spreads regions over the stores, those of one `group` apart from others. Resolves to the ids that were not. */
   scatter(regionIds: readonly bigint[], group?: string, options?: PdCallOptions): Promise<bigint[]>;

@@ -136,7 +136,7 @@ export class AdminClient {
 
   /**
    * Collects the garbage of the whole cluster, all keyspaces included: under API v2 the only collection that frees space. It
-   * forbids reads below `target`, resolves all locks below it, and then moves the cluster's GC safe point. Stores drop the old
+   * forbids reads below `target` (after PD 8.5; up to that, readers learn of it with the stores), resolves all locks below it, and then moves the cluster's GC safe point. Stores drop the old
    * versions as they compact; `compact` makes them do it at once.
    *
    * The safe point stops at GC barriers, at service safe points, and at the safe points of other keyspaces that have their own. The

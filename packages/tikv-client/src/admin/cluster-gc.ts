@@ -47,12 +47,12 @@ export class ClusterGc implements GcControl {
     this.#safePoint = target;
     const cluster = await this.#clusterState(options);
     if (cluster === undefined) {
-      for (const { keyspaceId, safePoint } of (await this.#pd.getKeyspaceGcSafePoints?.(options)) ?? []) {
-        // To such a PD, 0 means that the keyspace follows the cluster's safe point.
-        if (safePoint > 0n) this.#limitTo(safePoint, `the GC safe point of keyspace ${keyspaceId}`);
-      }
+      await this.#respectOlderKeyspaces(options);
     } else {
-      for await (const keyspace of this.#selfManaged(options)) await this.#visit(keyspace, target, options);
+      for await (const keyspace of this.#keyspaces(options)) {
+        if (keyspace.config.get('gc_management_type') === 'keyspace_level')
+          await this.#visit(keyspace, target, options);
+      }
     }
     // PD rejects a target below its transaction safe point.
     if (this.#safePoint > (cluster?.txnSafePoint ?? 0n)) {
@@ -89,15 +89,39 @@ export class ClusterGc implements GcControl {
     this.#limitTo(newTxnSafePoint, `keyspace '${name}': ${blockerDescription}`);
   }
 
-  /** Keyspaces with their own safe point. Disabled ones count, because they can be enabled again. */
-  async *#selfManaged(options: GcCallOptions | undefined): AsyncGenerator<Keyspace> {
+  /** On a PD without GC states, a keyspace that manages its own garbage collection limits the safe point, also before its first one. */
+  async #respectOlderKeyspaces(options: GcCallOptions | undefined): Promise<void> {
+    const collected = new Set<number>();
+    for (const { keyspaceId, safePoint } of (await this.#pd.getKeyspaceGcSafePoints?.(options)) ?? []) {
+      // Such a PD reports 0 for a keyspace without a safe point of its own.
+      if (safePoint === 0n) continue;
+      collected.add(keyspaceId);
+      this.#limitTo(safePoint, `the GC safe point of keyspace ${keyspaceId}`);
+    }
+    try {
+      for await (const { id, name, config } of this.#keyspaces(options)) {
+        const isSelfManaged =
+          config.get('gc_management_type') === 'keyspace_level_gc' || config.get('safe_point_version') === 'v2';
+        if (!isSelfManaged || collected.has(id) || this.#mayAdvance(id)) continue;
+        this.#limitTo(
+          0n,
+          `keyspace '${name}', which manages its own garbage collection: collect garbage there, or set allKeyspaces`,
+        );
+      }
+    } catch (error) {
+      // The oldest releases cannot list keyspaces, and have no such settings.
+      if (!(error instanceof PdError && error.kind === 'unimplemented')) throw error;
+    }
+  }
+
+  /** Keyspaces that can hold data. Disabled ones count, because they can be enabled again. */
+  async *#keyspaces(options: GcCallOptions | undefined): AsyncGenerator<Keyspace> {
     // Pages overlap by one keyspace: the id after the last one may be out of range.
     for (let lastId: number | undefined; ;) {
       const page = await this.#pd.keyspaces.list(lastId, keyspacesPerPage, options);
       for (const keyspace of page) {
         const isGone = keyspace.state === 'ARCHIVED' || keyspace.state === 'TOMBSTONE';
-        const isSelfManaged = keyspace.config.get('gc_management_type') === 'keyspace_level';
-        if (isSelfManaged && !isGone && keyspace.id !== lastId) yield keyspace;
+        if (!isGone && keyspace.id !== lastId) yield keyspace;
       }
       if (page.length < keyspacesPerPage) return;
       lastId = page.at(-1)?.id;
