@@ -46,6 +46,15 @@ export async function clusterUnderTest(kind: ClusterKind = {}): Promise<ClusterU
       ? await startEmbedded({ ...kind.embedded, apiVersion, stores })
       : await borrowReal(controlUrl, { data, apiVersion, stores });
   onTestFinished(() => servers.release());
+  if (isRealCluster && apiVersion === 'v2') {
+    // A new PD reports the default keyspace as missing for some time after it starts to serve.
+    await until('the default keyspace can be loaded', async () =>
+      createTikvClient({ pd: servers.pdEndpoints, apiVersion }).then(
+        async (client) => client.close().then(() => true),
+        () => false,
+      ),
+    );
+  }
   return new ClusterUnderTest(servers, data, apiVersion);
 }
 
