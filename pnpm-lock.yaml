@@ -919,6 +919,9 @@ importers:
       '@tikv-client/embedded-tikv':
         specifier: workspace:^
         version: link:../../packages/embedded-tikv
+      '@tikv-client/etcd-client':
+        specifier: workspace:^
+        version: link:../../packages/etcd-client
       '@tikv-client/http2':
         specifier: workspace:^
         version: link:../../packages/http2
@@ -928,6 +931,9 @@ importers:
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../../packages/runtime
+      '@tikv-client/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
