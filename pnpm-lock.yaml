@@ -468,6 +468,9 @@ importers:
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../text-file
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../transport
@@ -750,6 +753,9 @@ importers:
       '@tikv-client/simulator':
         specifier: workspace:^
         version: link:../simulator
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../text-file
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
@@ -799,6 +805,12 @@ importers:
       selfsigned:
         specifier: 'catalog:'
         version: 5.5.0
+
+  packages/text-file:
+    devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
 
   packages/tikv-client:
     dependencies:

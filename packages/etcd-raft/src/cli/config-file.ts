@@ -1,3 +1,4 @@
+import { readTextFile, TextFileError } from '@tikv-client/text-file';
 import { parseAllDocuments } from 'yaml';
 import type { FlagKind } from './flags.js';
 import { FlagError, kindOf } from './parse-flags.js';
@@ -26,6 +27,18 @@ const olderBooleans: Readonly<Record<string, string>> = {
   no: 'false',
   off: 'false',
 };
+
+/**
+ * Reads a configuration file of at most 1 MiB and returns the flags that it represents.
+ * @throws FlagError
+ */
+export function readConfigFile(path: string): ReturnType<typeof flagsOfFile> {
+  try {
+    return flagsOfFile(readTextFile(path, { maxBytes: 2 ** 20, syntax: 'yaml' }));
+  } catch (error) {
+    throw error instanceof TextFileError ? new FlagError(`configuration file: ${error.message}`) : error;
+  }
+}
 
 /**
  * The flags that an etcd configuration file stands for: its keys are their names, `cert-file` and the like in sections for clients and

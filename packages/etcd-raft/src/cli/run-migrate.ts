@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util';
 import { EtcdEnd } from '../migrate/etcd-end.js';
 import { migrate } from '../migrate/migrate.js';
 import type { CommandProcess } from './command-process.js';
+import { parseLogin, readPasswordList } from './password-list.js';
 
 const usage = `Usage:
   etcd-raft migrate --from URL,... [--to URL,...]
@@ -62,6 +63,9 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
   void io.stopped.then(() => stopping.abort(new Error('stopped; run it again to go on')));
   const channels: Channel[] = [];
   try {
+    const passwords = given.passwords === undefined ? new Map<string, string>() : readPasswordList(given.passwords);
+    const login = parseLogin(given['from-user']);
+    if (login !== undefined && !passwords.has(login.name)) passwords.set(login.name, login.password);
     const tls = {
       ca: given.cacert === undefined ? undefined : await readFile(given.cacert),
       cert: given.cert === undefined ? undefined : await readFile(given.cert),
@@ -77,17 +81,11 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
         clock: systemClock,
         signal: stopping.signal,
         tell: (line) => io.writeError(`${line}\n`),
-        user: userOf(user),
+        user: parseLogin(user),
       });
     };
     const from = endOf(given.from, 'from', given['from-user']);
     const to = endOf(given.to, 'to', given['to-user']);
-    const passwords = new Map<string, string>();
-    const lines = given.passwords === undefined ? '' : await readFile(given.passwords, 'utf8');
-    for (const line of [given['from-user'] ?? '', ...lines.split(/\r?\n/)]) {
-      const user = userOf(line);
-      if (user !== undefined) passwords.set(user.name, user.password);
-    }
     const isEqual = await migrate(from, to, {
       passwords,
       makePassword: () => randomBytes(24).toString('base64'),
@@ -106,9 +104,4 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
 
 function open(url: string, field: string, tls: ChannelOptions['tls']): Channel {
   return createGrpcTransport().open(parseEndpoint(url, field), /^(?:https|unixs):/.test(url) ? { tls } : {});
-}
-
-function userOf(text: string | undefined): { readonly name: string; readonly password: string } | undefined {
-  const colon = text?.indexOf(':') ?? -1;
-  return text === undefined || colon < 1 ? undefined : { name: text.slice(0, colon), password: text.slice(colon + 1) };
 }

@@ -1,5 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import { extname } from 'node:path';
+import { readTextFile, TextFileError } from '@tikv-client/text-file';
 import { parse, TomlError } from 'smol-toml';
 import { parseJson } from '../data/parse-json.js';
 import { ConfigError } from './config-error.js';
@@ -17,20 +17,18 @@ export async function readConfigFile(named: string | undefined): Promise<ConfigF
   for (const name of named === undefined ? usualFiles : [named]) {
     let text: string;
     try {
-      text = textOf(await readFile(name));
+      text = readTextFile(name, {
+        maxBytes: 2 ** 20,
+        syntax: extname(name).toLowerCase() === '.toml' ? 'toml' : 'json',
+      });
     } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      if (named === undefined && code === 'ENOENT') continue;
-      throw new ConfigError([`${name} cannot be read (${code ?? String(error)})`]);
+      if (!(error instanceof TextFileError)) throw error;
+      if (named === undefined && error.code === 'ENOENT') continue;
+      throw new ConfigError([error.message]);
     }
     return { name, content: parseConfig(name, text) };
   }
   return undefined;
-}
-
-/** UTF-8, or UTF-16 as Windows' shells write it; either may begin with a mark. */
-function textOf(bytes: Uint8Array): string {
-  return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes);
 }
 
 /** By the extension: `.toml`, or `.json` and none. Throws ConfigError with the line. */

@@ -1,0 +1,51 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { readConfigFile } from './config-file.js';
+import { FlagError } from './parse-flags.js';
+import { readPasswordList } from './password-list.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'etcd-user-files-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function fileWith(text: string, encoding: BufferEncoding = 'utf8'): string {
+  writeFileSync(join(folder, 'file'), text, encoding);
+  return join(folder, 'file');
+}
+
+describe('the configuration file', () => {
+  test.each(['utf8', 'utf16le'] as const)(
+    'may be %s with a byte order mark, CRLF and non-breaking spaces',
+    (encoding) => {
+      const file = fileWith('\ufeffname:\u00a0m1\r\ndata-dir: "größe\u00a01"\r\n', encoding);
+      expect(readConfigFile(file)).toEqual({ args: ['--name=m1', '--data-dir=größe\u00a01'], warnings: [] });
+    },
+  );
+
+  test.each([
+    ['line 2, column 13: invalid UTF-8', 'name: m1\ndata-dir: größe'],
+    ['nested more than 64 levels deep', `name: ${'['.repeat(10_000)}`],
+    ['is larger than the limit of 1 MiB', '#'.repeat(2 ** 20 + 1)],
+  ])('is rejected: %s', (message, text) => {
+    const read = (): unknown => readConfigFile(fileWith(text, 'latin1'));
+    expect(read).toThrow(FlagError);
+    expect(read).toThrow(message);
+  });
+});
+
+describe('the password list of migrate', () => {
+  test.each(['utf8', 'utf16le'] as const)('may be %s with a byte order mark and CRLF', (encoding) => {
+    const file = fileWith('\ufeffida:a:b\r\n\r\n# operators\r\njörg:c d\r\n', encoding);
+    expect(Object.fromEntries(readPasswordList(file))).toEqual({ ida: 'a:b', jörg: 'c d' });
+  });
+
+  test.each([
+    ['ida:a\nmax,hunter2', 'line 2: expected NAME:PASSWORD'],
+    ['ida : hunter2', 'line 1: remove the spaces around the user name'],
+    ['ida:a\nida:hunter2', 'line 2: an earlier line gives this user a different password'],
+  ])('%j is rejected without its content', (text, message) => {
+    const file = fileWith(text);
+    expect(() => readPasswordList(file)).toThrow(new Error(`${file}: ${message}`));
+  });
+});
