@@ -1,9 +1,9 @@
+import { checkDeps } from '@tikv-client/errors';
 import { createHttp2Listener } from '@tikv-client/http2';
 import type { Listener, PortListenerDeps } from '@tikv-client/http2';
 import { createPortListener } from '@tikv-client/http2/building-blocks';
 import { settleImplementation } from '../protocol/implementation.js';
 import type { GrpcImplementation } from '../protocol/implementation.js';
-import { createGrpcJsFront } from './grpc/h2-front.js';
 
 export interface GrpcListenerDeps extends PortListenerDeps {
   /** @default 'http2' */
@@ -16,6 +16,16 @@ export interface GrpcListenerDeps extends PortListenerDeps {
  * options and with Node's error when the address cannot be bound.
  */
 export function createGrpcListener({ implementation, ...deps }: GrpcListenerDeps = {}): Listener {
-  const isHttp2 = settleImplementation(implementation) === 'http2';
-  return isHttp2 ? createHttp2Listener(deps) : createPortListener(createGrpcJsFront, deps);
+  return settleImplementation(implementation) === 'http2' ? createHttp2Listener(deps) : createGrpcJsListener(deps);
+}
+
+/** Loads grpc-js on the first `listen`, so that programs on the default implementation never pay for it. */
+function createGrpcJsListener(deps: PortListenerDeps): Listener {
+  checkDeps(deps, { clock: true, logger: true });
+  return {
+    async listen(handlers, options) {
+      const { createGrpcJsFront } = await import('./grpc/h2-front.js');
+      return createPortListener(createGrpcJsFront, deps).listen(handlers, options);
+    },
+  };
 }

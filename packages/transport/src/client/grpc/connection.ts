@@ -1,16 +1,11 @@
 import { isIP } from 'node:net';
 import type { Socket } from 'node:net';
-import { Channel as GrpcChannel, compressionAlgorithms, connectivityState } from '@grpc/grpc-js';
-import type { ChannelOptions as GrpcChannelOptions } from '@grpc/grpc-js';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
-import { formatAddress } from '@tikv-client/http2';
-import type { HostPort, Lookup } from '@tikv-client/http2';
+import type { HostPort, Lookup, Metadata } from '@tikv-client/http2';
 import { SilenceWatch, explainBreak } from '@tikv-client/http2/building-blocks';
 import type { DialEvents, Dialed, SettledChannelOptions, TlsTarget, Traffic } from '@tikv-client/http2/building-blocks';
-import { DialCredentials } from './channel-credentials.js';
-import { endpointScheme, withEndpoints } from './endpoint-resolver.js';
-import { explainFailure } from './failure-probe.js';
-import { takeLogsOf } from './log-bridge.js';
+import type { DialObserver } from './channel-credentials.js';
+import type { CallListener, GrpcCall, GrpcChannel } from './grpc-channel.js';
 
 /**
  * One attempt to connect and, if it succeeds, the connection. A grpc-js channel is used for exactly one connection: its own
@@ -36,7 +31,6 @@ export class Connection implements Dialed {
   #calls = 0;
   readonly #logger: Logger;
   readonly #silence: SilenceWatch;
-  #releaseLogs = (): void => {};
   #givenUp: string | undefined;
 
   constructor(clock: Clock, logger: Logger, options: SettledChannelOptions, events: DialEvents<Connection>) {
@@ -64,11 +58,15 @@ export class Connection implements Dialed {
   }
 
   /** A new call, which grpc-js ends by itself at the deadline. Only while ready. */
-  createCall(path: string, deadline: number): ReturnType<GrpcChannel['createCall']> {
+  createCall(path: string, deadline: number): GrpcCall {
     if (this.#channel === undefined) throw new Error('a call on a connection that is not ready');
     const left = deadline - this.#clock.monotonic();
     const wall = left === Infinity ? Infinity : this.#clock.now() + left;
-    return this.#channel.createCall(path, wall, undefined, null, undefined);
+    return this.#channel.createCall(path, wall);
+  }
+
+  startCall(call: GrpcCall, metadata: Metadata | undefined, listener: CallListener): void {
+    this.#channel?.startCall(call, metadata, listener);
   }
 
   start(target: HostPort, tls: TlsTarget | undefined, lookup: Lookup): void {
@@ -152,43 +150,39 @@ export class Connection implements Dialed {
     this.#stage = 'the TCP connection';
     const { signal } = this.#abort;
     const addresses = hosts.map((host) => ({ host, port: target.port, signal }));
-    const credentials = new DialCredentials(
-      {
-        onSocket: (socket) => {
-          this.#socket = socket;
-          this.#progressAt = this.#clock.monotonic();
-          this.#stage = tls === undefined ? 'HTTP/2 settings' : 'TLS and HTTP/2 settings';
-        },
-        onSecured: (socket) => {
-          this.#secured = socket;
-        },
-        onTlsError: (error) => {
-          this.#tlsError ??= error;
-        },
+    const observer: DialObserver = {
+      onSocket: (socket) => {
+        this.#socket = socket;
+        this.#progressAt = this.#clock.monotonic();
+        this.#stage = tls === undefined ? 'HTTP/2 settings' : 'TLS and HTTP/2 settings';
       },
-      tls,
-    );
-    const authority = this.#options.authority ?? formatAddress(tls?.serverName ?? target.host, target.port);
-    const options = withEndpoints(grpcOptions(this.#options, authority), addresses);
-    const uri = `${endpointScheme}:${formatAddress(target.host, target.port)}`;
-    this.#releaseLogs = takeLogsOf(uri, this.#logger);
-    this.#channel = new GrpcChannel(uri, credentials, options);
-    this.#channel.getConnectivityState(true);
-    this.#watch(this.#channel);
-  }
-
-  #watch(channel: GrpcChannel): void {
-    if (this.#phase === 'over') return;
-    const state = channel.getConnectivityState(false);
-    if (state === connectivityState.READY) this.#becomeReady();
-    else if (state === connectivityState.TRANSIENT_FAILURE) this.#explain(channel);
-    else if (this.#phase === 'ready') this.#lose();
-    if (this.#over()) return;
-    channel.watchConnectivityState(state, Infinity, () => this.#watch(channel));
-  }
-
-  #over(): boolean {
-    return this.#phase === 'over';
+      onSecured: (socket) => {
+        this.#secured = socket;
+      },
+      onTlsError: (error) => {
+        this.#tlsError ??= error;
+      },
+    };
+    // Loaded here so that programs on the default implementation never pay for grpc-js.
+    import('./grpc-channel.js')
+      .then(({ GrpcChannel }) => {
+        if (this.#phase === 'over') return;
+        const channel = new GrpcChannel({
+          target,
+          addresses,
+          tls,
+          options: this.#options,
+          observer,
+          logger: this.#logger,
+        });
+        this.#channel = channel;
+        channel.watch((state) => {
+          if (state === 'ready') this.#becomeReady();
+          else if (state === 'failed') this.#explain(channel);
+          else if (this.#phase === 'ready') this.#lose();
+        });
+      })
+      .catch((error: unknown) => this.#fail(`grpc-js could not be started: ${String(error)}`));
   }
 
   #becomeReady(): void {
@@ -208,7 +202,7 @@ export class Connection implements Dialed {
       this.#fail(explainBreak(true, `TLS: ${this.#tlsError.message}`, this.bytesReceived()));
       return;
     }
-    explainFailure(channel, (reason) => {
+    channel.explainFailure((reason) => {
       // Without a socket nobody has answered, in whatever language.
       const isReached = this.#socket !== undefined;
       this.#fail(isReached ? explainBreak(this.#isSecure, reason, this.bytesReceived()) : reason);
@@ -253,31 +247,9 @@ export class Connection implements Dialed {
     if (this.#phase === 'over') return;
     this.#phase = 'over';
     this.#timer?.cancel();
+    if (this.#channel === undefined) return;
     // grpc-js says why it lost a connection after it has told us of it.
-    this.#clock.nextTurn(this.#releaseLogs);
-    this.#channel?.close();
+    this.#clock.nextTurn(this.#channel.releaseLogs);
+    this.#channel.close();
   }
-}
-
-function grpcOptions(options: SettledChannelOptions, authority: string): GrpcChannelOptions {
-  return {
-    'grpc.default_authority': authority,
-    // Connections of two channels are never shared, and nothing is read from the environment.
-    'grpc.use_local_subchannel_pool': 1,
-    'grpc.enable_http_proxy': 0,
-    'grpc.service_config_disable_resolution': 1,
-    'grpc.enable_channelz': 0,
-    'grpc.enable_retries': 0,
-    'grpc.max_send_message_length': -1,
-    'grpc.max_receive_message_length': options.maxReceiveBytes,
-    'grpc.keepalive_time_ms': options.keepaliveTimeMs,
-    // Who does not answer is found by `SilenceWatch`.
-    'grpc.keepalive_timeout_ms': 2 ** 31 - 1,
-    // Go's servers, PD and etcd among them, close connections that are pinged with no call on them.
-    'grpc.keepalive_permit_without_calls': 0,
-    'grpc-node.flow_control_window': options.windowBytes,
-    'grpc.client_idle_timeout_ms': 2 ** 31 - 1,
-    'grpc.default_compression_algorithm':
-      options.compression === 'gzip' ? compressionAlgorithms.gzip : compressionAlgorithms.identity,
-  };
 }

@@ -5,7 +5,7 @@ import { Inbox, highWaterBytes, statusCodeOf } from '@tikv-client/http2/building
 import type { OnOver, Runnable } from '@tikv-client/http2/building-blocks';
 import type { Connection } from './connection.js';
 import { Reading } from '../../protocol/reading.js';
-import { fromGrpcMetadata, toGrpcMetadata } from '../../protocol/grpc-metadata.js';
+import { fromGrpcMetadata } from '../../protocol/grpc-metadata.js';
 
 type GrpcCall = ReturnType<GrpcChannel['createCall']>;
 
@@ -33,7 +33,7 @@ export class UnaryCall implements Runnable<Connection> {
     const bytesBefore = connection.bytesReceived();
     const call = connection.createCall(this.#path, this.#options.deadline);
     this.#call = call;
-    call.start(toGrpcMetadata(this.#options.metadata), {
+    connection.startCall(call, this.#options.metadata, {
       onReceiveMetadata: (metadata) => {
         if (this.#done !== undefined) this.#options.onMetadata?.(fromGrpcMetadata(metadata));
       },
@@ -101,7 +101,7 @@ export class StreamCall implements Runnable<Connection>, ClientStream {
     this.#call = call;
     const reading = new Reading(call);
     const inbox = new Inbox((message) => this.#handlers?.onMessage(message), reading);
-    call.start(toGrpcMetadata(this.#options.metadata), {
+    connection.startCall(call, this.#options.metadata, {
       onReceiveMetadata: (metadata) => {
         if (this.#handlers !== undefined) this.#options.onMetadata?.(fromGrpcMetadata(metadata));
       },

@@ -2,7 +2,6 @@ import { ConfigError } from '@tikv-client/errors';
 import { silentLogger, systemClock } from '@tikv-client/runtime';
 import type { Channel, ChannelOptions, Transport, TransportDeps } from '@tikv-client/http2';
 import { ReconnectingChannel, settleChannelOptions, systemLookup } from '@tikv-client/http2/building-blocks';
-import { registerEndpointResolver } from './endpoint-resolver.js';
 import { GrpcDriver } from './grpc-driver.js';
 
 /** Channels on grpc-js. */
@@ -11,7 +10,6 @@ export function createGrpcJsTransport(deps: TransportDeps): Transport {
   const logger = deps.logger ?? silentLogger;
   const lookup = deps.lookup ?? systemLookup;
   if (deps.localAddress !== undefined) throw new ConfigError('localAddress', 'cannot be chosen with grpc-js');
-  registerEndpointResolver();
   return {
     open: (address: string, options: ChannelOptions = {}): Channel =>
       new ReconnectingChannel(

@@ -6,7 +6,8 @@ import type { Handlers, Metadata, Status } from '@tikv-client/http2';
 import { StreamServing, UnaryServing } from '@tikv-client/http2/building-blocks';
 import type { ServedCall, ServerWire, ServingDeps } from '@tikv-client/http2/building-blocks';
 import { Reading } from '../../protocol/reading.js';
-import { asBuffer, fromGrpcMetadata, toGrpcMetadata } from '../../protocol/grpc-metadata.js';
+import { asBuffer, fromGrpcMetadata } from '../../protocol/grpc-metadata.js';
+import { toGrpcMetadata } from '../../protocol/to-grpc-metadata.js';
 
 /**
  * Calls are taken over in an interceptor, before grpc-js wraps them in object streams: bytes go in and out, without a Duplex and
