@@ -29,9 +29,14 @@ import { runRealCases, runRealDemo, runRealScenarios } from './tikv/real/real-la
 import { runSoak } from './tikv/txn/soak.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
+import { loadCaseLists, selected } from './tikv/case-lists.js';
+import { peers } from './tikv/peers.js';
+import type { Peer } from './tikv/peers.js';
+import { runPeer } from './tikv/raw/run-raw-peer.js';
+import { runTxnPeer } from './tikv/txn/run-txn-peer.js';
 import type { PeerResult } from './runner/peer-result.js';
 
-/** Runs that are not the shared case list. */
+/** One row of `npm run peers`. */
 export interface Job {
   readonly name: string;
   readonly about: string;
@@ -39,6 +44,11 @@ export interface Job {
   readonly long?: boolean;
   /** Name of several such jobs together. */
   readonly group?: string;
+  /**
+   * Jobs of different lanes run at the same time. A lane suits a job that mostly waits, and jobs that build the same program must share
+   * one. A job without a lane has the machine to itself.
+   */
+  readonly lane?: 'tikv' | 'etcd' | 'other';
   /** `long`: the full size, for what is shortened otherwise. */
   run(length: 'short' | 'long'): Promise<PeerResult>;
 }
@@ -48,17 +58,27 @@ const onEtcd = { long: true, group: 'etcd-programs' };
 /** Real TiKV and PD processes, from the folder that `TIKV_BIN` names. */
 const onRealTikv = { group: 'real-tikv' };
 
+function caseList(peer: Peer): Job {
+  const { name, about, long = false, list } = peer;
+  const run = (): Promise<PeerResult> => {
+    const { raw, txn } = loadCaseLists();
+    return list === 'raw' ? runPeer(peer, selected(raw.cases)) : runTxnPeer(peer, selected(txn.cases));
+  };
+  return { name, about, long, lane: 'tikv', run };
+}
+
 export const jobs: readonly Job[] = [
-  { name: 'mixed', about: 'client-go and ours on the same keys', run: runMixed },
-  { name: 'mixed-bank', about: 'client-go and ours in one bank', run: runMixedBank },
+  ...peers.map(caseList),
+  { name: 'mixed', about: 'client-go and ours on the same keys', lane: 'tikv', run: runMixed },
+  { name: 'mixed-bank', about: 'client-go and ours in one bank', lane: 'tikv', run: runMixedBank },
   { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },
   { name: 'real-tikv-tests', about: 'regression tests on a real TiKV', ...onRealTikv, run: runRealScenarios },
   { name: 'real-tikv-demo', about: 'the demo on a real TiKV, one store killed', ...onRealTikv, run: runRealDemo },
-  { name: 'etcd', about: 'etcdctl and clientv3, beside etcd', run: () => runEtcd(1) },
-  { name: 'etcd-3', about: 'the same on three members, the leader killed', run: () => runEtcd(3) },
-  { name: 'etcd3', about: 'the npm client etcd3, beside etcd', run: runEtcd3 },
-  { name: 'jetcd', about: 'the Java client jetcd, beside etcd', run: runJetcd },
-  { name: 'etcd-client-py', about: 'a Python client, beside etcd', run: runEtcdClientPy },
+  { name: 'etcd', about: 'etcdctl and clientv3, beside etcd', lane: 'etcd', run: () => runEtcd(1) },
+  { name: 'etcd-3', about: 'the same on three members, the leader killed', lane: 'etcd', run: () => runEtcd(3) },
+  { name: 'etcd3', about: 'the npm client etcd3, beside etcd', lane: 'etcd', run: runEtcd3 },
+  { name: 'jetcd', about: 'the Java client jetcd, beside etcd', lane: 'etcd', run: runJetcd },
+  { name: 'etcd-client-py', about: 'a Python client, beside etcd', lane: 'etcd', run: runEtcdClientPy },
   { name: 'kubernetes', about: "Kubernetes' API server on three members", long: true, run: runKubernetes },
   {
     name: 'patroni',
@@ -69,8 +89,8 @@ export const jobs: readonly Job[] = [
   { name: 'traefik', about: 'the proxy Traefik, likewise', ...onEtcd, run: runTraefik },
   { name: 'coredns', about: 'the name server CoreDNS, likewise', ...onEtcd, run: runCoreDns },
   { name: 'seaweedfs', about: 'the file server SeaweedFS, likewise', ...onEtcd, run: runSeaweedFs },
-  { name: 'etcd-flags', about: 'flags, certificates and tokens, beside etcd', run: runFlags },
-  { name: 'etcd-migrate', about: 'from etcd to ours and back, by etcd-raft migrate', run: runMigration },
+  { name: 'etcd-flags', about: 'flags, certificates and tokens, beside etcd', lane: 'etcd', run: runFlags },
+  { name: 'etcd-migrate', about: 'from etcd to ours and back, by etcd-raft migrate', lane: 'etcd', run: runMigration },
   { name: 'etcd-client', about: 'its own tests on etcd and on ours', long: true, run: runEtcdClient },
   { name: 'etcd-suite', about: "etcd's tests of clients", long: true, run: () => runEtcdSuite('common') },
   { name: 'etcd-suite-e2e', about: "etcd's tests of its programs", long: true, run: () => runEtcdSuite('e2e') },
@@ -78,20 +98,35 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-kill', about: 'members killed 25 times under load, on each engine', run: runKills },
   { name: 'etcd-restart', about: 'members restarted one after the other under load, beside etcd', run: runRestarts },
   { name: 'etcd-large', about: 'more values than memory holds, and a million keys', run: runLarge },
-  { name: 'porcupine', about: 'the same verdicts as porcupine on a thousand histories', run: runPorcupine },
+  {
+    name: 'porcupine',
+    about: 'the same verdicts as porcupine on a thousand histories',
+    lane: 'other',
+    run: runPorcupine,
+  },
   { name: 'pipelined-import', about: 'a million rows in one transaction', long: true, run: runPipelinedImport },
   { name: 'bulk', about: 'a million keys, and 100 MB in one call', run: runBulk },
   { name: 'large-values', about: 'values that no single answer could carry', run: runLargeValues },
   { name: 'soak', about: 'half a million transactions on one cluster', long: true, run: runSoak },
-  { name: 'sql', about: 'the harness on MariaDB', run: () => runSql('mariadb') },
-  { name: 'mysql', about: 'the harness on MySQL', run: () => runSql('mysql') },
-  { name: 'sql-suites', about: 'the suites of the harness on MariaDB', run: () => runSuites('mariadb') },
-  { name: 'mysql-suites', about: 'the suites of the harness on MySQL', run: () => runSuites('mysql') },
-  { name: 'tidb-suites', about: 'the suites of the harness on the TiDB of TIDB_URL', run: runSuitesOnTidb },
-  { name: 'browser', about: 'our HTML reports in chromium', run: runBrowser },
-  { name: 'grpc', about: 'grpc-go and our HTTP/2 at both ends', run: runGrpc },
-  { name: 'h2spec', about: 'our HTTP/2 against the RFCs, case by case', run: runH2spec },
+  { name: 'sql', about: 'the harness on MariaDB', lane: 'other', run: () => runSql('mariadb') },
+  { name: 'mysql', about: 'the harness on MySQL', lane: 'other', run: () => runSql('mysql') },
+  { name: 'sql-suites', about: 'the suites of the harness on MariaDB', lane: 'other', run: () => runSuites('mariadb') },
+  { name: 'mysql-suites', about: 'the suites of the harness on MySQL', lane: 'other', run: () => runSuites('mysql') },
+  {
+    name: 'tidb-suites',
+    about: 'the suites of the harness on the TiDB of TIDB_URL',
+    lane: 'other',
+    run: runSuitesOnTidb,
+  },
+  { name: 'browser', about: 'our HTML reports in chromium', lane: 'other', run: runBrowser },
+  { name: 'grpc', about: 'grpc-go and our HTTP/2 at both ends', lane: 'other', run: runGrpc },
+  { name: 'h2spec', about: 'our HTTP/2 against the RFCs, case by case', lane: 'other', run: runH2spec },
   { name: 'node-versions', about: 'tests of http2 and transport on Node 22 and 24', run: runNodeVersions },
-  { name: 'raft', about: "etcd's own raft scripts on our raft", run: runRaft },
-  { name: 'raft-random', about: "our scripts, and random ones, on etcd's raft and on ours", run: runRaftRandom },
+  { name: 'raft', about: "etcd's own raft scripts on our raft", lane: 'other', run: runRaft },
+  {
+    name: 'raft-random',
+    about: "our scripts, and random ones, on etcd's raft and on ours",
+    lane: 'other',
+    run: runRaftRandom,
+  },
 ];

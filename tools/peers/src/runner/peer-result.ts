@@ -47,6 +47,11 @@ export function summary(
   return { name, about, version, cases: verdicts.length, passed, failed, skipped, notes: [], seconds: 0 };
 }
 
+/** The result of a job that failed before it had verdicts. */
+export function notRun(job: Pick<PeerResult, 'name' | 'about'>, detail: string): PeerResult {
+  return { ...summary(job, '-', [{ id: 'start', outcome: 'failed', detail }]), cases: 0 };
+}
+
 /** Cases that a peer fails for a reason found in its own source: case to reason. */
 export function knownDefects(peer: string): Readonly<Record<string, string>> {
   const all = JSON.parse(readFileSync(join(peersFolder, 'known-defects.json'), 'utf8')) as Record<
