@@ -57,8 +57,40 @@ name: three
 });
 
 test('settings that are left empty are not given', () => {
-  expect(flagsOfFile('name: ""\nlog-level: ""\nlog-outputs: []\ninitial-cluster-state:\ndata-dir: d')).toEqual({
+  expect(flagsOfFile('wal-dir: ""\nlog-level: ""\nlog-outputs: []\ninitial-cluster-state:\ndata-dir: d')).toEqual({
     args: ['--data-dir=d'],
     warnings: [],
   });
+});
+
+test.each([
+  ['Name: a\nPEER-Transport-Security: { Auto-TLS: true }', ['--name=a', '--peer-auto-tls=true']],
+  ['name: a\nName: b', ['--name=b', '--name=a']],
+  ['name: "a"#comment\nlog-outputs: [stdout]#comment', ['--name=a', '--log-outputs=stdout']],
+  ['quota-backend-bytes: 9223372036854775807', ['--quota-backend-bytes=9223372036854775807']],
+  ['quota-backend-bytes: 8e9\nmax-txn-ops: 0x10', ['--quota-backend-bytes=8000000000', '--max-txn-ops=16']],
+  [
+    'corrupt-check-time: 1_000_000\ncompact-hash-check-time: 2m',
+    ['--corrupt-check-time=1000000ns', '--compact-hash-check-time=2m'],
+  ],
+  ['socket-options: { reuse-port: true }', ['--socket-reuse-port=true']],
+  ['self-signed-cert-validity: 0', []],
+])('%j is read as etcd reads it', (file, args) => {
+  expect(flagsOfFile(file)).toEqual({ args, warnings: [] });
+});
+
+test.each([
+  ['client-transport-security: on', [], 'a single value for the section client-transport-security'],
+  ['pre-vote: ""', [], 'an empty text for pre-vote'],
+  ['initial-cluster-token: ""', [], 'an empty text for initial-cluster-token'],
+  ['initial-cluster-token: 0123', ['--initial-cluster-token=123'], 'quote it'],
+  ['name: no', ['--name=no'], 'quote it'],
+  ['Force-New-Cluster: true', [], 'ignored unless it is in lower case'],
+  ['# nothing yet', [], 'has no settings'],
+])('%j, where etcd does something else, gets a warning', (file, args, warning) => {
+  expect(flagsOfFile(file)).toEqual({ args, warnings: [expect.stringContaining(warning)] });
+});
+
+test('broken YAML is rejected with its line', () => {
+  expect(() => flagsOfFile('name: a\ndata-dir: "b')).toThrow(/line 2/);
 });

@@ -1,116 +1,118 @@
 import { readTextFile, TextFileError } from '@tikv-client/text-file';
-import { parseAllDocuments } from 'yaml';
+import { isSection, parseConfigYaml, Unquoted } from './config-yaml.js';
 import type { FlagKind } from './flags.js';
 import { FlagError, kindOf } from './parse-flags.js';
 
-/** Sections whose entries are flags with this before their names. */
-const sections: Readonly<Record<string, string>> = {
-  'client-transport-security': '',
-  'peer-transport-security': 'peer-',
-};
+/** A configuration file as command-line arguments. */
+export interface FileFlags {
+  readonly args: readonly string[];
+  readonly warnings: readonly string[];
+}
 
-/** The section for another etcd through which members find each other; what stands in its parts has a flag of its own. */
-const discoverySection = 'discovery-config';
+type KeyCase = 'any case' | 'lower case only';
 
-/** What these sections call other than the flags do. */
-const otherNames: Readonly<Record<string, string>> = {
-  'allowed-cn': 'cert-allowed-cn',
-  'allowed-hostname': 'cert-allowed-hostname',
-};
+/** Each section of the file, with the flag that one of its keys stands for. */
+const sections = new Map<string, (key: string) => string>([
+  ['client-transport-security', (key) => (key.startsWith('allowed-') ? `client-cert-${key}` : key)],
+  ['peer-transport-security', (key) => (key.startsWith('allowed-') ? `peer-cert-${key}` : `peer-${key}`)],
+  ['discovery-config', (key) => `discovery-${key === 'username' ? 'user' : key}`],
+  ['socket-options', (key) => `socket-${key}`],
+]);
 
-/** How YAML 1.1, which etcd reads, writes booleans beside `true` and `false`; for YAML 1.2 they are texts. */
-const olderBooleans: Readonly<Record<string, string>> = {
-  y: 'true',
-  yes: 'true',
-  on: 'true',
-  n: 'false',
-  no: 'false',
-  off: 'false',
-};
+/** A member that has been running without one of these would lose its peers or its keys if the key took effect. */
+const lowerCaseOnly: ReadonlySet<string> = new Set(['force-new-cluster', 'engine']);
+
+/** etcd applies or rejects an empty text for these, where it takes other empty texts as unset. */
+const emptyMatters: ReadonlySet<string> = new Set([
+  'name',
+  'initial-cluster-token',
+  'auto-compaction-mode',
+  'auth-token',
+]);
+const unquotedKinds: ReadonlySet<FlagKind> = new Set(['boolean', 'integer', 'signed integer', 'duration']);
+
+/** Booleans in YAML 1.1, which etcd reads, and texts in YAML 1.2. */
+const olderBooleans = new Map([
+  ...['y', 'yes', 'on'].map((word) => [word, 'true'] as const),
+  ...['n', 'no', 'off'].map((word) => [word, 'false'] as const),
+]);
 
 /**
  * Reads a configuration file of at most 1 MiB and returns the flags that it represents.
  * @throws FlagError
  */
-export function readConfigFile(path: string): ReturnType<typeof flagsOfFile> {
+export function readConfigFile(path: string, keyCase?: KeyCase): FileFlags {
   try {
-    return flagsOfFile(readTextFile(path, { maxBytes: 2 ** 20, syntax: 'yaml' }));
+    return flagsOfFile(readTextFile(path, { maxBytes: 2 ** 20, syntax: 'yaml' }), keyCase);
   } catch (error) {
     throw error instanceof TextFileError ? new FlagError(`configuration file: ${error.message}`) : error;
   }
 }
 
 /**
- * The flags that an etcd configuration file stands for: its keys are their names, `cert-file` and the like in sections for clients and
- * members. Durations may be nanoseconds, as etcd has them. An empty value counts as none: templates leave settings empty that are not used.
+ * The flags that an etcd configuration file stands for. Its keys are flag names, or the shorter names inside a section. A number for a
+ * duration is in nanoseconds. An empty value counts as unset, because templates leave unused settings empty.
  * @throws FlagError if it is not such a file
  */
-export function flagsOfFile(text: string): { readonly args: readonly string[]; readonly warnings: readonly string[] } {
-  const written = parsed(text);
+export function flagsOfFile(text: string, keyCase: KeyCase = 'any case'): FileFlags {
   const args: string[] = [];
   const warnings: string[] = [];
+  const warn = (warning: string): void => void warnings.push(`the configuration file ${warning}`);
+
+  const takeAll = (section: Readonly<Record<string, unknown>>, sectionName?: string): void => {
+    // Where a key is also given in lower case, that one wins, as in etcd.
+    const isLower = (key: string): number => Number(key === key.toLowerCase());
+    for (const [written, value] of Object.entries(section).toSorted(([a], [b]) => isLower(a) - isLower(b))) {
+      const key = keyCase === 'any case' ? written.toLowerCase() : written;
+      const name = sections.get(sectionName ?? '')?.(key) ?? key;
+      if (value === null || value === undefined || (Array.isArray(value) && value.length === 0)) continue;
+      if (sectionName === undefined && sections.has(key)) {
+        if (isSection(value)) takeAll(value, key);
+        else warn(`has a single value for the section ${key}: it is ignored`);
+      } else if (sectionName === 'discovery-config' && isSection(value)) takeAll(value, sectionName);
+      else if (key !== written && lowerCaseOnly.has(name))
+        warn(`has ${written}, which is ignored unless it is in lower case`);
+      else take(name, value);
+    }
+  };
   const take = (name: string, value: unknown): void => {
-    if (value === null || value === undefined || value === '' || (Array.isArray(value) && value.length === 0)) return;
+    // etcd reads this flag only from the command line, and its sample file has a value that the flag rejects.
+    if (name === 'discovery-fallback') return;
     const kind = kindOf(name);
-    if (kind === undefined) {
-      warnings.push(`the configuration file has an unknown key: ${name}`);
-    } else if (kind === 'duration' && typeof value === 'number') {
-      args.push(`--${name}=${value}ns`);
-    } else if (Array.isArray(value)) {
-      args.push(`--${name}=${value.join()}`);
-    } else if (typeof value === 'object') {
-      throw new FlagError(`configuration file: ${name} has to be a single value`);
-    } else {
-      args.push(`--${name}=${asFlag(String(value as string | number | boolean), kind)}`);
+    if (value === '') {
+      if (emptyMatters.has(name) || (kind !== undefined && unquotedKinds.has(kind)))
+        warn(`has an empty text for ${name}: the default is used, which etcd would not do`);
+    } else if (kind === undefined) warn(`has an unknown key: ${name}`);
+    else if (isSection(value)) throw new FlagError(`configuration file: ${name} has to be a single value`);
+    else {
+      const written = asFlag(value, kind);
+      if (kind === 'text' && value instanceof Unquoted && isAmbiguous(value))
+        warn(
+          `has a value for ${name} that looks like a number or a boolean, and etcd may read it differently: quote it`,
+        );
+      // etcd replaces a 0 here with the default.
+      if (name !== 'self-signed-cert-validity' || written !== '0') args.push(`--${name}=${written}`);
     }
   };
-  const takeDiscovery = (section: object): void => {
-    for (const [name, value] of Object.entries(section)) {
-      if (typeof value === 'object' && value !== null && !Array.isArray(value)) takeDiscovery(value as object);
-      else take(`discovery-${name === 'username' ? 'user' : name}`, value);
-    }
-  };
-  for (const [key, value] of Object.entries(written)) {
-    // Counts on the command line alone, and etcd's example of such a file has a value that it refuses there.
-    if (key === 'discovery-fallback') continue;
-    if (key === discoverySection && typeof value === 'object' && value !== null) {
-      takeDiscovery(value as object);
-      continue;
-    }
-    const prefix = Object.hasOwn(sections, key) ? sections[key] : undefined;
-    if (prefix === undefined) {
-      take(key, value);
-    } else if (typeof value === 'object' && value !== null) {
-      for (const [name, one] of Object.entries(value)) {
-        const other = Object.hasOwn(otherNames, name) ? otherNames[name]! : undefined;
-        take(other === undefined ? `${prefix}${name}` : `${prefix === '' ? 'client-' : prefix}${other}`, one);
-      }
-    }
-  }
+
+  const settings = parseConfigYaml(text);
+  if (settings === undefined) warn('has no settings');
+  else takeAll(settings);
   return { args, warnings };
 }
 
-function asFlag(written: string, kind: FlagKind): string {
-  if (kind === 'boolean') {
-    const word = written.toLowerCase();
-    return Object.hasOwn(olderBooleans, word) ? olderBooleans[word]! : written;
-  }
-  // Digits may stand in groups there: 8_589_934_592.
-  return kind === 'integer' || kind === 'signed integer' ? written.replaceAll('_', '') : written;
+function asFlag(value: unknown, kind: FlagKind): string {
+  const text = String(value);
+  if (kind === 'boolean') return olderBooleans.get(text.toLowerCase()) ?? text;
+  // The source keeps the digits that a double would round.
+  const number = (value instanceof Unquoted && /^-?[\d_]+$/.test(value.source) ? value.source : text).replaceAll(
+    '_',
+    '',
+  );
+  if (kind === 'integer' || kind === 'signed integer') return number;
+  return kind === 'duration' && value instanceof Unquoted && /^-?[\d.]+$/.test(number) ? `${number}ns` : text;
 }
 
-/** As etcd reads it: the first document of several, and the last of several values for one key. */
-function parsed(text: string): object {
-  let written: unknown;
-  try {
-    const document = parseAllDocuments(text, { merge: true, uniqueKeys: false })[0];
-    if (document?.errors[0] !== undefined) throw document.errors[0];
-    written = document?.toJS();
-  } catch (error) {
-    throw new FlagError(`configuration file: ${error instanceof Error ? error.message : String(error)}`);
-  }
-  if (typeof written !== 'object' || written === null || Array.isArray(written)) {
-    throw new FlagError('configuration file: "name: value" lines are wanted');
-  }
-  return written;
+function isAmbiguous({ source, value }: Unquoted): boolean {
+  return source !== String(value) || olderBooleans.has(source.toLowerCase()) || /^\d+_[\d_]*$/.test(source);
 }

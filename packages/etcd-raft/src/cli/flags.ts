@@ -171,3 +171,11 @@ export const idleFlags: Readonly<Record<string, Pick<Flag, 'kind'>>> = Object.fr
     'distributed-tracing-instance-id distributed-tracing-sampling-rate',
   ].flatMap((names) => names.split(' ').map((name) => [name, { kind: 'text' as const }])),
 ]);
+
+/** Flags of etcd 0.x that etcd still accepts and ignores. A value must follow an equals sign. */
+export const retiredFlags: ReadonlySet<string> = new Set(
+  [
+    'cluster-active-size cluster-remove-delay cluster-sync-interval config force max-result-buffer max-retry-attempts',
+    'peer-heartbeat-interval peer-election-timeout retry-interval snapshot v vv',
+  ].flatMap((names) => names.split(' ')),
+);

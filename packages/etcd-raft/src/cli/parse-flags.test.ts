@@ -31,7 +31,10 @@ describe('flags', () => {
       HOME: '/',
     });
     expect(values).toMatchObject({ name: 'b', 'max-txn-ops': '5' });
-    expect(warnings).toEqual(['unrecognized environment variable ETCD_PORT_2379_TCP']);
+    expect(warnings).toEqual([
+      'unrecognized environment variable ETCD_PORT_2379_TCP',
+      expect.stringContaining('--name overrides'),
+    ]);
   });
 
   test('an empty variable says nothing, as compose files and charts leave them (bitnami/charts#16585)', () => {

@@ -10,6 +10,7 @@ import { placeOfUrl } from '../node/membership/peer-urls.js';
 import { discoveryOf } from './discovery/discovery-flags.js';
 import type { Discovery } from './discovery/discovery-flags.js';
 import { featureGates, idleGates } from './feature-gates.js';
+import type { FlagName } from './flags.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
 import { durationMs, FlagError, isTrue } from './parse-flags.js';
 import type { GivenFlags } from './parse-flags.js';
@@ -49,7 +50,6 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
   const integer = (name: keyof typeof values): number => Number(values[name]);
   checkUrls(values);
   const discovery = discoveryOf(values);
-  const { name } = values;
   const heartbeatMs = integer('heartbeat-interval');
   const electionMs = integer('election-timeout');
   for (const [flag, ms] of Object.entries({ 'heartbeat-interval': heartbeatMs, 'election-timeout': electionMs })) {
@@ -76,7 +76,9 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
   const retention = retentionOf(values['auto-compaction-mode'], values['auto-compaction-retention']);
   const { engine } = values;
   if (!isEngineName(engine)) throw new FlagError(`--engine: ${engineNames.join(' or ')} is wanted, got ${engine}`);
-  const dataDir = values['data-dir'] === '' ? `${name}.etcd` : values['data-dir'];
+  const dataDir = dataDirOf(values);
+  // No gRPC message can be larger.
+  const maxRequestBytes = Math.min(integer('max-request-bytes'), 2 ** 31 - 1);
   return {
     dataDir,
     walDir: walDirOf(values['wal-dir'], dataDir),
@@ -93,9 +95,8 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
     settings: settingsOf(values),
     reusePort: reusePortOf(values, allWarnings),
     keepalive: {
-      // 0 is never in etcd; these are the longest times that there are.
-      keepaliveTimeMs: durationMs(values['grpc-keepalive-interval']) || 86_400_000,
-      keepaliveTimeoutMs: durationMs(values['grpc-keepalive-timeout']) || 600_000,
+      keepaliveTimeMs: keepaliveMs(values, 'grpc-keepalive-interval', 86_400_000, allWarnings),
+      keepaliveTimeoutMs: keepaliveMs(values, 'grpc-keepalive-timeout', 600_000, allWarnings),
     },
     member: {
       access: { origins: listOf(values.cors), hosts: listOf(values['host-whitelist']) },
@@ -112,8 +113,8 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
       statusAddresses: addressesOf(values['listen-metrics-urls']),
       keyAddresses: addressesOf(values['listen-kv-urls']),
       clientUrls: listOf(values['advertise-client-urls']),
-      // Node counts streams in 31 bits.
-      maxConcurrentStreams: Math.min(integer('max-concurrent-streams'), 2 ** 31 - 1),
+      // Node counts streams in 31 bits. In etcd, 0 means no limit.
+      maxConcurrentStreams: Math.min(integer('max-concurrent-streams') || Infinity, 2 ** 31 - 1),
       retention,
       node: {
         heartbeatMs,
@@ -126,26 +127,38 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
         batchAppends: isTrue(values['batch-appends']),
         preVote: isTrue(values['pre-vote']),
         initialElectionTickAdvance: isTrue(values['initial-election-tick-advance']),
-        warningApplyMs: durationMs(values['warning-apply-duration']),
+        warningApplyMs: durationMs(values['warning-apply-duration']) || 100,
         maxLearners: integer('max-learners'),
         // The request, and what the log adds to it.
-        maxProposalBytes: integer('max-request-bytes') + 64 * 1024,
+        maxProposalBytes: maxRequestBytes + 64 * 1024,
         forceNewCluster: isTrue(values['force-new-cluster']),
         fsync: !isTrue(values['unsafe-no-fsync']),
       },
       services: {
         electionTimeoutMs: electionMs,
         maxTxnOps: integer('max-txn-ops'),
-        maxRequestBytes: integer('max-request-bytes'),
+        maxRequestBytes,
         quotaBytes: integer('quota-backend-bytes'),
-        watchProgressNotifyIntervalMs: durationMs(values['watch-progress-notify-interval'])!,
-        authTokenTtlMs: 1_000 * integer('auth-token-ttl'),
+        watchProgressNotifyIntervalMs: durationMs(values['watch-progress-notify-interval']) || undefined,
+        authTokenTtlMs: Math.min(1_000 * integer('auth-token-ttl'), Number.MAX_SAFE_INTEGER) || undefined,
         leaseCheckpointIntervalMs: features.has('LeaseCheckpoint') ? 300_000 : 0,
         certificateUsers: isTrue(values['client-cert-auth']),
         bcryptCost: bcryptCostOf(integer('bcrypt-cost'), allWarnings),
       },
     },
   };
+}
+
+export function dataDirOf(values: GivenFlags['values']): string {
+  return values['data-dir'] || `${values.name}.etcd`;
+}
+
+/** The nearest value that a listener accepts. 0 turns keepalive off in etcd, so it becomes the longest. */
+function keepaliveMs(values: GivenFlags['values'], flag: FlagName, longestMs: number, warnings: string[]): number {
+  const asked = durationMs(values[flag]) || longestMs;
+  const used = Math.min(Math.max(Math.round(asked), 10), longestMs);
+  if (used !== asked) warnings.push(`--${flag}=${values[flag]} is out of range here: ${used}ms is used`);
+  return used;
 }
 
 function reusePortOf(values: GivenFlags['values'], warnings: string[]): boolean {

@@ -2,10 +2,15 @@ import type { Clock, LogFields, Logger } from '@tikv-client/runtime';
 
 const weights = { debug: 0, info: 1, warn: 2, error: 3, panic: 4, fatal: 4 } as const;
 export type ServerLogLevel = keyof typeof weights;
+/** Further names that etcd's logger accepts. */
+const otherNames = new Map([
+  ['warning', 'warn'],
+  ['dpanic', 'panic'],
+]);
 
 /** The level of a name in any case, as etcd reads it: `INFO` is what many variables say. Undefined when there is none. */
 export function serverLogLevel(name: string): ServerLogLevel | undefined {
-  const level = name.toLowerCase();
+  const level = otherNames.get(name.toLowerCase()) ?? name.toLowerCase();
   return Object.hasOwn(weights, level) ? (level as ServerLogLevel) : undefined;
 }
 

@@ -1,0 +1,92 @@
+import { gatesProblem } from './feature-gates.js';
+import type { FlagKind } from './flags.js';
+import { urlsProblem } from './url-problem.js';
+
+/** A flag's value in canonical form, with a remark where etcd would read it differently; or etcd's text for why it is invalid. */
+export type ReadValue = { readonly value: string; readonly remark?: string } | { readonly problem: string };
+
+/** Reads a value with the syntax of Go's `flag` package. */
+export function readValue(written: string, kind: FlagKind): ReadValue {
+  const unless = (problem: string | undefined, value = written): ReadValue =>
+    problem === undefined ? { value } : { problem };
+  switch (kind) {
+    case 'text':
+      return { value: written };
+    case 'boolean':
+      return readBoolean(written);
+    case 'urls': {
+      const urls = written.replaceAll(/(?<=^\s*|,\s*)(?:https?|unixs?)(?=:)/gi, (scheme) => scheme.toLowerCase());
+      return unless(urls === '*' ? undefined : urlsProblem(urls), urls);
+    }
+    case 'cluster state':
+      return unless(written === 'new' || written === 'existing' ? undefined : 'invalid value');
+    case 'discovery fallback':
+      return unless(written === 'exit' || written === 'proxy' ? undefined : 'invalid value');
+    case 'features':
+      return unless(gatesProblem(written));
+    case 'duration':
+      return readDuration(written);
+    case 'integer':
+    case 'signed integer':
+      return readInteger(written, kind === 'signed integer');
+  }
+}
+
+/** Milliseconds of a non-negative duration in Go's syntax, or undefined. */
+export function durationMs(written: string): number | undefined {
+  const text = written.replace(/^\+/, '');
+  if (text === '0') return 0;
+  // Go accepts both the micro sign and the Greek letter mu.
+  const units = {
+    ns: 1e-6,
+    us: 1e-3,
+    '\u00b5s': 1e-3,
+    '\u03bcs': 1e-3,
+    ms: 1,
+    s: 1_000,
+    m: 60_000,
+    h: 3_600_000,
+  } as const;
+  const part = /(\d+(?:\.\d*)?|\.\d+)(ns|[u\u00b5\u03bc]s|ms|s|m|h)/gy;
+  let ms = 0;
+  let end = 0;
+  for (const [whole, amount, unit] of text.matchAll(part)) {
+    ms += Number(amount) * units[unit as keyof typeof units];
+    end += whole.length;
+  }
+  return end === text.length && end > 0 ? ms : undefined;
+}
+
+export function isTrue(value: string): boolean {
+  return /^(1|t|true)$/i.test(value);
+}
+
+function readBoolean(written: string): ReadValue {
+  if (/^(?:[01tTfF]|true|True|TRUE|false|False|FALSE)$/.test(written)) return { value: written };
+  if (/^(?:true|false)$/i.test(written))
+    return { value: written, remark: 'etcd rejects this mix of upper and lower case' };
+  return { problem: 'parse error' };
+}
+
+function readDuration(written: string): ReadValue {
+  if (durationMs(written) !== undefined) return { value: written };
+  const isNegative = /^-[^+]/.test(written) && durationMs(written.slice(1)) !== undefined;
+  return isNegative ? { value: '0', remark: 'a negative duration is read as 0' } : { problem: 'parse error' };
+}
+
+const goInteger = /^(?:0x(?:_?[\da-f])+|0o(?:_?[0-7])+|0b(?:_?[01])+|\d(?:_?\d)*)$/i;
+const largest = BigInt(Number.MAX_SAFE_INTEGER);
+
+function readInteger(written: string, isSigned: boolean): ReadValue {
+  const unsigned = isSigned ? written.replace(/^[+-]/, '') : written;
+  if (!goInteger.test(unsigned)) return { problem: 'parse error' };
+  const digits = unsigned.replaceAll('_', '');
+  const size = BigInt(digits);
+  const isNegative = written.startsWith('-');
+  if (size >= (isSigned ? 2n ** 63n + (isNegative ? 1n : 0n) : 2n ** 64n)) return { problem: 'value out of range' };
+  // Such numbers mean "no limit", and no count or size here reaches 2^53.
+  const value = String((isNegative ? -1n : 1n) * (size > largest ? largest : size));
+  // Reading it as octal would change the settings of members that run with such a value.
+  const isOctalInGo = /^0\d/.test(digits) && size > 7n;
+  return isOctalInGo ? { value, remark: `it is read as ${value}, but etcd reads a leading 0 as octal` } : { value };
+}

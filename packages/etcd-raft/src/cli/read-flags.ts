@@ -1,0 +1,91 @@
+import { readdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import type { CommandProcess } from './command-process.js';
+import type { FileFlags } from './config-file.js';
+import { FlagError, parseFlags, UsageError } from './parse-flags.js';
+import type { GivenFlags } from './parse-flags.js';
+import { dataDirOf, serverConfig } from './server-config.js';
+
+/**
+ * The server's settings: those of the configuration file if one is named, and otherwise the flags and environment variables.
+ * @throws FlagError
+ */
+export async function readFlags({
+  args,
+  environment,
+}: Pick<CommandProcess, 'args' | 'environment'>): Promise<GivenFlags> {
+  const commandLine = parseFlags(args, {});
+  const file = commandLine.values['config-file'] || (environment['ETCD_CONFIG_FILE'] ?? '');
+  if (file === '') return parseFlags(args, environment);
+  const flags = await flagsInFile(file);
+  const ignored = [
+    ...Array.from(commandLine.given, (name) => `--${name}`),
+    ...Object.keys(environment).filter((variable) => variable.startsWith('ETCD_') && environment[variable]),
+  ].filter((name) => name !== '--config-file' && name !== 'ETCD_CONFIG_FILE');
+  if (ignored.length === 0 && commandLine.warnings.length === 0) return flags;
+  const names = ignored.length === 0 ? '' : ` (${ignored.join(', ')})`;
+  return withWarning(flags, `only ${file} counts: other flags and variables are ignored${names}`);
+}
+
+/**
+ * etcd matches keys in any case. Release 6db4c0f5 ignored keys that were not in lower case, so a member may be running without them.
+ * Applying them must neither keep it from starting nor separate it from its data.
+ */
+async function flagsInFile(file: string): Promise<GivenFlags> {
+  const { readConfigFile } = await import('./config-file.js');
+  const anyCase = readConfigFile(file);
+  const lowerCase = readConfigFile(file, 'lower case only');
+  if (anyCase.args.join('\0') === lowerCase.args.join('\0')) return parseFile(anyCase);
+  const [all, earlier] = [checked(anyCase), checked(lowerCase)];
+  if (all instanceof FlagError) {
+    if (earlier instanceof FlagError) throw all;
+    return withWarning(
+      earlier,
+      `keys of ${file} that are not in lower case are ignored, because with them: ${all.message}`,
+    );
+  }
+  if (!(earlier instanceof FlagError)) await rejectAbandonedData(file, earlier.values, all.values);
+  return all;
+}
+
+async function rejectAbandonedData(
+  file: string,
+  earlier: GivenFlags['values'],
+  now: GivenFlags['values'],
+): Promise<void> {
+  const logDirOf = (values: GivenFlags['values']): string => join(values['wal-dir'] || dataDirOf(values), 'log');
+  for (const directoryOf of [dataDirOf, logDirOf]) {
+    const [from, to] = [resolve(directoryOf(earlier)), resolve(directoryOf(now))];
+    if (from === to || (await readdir(from).catch(() => [])).length === 0) continue;
+    throw new FlagError(
+      `${file} selects ${to} through a key that is not in lower case, but ${from} has data from a run that ignored that key. ` +
+        'To keep that data, move the directory or remove the key. To leave it behind, write the key in lower case',
+    );
+  }
+}
+
+function checked(written: FileFlags): GivenFlags | FlagError {
+  try {
+    const flags = parseFile(written);
+    serverConfig(flags);
+    return flags;
+  } catch (error) {
+    if (error instanceof FlagError) return error;
+    throw error;
+  }
+}
+
+function parseFile({ args, warnings }: FileFlags): GivenFlags {
+  try {
+    const flags = parseFlags(args, {});
+    // Unlike the command line, a file may set listen-client-urls without advertise-client-urls.
+    const given = new Set([...flags.given, 'advertise-client-urls' as const]);
+    return { ...flags, given, warnings: [...warnings, ...flags.warnings] };
+  } catch (error) {
+    throw error instanceof UsageError ? new FlagError(`configuration file: ${error.message}`) : error;
+  }
+}
+
+function withWarning(flags: GivenFlags, warning: string): GivenFlags {
+  return { ...flags, warnings: [...flags.warnings, warning] };
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { parseFlags } from './parse-flags.js';
+import { serverConfig } from './server-config.js';
+
+const configOf = (...args: string[]) => serverConfig(parseFlags(args, {}));
+
+test('0 selects the default or lifts the limit where it does in etcd', () => {
+  const { member } = configOf(
+    '--watch-progress-notify-interval=0',
+    '--auth-token-ttl=0',
+    '--warning-apply-duration=0',
+    '--max-concurrent-streams=0',
+  );
+  expect(member).toMatchObject({
+    maxConcurrentStreams: 2 ** 31 - 1,
+    node: { warningApplyMs: 100 },
+    services: { watchProgressNotifyIntervalMs: undefined, authTokenTtlMs: undefined },
+  });
+});
+
+test('values beyond what the listeners accept become the nearest that they do', () => {
+  const { keepalive, member, warnings } = configOf(
+    '--grpc-keepalive-interval=1ns',
+    '--grpc-keepalive-timeout=1h',
+    '--max-request-bytes=9223372036854775807',
+  );
+  expect(keepalive).toEqual({ keepaliveTimeMs: 10, keepaliveTimeoutMs: 600_000 });
+  expect(member.services?.maxRequestBytes).toBe(2 ** 31 - 1);
+  expect(warnings).toEqual([expect.stringContaining('10ms is used'), expect.stringContaining('600000ms is used')]);
+});
