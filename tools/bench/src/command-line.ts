@@ -37,7 +37,7 @@ ${Object.entries(benches)
   --value-bytes N   length of values that client-go and transactions write and read (100)
   --operations X,…  only these operations of the benchmarks that have some
 
-etcd in full, some 25 minutes:
+etcd in full, about an hour:
   npm run bench etcd -- --in-flight 1,64,256 --connections 1,8
 `;
 

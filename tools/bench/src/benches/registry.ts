@@ -3,6 +3,7 @@ import { checkers } from './checkers.js';
 import { rawAndReads, transactionCalls } from './client-go.js';
 import { etcd } from './etcd/etcd.js';
 import { grpc } from './grpc.js';
+import { imports } from './imports.js';
 import { largeValues } from './large-values.js';
 import { regions } from './regions.js';
 import { startup } from './startup.js';
@@ -21,6 +22,7 @@ interface Bench {
 /** Every benchmark by the name that the command line takes, in the order in which they run. */
 export const benches: Readonly<Record<string, Bench>> = {
   startup: { about: 'first and later starts of an embedded cluster', run: startup },
+  imports: { about: 'CPU of importing tikv-client, beside grpc-js', run: imports },
   grpc: { about: 'unary echo: our HTTP/2, grpc-js, node:http2, grpc-go', run: grpc },
   transport: { about: 'batched gets beside plain grpc-js', run: transport },
   'client-go': { about: 'raw calls, scans and batch gets beside client-go', inFlights: [64], ...rawAndReads },

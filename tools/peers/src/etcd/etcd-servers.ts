@@ -145,7 +145,7 @@ export class EtcdServers {
   }
 }
 
-function untilReady(child: ChildProcess, name: string): Promise<void> {
+export function untilReady(child: ChildProcess, name: string): Promise<void> {
   return new Promise((resolve, reject) => {
     let log = '';
     const read = (chunk: Buffer): void => {

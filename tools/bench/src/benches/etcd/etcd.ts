@@ -9,6 +9,7 @@ import type { Contender } from '../../measure/rounds.js';
 import type { Settings } from '../../measure/settings.js';
 import { say } from '../../measure/tables.js';
 import type { Measurement } from '../../measure/window.js';
+import { probes, runProbe } from './footprint/run-probes.js';
 import { judge } from './goals.js';
 import { loads, puts, widths } from './loads.js';
 import type { Load, Width } from './loads.js';
@@ -30,23 +31,31 @@ const warmOperationsOfWidth = 4_000;
 /** What ranges look among. */
 const keysToRead = 1_000;
 
-/** etcd's benchmark tool on `etcd-raft` with each engine beside etcd, one member and three, all of them on one core. */
+/** `etcd-raft` with each engine beside etcd, on one core: throughput under etcd's benchmark tool, then footprint and growth. */
 export const etcd = {
-  operations: loads.map(({ operation }) => operation),
+  operations: [...loads, ...probes].map(({ operation }) => operation),
   async run({ operations, inFlights, connections = [8], ...settings }: Settings): Promise<void> {
     const tool = buildGoTool('go-etcd', 'go.etcd.io/etcd/v3/tools/benchmark');
     if (tool === undefined) {
       say('etcd: skipped, no Go tool chain here');
       return;
     }
+    const isChosen = ({ operation }: { readonly operation: string }): boolean => operations?.has(operation) !== false;
     const compared: Compared[] = [];
-    for (const load of loads) {
-      if (operations?.has(load.operation) === false) continue;
+    for (const load of loads.filter(isChosen)) {
       compared.push(...(await compare(tool, load, widths(inFlights, connections), settings)));
     }
     if (compared.length > 1) summarize(compared);
+    for (const probe of probes.filter(isChosen)) await runProbe(probe, programs(), settings);
   },
 };
+
+function programs(): readonly EtcdProgram[] {
+  return [
+    { name: 'etcd', command: [buildEtcd('etcd').etcd] },
+    ...engineNames.map((engine) => ({ name: `etcd-raft, ${engine}`, command: ourProgram(engine).command })),
+  ];
+}
 
 /** Each load has servers of its own: what others have left behind would weigh on its memory. */
 async function compare(
@@ -55,14 +64,10 @@ async function compare(
   chosen: readonly Width[],
   { seconds, rounds }: Pick<Settings, 'seconds' | 'rounds'>,
 ): Promise<Compared[]> {
-  const programs: readonly EtcdProgram[] = [
-    { name: 'etcd', command: [buildEtcd('etcd').etcd] },
-    ...engineNames.map((engine) => ({ name: `etcd-raft, ${engine}`, command: ourProgram(engine).command })),
-  ];
   const clusters: Cluster[] = [];
   const compared: Compared[] = [];
   try {
-    for (const { name, command } of programs) {
+    for (const { name, command } of programs()) {
       const [program = name, ...args] = pinned(command, 1);
       const servers = await EtcdServers.start({ name, command: [program, ...args] }, load.members);
       clusters.push({ name, servers });
@@ -73,7 +78,7 @@ async function compare(
       const contenders = clusters.map((cluster) => contender(tool, cluster, width, seconds, load));
       const results = await inRotation(contenders, rounds);
       const [theirs, ...ours] = results;
-      const verdicts = engineNames.map((engine, at) => judge(engine, load, width, ours[at]!, theirs!));
+      const verdicts = engineNames.map((engine, at) => judge(engine, load, ours[at]!, theirs!));
       const table = { load, width, results, verdicts };
       printCompared(table);
       compared.push(table);

@@ -36,17 +36,15 @@ export function printCompared({ load, width, results, verdicts }: Compared): voi
       megabytes(result.serverBytes),
     ]),
   );
-  const goalOf = ({ goal }: Judged): string => (goal === undefined ? '' : ` (goal ≥ ${goal})`);
   for (const { engine, perCore, putsPerSync } of verdicts) {
-    const shared =
-      putsPerSync === undefined ? '' : `, puts a sync ${putsPerSync.value.toFixed(1)}${goalOf(putsPerSync)}`;
-    say(`etcd-raft, ${engine}: per server core ${perCore.value.toFixed(2)} × etcd's${goalOf(perCore)}${shared}`);
+    const shared = putsPerSync === undefined ? '' : `, puts a sync ${putsPerSync.toFixed(1)}`;
+    say(`etcd-raft, ${engine}: per server core ${perCore.value.toFixed(2)} × etcd's (goal ≥ ${perCore.goal})${shared}`);
   }
 }
 
 /** All ratios in one table; a goal stands beside the figures that miss it. */
 export function summarize(all: readonly Compared[]): void {
-  const told = ({ value, goal = 0 }: Judged, digits: number): string =>
+  const told = ({ value, goal }: Judged, digits: number): string =>
     value.toFixed(digits) + (value < goal ? ` (< ${goal})` : '');
   const engines = Object.keys(perCoreGoals);
   printRows(
@@ -62,7 +60,7 @@ export function summarize(all: readonly Compared[]): void {
       String(width.clients),
       String(width.connections),
       ...verdicts.map(({ perCore }) => told(perCore, 2)),
-      ...verdicts.map(({ putsPerSync }) => (putsPerSync === undefined ? '-' : told(putsPerSync, 1))),
+      ...verdicts.map(({ putsPerSync }) => figure(putsPerSync, 1)),
     ]),
   );
 }
