@@ -3,8 +3,8 @@ import type { WriteBatch, WriteOperation } from '../write-batch.js';
 
 export type PointOperation = Exclude<WriteOperation, { readonly kind: 'deleteRange' }>;
 
-/** What a key, an operation and their places in maps take beside their bytes. */
-const operationBytes = 200;
+/** Heap bytes of an operation, its two typed arrays, and its map entry with the key as a string. */
+const operationBytes = 360;
 
 /** Changes that are written together: the newest of each key. */
 export class Layer {
@@ -46,5 +46,5 @@ export class Layer {
 }
 
 function weightOf(operation: PointOperation): number {
-  return operation.key.length + (operation.kind === 'put' ? operation.value.length : 0) + operationBytes;
+  return 2 * operation.key.length + (operation.kind === 'put' ? operation.value.length : 0) + operationBytes;
 }

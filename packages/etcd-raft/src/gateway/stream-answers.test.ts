@@ -1,7 +1,10 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { systemClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
+import { ReadTurns } from '../server/read-turns.js';
+import { AnswerWriter } from './answer-writer.js';
 import { jsonGateway } from './json-gateway.js';
+import { StreamAnswers } from './stream-answers.js';
 
 test('of a client that asks and does not read, requests wait', async () => {
   const answer = rpc.WatchResponse.encode(rpc.WatchResponse.fromPartial({ cancelReason: 'x'.repeat(10_000) })).finish();
@@ -30,4 +33,15 @@ test('of a client that asks and does not read, requests wait', async () => {
   for await (const piece of body as AsyncIterable<Uint8Array>)
     lines += String(Buffer.from(piece)).split('\n').length - 1;
   expect(lines).toBe(1_000);
+});
+
+test.each([
+  ['tiny responses', () => new Uint8Array(10), 10_000],
+  ['tiny views of large buffers', () => new Uint8Array(8_192).subarray(0, 10), 128],
+])('%s count with the memory that they hold', (_name, response, most) => {
+  const answers = new StreamAnswers('etcdserverpb.WatchResponse', new AnswerWriter(new ReadTurns(systemClock)));
+  let accepted = 0;
+  while (answers.send(response())) accepted += 1;
+  expect(accepted).toBeGreaterThan(most / 2);
+  expect(accepted).toBeLessThan(most);
 });

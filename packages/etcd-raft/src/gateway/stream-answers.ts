@@ -2,8 +2,9 @@ import { StatusCode } from '@tikv-client/transport';
 import type { HttpResponse, ServerStream, Status } from '@tikv-client/transport';
 import type { AnswerWriter } from './answer-writer.js';
 import { fromGrpc, httpStatus, json } from './http-call.js';
+import { RetainedBytes } from './retained-bytes.js';
 
-/** Answers that wait for a slow client, in bytes, before the service is told to wait. */
+/** Memory that the responses queued for a slow client may hold before the service gets backpressure. */
 const highWaterBytes = 1024 * 1024;
 
 /** What a streaming service sends, as lines of JSON. */
@@ -11,7 +12,7 @@ export class StreamAnswers implements ServerStream {
   readonly #responseName: string;
   readonly #writer: AnswerWriter;
   #messages: Uint8Array[] = [];
-  #bytes = 0;
+  readonly #queued = new RetainedBytes();
   #end: Status | undefined;
   #wake: (() => void) | undefined;
   #goOn: (() => void) | undefined;
@@ -25,9 +26,9 @@ export class StreamAnswers implements ServerStream {
   send(message: Uint8Array): boolean {
     if (this.#end !== undefined) return true;
     this.#messages.push(message);
-    this.#bytes += message.length;
+    this.#queued.add(message);
     this.#wake?.();
-    return this.#bytes < highWaterBytes;
+    return this.#queued.total < highWaterBytes;
   }
 
   end(status: Status = { code: StatusCode.OK, message: '' }): void {
@@ -39,7 +40,7 @@ export class StreamAnswers implements ServerStream {
 
   /** Resolves when the client may ask for more: it has read what it was sent, or the call is over. */
   room(): Promise<void> {
-    if (this.#bytes < highWaterBytes || this.#end !== undefined) return Promise.resolve();
+    if (this.#queued.total < highWaterBytes || this.#end !== undefined) return Promise.resolve();
     return new Promise((resolve) => (this.#goOn = resolve));
   }
 
@@ -63,9 +64,9 @@ export class StreamAnswers implements ServerStream {
       for (;;) {
         const messages = this.#messages;
         if (messages.length > 0) {
-          const wasFull = this.#bytes >= highWaterBytes;
+          const wasFull = this.#queued.total >= highWaterBytes;
           this.#messages = [];
-          this.#bytes = 0;
+          this.#queued.clear();
           yield* this.#writer.lines(messages, this.#responseName);
           if (!wasFull) continue;
           this.onDrain();

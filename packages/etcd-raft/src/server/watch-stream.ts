@@ -9,6 +9,7 @@ import { keyRange } from '../store/mvcc/key-range.js';
 import { RecordMissing } from '../store/mvcc/record-store.js';
 import { Refusal } from '../store/refusal.js';
 import type { WatchHub } from '../store/watch/watch-hub.js';
+import { memoryOf } from '../store/watch/watcher.js';
 import type { Watcher, WatchTarget } from '../store/watch/watcher.js';
 import { mapInTurns, turnsOf } from '../store/work-in-turns.js';
 import type { MessageHandlers, MessageStream } from './gate.js';
@@ -19,12 +20,13 @@ import { encodeEvent, encodeFragments, encodeWatchResponse } from './watch-respo
 const { WatchCreateRequest_FilterType: Filter } = rpc;
 /** Stands in answers that concern no watcher. */
 const noWatcher = -1n;
-/** Changes that wait until they are written as events: of more, the hub tells later. */
-const mostUnwritten = 5_000;
+/** Memory of the changes that may wait to be encoded. Beyond it, watchers fall back to reading history. */
+const maxUnwrittenBytes = 2 * 1024 * 1024;
 
-interface Watch {
+/** Holds no part of the request, whose keys are views that would keep a whole network buffer alive. */
+interface Watch extends Readonly<Pick<rpc.WatchCreateRequest, 'fragment' | 'prevKv' | 'progressNotify'>> {
+  readonly id: bigint;
   readonly watcher: Watcher;
-  readonly request: rpc.WatchCreateRequest;
   /** False: it was sent events since the last progress notification was due. */
   isIdle: boolean;
 }
@@ -36,17 +38,19 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
   readonly #member: ServedMember;
   readonly #hub: WatchHub;
   readonly #watches = new Map<bigint, Watch>();
-  readonly #ids = new Map<Watcher, bigint>();
+  readonly #byWatcher = new Map<Watcher, Watch>();
   #nextId = 0n;
   #isClosed = false;
   /** Requests are carried out one after the other, since permissions may have to be waited for. */
   #requests: Promise<void> = Promise.resolve();
   /** Set while an engine on disk is reading the values before an event, or very many events are being written. */
   #reading: Promise<void> | undefined;
-  /** Changes that were told, and have not left as events. */
-  #unwritten = 0;
+  /** Memory of the changes that have not been sent as events yet. */
+  #unwrittenBytes = 0;
   /** Somebody asked how far all watchers are while one was still catching up. */
   #owesProgress = false;
+  /** Watchers that were behind at the last progress check. No new check is needed until they have caught up. */
+  #behind: Watcher[] = [];
   #progressTimer: Timer | undefined;
 
   constructor(stream: MessageStream<rpc.WatchResponse>, call: ServerCall, member: ServedMember, hub: WatchHub) {
@@ -58,7 +62,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
   }
 
   get isBlocked(): boolean {
-    return this.#stream.isFull || this.#unwritten > mostUnwritten;
+    return this.#stream.isFull || this.#unwrittenBytes > maxUnwrittenBytes;
   }
 
   onMessage({ requestUnion: request }: rpc.WatchRequest): void {
@@ -80,15 +84,14 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     this.#progressTimer?.cancel();
     for (const { watcher } of this.#watches.values()) this.#hub.cancel(watcher);
     this.#watches.clear();
-    this.#ids.clear();
+    this.#byWatcher.clear();
   }
 
   sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): void {
-    const id = this.#ids.get(watcher);
-    const watch = id === undefined ? undefined : this.#watches.get(id);
-    if (id === undefined || watch === undefined) return;
+    const watch = this.#byWatcher.get(watcher);
+    if (watch === undefined) return;
     watch.isIdle = false;
-    const { fragment, prevKv } = watch.request;
+    const { id, fragment, prevKv } = watch;
     const write = (some: readonly Change[]): Awaitable<Uint8Array[]> =>
       continueWith(prevKv ? this.#previousRecords(some) : [], (previous) => {
         const events = some.map((change, place) => encodeEvent(change, previous[place]));
@@ -107,19 +110,20 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     const written = mapInTurns(changes, write, turnsOf(this.#member.clock));
     if (!(written instanceof Promise)) return this.#inOrder(() => send(written));
     const before = this.#reading;
-    this.#unwritten += changes.length;
+    const bytes = memoryOf(changes);
+    this.#unwrittenBytes += bytes;
     const sent = written.then(async (events) => {
       await before;
       send(events);
       const wasBlocked = this.isBlocked;
-      this.#unwritten -= changes.length;
+      this.#unwrittenBytes -= bytes;
       if (wasBlocked) this.#hub.resume();
     });
     this.#queue(sent);
   }
 
   sendCompacted(watcher: Watcher, compactRevision: number): void {
-    const id = this.#ids.get(watcher);
+    const id = this.#byWatcher.get(watcher)?.id;
     if (id === undefined) return;
     this.#forget(id, watcher);
     this.#answer({ watchId: id, canceled: true, compactRevision: BigInt(compactRevision) }, 0n);
@@ -131,7 +135,12 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
   }
 
   caughtUp(): void {
-    if (this.#owesProgress) this.#progress();
+    if (!this.#owesProgress || this.#reading !== undefined) return;
+    for (let last = this.#behind.at(-1); last !== undefined; last = this.#behind.at(-1)) {
+      if (last.isActive && !this.#hub.isCurrent(last)) return;
+      this.#behind.pop();
+    }
+    this.#progress();
   }
 
   async #create(request: rpc.WatchCreateRequest): Promise<void> {
@@ -162,8 +171,10 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       withoutDeletes: request.filters.includes(Filter.NODELETE),
     };
     const watcher = this.#hub.watch(options, this, this.#member.store.state.keys.revision);
-    this.#watches.set(id, { watcher, request, isIdle: false });
-    this.#ids.set(watcher, id);
+    const { fragment, prevKv, progressNotify } = request;
+    const watch = { id, watcher, fragment, prevKv, progressNotify, isIdle: false };
+    this.#watches.set(id, watch);
+    this.#byWatcher.set(watcher, watch);
     this.#answer({ watchId: id, created: true });
   }
 
@@ -182,16 +193,18 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
 
   #forget(id: bigint, watcher: Watcher): void {
     this.#watches.delete(id);
-    this.#ids.delete(watcher);
+    this.#byWatcher.delete(watcher);
   }
 
   /** Says how far all watchers are, once none of them is behind. It promises that nothing older will follow. */
   #progress(): void {
     this.#owesProgress = false;
+    this.#behind = [];
     if (this.#watches.size === 0) return;
-    const watchers = [...this.#watches.values()].map(({ watcher }) => watcher);
+    const watchers = [...this.#byWatcher.keys()];
     if (watchers.some(({ startRevision }) => startRevision > this.#hub.revision)) return;
-    if (this.#reading !== undefined || !watchers.every((watcher) => this.#hub.isCurrent(watcher))) {
+    this.#behind = watchers.filter((watcher) => !this.#hub.isCurrent(watcher));
+    if (this.#reading !== undefined || this.#behind.length > 0) {
       this.#owesProgress = true;
       return;
     }
@@ -203,7 +216,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     const interval = options.watchProgressNotifyIntervalMs * (1 + random.next() / 10);
     this.#progressTimer = clock.setTimer(interval, () => {
       for (const [id, watch] of this.#watches) {
-        if (!watch.request.progressNotify) continue;
+        if (!watch.progressNotify) continue;
         if (watch.isIdle && this.#reading === undefined && this.#hub.isCurrent(watch.watcher)) {
           this.#answer({ watchId: id }, BigInt(this.#hub.revision));
         }

@@ -45,9 +45,9 @@ export async function loadState(space: StoreSpace, state: StoreState, nextTurn: 
     }
     const { key: name, created, version, lease } = readRecordFields(record);
     const nameText = keyToString(name);
-    const history = keys.index.historyOf(nameText);
-    history.restore(revision, { created, version: revision.tombstone ? 1 : version, bytes: record.length });
-    leases.attach(nameText, revision.tombstone ? 0n : lease);
+    const { main, sub, tombstone } = revision;
+    keys.index.append(nameText, () => ({ main, sub, created, version: tombstone ? 0 : version, bytes: record.length }));
+    leases.attach(nameText, tombstone ? 0n : lease);
     leases.settle();
     keys.records.account(key.length + record.length);
   });

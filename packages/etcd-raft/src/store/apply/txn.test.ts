@@ -102,8 +102,10 @@ test('nobody sees a part of a transaction that takes many turns', async () => {
   const seen: string[] = [];
   const look = async (): Promise<void> => {
     const { keys, leases } = driver.store.state;
+    const attached = [leases.keysOf(7n).length, leases.keysOf(8n).length];
+    const { revision } = keys;
     const { count: found } = await driver.store.range(rpc.RangeRequest.fromPartial({ ...all, countOnly: true }));
-    seen.push([keys.revision, found, leases.keysOf(7n).length, leases.keysOf(8n).length].join());
+    seen.push([revision, found, ...attached].join());
   };
   while (!isOver) {
     await look();

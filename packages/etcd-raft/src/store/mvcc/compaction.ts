@@ -14,11 +14,11 @@ export async function removeCompacted(
   nextTurn: () => Promise<void>,
   stopped: () => boolean,
 ): Promise<void> {
-  let after: KeyString | undefined;
+  let from: KeyString | undefined;
   do {
     const dropped: Uint8Array[] = [];
     let bytes = 0;
-    after = store.index.compact(revision, after, keysPerTurn, (main, sub, tombstone, recordBytes) => {
+    from = store.index.compact(revision, from, keysPerTurn, (main, sub, tombstone, recordBytes) => {
       const key = revisionKey(main, sub, tombstone);
       dropped.push(key);
       bytes += key.length + recordBytes;
@@ -32,5 +32,5 @@ export async function removeCompacted(
     }
     store.records.account(-bytes);
     await nextTurn();
-  } while (after !== undefined && !stopped());
+  } while (from !== undefined && !stopped());
 }

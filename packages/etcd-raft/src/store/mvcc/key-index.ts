@@ -1,118 +1,201 @@
-import { BTree } from '../b-tree.js';
 import type { KeyString } from '../key-string.js';
 import { KeyHistory } from './key-history.js';
-import type { DroppedRecord, KeyState } from './key-history.js';
+import type { DroppedRecord, KeyRevision, KeyState } from './key-history.js';
 import type { KeyRange } from './key-range.js';
 
-/** Which revisions each key has, in memory, as etcd keeps it: reads find their records here, writes their numbers. */
-export class KeyIndex {
-  /** The same histories twice: by key, which is most of what is asked, and in order. */
-  readonly #byKey = new Map<KeyString, KeyHistory>();
-  readonly #histories = new BTree<KeyString, KeyHistory>(undefined, compareKeys);
+/** Consecutive keys. The summary lets a count skip the leaf if it has not changed since the revision that is read. */
+interface Leaf {
+  /** Lower bound of the keys. The next leaf's `start` is the upper bound. */
+  readonly start: KeyString;
+  histories: KeyHistory[];
+  /** Number of histories that do not end in a tombstone. */
+  live: number;
+  /** No key has changed after this revision. */
+  modified: number;
+}
 
-  get size(): number {
-    return this.#histories.size;
-  }
-
-  at(key: KeyString, revision: number): KeyState | undefined {
-    return this.#byKey.get(key)?.at(revision);
-  }
-
-  /** The history of a key, made when there is none. */
-  historyOf(key: KeyString): KeyHistory {
-    let history = this.#byKey.get(key);
-    if (history === undefined) {
-      history = new KeyHistory(key);
-      this.#byKey.set(key, history);
-      this.#histories.set(key, history);
-    }
-    return history;
-  }
-
-  count(range: KeyRange, revision: number): number {
-    let count = 0;
-    this.visit(range, revision, () => {
-      count += 1;
-    });
-    return count;
-  }
-
-  /** Visits the keys that lived at `revision`, ascending, until `visit` answers false. */
-  visit(range: KeyRange, revision: number, visit: (state: KeyState) => boolean | void): void {
-    if (range.single) {
-      const state = this.at(range.start, revision);
-      if (state !== undefined) visit(state);
-      return;
-    }
-    const { start, end } = range;
-    if (end !== undefined && end <= start) return;
-    this.#histories.forRange(start, end ?? aboveAllKeys, false, (_key, history) => {
-      const state = history.at(revision);
-      return state !== undefined && visit(state) === false ? { break: true } : undefined;
-    });
-  }
-
-  /**
-   * As `visit`, for at most `most` histories, those after the key `after`. Answers the key to go on after, or undefined at the end and
-   * when `visit` has answered false.
-   */
-  visitSome(
-    range: KeyRange,
-    revision: number,
-    { after, most }: { readonly after: KeyString | undefined; readonly most: number },
-    visit: (state: KeyState) => boolean | void,
-  ): KeyString | undefined {
-    if (range.single) {
-      this.visit(range, revision, visit);
-      return undefined;
-    }
-    const { start, end } = range;
-    if (end !== undefined && end <= start) return undefined;
-    let seen = 0;
-    let last: KeyString | undefined;
-    const from = after === undefined ? start : `${after}\0`;
-    this.#histories.forRange(from, end ?? aboveAllKeys, false, (key, history) => {
-      const state = history.at(revision);
-      if (state !== undefined && visit(state) === false) return { break: true };
-      seen += 1;
-      if (seen < most) return undefined;
-      last = key;
-      return { break: true };
-    });
-    return last;
-  }
-
-  /**
-   * Compacts up to `limit` histories, beginning after the key `after`. Answers the key to go on after, or undefined at the end.
-   */
-  compact(
-    revision: number,
-    after: KeyString | undefined,
-    limit: number,
-    dropped: DroppedRecord,
-  ): KeyString | undefined {
-    const emptied: KeyString[] = [];
-    let seen = 0;
-    let last: KeyString | undefined;
-    this.#histories.forRange(after === undefined ? '' : `${after}\0`, aboveAllKeys, false, (key, history) => {
-      history.compact(revision, dropped);
-      if (history.isEmpty) emptied.push(key);
-      seen += 1;
-      if (seen < limit) return undefined;
-      last = key;
-      return { break: true };
-    });
-    for (const key of emptied) {
-      this.#byKey.delete(key);
-      this.#histories.delete(key);
-    }
-    return last;
-  }
+/** Bounds one part of a long scan. */
+interface ScanPart {
+  /** The key at which the previous part stopped. */
+  readonly after: KeyString | undefined;
+  /** Number of histories to examine. */
+  readonly most: number;
 }
 
 /** Sorts after every latin1 string. */
 const aboveAllKeys = '\u0100';
 
-function compareKeys(a: KeyString, b: KeyString): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+/**
+ * The revisions of every key, in key order and in memory, as in etcd. It is a two-level B+ tree: a sorted array of
+ * leaves, each a sorted array of histories.
+ */
+export class KeyIndex {
+  readonly #maxLeafKeys: number;
+  /** Never empty. The first leaf starts at the empty key. */
+  readonly #leaves: Leaf[] = [leafOf('', [])];
+  #size = 0;
+
+  constructor(maxLeafKeys = 256) {
+    this.#maxLeafKeys = maxLeafKeys;
+  }
+
+  /** Number of keys with a history, including deleted ones. */
+  get size(): number {
+    return this.#size;
+  }
+
+  at(key: KeyString, revision: number): KeyState | undefined {
+    const { histories } = this.#leaves[this.#leafAt(key)]!;
+    const history = histories[lowerBound(histories, key)];
+    return history?.key === key ? history.at(revision) : undefined;
+  }
+
+  /** Adds the newest revision of a key. `next` builds it from the key's current state, so that one search does both. */
+  append(key: KeyString, next: (current: KeyState | undefined) => KeyRevision): void {
+    const place = this.#leafAt(key);
+    const leaf = this.#leaves[place]!;
+    const { histories } = leaf;
+    const at = lowerBound(histories, key);
+    const history = histories[at]?.key === key ? histories[at] : undefined;
+    const current = history?.at(Infinity);
+    const revision = next(current);
+    leaf.live += Number(revision.version > 0) - Number(current !== undefined);
+    leaf.modified = Math.max(leaf.modified, revision.main);
+    if (history !== undefined) return history.append(revision);
+    histories.splice(at, 0, new KeyHistory(key, revision));
+    this.#size += 1;
+    if (histories.length <= this.#maxLeafKeys) return;
+    const half = histories.length >>> 1;
+    const halves = [leafOf(leaf.start, histories.slice(0, half)), leafOf(histories[half]!.key, histories.slice(half))];
+    this.#leaves.splice(place, 1, ...halves);
+  }
+
+  /** Counts the keys that existed at `revision`. */
+  count(range: KeyRange, revision: number): number {
+    return this.countSome(range, revision, { after: undefined, most: Infinity }).count;
+  }
+
+  /** Counts one part of a range. `last` is the key to continue after, or undefined at the end of the range. */
+  countSome(
+    range: KeyRange,
+    revision: number,
+    { after, most }: ScanPart,
+  ): { readonly count: number; readonly last: KeyString | undefined } {
+    if (range.single) return { count: Number(this.at(range.start, revision) !== undefined), last: undefined };
+    const start = after === undefined ? range.start : `${after}\0`;
+    const end = range.end ?? aboveAllKeys;
+    const [first, final] = [this.#leafAt(start), this.#leafAt(end)];
+    let [count, examined] = [0, 0];
+    for (let place = first; place <= final; place += 1) {
+      const { histories, live, modified } = this.#leaves[place]!;
+      const from = place === first ? lowerBound(histories, start) : 0;
+      const to = place === final ? lowerBound(histories, end) : histories.length;
+      if (from >= to) continue;
+      if (to - from === histories.length && modified <= revision) {
+        count += live;
+        examined += 1;
+      } else {
+        for (let at = from; at < to; at += 1) if (histories[at]!.at(revision) !== undefined) count += 1;
+        examined += to - from;
+      }
+      if (examined >= most) return { count, last: histories[to - 1]!.key };
+    }
+    return { count, last: undefined };
+  }
+
+  /** Visits the keys that existed at `revision`, ascending, until `visit` returns false. */
+  visit(range: KeyRange, revision: number, visit: (state: KeyState) => boolean | void): void {
+    this.visitSome(range, revision, { after: undefined, most: Infinity }, visit);
+  }
+
+  /**
+   * Visits one part of a range, descending if `reverse` is set.
+   *
+   * @returns The key to continue after, or undefined at the end of the range and when `visit` has returned false.
+   */
+  visitSome(
+    range: KeyRange,
+    revision: number,
+    { after, most, reverse = false }: ScanPart & { readonly reverse?: boolean },
+    visit: (state: KeyState) => boolean | void,
+  ): KeyString | undefined {
+    if (range.single) {
+      const state = this.at(range.start, revision);
+      if (state !== undefined) visit(state);
+      return undefined;
+    }
+    const start = after === undefined || reverse ? range.start : `${after}\0`;
+    const end = (reverse ? after : undefined) ?? range.end ?? aboveAllKeys;
+    const [first, final] = [this.#leafAt(start), this.#leafAt(end)];
+    const step = reverse ? -1 : 1;
+    let examined = 0;
+    for (let place = reverse ? final : first; place >= first && place <= final; place += step) {
+      const { histories } = this.#leaves[place]!;
+      const from = place === first ? lowerBound(histories, start) : 0;
+      const to = place === final ? lowerBound(histories, end) : histories.length;
+      for (let at = reverse ? to - 1 : from; at >= from && at < to; at += step) {
+        const history = histories[at]!;
+        const state = history.at(revision);
+        if (state !== undefined && visit(state) === false) return undefined;
+        examined += 1;
+        if (examined >= most) return history.key;
+      }
+    }
+    return undefined;
+  }
+
+  /**
+   * Compacts whole leaves, starting at the one that holds `from`, until it has examined `limit` histories.
+   *
+   * @returns The key to continue from, or undefined at the end.
+   */
+  compact(revision: number, from: KeyString | undefined, limit: number, dropped: DroppedRecord): KeyString | undefined {
+    let place = this.#leafAt(from ?? '');
+    for (let examined = 0; place < this.#leaves.length && examined < limit;) {
+      const leaf = this.#leaves[place]!;
+      const { length } = leaf.histories;
+      examined += length;
+      leaf.histories = leaf.histories.filter((history) => history.compact(revision, dropped));
+      this.#size -= length - leaf.histories.length;
+      const previous = this.#leaves[place - 1];
+      if (previous !== undefined && previous.histories.length + leaf.histories.length <= this.#maxLeafKeys / 2) {
+        this.#leaves.splice(place - 1, 2, leafOf(previous.start, [...previous.histories, ...leaf.histories]));
+      } else place += 1;
+    }
+    return this.#leaves[place]?.start;
+  }
+
+  /** Returns the index of the leaf whose bounds contain `key`. */
+  #leafAt(key: KeyString): number {
+    const leaves = this.#leaves;
+    let low = 0;
+    let high = leaves.length;
+    while (low + 1 < high) {
+      const middle = (low + high) >>> 1;
+      if (leaves[middle]!.start <= key) low = middle;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+function leafOf(start: KeyString, histories: KeyHistory[]): Leaf {
+  let [live, modified] = [0, 0];
+  for (const history of histories) {
+    if (history.isLive) live += 1;
+    modified = Math.max(modified, history.modified);
+  }
+  return { start, histories, live, modified };
+}
+
+/** Returns the index of the first history whose key is not below `key`. */
+function lowerBound(histories: readonly KeyHistory[], key: KeyString): number {
+  let low = 0;
+  let high = histories.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (histories[middle]!.key < key) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }

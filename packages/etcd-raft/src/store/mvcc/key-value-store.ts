@@ -74,14 +74,17 @@ export class WriteTxn {
   put(keyBytes: Uint8Array, value: Uint8Array, lease: bigint): number {
     const { index, records, leases } = this.#store;
     const key = keyToString(keyBytes);
-    const history = index.historyOf(key);
-    const state = history.put(this.#next, this.changes.length);
-    const { created, version, main, sub } = state;
-    const record = encodeRecord({ key: keyBytes, created, modified: main, version, value, lease });
-    records.append(state, record, false);
-    history.weigh(record.length);
+    const [main, sub] = [this.#next, this.changes.length];
+    index.append(key, (current) => {
+      const created = current?.created ?? main;
+      const version = (current?.version ?? 0) + 1;
+      const record = encodeRecord({ key: keyBytes, created, modified: main, version, value, lease });
+      this.changes.push({ key, main, sub, deleted: false, created, record });
+      return { main, sub, created, version, bytes: record.length };
+    });
+    const change = this.changes[sub]!;
+    records.append(change, change.record, false);
     leases.attach(key, lease);
-    this.changes.push({ key, main, sub, deleted: false, created, record });
     return main;
   }
 
@@ -107,13 +110,15 @@ export class WriteTxn {
 
   #delete(key: KeyString): void {
     const { index, records, leases } = this.#store;
-    const revision = { main: this.#next, sub: this.changes.length };
-    const history = index.historyOf(key);
-    history.delete(revision.main, revision.sub);
+    const [main, sub] = [this.#next, this.changes.length];
     const record = encodeTombstone(keyFromString(key));
-    records.append(revision, record, true);
-    history.weigh(record.length);
+    index.append(key, (current) => {
+      if (current === undefined) throw new Error('cannot delete a key that does not exist');
+      return { main, sub, created: 0, version: 0, bytes: record.length };
+    });
+    const change = { key, main, sub, deleted: true, created: 0, record };
+    records.append(change, record, true);
     leases.detach(key);
-    this.changes.push({ key, ...revision, deleted: true, created: 0, record });
+    this.changes.push(change);
   }
 }

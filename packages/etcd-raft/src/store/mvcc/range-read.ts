@@ -25,9 +25,15 @@ export function hasRevisionFilters(request: RangeRequest): boolean {
   );
 }
 
-/** How many keys have to be found. One more than asked for shows whether there are more; a filter or an order needs all of them. */
+/** Whether the index is read from the end of the range. */
+export function isDescendingByKey({ sortOrder, sortTarget }: RangeRequest): boolean {
+  return sortTarget === SortTarget.KEY && sortOrder === SortOrder.DESCEND;
+}
+
+/** How many keys have to be found. One beyond the limit shows whether there are more. A filter or a sort needs all. */
 export function scanLimit(request: RangeRequest): number {
-  if (request.limit <= 0n || !hasDefaultOrder(request) || hasRevisionFilters(request)) return Infinity;
+  const isIndexOrder = hasDefaultOrder(request) || isDescendingByKey(request);
+  if (request.limit <= 0n || !isIndexOrder || hasRevisionFilters(request)) return Infinity;
   return Number(request.limit) + 1;
 }
 
@@ -50,12 +56,10 @@ export function filtered(states: KeyState[], request: RangeRequest): KeyState[] 
   );
 }
 
-/** Undefined where keys stay in the order of the index, or only values tell. Any other target is sorted even without an order. */
+/** Undefined for a sort by key, which the index provides, or by value. Other targets are sorted even without an order. */
 export function orderOf({ sortOrder, sortTarget }: RangeRequest): ((a: KeyState, b: KeyState) => number) | undefined {
   const sign = sortOrder === SortOrder.DESCEND ? -1 : 1;
   switch (sortTarget) {
-    case SortTarget.KEY:
-      return sign > 0 ? undefined : (a, b) => (a.key < b.key ? 1 : a.key > b.key ? -1 : 0);
     case SortTarget.VERSION:
       return (a, b) => sign * (a.version - b.version);
     case SortTarget.CREATE:

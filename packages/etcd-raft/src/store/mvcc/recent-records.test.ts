@@ -106,3 +106,20 @@ test('a record is a copy, and its own whatever its place in a write', () => {
   records.add({ main: 6, sub: 0 }, message);
   expect(records.get({ main: 6, sub: 0 })).toBeUndefined();
 });
+
+test.each([1, 20, 300, 5_000])('records of %i bytes fit the budget together with their buffers and maps', (length) => {
+  const budget = 1_000_000;
+  const records = new RecentRecords(budget);
+  const record = new Uint8Array(length);
+  const newest = 30_000;
+  for (let main = 1; main <= newest; main += 1) records.add({ main, sub: 0 }, record);
+  const buffers = new Set<ArrayBufferLike>();
+  let entries = 0;
+  for (let found; (found = records.get({ main: newest - entries, sub: 0 })) !== undefined; entries += 1) {
+    buffers.add(found.buffer);
+  }
+  const bufferBytes = [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
+  const minEntryBytes = 64;
+  expect(entries).toBeGreaterThan(10);
+  expect(bufferBytes + entries * minEntryBytes).toBeLessThanOrEqual(budget);
+});

@@ -2,72 +2,75 @@ import type { Revision } from './revision.js';
 
 /** Both generations together. */
 const defaultBytes = 16 * 1024 * 1024;
-/** Of a longer record the bytes cost more than the way to the disk, and few of them would fill everything. */
-const longestRecord = 64 * 1024;
-/** What a record takes beside its bytes: a view of them, and its place in the map. */
-const overheadBytes = 160;
+/** For a longer record, copying costs more than reading the disk, and a few would fill the cache. */
+const maxRecordBytes = 64 * 1024;
+/** Heap bytes of one map entry, with its name and the map's spare capacity. */
+const entryBytes = 96;
+/** The fraction of a generation's budget that is set aside for its map. */
+const mapShare = 1 / 4;
+const lengthBytes = 4;
 
 interface Generation {
+  /** Each record follows its length. */
   readonly memory: Buffer;
-  readonly records: Map<number | string, Uint8Array>;
-  /** Bytes of `memory` that are taken. */
+  readonly offsets: Map<number | string, number>;
+  /** Bytes of `memory` that are in use. */
   end: number;
-  /** With the overhead. */
-  weight: number;
 }
 
 /**
- * Records that were written or read lately, for an engine that takes long to answer. A revision has one record for ever, so nothing here
- * becomes wrong as long as the store is the same.
+ * A cache of recently written or read records, for an engine on disk. The record of a revision never changes, so
+ * entries stay valid as long as the store is not replaced.
  *
- * There are two generations: all that is new or used goes into the young one, and when that is full the old one is dropped as a whole.
- * Each has one piece of memory into which records are copied, so that a record keeps no message alive, and all of them take what was
- * agreed on and no more.
+ * New and used records go into the young generation. When that is full, the old one is dropped as a whole. Records are
+ * copied into the generation's buffer, so they keep no message alive. The budget covers the buffers and the maps.
  */
 export class RecentRecords {
-  readonly #generationBytes: number;
-  #young: Generation;
+  readonly #memoryBytes: number;
+  readonly #maxEntries: number;
+  #young: Generation | undefined;
   #old: Generation | undefined;
 
   constructor(bytes = defaultBytes) {
-    this.#generationBytes = bytes / 2;
-    this.#young = newGeneration(this.#generationBytes);
+    this.#memoryBytes = Math.floor((bytes / 2) * (1 - mapShare));
+    this.#maxEntries = ((bytes / 2) * mapShare) / entryBytes;
   }
 
-  /** To be read only, and not to be kept. */
+  /** The caller must not change or keep the result. */
   get(revision: Revision): Uint8Array | undefined {
     const name = revisionName(revision);
-    const found = this.#young.records.get(name);
-    if (found !== undefined) return found;
-    const old = this.#old?.records.get(name);
-    return old === undefined ? undefined : this.#add(name, old);
+    const young = recordIn(this.#young, name);
+    if (young !== undefined) return young;
+    const old = recordIn(this.#old, name);
+    if (old !== undefined) this.#add(name, old);
+    return old;
   }
 
   add(revision: Revision, record: Uint8Array): void {
-    if (record.length <= longestRecord) this.#add(revisionName(revision), record);
+    if (record.length <= maxRecordBytes) this.#add(revisionName(revision), record);
   }
 
-  #add(name: number | string, record: Uint8Array): Uint8Array {
-    const weight = record.length + overheadBytes;
-    if (this.#young.weight + weight > this.#generationBytes) {
-      this.#old = this.#young;
-      this.#young = newGeneration(this.#generationBytes);
+  #add(name: number | string, record: Uint8Array): void {
+    const bytes = lengthBytes + record.length;
+    let young = this.#young;
+    if (young === undefined || young.end + bytes > this.#memoryBytes || young.offsets.size >= this.#maxEntries) {
+      this.#old = young;
+      young = this.#young = { memory: Buffer.allocUnsafeSlow(this.#memoryBytes), offsets: new Map(), end: 0 };
     }
-    const { memory, records, end } = this.#young;
-    memory.set(record, end);
-    const copy = memory.subarray(end, end + record.length);
-    records.set(name, copy);
-    this.#young.end += record.length;
-    this.#young.weight += weight;
-    return copy;
+    young.memory.set(record, young.memory.writeUInt32LE(record.length, young.end));
+    young.offsets.set(name, young.end);
+    young.end += bytes;
   }
 }
 
-/** Different for every revision. Most writes change one key: their number does. */
+/** Returns a unique map key for a revision. Most writes change one key, and get a number. */
 export function revisionName({ main, sub }: Revision): number | string {
   return sub === 0 ? main : `${main}/${sub}`;
 }
 
-function newGeneration(bytes: number): Generation {
-  return { memory: Buffer.allocUnsafeSlow(bytes), records: new Map(), end: 0, weight: 0 };
+function recordIn(generation: Generation | undefined, name: number | string): Uint8Array | undefined {
+  const offset = generation?.offsets.get(name);
+  if (generation === undefined || offset === undefined) return undefined;
+  const start = offset + lengthBytes;
+  return generation.memory.subarray(start, start + generation.memory.readUInt32LE(offset));
 }

@@ -1,7 +1,8 @@
 import { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { nobody, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
+import { KeyHistory } from './key-history.js';
 
 const { RangeRequest_SortOrder: Order, RangeRequest_SortTarget: Target } = rpc;
 /** More than any turn of the event loop looks at. */
@@ -56,7 +57,9 @@ test.each([
   const request = rpc.RangeRequest.fromPartial({ key: Buffer.from('k'), rangeEnd: Buffer.from('l'), ...partial });
   let turns = 0;
   const found = await driver.store.rangeRecords(request, async () => void (turns += 1));
-  expect(turns).toBeGreaterThan(0);
+  // A count, or a few keys in the order of the index, is too little work to yield for.
+  const isIndexOrder = request.sortTarget === Target.KEY || request.sortOrder === Order.NONE;
+  expect(turns > 0).toBe(!request.countOnly && !(request.limit === 7n && isIndexOrder));
 
   const by = fields[request.sortTarget as keyof typeof fields];
   const sign = request.sortOrder === Order.DESCEND ? -1 : 1;
@@ -72,6 +75,25 @@ test.each([
   const wanted = request.countOnly ? [] : passing.slice(0, most(request.limit));
   expect([found.more, found.count]).toEqual([!request.countOnly && wanted.length < passing.length, count]);
   expect(found.records.map(said)).toEqual(wanted.map((pair) => (request.keysOnly ? { ...pair, value: '' } : pair)));
+});
+
+test('a page of a descending scan examines only its own keys and the ends of the range', async () => {
+  const at = vi.spyOn(KeyHistory.prototype, 'at');
+  const request = { key: Buffer.from('k'), rangeEnd: Buffer.from('k9'), sortOrder: Order.DESCEND, limit: 100n };
+  const { kvs, count: total } = await driver.store.range(rpc.RangeRequest.fromPartial(request));
+  const examined = at.mock.calls.length;
+  at.mockRestore();
+  const wanted = [...pairs.keys()].filter((key) => key < 'k9').toSorted();
+  expect(kvs.map(({ key }) => Buffer.from(key).toString())).toEqual(wanted.slice(-100).toReversed());
+  expect(total).toBe(BigInt(wanted.length));
+  expect(examined).toBeLessThan(700);
+});
+
+test('a count at an old revision yields to the event loop', async () => {
+  const request = { key: Buffer.from('k'), rangeEnd: Buffer.from('l'), countOnly: true, revision: 5_001n };
+  let turns = 0;
+  const found = await driver.store.rangeRecords(rpc.RangeRequest.fromPartial(request), async () => void (turns += 1));
+  expect([found.count, turns]).toEqual([5_000, 1]);
 });
 
 function said(record: Uint8Array): Pair {

@@ -2,6 +2,7 @@ import type { Awaitable } from '@tikv-client/engine';
 import { mvccpb } from '@tikv-client/etcd-proto';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { continueWith } from '../continue-with.js';
+import type { KeyString } from '../key-string.js';
 import { mapInTurns, sortInTurns } from '../work-in-turns.js';
 import type { NextTurn } from '../work-in-turns.js';
 import type { KeyState } from './key-history.js';
@@ -67,7 +68,8 @@ export function findRange(
 ): Awaitable<FoundRange> {
   const most = request.countOnly ? 0 : range.scanLimit(request);
   const keys = keyRange(request.key, request.rangeEnd);
-  return continueWith(findKeys(store, keys, at, nextTurn, { most, countsAll }), ({ states, count }) => {
+  const reverse = range.isDescendingByKey(request);
+  return continueWith(findKeys(store, keys, at, nextTurn, { most, countsAll, reverse }), ({ states, count }) => {
     const passing = range.filtered(states, request);
     const order = range.orderOf(request);
     return continueWith(order === undefined ? passing : sortInTurns(passing, order, nextTurn), (ordered) => {
@@ -109,7 +111,7 @@ export function readRecords(
 }
 
 /**
- * The keys that lived at a revision, ascending, at most `most` of them; `count` is of all.
+ * Finds the first `most` keys that existed at a revision, or the last ones with `reverse`. `count` covers the whole range.
  * @throws RecordMissing, also as a rejection, when the revision was compacted meanwhile
  */
 export function findKeys(
@@ -117,16 +119,33 @@ export function findKeys(
   keys: KeyRange,
   revision: number,
   nextTurn: NextTurn,
-  { most = Infinity, countsAll = true } = {},
+  { most = Infinity, countsAll = true, reverse = false } = {},
 ): Awaitable<{ readonly states: KeyState[]; readonly count: number }> {
   const states: KeyState[] = [];
   let count = 0;
-  const lookUp = (after?: string): string | undefined =>
-    store.index.visitSome(keys, revision, { after, most: keysPerTurn }, (state) => {
-      if (count < most) states.push(state);
-      count += 1;
-      return countsAll || count < most;
-    });
+  let after: KeyString | undefined;
+  let isCounting = most === 0;
+  /** Does the work of one event-loop iteration, and returns whether more is left. */
+  const step = (): boolean => {
+    if (!isCounting) {
+      after = store.index.visitSome(
+        keys,
+        revision,
+        { after, most: keysPerTurn, reverse },
+        (state) => states.push(state) < most,
+      );
+      if (after !== undefined) return true;
+      isCounting = countsAll && states.length >= most;
+      if (!isCounting) {
+        count = states.length;
+        return false;
+      }
+    }
+    const part = store.index.countSome(keys, revision, { after, most: keysPerTurn });
+    count += part.count;
+    after = part.last;
+    return after !== undefined;
+  };
   const found = (): { readonly states: KeyState[]; readonly count: number } => {
     // Also after a single look: who reads several ranges of one revision may have waited between them.
     if (revision < store.compactRevision) {
@@ -134,10 +153,10 @@ export function findKeys(
     }
     return { states, count };
   };
-  let next = lookUp();
-  if (next === undefined) return found();
+  if (!step()) return found();
   return (async () => {
-    for (; next !== undefined; next = lookUp(next)) await nextTurn();
+    do await nextTurn();
+    while (step());
     return found();
   })();
 }

@@ -1,6 +1,7 @@
 import type { Change } from '../mvcc/key-value-store.js';
+import { memoryOf } from './watcher.js';
 
-/** Changes, and bytes of their records, in each of two generations. */
+/** Changes, and bytes of memory, in each of two generations. */
 const mostChanges = 256;
 const mostBytes = 512 * 1024;
 
@@ -13,8 +14,7 @@ export class RecentChanges {
 
   /** All changes of the next revision. After one that is too large there is nothing here. */
   add(changes: readonly Change[]): void {
-    let bytes = 0;
-    for (const { record } of changes) bytes += record.length;
+    const bytes = memoryOf(changes);
     const isTooLarge = changes.length > mostChanges || bytes > mostBytes;
     if (isTooLarge || this.#young.length + changes.length > mostChanges || this.#bytes + bytes > mostBytes) {
       this.#old = isTooLarge ? [] : this.#young;

@@ -9,6 +9,7 @@ import { turnsOf } from '../work-in-turns.js';
 import { KeptHistory } from './kept-history.js';
 import { RecentChanges } from './recent-changes.js';
 import { WatcherGroup } from './watcher-group.js';
+import { memoryOf } from './watcher.js';
 import type { Watcher, WatchOptions, WatchTarget } from './watcher.js';
 
 /**
@@ -17,7 +18,9 @@ import type { Watcher, WatchOptions, WatchTarget } from './watcher.js';
  */
 const recordsPerPass = 4000;
 const bytesPerPass = 2 * 1024 * 1024;
-/** Bytes of records that watchers are told of in one turn, all together: each has them encoded anew. */
+/** Events collected in one pass for all watchers together. Each takes an array slot, so this is about 3 MiB. */
+const eventsPerPass = 250_000;
+/** Memory of the events that all watchers are sent in one event-loop iteration. They are encoded for each watcher. */
 const bytesPerTurn = 16 * 1024 * 1024;
 
 type Records = Pick<SpaceSnapshot, 'close' | 'iterate'>;
@@ -42,7 +45,7 @@ export interface WatchHubDeps {
 export class WatchHub {
   readonly #deps: WatchHubDeps;
   readonly #synced = new WatcherGroup();
-  readonly #unsynced = new Set<Watcher>();
+  readonly #unsynced = new WatcherGroup();
   readonly #recent = new RecentChanges();
   /** Of this history is gone for who comes now. */
   #compactRevision: number;
@@ -51,6 +54,8 @@ export class WatchHub {
   #revision: number;
   #syncing = false;
   #sentEvents = 0;
+  /** Reads of history so far. Only one is in progress at a time. */
+  #reads = 0;
 
   constructor(deps: WatchHubDeps, revision: number) {
     this.#deps = deps;
@@ -74,9 +79,19 @@ export class WatchHub {
 
   /** `revision` is the store's: what comes after it is new. */
   watch(options: WatchOptions, target: WatchTarget, revision: number): Watcher {
-    const { startRevision } = options;
+    const { range, startRevision, withoutPuts, withoutDeletes } = options;
     const nextRevision = startRevision === 0 ? revision + 1 : startRevision;
-    const watcher: Watcher = { ...options, target, nextRevision, isActive: true };
+    // With a spread, V8 would store the added fields in a second, oversized allocation.
+    const watcher: Watcher = {
+      range,
+      startRevision,
+      withoutPuts,
+      withoutDeletes,
+      target,
+      nextRevision,
+      isActive: true,
+      lastRead: 0,
+    };
     this.#place(watcher);
     return watcher;
   }
@@ -103,7 +118,7 @@ export class WatchHub {
     this.#recent.add(changes);
     if (this.#synced.size === 0) return;
     const batches = new Map<Watcher, Change[]>();
-    for (const change of changes) this.#synced.visit(change.key, (watcher) => collect(batches, watcher, change));
+    for (const change of changes) this.#synced.visit(change.key, (watcher) => void collect(batches, watcher, change));
     let bytes = 0;
     let isLate = false;
     for (const [watcher, wanted] of batches) {
@@ -114,7 +129,7 @@ export class WatchHub {
         watcher.nextRevision = revision;
         this.#unsynced.add(watcher);
       } else {
-        bytes += bytesOf(wanted);
+        bytes += memoryOf(wanted);
         this.#send(watcher, wanted, revision);
       }
     }
@@ -131,7 +146,7 @@ export class WatchHub {
     // Two may come together.
     if (this.#compactRevision === before) return;
     this.#kept?.settleAll();
-    const behind = [...this.#unsynced].filter(
+    const behind = [...this.#unsynced.all()].filter(
       ({ nextRevision }) => nextRevision >= before && nextRevision < this.#compactRevision,
     );
     this.#kept = behind.length === 0 ? undefined : new KeptHistory(this.#deps.records(), this.#revision, behind);
@@ -178,14 +193,14 @@ export class WatchHub {
       this.#pass().then(
         () => {
           // Asked here, in one step with the end: who comes between would wait for nobody.
-          if ([...this.#unsynced].some(({ target }) => !target.isBlocked)) this.#deps.clock.nextTurn(pass);
+          if (this.#hasReader()) this.#deps.clock.nextTurn(pass);
           else this.#syncing = false;
         },
         (error: unknown) => {
           this.#syncing = false;
           this.#deps.failed(error);
           // In silence nobody would find out that there is something to miss.
-          for (const watcher of Array.from(this.#unsynced)) {
+          for (const watcher of Array.from(this.#unsynced.all())) {
             if (!watcher.isActive || watcher.target.isBlocked) continue;
             this.cancel(watcher);
             watcher.target.sendFailure(watcher, error);
@@ -197,24 +212,30 @@ export class WatchHub {
     this.#deps.clock.nextTurn(pass);
   }
 
+  #hasReader(): boolean {
+    for (const { target } of this.#unsynced.all()) if (!target.isBlocked) return true;
+    return false;
+  }
+
   /** Reads one part of history for all who can take it; first for those who lack no more than is remembered. */
   async #pass(): Promise<void> {
     for (const source of ['recent', 'kept', 'stored'] as const) {
-      const group = this.#whoReads(source);
-      if (group.size > 0) await this.#catchUp(group, source === 'kept' ? this.#kept : undefined);
+      if (source === 'kept' && this.#kept === undefined) continue;
+      const readers = this.#readersOf(source);
+      if (readers.length > 0) await this.#catchUp(readers, source === 'kept' ? this.#kept : undefined);
     }
   }
 
-  #whoReads(source: Source): WatcherGroup {
-    const group = new WatcherGroup();
-    for (const watcher of this.#unsynced) {
-      if (watcher.target.isBlocked || this.#sourceFor(watcher) !== source) continue;
+  #readersOf(source: Source): readonly Watcher[] {
+    const readers: Watcher[] = [];
+    for (const watcher of this.#unsynced.all()) {
+      if (this.#sourceFor(watcher) !== source || watcher.target.isBlocked) continue;
       if (watcher.nextRevision < this.#compactRevision && this.#kept?.isFor(watcher) !== true) {
         this.cancel(watcher);
         watcher.target.sendCompacted(watcher, this.#compactRevision);
-      } else group.add(watcher);
+      } else readers.push(watcher);
     }
-    return group;
+    return readers;
   }
 
   #sourceFor(watcher: Watcher): Source {
@@ -222,25 +243,29 @@ export class WatchHub {
     return this.#kept?.isFor(watcher) === true ? 'kept' : 'stored';
   }
 
-  async #catchUp(group: WatcherGroup, kept: KeptHistory | undefined): Promise<void> {
+  async #catchUp(readers: readonly Watcher[], kept: KeptHistory | undefined): Promise<void> {
+    this.#reads += 1;
     let from = Infinity;
-    for (const { nextRevision } of group.all()) from = Math.min(from, nextRevision);
+    for (const watcher of readers) {
+      watcher.lastRead = this.#reads;
+      from = Math.min(from, watcher.nextRevision);
+    }
     const newest = this.#revision;
-    const { batches, upTo } = await this.#read(group, from, kept?.revision ?? newest, kept);
+    const { batches, upTo } = await this.#read(from, kept?.revision ?? newest, kept);
     let bytes = 0;
-    for (const watcher of group.all()) {
+    for (const watcher of readers) {
       if (!watcher.isActive || watcher.nextRevision > upTo) continue;
       const wanted = batches.get(watcher);
       if (wanted !== undefined) {
         // Others of the same stream may have filled it: what hundreds of them want must not pile up there.
         if (watcher.target.isBlocked || bytes >= bytesPerTurn) continue;
-        bytes += bytesOf(wanted);
+        bytes += memoryOf(wanted);
         this.#send(watcher, wanted, newest);
       }
       watcher.nextRevision = upTo + 1;
       if (watcher.nextRevision >= this.#compactRevision) this.#kept?.settle(watcher);
     }
-    for (const watcher of group.all()) {
+    for (const watcher of readers) {
       if (watcher.isActive && watcher.nextRevision > this.#revision && this.#unsynced.delete(watcher)) {
         this.#synced.add(watcher);
         watcher.target.caughtUp(watcher);
@@ -248,9 +273,8 @@ export class WatchHub {
     }
   }
 
-  /** What the group wants of the revisions from `from` on, whole revisions only, and the last one that was read. */
+  /** What the watchers of the current read want of the revisions from `from` on, whole revisions only, and the last one that was read. */
   async #read(
-    group: WatcherGroup,
     from: number,
     newest: number,
     kept: KeptHistory | undefined,
@@ -259,17 +283,20 @@ export class WatchHub {
     let upTo = newest;
     let records = 0;
     let bytes = 0;
+    let events = 0;
     let last = from;
     const take = (change: Change): boolean => {
       const { main, record } = change;
-      if ((records >= recordsPerPass || bytes >= bytesPerPass) && main > last) {
+      if ((records >= recordsPerPass || bytes >= bytesPerPass || events >= eventsPerPass) && main > last) {
         upTo = main - 1;
         return false;
       }
       records += 1;
       bytes += record.length;
       last = main;
-      group.visit(change.key, (watcher) => collect(batches, watcher, change));
+      this.#unsynced.visit(change.key, (watcher) => {
+        if (watcher.lastRead === this.#reads && collect(batches, watcher, change)) events += 1;
+      });
       return true;
     };
     const recent = this.#recent.since(from);
@@ -299,15 +326,12 @@ export class WatchHub {
   }
 }
 
-function bytesOf(changes: readonly Change[]): number {
-  let bytes = 0;
-  for (const { record } of changes) bytes += record.length;
-  return bytes;
-}
-
-function collect(batches: Map<Watcher, Change[]>, watcher: Watcher, change: Change): void {
-  if (change.main < watcher.nextRevision || (change.deleted ? watcher.withoutDeletes : watcher.withoutPuts)) return;
+/** Adds a change to the watcher's batch. Returns false if the watcher does not want it. */
+function collect(batches: Map<Watcher, Change[]>, watcher: Watcher, change: Change): boolean {
+  if (change.main < watcher.nextRevision || (change.deleted ? watcher.withoutDeletes : watcher.withoutPuts))
+    return false;
   const batch = batches.get(watcher);
   if (batch === undefined) batches.set(watcher, [change]);
   else batch.push(change);
+  return true;
 }

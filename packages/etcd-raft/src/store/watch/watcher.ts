@@ -1,6 +1,16 @@
 import type { KeyRange } from '../mvcc/key-range.js';
 import type { Change } from '../mvcc/key-value-store.js';
 
+/** Heap bytes of a change and of the event that is built from it, in addition to its key and record. */
+const changeOverheadBytes = 400;
+
+/** Estimates the memory that changes take on their way to one watcher. */
+export function memoryOf(changes: readonly Change[]): number {
+  let bytes = 0;
+  for (const { key, record } of changes) bytes += changeOverheadBytes + key.length + record.length;
+  return bytes;
+}
+
 /** Where the events of watchers go: one stream of one client. */
 export interface WatchTarget {
   /** True while the client has not taken what it was sent. Its watchers then wait, and read on from history later. */
@@ -29,4 +39,6 @@ export interface Watcher extends WatchOptions {
   /** The next revision it is owed. */
   nextRevision: number;
   isActive: boolean;
+  /** Number of the last read of history that included this watcher. */
+  lastRead: number;
 }
