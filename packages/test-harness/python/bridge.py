@@ -2,6 +2,7 @@
 
 import ast
 import base64
+import difflib
 import faulthandler
 import importlib.abc
 import importlib.machinery
@@ -240,7 +241,12 @@ class Plugin:
 
     def describe(self) -> List[Dict[str, Any]]:
         return [
-            {"name": name, "skip": self._reason(found), "faults": [str(fault) for fault in found.faults]}
+            {
+                "name": name,
+                "skip": self._reason(found),
+                "defect": self._defect(found),
+                "faults": [str(fault) for fault in found.faults],
+            }
             for name, found in self.handlers.items()
         ]
 
@@ -254,6 +260,27 @@ class Plugin:
         bases = (rig.PyStateHandler, rig.MultiConnectionTestHandler)
         if all(getattr(found, phase) in [getattr(base, phase) for base in bases] for phase in ("enter", "execute", "exit")):
             return "it has no enter, execute or exit of its own"
+        return None
+
+    def _defect(self, found: type) -> Optional[str]:
+        """Why a handler must fail: its test is in a method that nothing calls."""
+        if found.__name__.startswith("_") or inspect.isabstract(found) or found.__subclasses__():
+            return None
+        bases = (rig.PyStateHandler, rig.MultiConnectionTestHandler, rig.PyWorkflow)
+        phases = ("enter", "execute", "exit")
+        missing = [phase for phase in phases if getattr(found, phase) in [getattr(base, phase) for base in bases]]
+        with open(self.path, "rb") as source:
+            used = {node.attr for node in ast.walk(ast.parse(source.read())) if isinstance(node, ast.Attribute)}
+        unused = [
+            name
+            for name, _ in inspect.getmembers(found, inspect.isfunction)
+            if not name.startswith("_") and not hasattr(rig.PyWorkflow, name) and name not in used
+        ]
+        for name in unused:
+            for phase in difflib.get_close_matches(name.lower(), missing, 1, 0.75):
+                return f"{found.__name__}.{name} is never called: rename it to {phase}"
+        if unused and len(missing) == len(phases) and not issubclass(found, rig.PyWorkflow):
+            return f"{found.__name__} has no execute method, so {', '.join(unused)} would never be called"
         return None
 
     def run(self, name: str, context: Dict[str, Any], real: bool) -> Dict[str, Any]:
@@ -308,6 +335,7 @@ class Plugin:
             "type": type(error).__name__,
             "message": str(error),
             "line": own[-1].lineno if own else None,
+            "text": own[-1].line if own else None,
         }
 
 

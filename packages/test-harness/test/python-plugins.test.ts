@@ -12,7 +12,7 @@ import { wayToFailure } from '../src/report/way-to-failure.js';
 import { parseRecording } from '../src/recording/recording.js';
 import { replayServer } from '../src/recording/replay-server.js';
 import type { TestResult } from '../src/suite/result.js';
-import { ScriptedServer } from './sql/scripted-server.js';
+import { failure, ScriptedServer } from './sql/scripted-server.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-python-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -109,6 +109,28 @@ describe('plugins in Python', () => {
   test('nobody takes the answer of a mock for one of a server', async () => {
     const [unanswered] = await run(verdicts, { selects: (name) => name === 'Unanswered' });
     expect(wayToFailure(unanswered!)).toEqual(['default: SELECT COUNT(*) FROM account => asked of a mock']);
+  });
+
+  test('a misspelt execute fails, a failure has its source line, and the context hides its password', async () => {
+    const file = join(import.meta.dirname, 'plugins/misspelt.py');
+    const context = { host: 'localhost', port: 4000, username: 'root', password: 'hunter2', database: null };
+    const results = await run(file, { context });
+    expect(results.slice(0, -1).map(({ outcome, reason }) => `${outcome}: ${reason}`)).toEqual([
+      'failed: Misspelt.exeucte is never called: rename it to execute',
+      'failed: MisspeltBesideEnter.excute is never called: rename it to execute',
+      'failed: OtherName has no execute method, so run would never be called',
+      'skipped: it has no enter, execute or exit of its own',
+    ]);
+    expect(results.at(-1)?.failure?.source).toEqual({ file, line: 32, text: 'assert self.entry() == 2' });
+    expect(results.at(-1)?.output).toContain("username='root', password='***'");
+  });
+
+  test('a schema that cannot be dropped is reported beside the verdict', async () => {
+    const server = new ScriptedServer((statement) => (statement.startsWith('DROP') ? failure(1010) : undefined));
+    const handler = 'class Fine(PyStateHandler):\n    def execute(self, context):\n        return "Completed"\n';
+    const file = write('fine.py', `from test_rig_python import PyStateHandler\n${handler}`);
+    const [result] = await run(file, { server, schemaOf: () => 'own' });
+    expect(result).toMatchObject({ outcome: 'passed', cleanupFailures: [expect.stringContaining('schema own')] });
   });
 
   test('a handler that hangs is ended, and says where it was', async () => {

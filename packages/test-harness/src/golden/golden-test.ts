@@ -38,7 +38,8 @@ export function goldenTest({ text, rewrite, ...definition }: GoldenTestOptions):
           if (!(error instanceof ScriptMismatchError)) throw error;
           throw new ExpectationError(error.message.split('\n')[0] ?? '', error.expected, error.actual);
         }
-        t.expect.equal(player.performed, section.commands.length, 'commands whose answers are as written');
+        for (const at of section.commands.keys())
+          t.expect.holds(at < player.performed, `command ${at + 1} was checked`);
       }
     },
   });

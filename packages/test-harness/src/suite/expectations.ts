@@ -2,18 +2,28 @@ import { isDeepStrictEqual } from 'node:util';
 import type { SqlResult, SqlValue } from '../sql/connection.js';
 import type { ErrorClass } from '../sql/error-class.js';
 import { SqlError } from '../sql/sql-error.js';
+import type { SourceLine } from './result.js';
 import { show } from './show.js';
+
+/** Where an expectation failed. */
+export interface FailureOrigin {
+  readonly source?: SourceLine | undefined;
+  /** The statement as it was sent, and the name of the session that sent it. */
+  readonly sent?: { readonly session: string; readonly statement: string } | undefined;
+}
 
 /** An answer was not what the test expects. */
 export class ExpectationError extends Error {
   override readonly name = 'ExpectationError';
   readonly expected: string;
   readonly actual: string;
+  readonly origin?: FailureOrigin | undefined;
 
-  constructor(what: string, expected: string, actual: string) {
+  constructor(what: string, expected: string, actual: string, origin?: FailureOrigin) {
     super(`${what}: expected ${expected}, got ${actual}`);
     this.expected = expected;
     this.actual = actual;
+    this.origin = origin;
   }
 }
 

@@ -17,6 +17,10 @@ export interface TestResult {
   readonly steps: readonly StepResult[];
   /** What the test measured or wants to be known, a line each. */
   readonly notes: readonly string[];
+  /** Reasons to doubt the outcome, one line each, such as an expectation that this server cannot verify. */
+  readonly warnings?: readonly string[] | undefined;
+  /** Clean-up steps that failed, one line each. They leave something on the server, but do not change the outcome. */
+  readonly cleanupFailures?: readonly string[] | undefined;
   /** What its sessions asked, in the order of asking. */
   readonly statements: readonly StatementRecord[];
   /** How many more there were than are kept. */
@@ -33,7 +37,7 @@ export interface TestResult {
 export interface TestFailure {
   /**
    * `assertion`: an answer was wrong. `error`: something threw. `timeout`: it took too long. `crash`: its process ended under it.
-   * `teardown`: it left something behind.
+   * `teardown` occurs only in older result files: see `TestResult.cleanupFailures`.
    */
   readonly kind: 'assertion' | 'error' | 'timeout' | 'crash' | 'teardown';
   readonly message: string;
@@ -47,6 +51,17 @@ export interface TestFailure {
   readonly stack?: string | undefined;
   /** The line of the test's own file, where it has one. */
   readonly place?: string | undefined;
+  /** The failed line of a schedule or plugin. */
+  readonly source?: SourceLine | undefined;
+  /** The index of the failed statement in `TestResult.statements`, if it is known. */
+  readonly statement?: number | undefined;
+}
+
+export interface SourceLine {
+  readonly file?: string | undefined;
+  /** Counted from 1. */
+  readonly line: number;
+  readonly text: string;
 }
 
 export interface StepResult {

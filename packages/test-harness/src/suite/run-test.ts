@@ -100,6 +100,8 @@ class TestRun {
   readonly #opened: AsyncDisposable[] = [];
   readonly #afterwards: string[] = [];
   readonly #notes: string[] = [];
+  readonly #warnings = new Set<string>();
+  readonly #cleanupFailures: string[] = [];
   /** A session's name without the test's id, which tells connections apart in logs. */
   readonly #nameOf = (name: string): string => name.slice(this.#test.id.length + 1);
   #size: TestResult['belowNominalSize'];
@@ -119,15 +121,14 @@ class TestRun {
     this.#server = this.#statements.watch(server, (name = 'connection') => `${test.id}/${name}`);
   }
 
-  evidence(): Pick<
-    TestResult,
-    'assertions' | 'belowNominalSize' | 'steps' | 'notes' | 'statements' | 'statementsLeftOut' | 'seed'
-  > {
+  evidence(): Omit<TestResult, keyof Ending | keyof Test | 'startedAt' | 'durationMs'> {
     return {
       assertions: this.#expect.held,
       belowNominalSize: this.#size,
       steps: this.#steps.results,
       notes: [...this.#notes],
+      ...(this.#warnings.size > 0 && { warnings: [...this.#warnings] }),
+      ...(this.#cleanupFailures.length > 0 && { cleanupFailures: [...this.#cleanupFailures] }),
       statements: this.#statements.records.map((each) => ({ ...each, session: this.#nameOf(each.session) })),
       statementsLeftOut: this.#statements.leftOut,
       seed: this.#seed,
@@ -163,8 +164,7 @@ class TestRun {
       // Also when the run is interrupted: nothing of it may stay on the server.
       await this.#within(teardownMs, this.#tearDown(keeper, ending.outcome), 'teardown', undefined);
     } catch (error) {
-      // The first thing that went wrong is the one to tell.
-      if (ending.outcome !== 'failed') ending = failed({ ...describe(error), kind: 'teardown', steps: [] });
+      this.#cleanupFailures.push(describe(error).message);
     }
     return ending;
   }
@@ -191,24 +191,35 @@ class TestRun {
     );
   }
 
+  /** Attempts every step, so that one failure leaves as little as possible on the server. */
   async #tearDown(keeper: SqlConnection | undefined, outcome: Outcome): Promise<void> {
-    await this.#faults.end();
-    await Promise.all(this.#opened.map((each) => each[Symbol.asyncDispose]()));
-    await this.#files.remove();
+    const attempt = async (what: string, work: () => PromiseLike<unknown>): Promise<void> => {
+      try {
+        await work();
+      } catch (error) {
+        const message =
+          error instanceof SqlError ? `error ${error.errno}: ${error.serverMessage}` : describe(error).message;
+        this.#cleanupFailures.push(`${what}: ${message}`);
+      }
+    };
+    await attempt('healing faults', () => this.#faults.end());
+    await Promise.all(this.#opened.map((each) => attempt('closing sessions', () => each[Symbol.asyncDispose]())));
+    await attempt('removing data files', () => this.#files.remove());
     if (keeper === undefined) return;
     const kept = outcome === 'failed' && this.#options.keepFailedSchemas === true;
     const drop = kept ? [] : [`DROP DATABASE IF EXISTS ${this.#schema}`];
     let connection = keeper;
-    for (const statement of [...this.#afterwards.toReversed(), ...drop]) {
-      try {
-        await connection.query(statement);
-      } catch (error) {
-        if (!(error instanceof SqlError) || error.class !== 'connection') throw error;
-        // The test has killed the server, say.
-        connection = await this.#server.connect({ name: 'schema' });
-        await connection.query(statement);
-      }
-    }
+    for (const statement of [...this.#afterwards.toReversed(), ...drop])
+      await attempt(statement, async () => {
+        try {
+          await connection.query(statement);
+        } catch (error) {
+          if (!(error instanceof SqlError) || error.class !== 'connection') throw error;
+          // The test has killed the server, say.
+          connection = await this.#server.connect({ name: 'schema' });
+          await connection.query(statement);
+        }
+      });
     await connection.close();
   }
 
@@ -218,12 +229,14 @@ class TestRun {
     if (isInterrupted) return { outcome: 'skipped', reason: 'interrupted' };
     const steps = this.#steps.at;
     if (error instanceof ExpectationError) {
-      const { message, expected, actual, stack } = error;
+      const { message, expected, actual, stack, origin: { source, sent } = {} } = error;
+      const statement = sent && this.#statements.indexOf(sent.statement, `${this.#test.id}/${sent.session}`);
       const place = placeOfFailure(stack);
-      return failed({ kind: 'assertion', message, steps, expected, actual, place });
+      return failed({ kind: 'assertion', message, steps, expected, actual, place, source, statement });
     }
     const kind = error instanceof TestTimeoutError ? 'timeout' : 'error';
-    return failed({ ...describe(error), kind, steps });
+    const statement = error instanceof SqlError ? this.#statements.indexOf(error.statement) : undefined;
+    return failed({ ...describe(error), kind, steps, statement });
   }
 
   #context(): TestContext {
@@ -270,6 +283,9 @@ class TestRun {
       fault: (name) => this.#faults.begin(name, this.#steps),
       note: (line) => {
         this.#notes.push(line);
+      },
+      warn: (line) => {
+        this.#warnings.add(line);
       },
       afterwards: (statement) => {
         this.#afterwards.push(statement);

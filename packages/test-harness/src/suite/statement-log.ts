@@ -45,6 +45,15 @@ export class StatementLog {
     return this.#leftOut;
   }
 
+  /** The index of the last record of this statement. Undefined if it is not among the records that are kept. */
+  indexOf(statement: string, session?: string): number | undefined {
+    const text = shorten(statement, longestStatement);
+    const index = this.#records.findLastIndex(
+      (record) => record.statement === text && (session === undefined || record.session === session),
+    );
+    return index < 0 || this.#leftOut > 0 ? undefined : index;
+  }
+
   /** The server, watched; its connections are called as `naming` says. */
   watch(server: SqlServer, naming: (name: string | undefined) => string): SqlServer {
     const watched = interceptServer(server, {

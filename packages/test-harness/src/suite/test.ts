@@ -69,6 +69,8 @@ export interface TestContext {
   fault(name: string): Promise<Heal>;
   /** A line for the reader of the result: a rate, a count. */
   note(line: string): void;
+  /** Reports a reason to doubt the outcome, without changing it. Repeated warnings are reported once. */
+  warn(line: string): void;
   /** A statement that undoes what dropping the schema does not: users, other schemas, global variables. Runs last first. */
   afterwards(statement: string): void;
   /** Ends the test here: neither passed nor failed. */

@@ -37,7 +37,10 @@ const server = (name: string) =>
   });
 
 test('answers as written pass, others fail with both', async () => {
-  expect(await runTest(goldenTest({ ...definition, text }), server('Ann'))).toMatchObject({ outcome: 'passed' });
+  expect(await runTest(goldenTest({ ...definition, text }), server('Ann'))).toMatchObject({
+    outcome: 'passed',
+    assertions: 3,
+  });
   const result = await runTest(goldenTest({ ...definition, text }), server('Bob'));
   expect(result.failure).toMatchObject({ kind: 'assertion', actual: 'id\tname\n1\tBob\n2\tNULL' });
   expect(result.reason).toContain('G1:1 query');

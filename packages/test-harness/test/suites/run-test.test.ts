@@ -133,10 +133,20 @@ test('a test that took too long tells who waited for whom, not what its end let 
   expect([waiting?.answer, waiting?.durationMs]).toEqual(['waits for A (row)', undefined]);
 });
 
-test('a schema that cannot be dropped makes a good test fail', async () => {
+test('a failed clean-up is reported beside the verdict, and the remaining steps still run', async () => {
   const server = new ScriptedServer((statement) => (statement.startsWith('DROP') ? refusal(1010) : undefined));
-  const result = await run(async (t) => t.expect.equal(1, 1, 'one'), { server });
-  expect(result).toMatchObject({ outcome: 'failed', assertions: 1, failure: { kind: 'teardown' } });
+  const result = await run(
+    async (t) => {
+      t.afterwards('DROP USER ann');
+      t.expect.equal(1, 1, 'one');
+    },
+    { server },
+  );
+  expect([result.outcome, result.failure]).toEqual(['passed', undefined]);
+  expect(result.cleanupFailures).toEqual([
+    expect.stringMatching(/^DROP USER ann: error 1010/),
+    expect.stringMatching(/^DROP DATABASE IF EXISTS th_\w+: error 1010/),
+  ]);
 });
 
 test('what the server cannot do is skipped with its name, and so is what the test itself gives up', async () => {

@@ -357,6 +357,10 @@ class PyStateContext:
     #: Whatever the states of a workflow tell each other.
     data: Dict[str, Any] = field(default_factory=dict)
 
+    def __repr__(self) -> str:
+        shown = {**vars(self), "password": None if self.password is None else "***"}
+        return f"{type(self).__name__}({', '.join(f'{name}={value!r}' for name, value in shown.items())})"
+
     def fault(self, name: str) -> Fault:
         """Lets one of the handler's `faults` happen to the server."""
         return Fault(_ask("fault", {"name": name}).result())

@@ -61,6 +61,8 @@ interface FoundHandler {
   readonly name: string;
   /** Why it does not run. */
   readonly skip: string | null;
+  /** Why it fails without running, such as a misspelt `execute`. */
+  readonly defect: string | null;
   /** What it does to its server. */
   readonly faults: readonly string[];
 }
@@ -76,6 +78,8 @@ interface HandlerOutcome {
     readonly type: string;
     readonly message: string;
     readonly line: number | null;
+    /** The source text of that line. */
+    readonly text: string | null;
   };
 }
 
@@ -146,7 +150,7 @@ export async function* runPythonFile(
       const outcome = await within(clock, timeoutMs, signal, process.ask<HandlerOutcome>('run', parameters));
       const output = await process.takeOutput();
       if (outcome !== late) {
-        const failure = failureOf(outcome);
+        const failure = failureOf(file, outcome);
         // The state that it ended in is judged, too.
         return { ...endedBy(failure), assertions: outcome.assertions + (failure === undefined ? 1 : 0), output };
       }
@@ -171,6 +175,12 @@ export async function* runPythonFile(
     const id = `${file}::${handler.name}`;
     const faults = new TestFaults(handler.faults, options.trouble?.faults, new SeededRandom(id));
     const obstacle = options.server === undefined && handler.faults.length > 0 ? onMocks : faults.obstacle;
+    if (handler.defect !== null)
+      return {
+        ...resultOf(file, handler),
+        ...endedBy({ kind: 'error', message: handler.defect, steps: [] }),
+        startedAt,
+      };
     const skip = handler.skip ?? obstacle;
     if (skip !== undefined) return { ...resultOf(file, handler), outcome: 'skipped', reason: skip, startedAt };
     steps = new PhaseTimes(clock);
@@ -192,14 +202,12 @@ export async function* runPythonFile(
     const open = describeOpen(asked.statements.filter(({ durationMs }) => durationMs === undefined));
     if (ended.failure?.kind === 'timeout' && open !== '')
       ended = { ...ended, ...endedBy({ ...ended.failure, message: `${ended.failure.message}: ${open}` }) };
-    try {
-      if (healing !== undefined) throw healing;
-      if (ended.outcome !== 'failed' || options.keepFailedSchemas !== true) await manage('DROP DATABASE IF EXISTS');
-    } catch (error) {
-      // The first thing that went wrong is the one to tell.
-      if (ended.outcome !== 'failed')
-        ended = { ...ended, ...endedBy({ kind: 'teardown', message: String(error), steps: [] }) };
-    }
+    const cleanupFailures = healing === undefined ? [] : [`healing faults: ${messageOf(healing)}`];
+    if (ended.outcome !== 'failed' || options.keepFailedSchemas !== true)
+      await manage('DROP DATABASE IF EXISTS').catch((error: unknown) =>
+        cleanupFailures.push(`dropping the schema ${schema}: ${messageOf(error)}`),
+      );
+    if (cleanupFailures.length > 0) ended = { ...ended, cleanupFailures };
     const times = { startedAt, durationMs: clock.monotonic() - begin };
     const { output, ...told } = ended;
     return { ...resultOf(file, handler), steps: phases, ...asked, ...told, ...(output ? { output } : {}), ...times };
@@ -240,16 +248,21 @@ function resultOf(file: string, { name }: FoundHandler): Omit<TestResult, 'outco
   };
 }
 
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
 function endedBy(failure: TestFailure | undefined): Pick<TestResult, 'outcome' | 'reason' | 'failure'> {
   return failure === undefined ? { outcome: 'passed' } : { outcome: 'failed', reason: failure.message, failure };
 }
 
-function failureOf({ failure, state, phase: last }: HandlerOutcome): TestFailure | undefined {
+function failureOf(file: string, { failure, state, phase: last }: HandlerOutcome): TestFailure | undefined {
   if (failure !== null) {
-    const { kind, phase, type, message, line } = failure;
+    const { kind, phase, type, message, line, text } = failure;
+    const source = line === null ? undefined : { file, line, text: text ?? '' };
     const where = line === null ? '' : ` (line ${line})`;
     const said = kind === 'exception' ? `${type} in ${phase}: ${message}` : message;
-    return { kind: kind === 'assertion' ? 'assertion' : 'error', message: `${said}${where}`, steps: [phase] };
+    return { kind: kind === 'assertion' ? 'assertion' : 'error', message: `${said}${where}`, steps: [phase], source };
   }
   if (state?.toLowerCase() === 'completed') return undefined;
   const step = last ?? 'execute';
