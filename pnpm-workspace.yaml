@@ -1,8 +1,23 @@
 packages: ['packages/*', 'tools/*', 'e2e', 'examples']
 pmOnFail: ignore
 allowBuilds: { bcrypt: false, '@parcel/watcher': false, esbuild: true, protobufjs: false, '@bufbuild/buf': false }
+# The dependencies of tools/toolchain, which every member uses.
+publicHoistPattern:
+  - '@arethetypeswrong/core'
+  - '@changesets/cli'
+  - knip
+  - oxfmt
+  - oxlint
+  - oxlint-tsgolint
+  - publint
+  - tsup
+  - tsx
+  - turbo
+  - typescript
+  - typescript-native
+  - vitest
 catalog:
-  '@arethetypeswrong/cli': 0.18.5
+  '@arethetypeswrong/core': 0.18.5
   '@bufbuild/buf': 1.75.0
   '@changesets/cli': 2.31.1
   '@grpc/grpc-js': 1.14.7

@@ -1,7 +1,7 @@
 // Bundles packages to ESM and CommonJS, all of them in one process, which takes seconds. Types are a task of their own: emit-types.mjs.
 // `node tools/bundle.mjs` takes every package, `node ../../tools/bundle.mjs .` the one it is called in.
 import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'tsup';
 
@@ -83,9 +83,8 @@ async function bundleWhole(folder, [output, source], optional) {
 
 /** What the authors of bundled packages want said wherever their code goes. */
 function licenses(files) {
-  const packages = new Set(
-    files.flatMap((file) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(resolve(file)) ?? []),
-  );
+  const paths = files.map((file) => resolve(file).replaceAll(sep, '/'));
+  const packages = new Set(paths.flatMap((path) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(path) ?? []));
   return Array.from(packages, (folder) => {
     const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     const texts = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file));

@@ -1,4 +1,5 @@
 // Checks the types of the whole workspace in one program and writes each package's declarations, as ES modules and as CommonJS.
+// With `--no-check` it reads the packages' sources alone and only writes the declarations, which takes a fraction of the time.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +11,10 @@ const emitted = mkdtempSync(join(tmpdir(), 'types-'));
 try {
   const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
   const flags = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--rootDir', root, '--outDir', emitted];
-  const { status } = spawnSync(process.execPath, [tsc, '-p', join(root, 'tsconfig.json'), ...flags], {
+  const project = process.argv.includes('--no-check')
+    ? ['-p', join(root, 'tools/install/tsconfig.packages.json'), '--noCheck']
+    : ['-p', join(root, 'tsconfig.json')];
+  const { status } = spawnSync(process.execPath, [tsc, ...project, ...flags], {
     stdio: 'inherit',
   });
   process.exitCode = status ?? 1;

@@ -3,9 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { installedProgram, root } from './commands.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const copy = mkdtempSync(join(tmpdir(), 'release-'));
 try {
   const members = ['e2e', 'examples', ...inside('packages'), ...inside('tools')];
@@ -19,7 +18,7 @@ try {
     cpSync(join(root, file), join(copy, file));
   }
   cpSync(join(root, '.changeset'), join(copy, '.changeset'), { recursive: true });
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
   const before = manifests(copy);
   // Changelogs name the commits that brought the changesets, so there has to be one.
   for (const args of [
@@ -27,8 +26,8 @@ try {
     ['add', '--all', '.changeset', 'packages'],
     commit(),
   ])
-    run('git', args);
-  run(join(root, 'node_modules/.bin/changeset'), ['version']);
+    run(['git', ...args]);
+  run(installedProgram('@changesets/cli', 'changeset', 'version'));
   const after = manifests(copy);
   const problems = [...unreleased(before, after), ...staleRanges(after)];
   for (const problem of problems) process.stderr.write(`${problem}\n`);
@@ -86,7 +85,7 @@ function commit() {
   ];
 }
 
-function run(command, args) {
+function run([command, ...args]) {
   const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: copy, encoding: 'utf8' });
   if (status !== 0) throw new Error(`${command} ${args.join(' ')}\n${stdout}${stderr}${error?.message ?? ''}`);
 }

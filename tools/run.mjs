@@ -13,13 +13,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { installedProgram, node, pnpm, root } from './commands.mjs';
+import { defaultSelection, packCommands } from './install/pack.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const [job = 'help', ...rawArgs] = process.argv.slice(2);
 const args = rawArgs[0] === '--' ? rawArgs.slice(1) : rawArgs;
-const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const scratch = mkdtempSync(join(tmpdir(), 'tikv-client-'));
 const closingLineFile = join(scratch, 'closing-line');
 const firstSignFile = join(scratch, 'first-sign');
@@ -39,118 +38,102 @@ const installFlags = [
   '--loglevel=error',
 ];
 const jobs = {
+  install,
   async build() {
     await bundle();
     await types();
   },
-  /** Tarballs of the named packages and of what they depend on, as npm would deliver them. */
+  /** Tarballs of the named packages and of what they depend on. */
   async pack() {
     await bundle();
     await types();
-    const usual = ['tikv-client', '@tikv-client/embedded-tikv', '@tikv-client/etcd-client', '@tikv-client/etcd-raft'];
-    const names = args.length > 0 ? args : usual;
     const folder = join(root, 'packed');
     rmSync(folder, { recursive: true, force: true });
-    const selection = names.map((name) => `--filter-prod=${name}...`);
-    const pack = ['--recursive', '--fail-if-no-match', ...selection, 'pack', '--pack-destination', folder];
-    await step('pack', 'npx', ['--yes', packageManager, '--reporter=silent', ...pack]);
-    await step('manual', 'node', [...tsx, 'tools/pack-manual.ts', folder]);
-    process.stdout.write(`in your project: npm install ${join(folder, '*.tgz')}\n`);
+    const commands = packCommands(folder, args.length > 0 ? args : defaultSelection);
+    for (const [name, command] of Object.entries(commands)) await step(name, command);
+    process.stdout.write(
+      `In your project, run this with npm, pnpm or yarn:\n  node "${join(folder, 'install.mjs')}" npm\n`,
+    );
   },
   async start() {
     await bundle({ scope: 'programs' });
-    await step('main job', 'node', ['packages/test-harness/dist/cli/main.js', 'demo', ...args], { failFast: false });
+    await step('demo', node('packages/test-harness/dist/cli/main.js', 'demo', ...args), { failFast: false });
   },
   async test() {
     await bundle();
     mkdirSync(join(root, 'reports'), { recursive: true });
     const reporters = ['--reporter=default', '--reporter=./tools/vitest-closing-line.ts', '--reporter=json'];
     const output = '--outputFile.json=reports/tests.json';
-    await step('tests', 'node', ['node_modules/vitest/vitest.mjs', 'run', ...reporters, output, ...args], {
+    await step('tests', node('node_modules/vitest/vitest.mjs', 'run', ...reporters, output, ...args), {
       env: { ...environment, TEST_BUILT_PACKAGES: '1' },
     });
     if (args.length === 0)
-      await step('coverage map', 'node', [...tsx, 'tools/coverage-map/src/main.ts', '--results', 'reports/tests.json']);
+      await step('coverage map', node(...tsx, 'tools/coverage-map/src/main.ts', '--results', 'reports/tests.json'));
   },
   async check() {
     await bundle();
     await types();
     await readmes();
-    await step('lint', 'node_modules/.bin/oxlint', [
-      '--type-aware',
-      '--deny-warnings',
-      'packages',
-      'e2e',
-      'tools',
-      'examples',
-    ]);
-    await step('format', 'node_modules/.bin/oxfmt', ['--check', '.']);
-    await step('tidy', 'node', [...tsx, 'tools/tidy/src/main.ts']);
-    await step('unused code', 'node_modules/.bin/knip', ['--no-progress', '--no-config-hints']);
-    await step('generated code', 'node', [...tsx, 'tools/codegen/src/main.ts', '--check']);
-    await step('packed packages', 'node', ['tools/packed-packages.mjs']);
-    await step('release dry run', 'node', ['tools/release-dry-run.mjs']);
+    await step(
+      'lint',
+      installedProgram('oxlint', 'oxlint', '--type-aware', '--deny-warnings', 'packages', 'e2e', 'tools', 'examples'),
+    );
+    await step('format', installedProgram('oxfmt', 'oxfmt', '--check', '.'));
+    await step('tidy', node(...tsx, 'tools/tidy/src/main.ts'));
+    await step('unused code', installedProgram('knip', 'knip', '--no-progress', '--no-config-hints'));
+    await step('generated code', node(...tsx, 'tools/codegen/src/main.ts', '--check'));
+    await step('installations', node('tools/install/check.mjs'));
+    await step('release dry run', node('tools/release-dry-run.mjs'));
   },
   /** Builds the documentation site; `npm run docs serve` serves it on loopback. Its dependencies have their own lockfile. */
   async docs() {
     await install();
-    await step('install the site generator', 'npx', [
-      '--yes',
-      packageManager,
-      '--dir=docs',
-      'install',
-      ...installFlags,
-    ]);
-    await step('site types', 'node', ['node_modules/typescript-native/bin/tsc', '-p', 'docs']);
+    await step('install the site generator', pnpm('--dir=docs', 'install', ...installFlags));
+    await step('site types', node('node_modules/typescript-native/bin/tsc', '-p', 'docs'));
     const vitepress = 'docs/node_modules/vitepress/bin/vitepress.js';
-    if (args[0] === 'serve') return step('site', 'node', [vitepress, 'dev', 'docs', '--host', '127.0.0.1']);
-    await step('site', 'node', [vitepress, 'build', 'docs']);
+    if (args[0] === 'serve') return step('site', node(vitepress, 'dev', 'docs', '--host', '127.0.0.1'));
+    await step('site', node(vitepress, 'build', 'docs'));
     process.stdout.write('The site is in docs/.vitepress/dist. To browse it, run: npm run docs serve\n');
   },
   async format() {
     await install();
-    await step('format', 'node_modules/.bin/oxfmt', ['.']);
+    await step('format', installedProgram('oxfmt', 'oxfmt', '.'));
   },
   async codegen() {
     await install();
-    await step('codegen', 'node', [...tsx, 'tools/codegen/src/main.ts', ...args]);
+    await step('codegen', node(...tsx, 'tools/codegen/src/main.ts', ...args));
   },
   async peers() {
     await bundle();
-    await step('peers', 'node', [...tsx, 'tools/peers/src/main.ts', ...args]);
+    await step('peers', node(...tsx, 'tools/peers/src/main.ts', ...args));
   },
   async 'raft-script'() {
     await install();
-    await step('raft-script', 'node', [...tsx, 'tools/peers/src/raft/raft-script.ts', ...args]);
+    await step('raft-script', node(...tsx, 'tools/peers/src/raft/raft-script.ts', ...args));
   },
   async bench() {
     await bundle();
-    await step('bench', 'node', ['--import', 'tsx', 'tools/bench/src/main.ts', ...args]);
+    await step('bench', node('--import', 'tsx', 'tools/bench/src/main.ts', ...args));
   },
   async simulate() {
     await install();
-    await step('simulate', 'node', [...tsx, 'e2e/simulation/main.ts', ...args]);
+    await step('simulate', node(...tsx, 'e2e/simulation/main.ts', ...args));
   },
   async mutate() {
     await bundle();
-    await step('mutate', 'node', [
-      '--disable-warning=ExperimentalWarning',
-      ...tsx,
-      'tools/mutate/src/main.ts',
-      ...args,
-    ]);
+    await step('mutate', node('--disable-warning=ExperimentalWarning', ...tsx, 'tools/mutate/src/main.ts', ...args));
   },
   async 'coverage-map'() {
     await install();
-    await step('coverage map', 'node', [...tsx, 'tools/coverage-map/src/main.ts', ...args]);
+    await step('coverage map', node(...tsx, 'tools/coverage-map/src/main.ts', ...args));
   },
   async removals() {
     await install();
-    await step('removals', 'node', [...tsx, 'tools/coverage-map/src/removals/main.ts']);
+    await step('removals', node(...tsx, 'tools/coverage-map/src/removals/main.ts'));
   },
 };
 
-/** Installs what is missing: for the main job only what runs, a tenth of what developing takes. */
+/** Installs what is missing: for the demo only what runs, a tenth of what developing takes. */
 async function install({ scope = 'everything' } = {}) {
   const stamp = join(root, 'node_modules/.installed');
   const inputs = ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', ...manifests()];
@@ -160,7 +143,7 @@ async function install({ scope = 'everything' } = {}) {
   const installed = existsSync(stamp) ? readFileSync(stamp, 'utf8') : '';
   if (installed === `everything ${state}` || installed === `${scope} ${state}`) return;
   const flags = scope === 'programs' ? [...installFlags, '--prod'] : installFlags;
-  await step('install', 'npx', ['--yes', packageManager, 'install', ...flags]);
+  await step('install', pnpm('install', ...flags));
   writeFileSync(stamp, `${scope} ${state}`);
 }
 
@@ -180,24 +163,24 @@ function manifests() {
 /** JavaScript of every package: all that programs and tests need. */
 async function bundle(needs) {
   await install(needs);
-  await step('build', 'node', ['tools/bundle.mjs']);
+  await step('build', node('tools/bundle.mjs'));
 }
 
 /** Checks the types of everything and writes the packages' declarations. */
 async function types() {
-  await step('types', 'node', ['tools/emit-types.mjs']);
+  await step('types', node('tools/emit-types.mjs'));
 }
 
 async function readmes() {
-  await step('examples in the docs', 'node', [...tsx, 'e2e/readme/main.ts']);
-  await step('their types', 'node', ['node_modules/typescript-native/bin/tsc', '-p', 'e2e/readme']);
+  await step('examples in the docs', node(...tsx, 'e2e/readme/main.ts'));
+  await step('their types', node('node_modules/typescript-native/bin/tsc', '-p', 'e2e/readme'));
 }
 
-async function step(name, command, commandArgs, { failFast = true, env = environment } = {}) {
+async function step(name, [command, ...commandArgs], { failFast = true, env = environment } = {}) {
   process.stdout.write(`${name} ...\n`);
   const begin = performance.now();
   // A screen is handed on as it is; elsewhere the lines pass through here, which tells when the first one came.
-  const stdout = name === 'main job' && !process.stdout.isTTY ? 'pipe' : 'inherit';
+  const stdout = name === 'demo' && !process.stdout.isTTY ? 'pipe' : 'inherit';
   const child = spawn(command, commandArgs, { cwd: root, stdio: ['inherit', stdout, 'inherit'], env });
   child.stdout?.once('data', () => writeFileSync(firstSignFile, ''));
   child.stdout?.pipe(process.stdout, { end: false });
@@ -221,7 +204,7 @@ function finish(status, failedPart) {
   return new Promise(() => process.stdout.write('', () => process.exit(status)));
 }
 
-/** When the first test had run or the main job had said something, counted from the command. */
+/** When the first test had run or the demo had said something, counted from the command. */
 function firstSign() {
   if (!existsSync(firstSignFile)) return '';
   const seconds = (statSync(firstSignFile).mtimeMs - performance.timeOrigin) / 1000;

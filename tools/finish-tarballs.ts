@@ -1,0 +1,84 @@
+// Prepares packages for use outside the repository.
+//
+//   finish-tarballs.ts FOLDER          rewrites the tarballs in FOLDER so that they install without a registry, adds the
+//                                      manual pages that each README links to, and adds the script that installs them
+//   finish-tarballs.ts --base-url URL  rewrites the READMEs in place to link to URL; for a release from a throwaway checkout
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { packedManual } from './tidy/src/packed-manual.js';
+import { readRepository } from './tidy/src/repository.js';
+import type { Manifest } from './tidy/src/repository.js';
+
+const root = join(import.meta.dirname, '..');
+const { values, positionals } = parseArgs({ options: { 'base-url': { type: 'string' } }, allowPositionals: true });
+const { files, members } = readRepository(root);
+const folderByName = new Map(members.map(({ manifest, folder }) => [manifest.name, folder]));
+
+if (values['base-url'] !== undefined) {
+  for (const { folder } of members.filter(({ packageName }) => packageName !== undefined))
+    write(join(root, folder), packedManual(files, folder, values['base-url']));
+}
+positionals.forEach(finish);
+
+function finish(folder: string): void {
+  const tarballs = readdirSync(folder)
+    .filter((file) => file.endsWith('.tgz'))
+    .map((file) => unpack(folder, file));
+  const packed = new Set(tarballs.map(({ manifest }) => manifest.name));
+  for (const { file, scratch, manifest } of tarballs) {
+    const source = folderByName.get(manifest.name);
+    if (source === undefined) throw new Error(`${file}: ${manifest.name} is not a package of this workspace`);
+    const text = `${JSON.stringify(withoutRegistryLookups(manifest, packed), undefined, 2)}\n`;
+    write(join(scratch, 'package'), new Map([...packedManual(files, source), ['package.json', text]]));
+    // ustar is the format that npm writes.
+    tar(scratch, '--format=ustar', '-czf', `../${file}`, 'package');
+    rmSync(scratch, { recursive: true });
+  }
+  copyFileSync(join(root, 'tools/install/install-tarballs.mjs'), join(folder, 'install.mjs'));
+}
+
+function unpack(folder: string, file: string) {
+  const scratch = mkdtempSync(join(folder, 'unpacked-'));
+  tar(scratch, '-xzf', `../${file}`);
+  return {
+    file,
+    scratch,
+    manifest: JSON.parse(readFileSync(join(scratch, 'package/package.json'), 'utf8')) as Manifest,
+  };
+}
+
+/**
+ * pnpm and yarn look a dependency up in the registry even when the project has it as a tarball, and the names there may
+ * belong to anyone. An optional peer dependency is taken from the project and never downloaded, so that is how packed
+ * packages name each other. A peer that was not packed is left out, because npm would look it up.
+ */
+function withoutRegistryLookups(manifest: Manifest, packed: ReadonlySet<string>): Manifest {
+  const { dependencies = {}, peerDependencies = {}, peerDependenciesMeta = {} } = manifest;
+  const thirdParty = <Value>(record: Readonly<Record<string, Value>>) =>
+    Object.fromEntries(Object.entries(record).filter(([name]) => !folderByName.has(name)));
+  const own = Object.entries({ ...dependencies, ...peerDependencies }).filter(([name]) => packed.has(name));
+  return {
+    ...manifest,
+    dependencies: thirdParty(dependencies),
+    peerDependencies: { ...thirdParty(peerDependencies), ...Object.fromEntries(own) },
+    peerDependenciesMeta: {
+      ...thirdParty(peerDependenciesMeta),
+      ...Object.fromEntries(own.map(([name]) => [name, { optional: true }])),
+    },
+  };
+}
+
+/** Pass relative paths: GNU tar takes the drive letter of a Windows path for a host name. */
+function tar(cwd: string, ...args: string[]): void {
+  // COPYFILE_DISABLE keeps macOS from adding its metadata files.
+  execFileSync('tar', args, { cwd, env: { ...process.env, COPYFILE_DISABLE: '1' } });
+}
+
+function write(folder: string, pages: ReadonlyMap<string, string>): void {
+  for (const [path, text] of pages) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+}

@@ -1,0 +1,109 @@
+// Checks installations of the tarballs, with the command that `npm run pack` prints.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync, readdirSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import ts from 'typescript';
+import { node, npm, npx, readManifest, root } from '../commands.mjs';
+import { createProject, run, runDemo, shortDemo, userProgram } from './user-project.mjs';
+import { entryPoints, publishedPackages } from './workspace.mjs';
+
+/** `packed` has the default selection, which leaves RocksDB out. */
+export async function checkNpm(folder, packed) {
+  createProject(folder);
+  await withScopeRegistry(async (registry) => {
+    createProject(folder, { '.npmrc': `@tikv-client:registry=${registry}\n` });
+    await run(folder, node(join(packed, 'install.mjs'), 'npm'));
+  });
+  assert.ok(!existsSync(join(folder, 'node_modules/rocksdb-native')), 'rocksdb-native was installed');
+  await runDemo(folder, npx('--no-install', 'tikv-harness', ...shortDemo));
+  await runUserProgram(folder, node());
+}
+
+/**
+ * `packed` has every package. The project is a workspace member and nothing is hoisted, so a package can reach only the
+ * dependencies that it declares. That proves as much as installing each package alone.
+ */
+export async function checkPnpm(folder, packed) {
+  const project = createProject(join(folder, 'project'));
+  const using = (...command) => npx('--yes', `--package=${readManifest(root).packageManager}`, '--', ...command);
+  await withScopeRegistry(async (registry) => {
+    createProject(folder, {
+      'package.json': { private: true },
+      'pnpm-workspace.yaml': 'packages: [project]\nhoist: false\npreferOffline: true\n',
+      '.npmrc': `@tikv-client:registry=${registry}\n`,
+    });
+    await run(project, using('node', join(packed, 'install.mjs'), 'pnpm'));
+  });
+  for (const { manifest } of publishedPackages()) {
+    await run(project, node('--input-type=module', '--eval', loadBothWays(entryPoints(manifest))));
+    for (const command of Object.keys(manifest.bin ?? {}))
+      assert.match(await run(project, npx('--no-install', command, '--help')), /usage/i);
+  }
+  await runDemo(project, npx('--no-install', 'tikv-harness', ...shortDemo));
+}
+
+/** `yarn` is the npm package of a Yarn release. Current releases install with Plug'n'Play, without `node_modules`. */
+export async function checkYarn(folder, packed, yarn) {
+  const using = (...command) => npx('--yes', `--package=${yarn}`, '--', ...command);
+  createProject(folder);
+  const upstream = (await run(folder, npm('config', 'get', 'registry'))).trim();
+  await withScopeRegistry(async (registry) => {
+    createProject(folder, {
+      '.npmrc': `@tikv-client:registry=${registry}\n`,
+      '.yarnrc': `registry "${upstream}"\ndisable-self-update-check true\ncache-folder "./cache"\n`,
+      '.yarnrc.yml': {
+        npmRegistryServer: upstream,
+        npmScopes: { 'tikv-client': { npmRegistryServer: registry } },
+        unsafeHttpWhitelist: ['127.0.0.1'],
+        enableTelemetry: false,
+        globalFolder: './cache',
+      },
+    });
+    await run(folder, using('node', join(packed, 'install.mjs'), 'yarn'));
+  });
+  await runDemo(folder, using('yarn', 'run', 'tikv-harness', ...shortDemo));
+  await runUserProgram(folder, using('yarn', 'node'));
+}
+
+export function checkCount(packed) {
+  const tarballs = readdirSync(packed).filter((file) => file.endsWith('.tgz'));
+  assert.equal(tarballs.length, publishedPackages().length, 'not every package was packed');
+}
+
+/** Runs `install` with the URL of a registry for our scope, and fails if that registry receives a request. */
+async function withScopeRegistry(install) {
+  const requests = [];
+  const server = createServer((request, response) => {
+    requests.push(request.url);
+    response.writeHead(404).end();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  try {
+    await install(`http://127.0.0.1:${server.address().port}/`);
+  } finally {
+    server.close();
+  }
+  assert.deepEqual(requests, [], 'our packages were looked up in the registry');
+}
+
+async function runUserProgram(folder, nodeCommand) {
+  const { outputText } = ts.transpileModule(userProgram(), { compilerOptions: { module: 'esnext', target: 'es2022' } });
+  createProject(folder, { 'program.mjs': outputText });
+  assert.match(await run(folder, [...nodeCommand, 'program.mjs']), /used everything/);
+}
+
+function loadBothWays(entries) {
+  return `
+    import assert from 'node:assert/strict';
+    import { createRequire } from 'node:module';
+    const require = createRequire(import.meta.url);
+    const names = (module) => Object.keys(module).filter((name) => name !== 'default' && name !== '__esModule').sort();
+    for (const entry of ${JSON.stringify(entries)}) {
+      const esm = await import(entry);
+      assert.match(require.resolve(entry), /\\.cjs$/, entry + ' has no CommonJS build');
+      assert.deepEqual(names(require(entry)), names(esm), entry + ' has different exports as ESM and as CommonJS');
+      assert.notEqual(names(esm).length, 0, entry + ' exports nothing');
+    }`;
+}

@@ -1,0 +1,59 @@
+// Runs commands the way a user does: in a project outside the checkout, without the environment of our npm script.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { root } from '../commands.mjs';
+
+const timeoutMs = 600_000;
+
+/** Arguments of a demo that takes about a second. */
+export const shortDemo = 'demo --workloads A,bank --operations 200 --faults none --report demo.html'.split(' ');
+
+/** Creates a project from its files' contents, by path. An object is written as JSON. */
+export function createProject(folder, files = { 'package.json': { private: true } }) {
+  mkdirSync(folder, { recursive: true });
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), typeof content === 'string' ? content : JSON.stringify(content));
+  }
+  return folder;
+}
+
+/** Resolves with the command's standard output. Rejects with all of its output if it fails. */
+export async function run(cwd, [program, ...args], variables = {}) {
+  const env = { ...userEnvironment(), ...variables };
+  const child = spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: timeoutMs });
+  let [stdout, stderr] = ['', ''];
+  child.stdout.setEncoding('utf8').on('data', (text) => (stdout += text));
+  child.stderr.setEncoding('utf8').on('data', (text) => (stderr += text));
+  const [status, signal] = await once(child, 'close');
+  if (status !== 0)
+    throw new Error(`${[program, ...args].join(' ')} exited with ${status ?? signal}\n${stdout}${stderr}`);
+  return stdout;
+}
+
+/** Runs a command that includes `shortDemo`. The exit code is the demo's verdict. */
+export async function runDemo(cwd, command, variables) {
+  await run(cwd, command, variables);
+  assert.match(readFileSync(join(cwd, 'demo.html'), 'utf8'), /uPlot/, 'the report has no chart script');
+}
+
+/** The source of a program that uses both clients and both servers. */
+export function userProgram() {
+  return readFileSync(join(root, 'e2e/install/use-everything.ts'), 'utf8');
+}
+
+function userEnvironment() {
+  const ofScript = /^(npm_(package_|lifecycle_|command$|config_(local_prefix|user_agent)$)|INIT_CWD$|NODE_PATH$)/;
+  const outsideCheckout = (path) => path.split(delimiter).filter((folder) => !folder.startsWith(root));
+  const variables = Object.entries(process.env)
+    .filter(([name]) => !ofScript.test(name))
+    .map(([name, value]) => [name, /^path$/i.test(name) ? outsideCheckout(value).join(delimiter) : value]);
+  const quick = { prefer_offline: 'true', audit: 'false', fund: 'false', update_notifier: 'false' };
+  return Object.fromEntries([
+    ...variables,
+    ...Object.entries(quick).map(([name, value]) => [`npm_config_${name}`, value]),
+  ]);
+}
