@@ -50,6 +50,13 @@ describe('keys', () => {
     });
   });
 
+  test('a descending scan of many pages returns every key once', async () => {
+    const names = Array.from({ length: 190 }, (_, i) => `long/${String(i).padStart(3, '0')}`);
+    const value = new Uint8Array(100_000);
+    for (const name of names) await run(client.put(name, value));
+    expect(await run(texts({ prefix: 'long/' }, { descending: true }))).toEqual(names.toReversed());
+  });
+
   test('a scan pages over any number of keys at one revision, both ways', async () => {
     const names = Array.from({ length: 250 }, (_, i) => `scan/${String(i).padStart(3, '0')}`);
     for (const name of names) await run(client.put(name, 'x'));

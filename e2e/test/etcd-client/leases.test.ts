@@ -13,6 +13,14 @@ afterEach(() => etcd.close());
 const run = <T>(work: Promise<T>): Promise<T> => etcd.run(work);
 
 describe('a lease', () => {
+  test('that is granted to expire takes its keys with it while the client runs', async () => {
+    const { id, ttlSeconds } = await run(client.leases.grantExpiring(3));
+    expect(ttlSeconds).toBe(3);
+    const { revision } = await run(client.put('k', 'v', { lease: id }));
+    const watch = await run(client.watch('k', { from: revision + 1n }));
+    expect((await run(watch.next())).value?.events.map(({ type }) => type)).toEqual(['delete']);
+  });
+
   test('is kept alive over the death of members, and takes its keys with it when revoked', async () => {
     const lease = await run(client.leases.grant(5));
     await run(client.put('k', 'v', { lease: lease.id }));

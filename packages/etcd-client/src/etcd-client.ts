@@ -122,7 +122,7 @@ export class EtcdClient implements AsyncDisposable {
   /**
    * Every change of a key or range, once and in order, over broken connections and members that die. Resolves once a member
    * watches: what is written afterwards arrives. Its iteration ends with `EtcdError` of kind `compacted` when the history that it
-   * would need is gone.
+   * would need is gone, and of kind `futureRevision` or `clusterChanged` when the cluster was restored from a snapshot.
    */
   watch(range: KeyOrRange, options?: WatchOptions): Promise<Watch> {
     return this.#watches.open(range, options);

@@ -16,7 +16,7 @@ export type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, 
 export { operation } from './kv/txn.js';
 export type { Operation, Txn, TxnResult } from './kv/txn.js';
 export type { Lease } from './lease/lease.js';
-export type { GrantOptions, LeaseInfo, Leases } from './lease/leases.js';
+export type { ExpiringLease, GrantOptions, LeaseInfo, Leases } from './lease/leases.js';
 export type { ClaimOptions, Held, Leadership, Lock } from './lock/lock.js';
 export type { EtcdClientOptions } from './call/options.js';
 export type { WatchBatch, WatchEvent } from './watch/watch-position.js';

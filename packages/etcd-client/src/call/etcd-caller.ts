@@ -3,10 +3,11 @@ import type { BackoffKind } from '@tikv-client/backoff';
 import { ClosedError, DeadlineExceededError, InvalidArgumentError, UndeterminedError } from '@tikv-client/errors';
 import { authMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
-import { followSignals, resolveCall, waitWithin } from '@tikv-client/runtime';
+import { resolveCall, shareSignal, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, CallOptions, Clock, Random } from '@tikv-client/runtime';
-import { StatusCode } from '@tikv-client/transport';
 import type { Channel, Endpoints, Metadata, Status } from '@tikv-client/transport';
+import { Attempts } from './attempts.js';
+import type { Answered, CallManner, Patience } from './attempts.js';
 import { EtcdError } from './etcd-error.js';
 import { connectPatienceMs } from './options.js';
 import type { EtcdClientSettings } from './options.js';
@@ -19,33 +20,6 @@ export interface CallerDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly settings: EtcdClientSettings;
-}
-
-/** How a call may be made. */
-export interface CallManner {
-  /** What it is called in errors: `put`. */
-  readonly operation: string;
-  /** Carrying it out twice is the same as once, so it is repeated when no answer came. */
-  readonly repeatable: boolean;
-  /** A member that sees no leader may answer. @default false */
-  readonly leaderless?: boolean | undefined;
-  /** Only this member is asked. */
-  readonly endpoint?: string | undefined;
-  /** Told when each attempt begins, on the monotonic scale. What the call resolves to was answered to the last. */
-  readonly onAttempt?: ((startedAt: number) => void) | undefined;
-}
-
-type Outcome<Res> =
-  | { readonly response: Res }
-  /** `hasty`: the member had less time than `attemptTimeoutMs`. */
-  | { readonly verdict: Verdict; readonly hasty?: boolean };
-
-/** How long one member is waited for while there are others. */
-interface Patience {
-  /** Until there is a connection, in which time nothing is sent. */
-  readonly connectMs: number;
-  /** Until there is an answer. */
-  readonly answerMs: number;
 }
 
 /** Pauses between rounds over all members. */
@@ -65,6 +39,8 @@ const maxRenewals = 3;
 export class EtcdCaller {
   readonly #deps: CallerDeps;
   readonly #closing = new AbortController();
+  /** Not listeners of `#closing`: adding or removing one of those takes time in proportion to their number. */
+  readonly #running = new Set<AbortController>();
   readonly tokens: Tokens;
 
   constructor(deps: CallerDeps) {
@@ -101,8 +77,16 @@ export class EtcdCaller {
     closing.throwIfAborted();
     const { clock } = this.#deps;
     const { deadline, signal: asked } = resolveCall(clock, options, defaultTimeoutMs, InvalidArgumentError.of);
-    const { signal, release } = followSignals(asked, closing);
-    return { limits: { deadline, signal }, release };
+    const call = new AbortController();
+    const onAbort = (): void => call.abort(asked?.reason);
+    if (asked?.aborted === true) onAbort();
+    else if (asked !== undefined) shareSignal(asked).addEventListener('abort', onAbort);
+    this.#running.add(call);
+    const release = (): void => {
+      this.#running.delete(call);
+      asked?.removeEventListener('abort', onAbort);
+    };
+    return { limits: { deadline, signal: call.signal }, release };
   }
 
   /** One call under its own limits. */
@@ -125,9 +109,22 @@ export class EtcdCaller {
     limits: CallLimits,
     manner: CallManner,
   ): Promise<Res> {
-    const { clock, random, settings } = this.#deps;
-    const { operation } = manner;
     const request = method.request.encode(method.request.fromPartial(fields));
+    const attempts = new Attempts({ ...this.#deps, caller: this }, { method, request, limits, manner });
+    try {
+      const answered = await Promise.race([this.#askInTurn(attempts, manner), attempts.lateOutcome]);
+      if ('verdict' in answered) throw traced(answered.verdict.reason);
+      manner.onAnswered?.(answered.startedAt);
+      return answered.response;
+    } finally {
+      attempts.end();
+    }
+  }
+
+  async #askInTurn<Req, Res>(attempts: Attempts<Req, Res>, manner: CallManner): Promise<Answered<Res>> {
+    const { clock, endpoints, random, settings } = this.#deps;
+    const { operation } = manner;
+    const { limits } = attempts;
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, operation, ...limits });
     let patience: Patience = { connectMs: connectPatienceMs, answerMs: settings.attemptTimeoutMs };
     let renewals = 0;
@@ -135,21 +132,20 @@ export class EtcdCaller {
     const hasty = new Set<string>();
     for (;;) {
       if (this.tokens.missing) await this.#renewToken(undefined, limits, operation);
-      if (round.length === 0)
-        round = manner.endpoint === undefined ? this.#deps.endpoints.inOrder() : [manner.endpoint];
+      if (round.length === 0) round = manner.endpoint === undefined ? endpoints.inOrder() : [manner.endpoint];
       const endpoint = round.shift() as string;
       const token = this.tokens.current;
       // A short call too has to reach the next member when this one hangs.
       const leftMs = limits.deadline - clock.monotonic();
       const longestMs = round.length === 0 ? leftMs : leftMs / 2;
-      const outcome = await this.#attempt(method, request, endpoint, limits, manner, {
+      const outcome = await attempts.ask(endpoint, {
         connectMs: Math.min(patience.connectMs, longestMs),
         answerMs: Math.min(patience.answerMs, longestMs),
       });
       if ('response' in outcome) {
         // Somebody else has answered where they did not.
-        for (const one of hasty) if (one !== endpoint) this.#deps.endpoints.noteUnable(one);
-        return outcome.response;
+        for (const one of hasty) if (one !== endpoint) endpoints.noteUnable(one);
+        return outcome;
       }
       const { kind, reason } = outcome.verdict;
       if (outcome.hasty === true) hasty.add(endpoint);
@@ -158,10 +154,11 @@ export class EtcdCaller {
       }
       if (reason.kind === 'unimplemented' && round.length > 0) {
         // Something else than a member answers there, or an older one.
-        this.#deps.endpoints.noteUnable(endpoint);
+        endpoints.noteUnable(endpoint);
         continue;
       }
-      if (kind === 'refuse' || kind === 'fault') throw traced(reason);
+      const isOnlyLearner = outcome.verdict.isLearner === true && !attempts.hasOthers;
+      if (kind === 'refuse' || kind === 'fault' || isOnlyLearner) throw traced(reason);
       if (clock.monotonic() >= limits.deadline) throw late(operation, reason, backoffer, clock);
       if (kind === 'authenticate') {
         if (outcome.verdict.isOvertaken !== true) renewals += 1;
@@ -172,7 +169,11 @@ export class EtcdCaller {
       }
       if (round.length > 0) continue;
       patience = { connectMs: patience.connectMs * 2, answerMs: patience.answerMs * 2 };
-      await backoffer.backoff(betweenRounds, reason);
+      await backoffer.backoff(betweenRounds, reason).catch(async (error: unknown) => {
+        // No time is left for another round, but an attempt that is still running may be answered.
+        await attempts.allEnded();
+        throw error;
+      });
     }
   }
 
@@ -195,72 +196,7 @@ export class EtcdCaller {
 
   close(): void {
     this.#closing.abort(new ClosedError('etcd client'));
-  }
-
-  async #attempt<Req, Res>(
-    method: Method<Req, Res>,
-    request: Uint8Array,
-    endpoint: string,
-    limits: CallLimits,
-    manner: CallManner,
-    patience: Patience,
-  ): Promise<Outcome<Res>> {
-    const { endpoints, clock, settings } = this.#deps;
-    limits.signal?.throwIfAborted();
-    const startedAt = clock.monotonic();
-    manner.onAttempt?.(startedAt);
-    // Somebody else may answer what this member does not, unless that would be carried out twice.
-    const others = manner.endpoint === undefined && endpoints.addresses.length > 1;
-    const deadline =
-      others && manner.repeatable ? Math.min(limits.deadline, startedAt + patience.answerMs) : limits.deadline;
-    const options = { deadline, signal: limits.signal, metadata: this.metadata(manner.leaderless) };
-    const channel = endpoints.channel(endpoint);
-    let isTooSlow = false;
-    const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
-      // What waits for a connection was not sent, so it may still go elsewhere.
-      const connecting =
-        others && channel.state !== 'ready'
-          ? clock.setTimer(patience.connectMs, () => {
-              if (channel.state === 'ready') return;
-              isTooSlow = true;
-              cancel();
-            })
-          : undefined;
-      // A write stays where it was sent; those that come after it need not wait for the same silent member.
-      const answering =
-        others && !manner.repeatable
-          ? clock.setTimer(settings.attemptTimeoutMs, () => endpoints.noteUnable(endpoint))
-          : undefined;
-      const cancel = channel.unary(method.path, request, options, (...outcome) => {
-        connecting?.cancel();
-        answering?.cancel();
-        resolve(outcome);
-      });
-    });
-    limits.signal?.throwIfAborted();
-    if (bytes === undefined) {
-      const waitedMs = Math.round(clock.monotonic() - startedAt);
-      const status: Status =
-        isTooSlow && failure?.unsent === true
-          ? { code: StatusCode.UNAVAILABLE, message: `no connection within ${waitedMs} ms`, unsent: true }
-          : (failure ?? { code: StatusCode.INTERNAL, message: 'no outcome' });
-      const verdict = this.judge(status, endpoint);
-      // A caller in a hurry says nothing of the member.
-      const inTime = waitedMs < settings.attemptTimeoutMs;
-      const givenUp = isTooSlow || status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
-      const hasty = givenUp && inTime;
-      const { kind } = verdict.reason;
-      if (!hasty && (kind === 'unavailable' || kind === 'noLeader')) this.noteFailure(endpoint, verdict, channel);
-      return { verdict, hasty };
-    }
-    endpoints.noteSuccess(endpoint);
-    try {
-      return { response: method.response.decode(bytes) };
-    } catch (cause) {
-      const message = `malformed answer to ${manner.operation}`;
-      const reason = new EtcdError({ kind: 'malformedAnswer', message, endpoint }, { cause });
-      return { verdict: { kind: 'fault', reason } };
-    }
+    for (const call of this.#running) call.abort(this.#closing.signal.reason);
   }
 
   #renewToken(stale: string | undefined, limits: CallLimits, operation: string): Promise<void> {

@@ -5,6 +5,7 @@ import type { TikvErrorOptions } from '@tikv-client/errors';
 export type EtcdErrorKind =
   | 'compacted'
   | 'futureRevision'
+  | 'clusterChanged'
   | 'noSpace'
   | 'requestTooLarge'
   | 'tooManyOperations'

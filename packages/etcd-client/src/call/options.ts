@@ -5,7 +5,7 @@ import { endpointsOf, parseEndpoint } from '@tikv-client/transport';
 /** Settings of `createEtcdClient`. */
 export interface EtcdClientOptions {
   /** `host:port` or `http(s)://host:port` of members of one cluster: a list, or one text with commas. */
-  readonly endpoints: string | readonly string[];
+  readonly endpoints: string | URL | readonly (string | URL)[];
   /** Name of the user, on a cluster with authentication. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
@@ -13,12 +13,13 @@ export interface EtcdClientOptions {
   /** Time for a call that brings no `timeoutMs` of its own, in milliseconds. @default 10,000 */
   readonly timeoutMs?: number | undefined;
   /**
-   * A read goes on to the next member after so long without an answer, in milliseconds, or after half of the time that it has left;
-   * twice as long in each further round. Writes are never sent twice. @default 2,000
+   * A read whose response has not begun after so many milliseconds, or after half of its remaining time, is also sent to the next
+   * member. The first response counts. Writes are never sent twice. @default 2,000
    */
   readonly attemptTimeoutMs?: number | undefined;
   /**
-   * Bytes of keys and values that may wait for the reader of one watch. What comes beyond is asked for again when there is room.
+   * Memory for the events that wait for the consumer of one watch, including the objects that hold them. Further events are requested
+   * again when there is room.
    * @default 8 MiB
    */
   readonly watchBufferBytes?: number | undefined;

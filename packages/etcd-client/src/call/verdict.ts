@@ -12,6 +12,8 @@ export interface Verdict {
   readonly reason: EtcdError;
   /** With `authenticate`: the token was good until somebody changed users or roles, which can happen to the next one too. */
   readonly isOvertaken?: boolean;
+  /** With `again`: the member is a learner, so only another member can serve the request. */
+  readonly isLearner?: boolean;
 }
 
 /** Refusals for the moment, given before anything is proposed to the cluster. */
@@ -39,6 +41,9 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
     return { kind: hasUser ? 'authenticate' : 'again', reason: reason('other'), isOvertaken: true };
   }
   if (notNow.some((words) => message.includes(words))) return { kind: 'again', reason: reason('unavailable') };
+  // The code is UNAVAILABLE up to etcd 3.5, and FAILED_PRECONDITION from 3.6.
+  if (message.includes('not supported for learner'))
+    return { kind: 'again', reason: reason('unavailable'), isLearner: true };
   if (unsent === true) return { kind: 'again', reason: reason('unavailable') };
   switch (code) {
     case StatusCode.UNAVAILABLE:

@@ -1,6 +1,4 @@
-import { copyBytes, nextKey } from '@tikv-client/codec';
 import { kvMethods } from '@tikv-client/etcd-proto';
-import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { EndableIterator, followSignals } from '@tikv-client/runtime';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
@@ -18,7 +16,9 @@ import {
   rangeRequest,
 } from './operations.js';
 import type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, RangeResult } from './operations.js';
-import { deleteResult, putResult, rangeResult, revisionOf } from './results.js';
+import { deleteResult, putResult, rangeResult } from './results.js';
+import { scanPages } from './scan-pages.js';
+import type { ReadPage } from './scan-pages.js';
 import { txnRequest, txnResult } from './txn.js';
 import type { Operation, Txn, TxnResult } from './txn.js';
 
@@ -26,11 +26,6 @@ import type { Operation, Txn, TxnResult } from './txn.js';
 export type ScanOptions = Pick<RangeOptions, 'revision' | 'serializable' | 'keysOnly' | 'descending'> & CallOptions;
 
 const scanOptionNames = ['revision', 'serializable', 'keysOnly', 'descending'] as const;
-
-/** Keys of the first page of a scan; later pages have as many as make about a megabyte. */
-const firstPage = 100;
-const pageBytes = 2 ** 20;
-const longestPage = 10_000;
 
 /** Reads and writes of keys. */
 export class EtcdKeys {
@@ -51,7 +46,7 @@ export class EtcdKeys {
     checkCallOptions(options, scanOptionNames);
     toRange(range, 'range');
     const ended = new AbortController();
-    return new EndableIterator(this.#pages(range, options ?? {}, ended.signal), () => ended.abort());
+    return new EndableIterator(this.#scan(range, options ?? {}, ended.signal), () => ended.abort());
   }
 
   async put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<PutResult> {
@@ -84,43 +79,23 @@ export class EtcdKeys {
     await this.#caller.call(kvMethods.Compact, fields, options, { operation: 'compact', repeatable: false });
   }
 
-  /** All pages at the revision of the first, so that what others write meanwhile neither shows nor hides a key. */
-  async *#pages(
-    range: KeyOrRange,
-    options: ScanOptions,
-    ended: AbortSignal,
-  ): AsyncGenerator<KeyValue, void, undefined> {
-    const { descending = false, revision: asked, timeoutMs, signal, ...rest } = options;
-    const request = rangeRequest(range, { ...rest, descending, revision: asked });
-    const one = request.rangeEnd.length === 0;
-    let revision = asked ?? 0n;
-    let limit = firstPage;
-    for (;;) {
-      signal?.throwIfAborted();
-      if (ended.aborted) return;
-      const manner = { operation: 'scan', repeatable: true, leaderless: request.serializable };
-      const fields = { ...request, revision, limit: BigInt(limit) };
+  async *#scan(range: KeyOrRange, options: ScanOptions, ended: AbortSignal): AsyncGenerator<KeyValue, void, undefined> {
+    const { timeoutMs, signal, ...rest } = options;
+    const request = rangeRequest(range, rest);
+    const manner = { operation: 'scan', repeatable: true, leaderless: request.serializable };
+    const read: ReadPage = async (fields) => {
       const either = followSignals(signal, ended);
-      let answer: etcdserverpb.RangeResponse;
       try {
-        answer = await this.#caller.call(kvMethods.Range, fields, { timeoutMs, signal: either.signal }, manner);
-      } catch (error) {
-        if (ended.aborted) return;
-        throw error;
+        either.signal.throwIfAborted();
+        return await this.#caller.call(kvMethods.Range, fields, { timeoutMs, signal: either.signal }, manner);
       } finally {
         either.release();
       }
-      if (revision === 0n) revision = revisionOf(answer);
-      const { kvs, more } = rangeResult(answer);
-      const last = kvs.at(-1);
-      // Before the reader gets it, who may do with it what it likes.
-      const lastKey = last === undefined ? undefined : copyBytes(last.key);
-      yield* kvs;
-      if (!more || one || lastKey === undefined) return;
-      if (descending) request.rangeEnd = lastKey;
-      else request.key = nextKey(lastKey);
-      const bytes = answer.kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
-      limit = Math.max(1, Math.min(longestPage, limit * 2, Math.floor((pageBytes * kvs.length) / Math.max(1, bytes))));
+    };
+    try {
+      for await (const page of scanPages(request, rest.descending === true, read)) yield* rangeResult(page).kvs;
+    } catch (error) {
+      if (!ended.aborted) throw error;
     }
   }
 }

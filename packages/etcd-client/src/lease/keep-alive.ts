@@ -10,7 +10,7 @@ export interface KeepAliveDeps {
 }
 
 /** Told the seconds that a lease has again, counted from when the renewal was sent; 0: it is gone. */
-type OnRenewed = (ttlSeconds: number, sentAt: number) => void;
+type OnRenewed = (ttlSeconds: number, sentAt: number, clusterId: bigint | undefined) => void;
 
 interface OpenStream {
   readonly endpoint: string;
@@ -96,12 +96,12 @@ export class KeepAlive {
       onMessage: (bytes) => {
         if (stream !== this.#stream) return;
         stream.heardAt = this.#deps.clock.monotonic();
-        const { ID, TTL } = leaseMethods.LeaseKeepAlive.response.decode(bytes);
+        const { ID, TTL, header } = leaseMethods.LeaseKeepAlive.response.decode(bytes);
         const lease = this.#leases.get(ID);
         if (lease === undefined) return;
         lease.askedOn = undefined;
         endpoints.noteSuccess(endpoint);
-        lease.onRenewed(Number(TTL), lease.sentAt);
+        lease.onRenewed(Number(TTL), lease.sentAt, header?.clusterId);
         if (lease.isOverdue) this.renew(ID);
       },
       onEnd: (status) => {

@@ -30,6 +30,14 @@ export interface LeaseDeps {
   readonly revoke: (id: bigint, options: CallOptions | undefined) => Promise<void>;
 }
 
+interface Grant {
+  readonly id: bigint;
+  readonly ttlSeconds: number;
+  /** When the grant was requested, on the monotonic scale. */
+  readonly grantedAt: number;
+  readonly clusterId: bigint | undefined;
+}
+
 /** Renewals are sent so many times in each time to live. */
 const renewalsPerTerm = 3;
 
@@ -44,14 +52,15 @@ export class KeptLease implements Lease {
   #over = false;
   #ended = false;
 
-  /** `grantedAt`: when the grant was asked for, on the monotonic scale. */
-  constructor(id: bigint, ttlSeconds: number, grantedAt: number, deps: LeaseDeps) {
+  constructor({ id, ttlSeconds, grantedAt, clusterId }: Grant, deps: LeaseDeps) {
     this.id = id;
     this.ttlSeconds = ttlSeconds;
     this.#deps = deps;
-    deps.keepAlive.add(id, (ttl, sentAt) => {
-      if (ttl > 0) this.#extend(ttl, sentAt);
-      else this.lose('it has expired or was revoked');
+    deps.keepAlive.add(id, (ttl, sentAt, renewedBy) => {
+      if (ttl <= 0) this.lose('it has expired or was revoked');
+      // A restored backup can have the lease without the keys that were attached later, or with an earlier holder of a lock.
+      else if (renewedBy !== clusterId) this.lose('the cluster has been replaced by another one', { mayLive: true });
+      else this.#extend(ttl, sentAt);
     });
     this.#extend(ttlSeconds, grantedAt);
     this.#renewLater();

@@ -1,4 +1,5 @@
 import { leaseMethods } from '@tikv-client/etcd-proto';
+import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallOptions, Clock } from '@tikv-client/runtime';
@@ -13,6 +14,14 @@ import type { Lease } from './lease.js';
 export interface GrantOptions extends CallOptions {
   /** Chooses the id; left out: the server does. */
   readonly id?: bigint | undefined;
+}
+
+/** A lease that nobody renews. Its keys are deleted when its time to live ends, whether or not this client is still running. */
+export interface ExpiringLease {
+  /** To be given as the `lease` of a `put`. */
+  readonly id: bigint;
+  /** Seconds that the server has granted. */
+  readonly ttlSeconds: number;
 }
 
 export interface LeaseInfo {
@@ -40,27 +49,12 @@ export class Leases {
   }
 
   /** A new lease, kept alive until it is revoked, lost, or the client is closed. */
-  async grant(ttlSeconds: number, { id = 0n, ...options }: GrantOptions = {}): Promise<Lease> {
-    if (!Number.isInteger(ttlSeconds) || ttlSeconds < 1 || ttlSeconds > maxTtlSeconds) {
-      throw InvalidArgumentError.of('ttlSeconds', `an integer from 1 to ${maxTtlSeconds}`, ttlSeconds);
-    }
-    checkInt64(id, 'id');
-    checkCallOptions(options, []);
-    let grantedAt = this.#clock.monotonic();
-    const onAttempt = (startedAt: number): void => {
-      grantedAt = startedAt;
-    };
-    // A grant that got no answer leaves a lease that expires by itself; with an id of its own it would be refused the second time.
-    const manner = { operation: 'lease grant', repeatable: id === 0n, onAttempt };
-    const answer = await this.#caller.call(
-      leaseMethods.LeaseGrant,
-      { TTL: BigInt(ttlSeconds), ID: id },
-      options,
-      manner,
-    );
+  async grant(ttlSeconds: number, options: GrantOptions = {}): Promise<Lease> {
+    const { answer, grantedAt } = await this.#grant(ttlSeconds, options);
     // A lease of a closed client would be renewed for ever.
     this.#caller.closing.throwIfAborted();
-    const lease = new KeptLease(answer.ID, Number(answer.TTL), grantedAt, {
+    const grant = { id: answer.ID, ttlSeconds: Number(answer.TTL), grantedAt, clusterId: answer.header?.clusterId };
+    const lease = new KeptLease(grant, {
       clock: this.#clock,
       keepAlive: this.#keepAlive,
       revoke: async (leaseId, limits) => {
@@ -71,6 +65,36 @@ export class Leases {
     this.#kept.add(lease);
     lease.lost.addEventListener('abort', () => this.#kept.delete(lease), { once: true });
     return lease;
+  }
+
+  /** A new lease that is not renewed, for keys that should expire after `ttlSeconds`. `revoke(id)` ends it earlier. */
+  async grantExpiring(ttlSeconds: number, options: GrantOptions = {}): Promise<ExpiringLease> {
+    const { answer } = await this.#grant(ttlSeconds, options);
+    return jsonReady({ id: answer.ID, ttlSeconds: Number(answer.TTL) });
+  }
+
+  async #grant(
+    ttlSeconds: number,
+    { id = 0n, ...options }: GrantOptions,
+  ): Promise<{ readonly answer: etcdserverpb.LeaseGrantResponse; readonly grantedAt: number }> {
+    if (!Number.isInteger(ttlSeconds) || ttlSeconds < 1 || ttlSeconds > maxTtlSeconds) {
+      throw InvalidArgumentError.of('ttlSeconds', `an integer from 1 to ${maxTtlSeconds}`, ttlSeconds);
+    }
+    checkInt64(id, 'id');
+    checkCallOptions(options, []);
+    let grantedAt = this.#clock.monotonic();
+    const onAnswered = (startedAt: number): void => {
+      grantedAt = startedAt;
+    };
+    // A grant that got no answer leaves a lease that expires by itself; with an id of its own it would be refused the second time.
+    const manner = { operation: 'lease grant', repeatable: id === 0n, onAnswered };
+    const answer = await this.#caller.call(
+      leaseMethods.LeaseGrant,
+      { TTL: BigInt(ttlSeconds), ID: id },
+      options,
+      manner,
+    );
+    return { answer, grantedAt };
   }
 
   /** Ends any lease and deletes its keys. One that is gone already is no error. */

@@ -1,4 +1,4 @@
-import { kvMethods, watchMethods } from '@tikv-client/etcd-proto';
+import { watchMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { ClientStream, Endpoints, Status } from '@tikv-client/transport';
@@ -6,6 +6,8 @@ import type { WireRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError, kindOfText } from '../call/etcd-error.js';
 import { connectPatienceMs } from '../call/options.js';
+import { Fifo } from './fifo.js';
+import { HistoryCheck } from './history-check.js';
 import { WatchPosition } from './watch-position.js';
 import { WatchQueue } from './watch.js';
 
@@ -25,14 +27,18 @@ export interface WatchSubject {
   readonly prevKv: boolean;
   /** The reader wants to hear how far the watch is while nothing happens. */
   readonly progress: boolean;
+  /** The cluster that the first revision belongs to; undefined: whichever answers first. */
+  readonly clusterId: bigint | undefined;
   readonly filters: etcdserverpb.WatchCreateRequest_FilterType[];
 }
 
 /**
  * `idle`: not asked for on the stream (there is none, or the reader has enough to do). `asked`: waits to hear that it is created.
- * `live`: events come under `id`.
+ * `live`: events come under `id`, and are dropped if they are those of another cluster (`isForeign`).
  */
-type Standing = { readonly kind: 'idle' | 'asked' | 'over' } | { readonly kind: 'live'; readonly id: bigint };
+type Standing =
+  | { readonly kind: 'idle' | 'asked' | 'over' }
+  | { readonly kind: 'live'; readonly id: bigint; readonly isForeign: boolean };
 
 interface Watched {
   readonly subject: WatchSubject;
@@ -47,7 +53,7 @@ interface OpenStream {
   readonly token: string | undefined;
   readonly call: ClientStream;
   /** Created watches are answered in the order in which they were asked for. */
-  readonly asked: Watched[];
+  readonly asked: Fifo<Watched>;
   readonly live: Map<bigint, Watched>;
   /** Until the member is given up; undefined once it watches. */
   patience: Timer | undefined;
@@ -74,6 +80,7 @@ const maxDoublings = 6;
 export class WatchHub {
   readonly #deps: WatchHubDeps;
   readonly #watched = new Set<Watched>();
+  readonly #history: HistoryCheck;
   #stream: OpenStream | undefined;
   #retry: Timer | undefined;
   /** A token is being fetched for the next stream. */
@@ -86,6 +93,7 @@ export class WatchHub {
 
   constructor(deps: WatchHubDeps) {
     this.#deps = deps;
+    this.#history = new HistoryCheck(deps.caller, deps.clock);
   }
 
   /** Why the watches are interrupted at the moment; undefined while they are not. */
@@ -158,7 +166,7 @@ export class WatchHub {
     if (this.#closed || this.#watched.size === 0) return;
     const [endpoint] = endpoints.inOrder() as [string];
     const options = { deadline: Infinity, metadata: caller.metadata() };
-    const asked: Watched[] = [];
+    const asked = new Fifo<Watched>();
     const live = new Map<bigint, Watched>();
     const call = endpoints.channel(endpoint).stream(watchMethods.Watch.path, options, {
       onMessage: (bytes) => this.#take(stream, bytes),
@@ -205,6 +213,7 @@ export class WatchHub {
       stream.live.delete(answer.watchId);
       return this.#refused(stream, watched, answer);
     }
+    if (watched.standing.kind === 'live' && watched.standing.isForeign) return;
     const batch = watched.position.take(answer);
     if (batch === undefined || (batch.events.length === 0 && !watched.subject.progress)) return;
     watched.queue.push(batch);
@@ -221,30 +230,20 @@ export class WatchHub {
     this.#failures = 0;
     this.#trouble = undefined;
     stream.patience?.cancel();
-    watched.standing = { kind: 'live', id: answer.watchId };
+    const { position, queue, subject } = watched;
+    const { revision = 0n, clusterId: found = 0n } = answer.header ?? {};
+    const expected = subject.clusterId ?? (queue.clusterId || found);
+    const isForeign = found !== expected;
+    watched.standing = { kind: 'live', id: answer.watchId, isForeign };
     stream.live.set(answer.watchId, watched);
-    const revision = answer.header?.revision ?? 0n;
-    watched.position.created(revision);
-    if (revision + 1n < watched.position.next) void this.#checkHistory(watched);
-    watched.queue.begin(watched.position.next);
+    position.created(revision);
+    if (isForeign || revision + 1n < position.next) {
+      const clusters = isForeign ? { expected, found } : undefined;
+      const fail = (error: EtcdError): void => this.#fail(watched, error);
+      this.#history.add({ key: subject.range.key, next: position.next, clusters, fail });
+    }
+    queue.begin(position.next, expected);
     watched.onCreated();
-  }
-
-  /**
-   * The member is behind this watch. If it only lags it catches up; but a cluster that was restored from an older snapshot would give the
-   * same revisions to other changes, and the watch would miss all of them.
-   */
-  async #checkHistory(watched: Watched): Promise<void> {
-    const { caller } = this.#deps;
-    const request = { key: watched.subject.range.key, keysOnly: true };
-    const manner = { operation: 'watch', repeatable: true };
-    // Without an answer the next member that the watch goes to is looked at.
-    const answer = await caller.call(kvMethods.Range, request, undefined, manner).catch(() => undefined);
-    const newest = answer?.header?.revision;
-    const { next } = watched.position;
-    if (newest === undefined || newest + 1n >= next || watched.standing.kind === 'over') return;
-    const message = `the cluster is at revision ${newest} and knows nothing of revision ${next}, where this watch goes on: it may have been restored from an older snapshot`;
-    this.#fail(watched, new EtcdError({ kind: 'futureRevision', message }));
   }
 
   /** The server has ended this one watch. */

@@ -1,3 +1,5 @@
+import type { KeyValue } from '../kv/key-value.js';
+import { Fifo } from './fifo.js';
 import type { WatchBatch } from './watch-position.js';
 
 /**
@@ -9,6 +11,13 @@ export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposabl
   return(): Promise<IteratorResult<WatchBatch, undefined>>;
   /** First revision that has not been handed over yet. */
   readonly position: bigint;
+  /**
+   * First revision that the consumer has not finished with. It moves past a batch only when the next one is requested, so a watch
+   * `from` here repeats the batch that was being handled when the loop threw or was left.
+   */
+  readonly resumeFrom: bigint;
+  /** The cluster that the revisions belong to. Pass it with `from` when you resume. */
+  readonly clusterId: bigint;
   /** Ends it. Idempotent. */
   close(): void;
 }
@@ -27,11 +36,13 @@ export interface WatchQueueEvents {
 
 /** What waits between a stream and the reader of one watch. */
 export class WatchQueue implements Watch {
-  readonly #batches: WatchBatch[] = [];
+  #batches = new Fifo<WatchBatch>();
   readonly #waiters: Waiter[] = [];
   readonly #events: WatchQueueEvents;
   #bytes = 0;
   #position = 0n;
+  #resumeFrom = 0n;
+  #clusterId = 0n;
   #over: { readonly failure?: { readonly reason: unknown } } | undefined;
   /** Called once, however it ends. */
   onOver: (reason: unknown) => void = () => {};
@@ -44,12 +55,23 @@ export class WatchQueue implements Watch {
     return this.#position;
   }
 
-  /** A member watches from here on; only the first time counts. */
-  begin(position: bigint): void {
-    if (this.#position === 0n) this.#position = position;
+  get resumeFrom(): bigint {
+    return this.#resumeFrom;
   }
 
-  /** Bytes of keys and values that wait. */
+  get clusterId(): bigint {
+    return this.#clusterId;
+  }
+
+  /** A member watches from here on; only the first time counts. */
+  begin(position: bigint, clusterId: bigint): void {
+    if (this.#position !== 0n) return;
+    this.#position = position;
+    this.#resumeFrom = position;
+    this.#clusterId = clusterId;
+  }
+
+  /** Memory of the batches that wait. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -78,6 +100,7 @@ export class WatchQueue implements Watch {
   }
 
   next(): Promise<IteratorResult<WatchBatch, undefined>> {
+    this.#resumeFrom = this.#position;
     const batch = this.#batches.shift();
     if (batch !== undefined) {
       this.#bytes -= sizeOf(batch);
@@ -93,7 +116,7 @@ export class WatchQueue implements Watch {
   }
 
   close(): void {
-    this.#batches.length = 0;
+    this.#batches = new Fifo();
     this.#bytes = 0;
     const first = this.#over === undefined;
     this.#over = {};
@@ -118,11 +141,12 @@ export class WatchQueue implements Watch {
   }
 }
 
+/** Memory of the objects around the bytes, on 64-bit V8. A key-value pair has two `Uint8Array`s with a buffer each, and four `bigint`s. */
+const batchOverheadBytes = 256;
+const pairOverheadBytes = 768;
+
 function sizeOf({ events }: WatchBatch): number {
-  let bytes = 0;
-  for (const { kv, previous } of events) {
-    bytes +=
-      kv.key.length + kv.value.length + (previous === undefined ? 0 : previous.key.length + previous.value.length);
-  }
-  return bytes;
+  const pairBytes = (pair: KeyValue | undefined): number =>
+    pair === undefined ? 0 : pairOverheadBytes + pair.key.length + pair.value.length;
+  return events.reduce((bytes, { kv, previous }) => bytes + pairBytes(kv) + pairBytes(previous), batchOverheadBytes);
 }

@@ -12,6 +12,8 @@ import type { Watch } from './watch.js';
 export interface WatchOptions extends CallOptions {
   /** First revision of interest, the one after a read (`revision + 1n`) or after the last batch. @default what happens from now on */
   readonly from?: bigint | undefined;
+  /** The `clusterId` of the watch that `from` was saved from. In any other cluster the watch fails. */
+  readonly clusterId?: bigint | undefined;
   /** Events tell what was there before. */
   readonly previous?: boolean | undefined;
   /** Only events of this type. */
@@ -37,15 +39,18 @@ export class Watches {
 
   /** Resolves once a member watches. `timeoutMs` bounds that; `signal` ends the watch at any time. */
   async open(range: KeyOrRange, options: WatchOptions = {}): Promise<Watch> {
-    checkCallOptions(options, ['from', 'previous', 'only', 'progress']);
-    const { from = 0n, previous = false, only, progress = false, signal, ...call } = options;
+    checkCallOptions(options, ['from', 'clusterId', 'previous', 'only', 'progress']);
+    const { from = 0n, clusterId, previous = false, only, progress = false, signal, ...call } = options;
     if (only !== undefined && !Object.hasOwn(filters, only))
       throw InvalidArgumentError.of('only', "'put' or 'delete'", only);
+    if (clusterId !== undefined && typeof clusterId !== 'bigint')
+      throw InvalidArgumentError.of('clusterId', 'a bigint', clusterId);
     const start = checkInt64(from, 'from');
     const subject = {
       range: toRange(range, 'range'),
       prevKv: previous,
       progress,
+      clusterId,
       filters: only === undefined ? [] : [...filters[only]],
     };
     return this.#caller.within({ ...call, signal }, async (limits) => {

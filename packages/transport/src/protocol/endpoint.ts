@@ -1,16 +1,24 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
 
-/** The endpoints of an option: a list, or one text with commas between them. */
+/** The endpoints of an option: a list, a `URL`, or one text with commas between them. */
 export function endpointsOf(option: unknown): readonly unknown[] {
-  if (typeof option === 'string') return option.split(',').map((endpoint) => endpoint.trim());
-  return Array.isArray(option) ? option : [];
+  if (Array.isArray(option)) return option;
+  if (option instanceof URL) return [option];
+  if (typeof option !== 'string') return [];
+  const endpoints = option.split(',').map((endpoint) => endpoint.trim());
+  // A password can contain commas, and an error would print its parts.
+  return endpoints.some(hasCredentials) ? [option] : endpoints.filter((endpoint) => endpoint !== '');
 }
 
 /**
  * `host:port` of an endpoint as users and servers write it: `pd-0:2379`, `http://pd-0:2379`, `https://[::1]:2379/`; `unix:PATH` of a
  * socket in the file system: `unix:///run/etcd.sock`. Throws `ConfigError` that names the endpoint.
  */
-export function parseEndpoint(endpoint: unknown, field: string): string {
+export function parseEndpoint(given: unknown, field: string): string {
+  const endpoint = given instanceof URL ? withPort(given) : given;
+  if (typeof endpoint === 'string' && hasCredentials(endpoint)) {
+    throw new ConfigError(field, 'must not contain a user name or password');
+  }
   const address = typeof endpoint === 'string' ? addressOf(endpoint) : undefined;
   if (address !== undefined) return address;
   // `::1` and `::1:2379` cannot be told apart from each other's meaning.
@@ -19,7 +27,17 @@ export function parseEndpoint(endpoint: unknown, field: string): string {
   throw new ConfigError(field, `must ${wanted}, got ${describeValue(endpoint)}`);
 }
 
-/** The same for what a server reports of its members; undefined when it makes no sense. */
+function hasCredentials(endpoint: string): boolean {
+  return endpoint.includes('@') && !/^unixs?:/.test(endpoint);
+}
+
+/** A `URL` drops the default port of its scheme. */
+function withPort({ href, protocol, host, port }: URL): string {
+  if (port !== '' || !/^https?:$/.test(protocol)) return href;
+  return href.replace(`${host}/`, `${host}:${protocol === 'https:' ? 443 : 80}/`);
+}
+
+/** The address of an endpoint that a server reports for a member; undefined when it makes no sense. */
 export function addressOf(endpoint: string): string | undefined {
   const path = /^unixs?:(?:\/\/)?(.+)$/s.exec(endpoint)?.[1];
   if (path !== undefined) return `unix:${path}`;

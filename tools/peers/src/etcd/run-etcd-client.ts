@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { buildEtcd } from '../runner/toolchains.js';
@@ -13,16 +15,21 @@ const workers = 3;
 
 /**
  * The tests of `etcd-client`, on etcd itself and on our server: three members that are processes, killed and started again, behind proxies
- * that hold packets back and break connections.
+ * that hold packets back and break connections. With `ETCD_BIN` they run only on the `etcd` in that folder.
  */
 export async function runEtcdClient(): Promise<PeerResult> {
-  const { etcd } = buildEtcd('etcd');
+  const other = process.env['ETCD_BIN'];
+  const etcd = other === undefined ? buildEtcd('etcd').etcd : join(other, 'etcd');
+  const version = /etcd Version: (\S+)/.exec(execFileSync(etcd, ['--version'], { encoding: 'utf8' }))?.[1] ?? '-';
   const args = [tests, `--exclude=${embeddedOnly}`, `--maxWorkers=${workers}`];
   // Their own limits are for a simulated clock; here members are processes that have to start.
   args.push('--testTimeout=180000', '--hookTimeout=180000');
   const verdicts: Verdict[] = [];
   const notes: string[] = [];
-  const programs: readonly EtcdProgram[] = [{ name: 'etcd', command: [etcd] }, ourProgram()];
+  const programs: readonly EtcdProgram[] = [
+    { name: 'etcd', command: [etcd] },
+    ...(other === undefined ? [ourProgram()] : []),
+  ];
   for (const { name, command } of programs) {
     const results = await runVitest(args, { ETCD_COMMAND: JSON.stringify(command) });
     for (const verdict of results) {
@@ -31,5 +38,5 @@ export async function runEtcdClient(): Promise<PeerResult> {
     }
     notes.push(`${results.length} tests on ${name}`);
   }
-  return { ...summary({ name: 'etcd-client', about: 'its own tests on etcd and on ours' }, '3.7.1', verdicts), notes };
+  return { ...summary({ name: 'etcd-client', about: 'its own tests on etcd and on ours' }, version, verdicts), notes };
 }

@@ -1,0 +1,188 @@
+import type { Method } from '@tikv-client/etcd-proto';
+import { followSignals } from '@tikv-client/runtime';
+import type { CallLimits, Clock } from '@tikv-client/runtime';
+import { StatusCode } from '@tikv-client/transport';
+import type { Channel, Endpoints, Metadata, Status } from '@tikv-client/transport';
+import { EtcdError } from './etcd-error.js';
+import type { EtcdClientSettings } from './options.js';
+import type { Verdict } from './verdict.js';
+
+/** How a call may be made. */
+export interface CallManner {
+  /** What it is called in errors: `put`. */
+  readonly operation: string;
+  /** Carrying it out twice is the same as once, so it is repeated when no answer came. */
+  readonly repeatable: boolean;
+  /** A member that sees no leader may answer. @default false */
+  readonly leaderless?: boolean | undefined;
+  /** Only this member is asked. */
+  readonly endpoint?: string | undefined;
+  /** Called with the monotonic time at which the successful attempt started. */
+  readonly onAnswered?: ((startedAt: number) => void) | undefined;
+}
+
+/** How long one member is waited for before the next one is asked. */
+export interface Patience {
+  /** Until there is a connection, in which time nothing is sent. */
+  readonly connectMs: number;
+  /** Until the response begins. */
+  readonly answerMs: number;
+}
+
+export interface Answered<Res> {
+  readonly response: Res;
+  readonly startedAt: number;
+}
+
+/** `hasty`: the member had less time than `attemptTimeoutMs`. */
+type Outcome<Res> = Answered<Res> | { readonly verdict: Verdict; readonly hasty?: boolean };
+
+interface AttemptDeps {
+  readonly endpoints: Endpoints;
+  readonly clock: Clock;
+  readonly settings: EtcdClientSettings;
+  readonly caller: {
+    metadata(leaderless?: boolean): Metadata;
+    judge(status: Status, endpoint: string): Verdict;
+    noteFailure(endpoint: string, verdict: Verdict, channel: Channel): void;
+  };
+}
+
+interface Call<Req, Res> {
+  readonly method: Method<Req, Res>;
+  readonly request: Uint8Array;
+  readonly limits: CallLimits;
+  readonly manner: CallManner;
+}
+
+/**
+ * The attempts of one call, at most one per member at a time. An attempt that was sent is never cancelled for being slow: a repeatable
+ * call goes to the next member as well, and the first response counts.
+ */
+export class Attempts<Req, Res> {
+  /** The call's limits, with a signal that `end` aborts too. */
+  readonly limits: CallLimits;
+  readonly hasOthers: boolean;
+  /** Resolves with the first response or final rejection of an attempt that `ask` has stopped waiting for. */
+  readonly lateOutcome: Promise<Outcome<Res>>;
+  readonly #deps: AttemptDeps;
+  readonly #call: Call<Req, Res>;
+  readonly #overdue = new Map<string, Promise<void>>();
+  readonly #ended = new AbortController();
+  readonly #release: () => void;
+  #onLateOutcome: (outcome: Outcome<Res>) => void = () => {};
+  #wasOverdue = false;
+
+  constructor(deps: AttemptDeps, call: Call<Req, Res>) {
+    this.#deps = deps;
+    this.#call = call;
+    this.hasOthers = call.manner.endpoint === undefined && deps.endpoints.addresses.length > 1;
+    const { signal, release } = followSignals(call.limits.signal, this.#ended.signal);
+    this.limits = { deadline: call.limits.deadline, signal };
+    this.#release = release;
+    this.lateOutcome = new Promise((resolve) => (this.#onLateOutcome = resolve));
+  }
+
+  /** Resolves with the member's outcome, or with a verdict that it is slow while its attempt keeps running. */
+  async ask(endpoint: string, patience: Patience): Promise<Outcome<Res>> {
+    const { endpoints, clock, settings } = this.#deps;
+    this.limits.signal?.throwIfAborted();
+    if (this.#overdue.has(endpoint)) return this.#slow(endpoint, 'no response yet', true);
+    const { repeatable } = this.#call.manner;
+    const waitMs = repeatable ? patience.answerMs : settings.attemptTimeoutMs;
+    const outcome = await new Promise<Outcome<Res>>((resolve, reject) => {
+      const onSilence = (): void => {
+        const hasty = waitMs < settings.attemptTimeoutMs;
+        // Later calls need not wait for the same member. A write stays where it was sent.
+        if (!hasty) endpoints.noteUnable(endpoint);
+        if (!repeatable) return;
+        this.#keepRunning(endpoint, attempt);
+        resolve(this.#slow(endpoint, `no response within ${Math.round(waitMs)} ms`, hasty));
+      };
+      const silence = this.hasOthers && Number.isFinite(waitMs) ? clock.setTimer(waitMs, onSilence) : undefined;
+      // The headers show that the response is on its way. Asking another member would only compete with it for bandwidth.
+      const attempt = this.#attempt(endpoint, patience.connectMs, () => silence?.cancel());
+      attempt.finally(() => silence?.cancel()).then(resolve, reject);
+    });
+    this.limits.signal?.throwIfAborted();
+    return outcome;
+  }
+
+  async allEnded(): Promise<void> {
+    await Promise.all(this.#overdue.values());
+  }
+
+  /** Cancels the attempts that are still running. */
+  end(): void {
+    if (this.#wasOverdue) this.#ended.abort();
+    this.#release();
+  }
+
+  #keepRunning(endpoint: string, attempt: Promise<Outcome<Res>>): void {
+    this.#wasOverdue = true;
+    const onOutcome = (outcome: Outcome<Res>): void => {
+      const isFinal =
+        'response' in outcome || (outcome.verdict.kind === 'refuse' && outcome.verdict.reason.kind !== 'unimplemented');
+      if (isFinal) this.#onLateOutcome(outcome);
+    };
+    // It rejects only when the call has been aborted, which the caller sees by itself.
+    const ended = attempt.then(onOutcome, () => {}).finally(() => this.#overdue.delete(endpoint));
+    this.#overdue.set(endpoint, ended);
+  }
+
+  #slow(endpoint: string, message: string, hasty: boolean): Outcome<Res> {
+    const reason = new EtcdError({ kind: 'unavailable', message, endpoint }, { trace: false });
+    return { verdict: { kind: 'unknown', reason }, hasty };
+  }
+
+  async #attempt(endpoint: string, connectMs: number, onMetadata: () => void): Promise<Outcome<Res>> {
+    const { caller, endpoints, clock, settings } = this.#deps;
+    const { method, request, manner } = this.#call;
+    const startedAt = clock.monotonic();
+    const options = { ...this.limits, metadata: caller.metadata(manner.leaderless), onMetadata };
+    const channel = endpoints.channel(endpoint);
+    let isTooSlow = false;
+    const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
+      // What waits for a connection was not sent, so it may still go elsewhere.
+      const connecting =
+        this.hasOthers && channel.state !== 'ready'
+          ? clock.setTimer(connectMs, () => {
+              if (channel.state === 'ready') return;
+              isTooSlow = true;
+              cancel();
+            })
+          : undefined;
+      const cancel = channel.unary(method.path, request, options, (...outcome) => {
+        connecting?.cancel();
+        resolve(outcome);
+      });
+    });
+    this.limits.signal?.throwIfAborted();
+    if (bytes === undefined) {
+      const waitedMs = Math.round(clock.monotonic() - startedAt);
+      const status: Status =
+        isTooSlow && failure?.unsent === true
+          ? { code: StatusCode.UNAVAILABLE, message: `no connection within ${waitedMs} ms`, unsent: true }
+          : (failure ?? { code: StatusCode.INTERNAL, message: 'no outcome' });
+      const verdict = caller.judge(status, endpoint);
+      const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
+      // A caller in a hurry says nothing of the member.
+      const hasty = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
+      const { kind } = verdict.reason;
+      if (!hasty && (kind === 'unavailable' || kind === 'noLeader')) {
+        // Replacing the connection would cancel the other calls on it. Keepalive finds a dead one.
+        if (timedOut && status.unsent !== true) endpoints.noteUnable(endpoint);
+        else caller.noteFailure(endpoint, verdict, channel);
+      }
+      return { verdict, hasty };
+    }
+    endpoints.noteSuccess(endpoint);
+    try {
+      return { response: method.response.decode(bytes), startedAt };
+    } catch (cause) {
+      const message = `malformed answer to ${manner.operation}`;
+      const reason = new EtcdError({ kind: 'malformedAnswer', message, endpoint }, { cause });
+      return { verdict: { kind: 'fault', reason } };
+    }
+  }
+}

@@ -1,0 +1,64 @@
+import { copyBytes, nextKey } from '@tikv-client/codec';
+import { etcdserverpb } from '@tikv-client/etcd-proto';
+import { revisionOf } from './results.js';
+
+type Request = etcdserverpb.RangeRequest;
+type Page = etcdserverpb.RangeResponse;
+export type ReadPage = (request: Request) => Promise<Page>;
+
+/** Keys of the first page of a scan; later pages have as many as make about a megabyte. */
+const firstPage = 100;
+const pageBytes = 2 ** 20;
+const longestPage = 10_000;
+/** A descending scan lists the remaining keys only after so many pages, so that one that ends early does not pay for that. */
+const pagesBeforeListing = 4;
+
+/**
+ * The pages of a scan, all at the revision of the first, so that concurrent writes neither add nor hide a key.
+ *
+ * etcd reads and sorts the whole range for each descending page, whatever its limit. A long descending scan therefore lists the keys
+ * once in ascending order, keeps one of them per page as a boundary, and requests the short ranges between the boundaries.
+ */
+export async function* scanPages(
+  first: Request,
+  descending: boolean,
+  read: ReadPage,
+): AsyncGenerator<Page, void, undefined> {
+  const request = { ...first };
+  let boundaries: Uint8Array[] = [];
+  let limit = firstPage;
+  for (let pages = 1; ; pages += 1) {
+    const page = await read({ ...request, key: boundaries.at(-1) ?? request.key, limit: BigInt(limit) });
+    if (request.revision === 0n) request.revision = revisionOf(page);
+    yield page;
+    const last = page.kvs.at(-1);
+    const bytes = page.kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
+    if (last !== undefined)
+      limit = Math.max(
+        1,
+        Math.min(longestPage, limit * 2, Math.floor((pageBytes * page.kvs.length) / Math.max(1, bytes))),
+      );
+    if (!page.more || last === undefined) {
+      const boundary = boundaries.pop();
+      if (boundary === undefined) return;
+      request.rangeEnd = boundary;
+    } else if (descending) {
+      request.rangeEnd = copyBytes(last.key);
+      if (pages === pagesBeforeListing) boundaries = await listBoundaries(request, limit, read);
+    } else request.key = nextKey(last.key);
+  }
+}
+
+/** Every `step`th key of the range, in ascending order. */
+async function listBoundaries(range: Request, step: number, read: ReadPage): Promise<Uint8Array[]> {
+  const sortOrder = etcdserverpb.RangeRequest_SortOrder.NONE;
+  const boundaries: Uint8Array[] = [];
+  let seen = 0;
+  for await (const { kvs } of scanPages({ ...range, sortOrder, keysOnly: true }, false, read)) {
+    for (const { key } of kvs) {
+      if (seen > 0 && seen % step === 0) boundaries.push(copyBytes(key));
+      seen += 1;
+    }
+  }
+  return boundaries;
+}

@@ -1,0 +1,84 @@
+import { kvMethods } from '@tikv-client/etcd-proto';
+import type { Clock } from '@tikv-client/runtime';
+import type { EtcdCaller } from '../call/etcd-caller.js';
+import { EtcdError } from '../call/etcd-error.js';
+
+/** A watch that a member has accepted, and that may not be able to continue in this cluster's history. */
+export interface Suspect {
+  /** A key that the client may read. */
+  readonly key: Uint8Array;
+  /** The first revision that the watch needs. */
+  readonly next: bigint;
+  /** Set when the cluster is not the one that the watch began in. */
+  readonly clusters: { readonly expected: bigint; readonly found: bigint } | undefined;
+  readonly fail: (error: EtcdError) => void;
+}
+
+const manner = { operation: 'watch', repeatable: true };
+/** etcd cancels a watch of compacted history within 100 ms. */
+const compactionNoticeMs = 1_000;
+
+/**
+ * Tells a member that lags from a cluster that was restored from a backup, which gives the same revisions to other changes. All watches
+ * that wait share one check, so that resuming many costs few reads.
+ */
+export class HistoryCheck {
+  readonly #caller: EtcdCaller;
+  readonly #clock: Clock;
+  #waiting: Suspect[] = [];
+  #isRunning = false;
+
+  constructor(caller: EtcdCaller, clock: Clock) {
+    this.#caller = caller;
+    this.#clock = clock;
+  }
+
+  add(suspect: Suspect): void {
+    this.#waiting.push(suspect);
+    if (!this.#isRunning) void this.#run(suspect.key);
+  }
+
+  async #run(key: Uint8Array): Promise<void> {
+    this.#isRunning = true;
+    while (this.#waiting.length > 0) {
+      const suspects = this.#waiting;
+      this.#waiting = [];
+      // Without a response, the next member that the watch moves to is checked.
+      const answer = await this.#caller
+        .call(kvMethods.Range, { key, keysOnly: true }, undefined, manner)
+        .catch(() => undefined);
+      const newest = answer?.header?.revision;
+      const foreign: Suspect[] = [];
+      for (const suspect of suspects) {
+        if (newest !== undefined && newest + 1n < suspect.next) suspect.fail(futureRevision(newest, suspect.next));
+        else if (suspect.clusters !== undefined) foreign.push(suspect);
+      }
+      await this.#failForeign(key, foreign);
+    }
+    this.#isRunning = false;
+  }
+
+  /** A restore with `--mark-compacted` asks clients to start again by compaction. The member reports that itself, so it takes precedence. */
+  async #failForeign(key: Uint8Array, suspects: readonly Suspect[]): Promise<void> {
+    if (suspects.length === 0) return;
+    const revision = suspects.reduce((latest, { next }) => (next > latest ? next : latest), 0n);
+    const isCompacted = await this.#caller
+      .call(kvMethods.Range, { key, keysOnly: true, revision }, undefined, manner)
+      .then(
+        () => false,
+        (error: unknown) => error instanceof EtcdError && error.kind === 'compacted',
+      );
+    if (isCompacted) await this.#clock.sleep(compactionNoticeMs, this.#caller.closing).catch(() => undefined);
+    for (const { clusters, fail } of suspects) {
+      if (clusters === undefined) continue;
+      const [expected, found] = [clusters.expected.toString(16), clusters.found.toString(16)];
+      const message = `the watch belongs to cluster ${expected}, but the endpoints lead to cluster ${found}: it may have been restored from a snapshot`;
+      fail(new EtcdError({ kind: 'clusterChanged', message }));
+    }
+  }
+}
+
+function futureRevision(newest: bigint, next: bigint): EtcdError {
+  const message = `the cluster is at revision ${newest} and knows nothing of revision ${next}, where this watch goes on: it may have been restored from an older snapshot`;
+  return new EtcdError({ kind: 'futureRevision', message });
+}
