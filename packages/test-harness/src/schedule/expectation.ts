@@ -4,7 +4,7 @@ import type { SqlResult, SqlValue } from '../sql/connection.js';
 import type { LockWait } from '../sql/lock-wait.js';
 import type { StepOutcome } from '../session/step.js';
 import { describeValue, parseRows, sameValue } from './literal.js';
-import type { Literal } from './literal.js';
+import type { Literal, ShowText } from './literal.js';
 import { hideQuoted } from './quoted-text.js';
 
 /** What a line may expect: one of several. */
@@ -40,7 +40,12 @@ function parseOne(text: string): Expectation {
 }
 
 /** Whether an answer is one of those expected. `values` gets those that have a new name. */
-export function fits(outcome: StepOutcome, expected: readonly Expectation[], values: Map<string, SqlValue>): boolean {
+export function fits(
+  outcome: StepOutcome,
+  expected: readonly Expectation[],
+  values: Map<string, SqlValue>,
+  shown?: ShowText,
+): boolean {
   return expected.some((one) => {
     if (one.type === 'anything') return true;
     if (one.type === 'error')
@@ -52,7 +57,7 @@ export function fits(outcome: StepOutcome, expected: readonly Expectation[], val
     if (!outcome.ok) return false;
     if (one.type === 'done') return true;
     if (one.type === 'changed') return outcome.result.affectedRows === one.rows;
-    return one.type === 'rows' && sameRows(outcome.result, one.rows, values);
+    return one.type === 'rows' && sameRows(outcome.result, one.rows, values, shown);
   });
 }
 
@@ -64,18 +69,23 @@ export function waitFits(
 ): boolean {
   return expected.some((one) => {
     if (one.type !== 'waits') return one.type === 'anything';
-    // Views that do not say whom, or what for, are not held against the server.
+    // Where the views name no blocker, the caller checks it with a BlockerCheck.
     const known = wait.blockers.map(nameOf);
     const behind = one.behind.length === 0 || known.length === 0 || one.behind.every((name) => known.includes(name));
     return behind && (one.kind === undefined || wait.kind === 'unknown' || wait.kind === one.kind);
   });
 }
 
-function sameRows(result: SqlResult, rows: readonly (readonly Literal[])[], values: Map<string, SqlValue>): boolean {
+function sameRows(
+  result: SqlResult,
+  rows: readonly (readonly Literal[])[],
+  values: Map<string, SqlValue>,
+  shown?: ShowText,
+): boolean {
   if (result.columns.length === 0 || result.rows.length !== rows.length) return false;
   return rows.every((row, place) => {
     const got = valuesOf(result, place);
-    return row.length === got.length && row.every((literal, at) => sameValue(literal, got[at] ?? null, values));
+    return row.length === got.length && row.every((literal, at) => sameValue(literal, got[at] ?? null, values, shown));
   });
 }
 
@@ -84,7 +94,7 @@ function valuesOf({ columns, rows }: SqlResult, place: number): SqlValue[] {
 }
 
 /** An answer in the words of the language. */
-export function describeOutcome(outcome: StepOutcome): string {
+export function describeOutcome(outcome: StepOutcome, shown: ShowText = (text) => text): string {
   if (!outcome.ok) {
     const { error } = outcome;
     return error instanceof SqlError ? `error ${error.errno}` : `no answer: ${String(error)}`;
@@ -93,9 +103,9 @@ export function describeOutcome(outcome: StepOutcome): string {
   if (result.columns.length === 0) return `${result.affectedRows} changed`;
   if (result.rows.length === 0) return 'no rows';
   const [first] = result.columns;
-  if (result.rows.length === 1 && result.columns.length === 1)
-    return describeValue(result.rows[0]?.[first ?? ''] ?? null);
-  return result.rows.map((_, place) => `(${valuesOf(result, place).map(describeValue).join(', ')})`).join(', ');
+  const describe = (value: SqlValue): string => describeValue(typeof value === 'string' ? shown(value) : value);
+  if (result.rows.length === 1 && result.columns.length === 1) return describe(result.rows[0]?.[first ?? ''] ?? null);
+  return result.rows.map((_, place) => `(${valuesOf(result, place).map(describe).join(', ')})`).join(', ');
 }
 
 export function describeWait(wait: LockWait, nameOf: (serverId: number) => string | undefined): string {

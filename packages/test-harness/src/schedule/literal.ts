@@ -49,8 +49,11 @@ function tokensOf(text: string): (Literal | string)[] {
   return tokens;
 }
 
+/** Replaces the names of temporary schemas in a text from the server. */
+export type ShowText = (text: string) => string;
+
 /** A name that is new takes the value; one that has a value must have the same. */
-export function sameValue(literal: Literal, value: SqlValue, values: Map<string, SqlValue>): boolean {
+export function sameValue(literal: Literal, value: SqlValue, values: Map<string, SqlValue>, shown?: ShowText): boolean {
   if (literal.kind === 'name') {
     const name = literal.text.slice(1);
     if (!values.has(name)) values.set(name, value);
@@ -60,7 +63,8 @@ export function sameValue(literal: Literal, value: SqlValue, values: Map<string,
   // DECIMAL comes as text: 200 and 200.00 are the same number.
   if (literal.kind === 'number')
     return value !== null && typeof value !== 'object' && plainNumber(String(value)) === plainNumber(literal.text);
-  if (literal.kind === 'text') return value === unquote(literal.text);
+  if (literal.kind === 'text')
+    return typeof value === 'string' && [value, shown?.(value)].includes(unquote(literal.text));
   return describeValue(value).toLowerCase() === literal.text.toLowerCase();
 }
 
@@ -74,4 +78,12 @@ export function describeValue(value: SqlValue): string {
   if (value === null) return 'NULL';
   if (typeof value === 'string') return quote(value);
   return value instanceof Uint8Array ? `x'${Buffer.from(value).toString('hex')}'` : String(value);
+}
+
+/** SQL with the values that names stand for. Other words that begin with a dollar are left alone. */
+export function fillIn(sql: string, values: ReadonlyMap<string, SqlValue>): string {
+  return sql.replaceAll(/\$(\w+)/g, (whole, name: string) => {
+    const value = values.get(name);
+    return value === undefined ? whole : describeValue(value);
+  });
 }

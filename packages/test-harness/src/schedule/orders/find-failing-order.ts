@@ -6,10 +6,14 @@ import type { SqlServer } from '../../sql/connection.js';
 import { SqlError } from '../../sql/sql-error.js';
 import { parseSchedule, ScheduleSyntaxError } from '../parse-schedule.js';
 import type { QueryLine, Schedule } from '../parse-schedule.js';
+import { assertAllowed, planSandbox } from '../sandbox/plan-sandbox.js';
+import { dropSchema, Sandbox } from '../sandbox/sandbox.js';
+import type { RunScheduleOptions } from '../schedule-run.js';
 import { playOrder } from './play-order.js';
 import type { Order, PlayedOrder, PlayOrderOptions, StatementLine } from './play-order.js';
 
-export interface FindFailingOrderOptions extends Partial<PlayOrderOptions> {
+export interface FindFailingOrderOptions
+  extends Partial<PlayOrderOptions>, Pick<RunScheduleOptions, 'allow' | 'onUndo' | 'onCleanupFailure'> {
   /** How many to play. Default 100. */
   readonly orders?: number | undefined;
   /** Default 1. */
@@ -39,7 +43,7 @@ export interface FoundOrder {
 /**
  * Plays the sessions of a schedule in other orders than the one of its text, each with its own lines in their order, until one breaks what
  * its lines `always:` and `finally:` say. That one is made smaller for as long as it fails side by side and holds when one session follows
- * the other. Throws ScheduleSyntaxError where there is nothing to judge by, or nothing to reorder.
+ * the other. Throws ScheduleSyntaxError where there is nothing to judge by, or nothing to reorder, and SandboxError like runSchedule.
  */
 export async function findFailingOrder(
   server: SqlServer,
@@ -51,7 +55,20 @@ export async function findFailingOrder(
   const schedule = parseSchedule(text);
   const written = orderOf(schedule);
   const database = options.database ?? `orders_${Math.trunc(clock.now())}`;
-  const play = (order: Order): Promise<PlayedOrder> => playOrder(server, order, { ...options, clock, database });
+  const plan = planSandbox(schedule, options);
+  assertAllowed(plan);
+  const report = (failures: readonly string[]): void => {
+    for (const failure of failures) options.onCleanupFailure?.(failure);
+  };
+  const uniqueName = `orders_${Math.trunc(clock.now())}`;
+  const play = async (order: Order): Promise<PlayedOrder> => {
+    const sandbox = new Sandbox({ server, plan, database, uniqueName, clock, onUndo: options.onUndo });
+    try {
+      return await playOrder(server, order, sandbox, { ...options, clock, database });
+    } finally {
+      report(await sandbox.close());
+    }
+  };
   const told = (order: Order, { told: lines, broken }: PlayedOrder, inTurn: boolean): FoundOrder['failure'] => ({
     text: textOf(schedule.title, order, [...lines, `${broken!.rule.text} => ${broken!.expected}`]),
     rule: broken!.rule.text,
@@ -79,8 +96,7 @@ export async function findFailingOrder(
     }
     return { orders: seen.size };
   } finally {
-    await using connection = await server.connect({ name: 'cleaner' });
-    await connection.query(`DROP DATABASE IF EXISTS ${database}`);
+    report(await dropSchema(server, database));
   }
 }
 

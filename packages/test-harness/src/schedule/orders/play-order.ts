@@ -6,7 +6,7 @@ import { SqlError } from '../../sql/sql-error.js';
 import { describeExpectations, describeOutcome, describeWait, fits } from '../expectation.js';
 import type { Expectation } from '../expectation.js';
 import type { QueryLine, ScheduleLine, Variant } from '../parse-schedule.js';
-import { fillIn } from '../run-schedule.js';
+import type { Sandbox } from '../sandbox/sandbox.js';
 
 export type StatementLine = ScheduleLine & { readonly type: 'statement' };
 
@@ -38,7 +38,12 @@ export interface PlayedOrder {
  * transaction up and does nothing more, as a program does; `finally` is for plays in which all got through, `always` for every one. Rejects with
  * the SqlError of a statement that the server cannot read.
  */
-export async function playOrder(server: SqlServer, order: Order, options: PlayOrderOptions): Promise<PlayedOrder> {
+export async function playOrder(
+  server: SqlServer,
+  order: Order,
+  sandbox: Sandbox,
+  options: PlayOrderOptions,
+): Promise<PlayedOrder> {
   const { database, clock, signal, timeoutMs } = options;
   const names = [...new Set(order.lines.map(({ session }) => session))];
   const values = new Map<string, SqlValue>();
@@ -49,21 +54,29 @@ export async function playOrder(server: SqlServer, order: Order, options: PlayOr
   await observer.query(`DROP DATABASE IF EXISTS ${database}`);
   await observer.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
   await observer.query(`USE ${database}`);
-  for (const { sql } of order.setup) await observer.query(sql);
+  await sandbox.open(signal);
+  let nameOf: (serverId: number) => string | undefined = () => undefined;
+  const statementOf = (line: QueryLine): string => sandbox.statementOf(line, values, (id) => nameOf(id) !== undefined);
+  for (const line of order.setup) await observer.query(statementOf(line), { signal });
 
   const look = async (rule: QueryLine): Promise<void> => {
-    const outcome = await observer.query(fillIn(rule.sql, values)).then(
+    const outcome = await observer.query(statementOf(rule)).then(
       (result): StepOutcome => ({ ok: true, result }),
       (error: unknown): StepOutcome => ({ ok: false, error }),
     );
     const expected = expectedOf(rule.variants, server);
-    if (!fits(outcome, expected, values))
-      broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome) };
+    if (!fits(outcome, expected, values, sandbox.shown))
+      broken ??= { rule, expected: describeExpectations(expected), actual: describeOutcome(outcome, sandbox.shown) };
   };
 
   {
-    await using sessions = await openSessions(server, names, { database, clock, signal, timeoutMs });
-    const nameOf = (id: number): string | undefined => names.find((name) => sessions[name]?.serverId === id);
+    await using sessions = await openSessions(server, names, {
+      database: sandbox.startDatabase,
+      clock,
+      signal,
+      timeoutMs,
+    });
+    nameOf = (id) => names.find((name) => sessions[name]?.serverId === id);
     const waiting = new Map<string, { readonly step: Step; readonly line: StatementLine }>();
     let left = [...order.lines];
 
@@ -72,10 +85,10 @@ export async function playOrder(server: SqlServer, order: Order, options: PlayOr
       const waited = waiting.delete(session);
       const outcome = await step.outcome();
       const expected = expectedOf(line.variants, server);
-      const isExpected = fits(outcome, expected, values);
+      const isExpected = fits(outcome, expected, values, sandbox.shown);
       // What names stand for is not the same in every play.
       const named = expected.some((one) => one.type === 'rows' && describeExpectations([one]).includes('$'));
-      const answer = isExpected && named ? describeExpectations(expected) : describeOutcome(outcome);
+      const answer = isExpected && named ? describeExpectations(expected) : describeOutcome(outcome, sandbox.shown);
       const isPlain = answer === '0 changed' && !waited;
       told.push(`${waited ? `${session}:` : line.text}${isPlain ? '' : ` => ${answer}`}`);
       if (outcome.ok || isExpected) return;
@@ -96,7 +109,7 @@ export async function playOrder(server: SqlServer, order: Order, options: PlayOr
       if (next === undefined) await Promise.race([...waiting.values()].map(({ step }) => step.outcome()));
       else {
         left = left.filter((one) => one !== next);
-        const step = sessions[next.session]!.start(fillIn(next.sql, values));
+        const step = sessions[next.session]!.start(statementOf(next));
         const wait = await step.waitsFor();
         if (wait === undefined) await take(step, next);
         else {

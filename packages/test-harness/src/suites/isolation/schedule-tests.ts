@@ -1,22 +1,37 @@
 import { parseSchedule } from '../../schedule/parse-schedule.js';
-import { recordSchedule, runSchedule, ScheduleError, writeAnswers } from '../../schedule/run-schedule.js';
+import {
+  lineAfterWriting,
+  recordSchedule,
+  runSchedule,
+  ScheduleError,
+  writeAnswers,
+} from '../../schedule/run-schedule.js';
 import type { RunScheduleOptions } from '../../schedule/run-schedule.js';
+import type { ScheduleWarning } from '../../schedule/schedule-run.js';
 import { SqlError } from '../../sql/sql-error.js';
-import { ExpectationError } from '../../suite/expectations.js';
 import { defineTest } from '../../suite/test.js';
 import type { Test, TestContext } from '../../suite/test.js';
 import { conditionsOf } from './schedule-conditions.js';
+import { isExclusive, ScheduleReporter } from './schedule-reporter.js';
+import type { ScheduleSource } from './schedule-reporter.js';
 
-export interface ScheduleTestOptions {
+export interface ScheduleTestOptions extends ScheduleSource {
   readonly suite: string;
-  /** Gets the text with the answers that came where none was written. */
-  readonly rewrite?: ((text: string) => void) | undefined;
+  /** Gets the text with the answers that came where none was written. `isComplete` is false if the run stopped early. */
+  readonly rewrite?: Rewrite | undefined;
 }
 
+type Rewrite = (text: string, isComplete: boolean) => void;
+
 /** A schedule as tests: as the server is, and under what its lines speak of besides. Throws ScheduleSyntaxError. */
-export function scheduleTests(id: string, text: string, { suite, rewrite }: ScheduleTestOptions): readonly Test[] {
+export function scheduleTests(
+  id: string,
+  text: string,
+  { suite, rewrite, ...source }: ScheduleTestOptions,
+): readonly Test[] {
   const schedule = parseSchedule(text);
   const title = schedule.title === '' ? id : schedule.title;
+  const tags = isExclusive(schedule, source) ? ['exclusive'] : [];
   return conditionsOf(schedule)
     .filter(({ suffix }) => rewrite === undefined || suffix === '')
     .map(({ suffix, needs, options }) =>
@@ -24,12 +39,13 @@ export function scheduleTests(id: string, text: string, { suite, rewrite }: Sche
         id: `${id}${suffix}`,
         suite,
         title: suffix === '' ? title : `${title} (${suffix.slice(1)})`,
-        // A lock on everything, or somebody killed: others would notice.
-        tags: schedule.needs.includes('global-read-lock') ? ['exclusive'] : [],
+        tags,
         needs: [...schedule.needs, ...needs],
         run: async (t) => {
-          if (rewrite === undefined) await play(t, text, t.schema, options);
-          else await playAgain(t, await record(t, text, rewrite));
+          const reporter = new ScheduleReporter(t, source);
+          if (rewrite === undefined)
+            await play(t, reporter, text, { ...options, database: t.schema, onCheck: counter(t) });
+          else await playAgain(t, reporter, await record(t, reporter, text, rewrite));
         },
       }),
     );
@@ -43,32 +59,42 @@ const playingMs = 10_000;
  * Plays what was just written down: where sessions race, other answers come. That takes two of them, one of which waits; anything else is
  * played once.
  */
-async function playAgain(t: TestContext, written: string): Promise<void> {
+async function playAgain(t: TestContext, reporter: ScheduleReporter, written: string): Promise<void> {
   const { lines } = parseSchedule(written);
   const waits = lines.some(({ variants }) =>
     variants.some(({ expected }) => expected.some(({ type }) => type === 'waits')),
   );
   const end = t.clock.monotonic() + playingMs;
-  await play(t, written, t.schema, {}, ', played once more');
+  await play(t, reporter, written, { database: t.schema, onCheck: counter(t) }, ', played once more');
   for (let plays = 2; waits && plays <= mostPlays && t.clock.monotonic() < end; plays++)
-    await inNewSchema(t, `again${plays}`, (database) => play(t, written, database, {}, `, played ${plays} times more`));
+    await inNewSchema(t, `again${plays}`, (database) =>
+      play(t, reporter, written, { database }, `, played ${plays} times more`),
+    );
 }
 
-async function record(t: TestContext, text: string, rewrite: (text: string) => void): Promise<string> {
+function counter(t: TestContext): () => void {
+  return () => t.expect.holds(true, 'the result is the one that is written');
+}
+
+async function record(t: TestContext, reporter: ScheduleReporter, text: string, rewrite: Rewrite): Promise<string> {
+  const warnings: ScheduleWarning[] = [];
+  const write = (written: string, isComplete: boolean): void => {
+    rewrite(written, isComplete);
+    reporter.fileWasRewritten();
+  };
   try {
-    const { server, clock, signal } = t;
     const written = await inNewSchema(t, 'first', (database) =>
-      recordSchedule(server, text, { database, clock, signal }),
+      recordSchedule(t.server, text, { ...reporter.options, database, onWarning: (warning) => warnings.push(warning) }),
     );
-    rewrite(written);
+    write(written, true);
     return written;
   } catch (error) {
     if (!(error instanceof ScheduleError)) throw error;
-    const { found, line, expected, actual, explanation } = error;
-    if (found.length > 0) rewrite(writeAnswers(text, found));
-    // Where the line stands in the new text.
-    const above = found.filter((answer) => answer.late && answer.line < line).length;
-    throw new ExpectationError(`line ${line + above}`, expected, `${actual}${explanation}`);
+    const { found, line, text: failed, expected, actual, explanation, sent } = error;
+    if (found.length > 0) write(writeAnswers(text, found), false);
+    throw reporter.failure({ line: lineAfterWriting(line, found), text: failed, expected, actual, explanation, sent });
+  } finally {
+    for (const warning of warnings) reporter.warn(warning);
   }
 }
 
@@ -94,30 +120,22 @@ const notOfSessions: ReadonlySet<number> = new Set([1193, 1229, 1238]);
 /** `when`: for what was just written down, which has to come again: where sessions race, it does not. */
 async function play(
   t: TestContext,
+  reporter: ScheduleReporter,
   text: string,
-  database: string,
   options: RunScheduleOptions,
   when?: string,
 ): Promise<void> {
-  const { clock, signal } = t;
-  const { answers } = await held(
-    () => runSchedule(t.server, text, { ...options, database, clock, signal }),
-    when,
-  ).catch((error: unknown) => {
+  try {
+    await runSchedule(t.server, text, {
+      ...options,
+      ...reporter.options,
+      onWarning: (warning) => reporter.warn(warning),
+    });
+  } catch (error) {
     if (error instanceof SqlError && notOfSessions.has(error.errno) && error.statement.startsWith('SET SESSION '))
       t.skip(`${t.server.product} lets no session say ${error.statement}: ${error.serverMessage}`);
-    throw error;
-  });
-  t.expect.holds(answers > 0, 'every answer is the one that is written');
-}
-
-async function held<Result>(work: () => Promise<Result>, when = ''): Promise<Result> {
-  try {
-    return await work();
-  } catch (error) {
     if (!(error instanceof ScheduleError)) throw error;
-    const { line, expected, actual, explanation } = error;
-    const advice = when === '' ? '' : ` (where sessions race, write: => ${expected} or ${actual})`;
-    throw new ExpectationError(`line ${line}${when}${advice}`, expected, `${actual}${explanation}`);
+    const advice = `${when} (where sessions race, write: => ${error.expected} or ${error.actual})`;
+    throw reporter.failure(error, when === undefined ? '' : advice);
   }
 }
