@@ -76,7 +76,8 @@ class Analyzer {
     const isBare = tokens.every((token, at) => at === 0 || token.kind === 'number' || /^\$\w+$/.test(token.key));
     if (this.#special(verb, tokens, kind !== undefined && kind !== 'server')) return;
     this.#effects.locksServer ||= /^(?:FLUSH|BACKUP)$/.test(verb) || (verb === 'LOCK' && kind === 'session');
-    if (kind === 'session' && verb === 'FLUSH' && tokens.length > 2) this.#effects.need('server', 'FLUSH can change the server');
+    if (kind === 'session' && verb === 'FLUSH' && tokens.length > 2)
+      this.#effects.need('server', 'FLUSH can change the server');
     else if (kind === 'session') this.#expression(tokens.slice(1));
     else if (kind === 'read') this.#scan(tokens, { access: 'read' });
     else if (kind === 'write') this.#scan(tokens, { access: 'mixed' });
@@ -205,7 +206,10 @@ class Analyzer {
       if (target.length > 1 && scopes.has(keyAt(target, 0))) scope = target.shift()?.key ?? scope;
       if (keyAt(assignment, 0) === 'RESOURCE' && findKey(assignment, keywords('FOR')) >= 0)
         this.#effects.need('server', 'SET RESOURCE GROUP changes other threads');
-      if (keyAt(assignment, 0) === 'PASSWORD' || (keyAt(assignment, 0) === 'DEFAULT' && keyAt(assignment, 1) === 'ROLE'))
+      if (
+        keyAt(assignment, 0) === 'PASSWORD' ||
+        (keyAt(assignment, 0) === 'DEFAULT' && keyAt(assignment, 1) === 'ROLE')
+      )
         this.#effects.need('accounts', `SET ${keyAt(assignment, 0)} changes accounts or privileges`);
       this.#assign(scope, target, assignment.slice(equals + 1));
     }

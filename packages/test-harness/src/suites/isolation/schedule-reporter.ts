@@ -31,7 +31,8 @@ export class ScheduleReporter {
   }
 
   /** The teardown repeats every undo statement, so that it also covers a run that timed out, and reports those that fail. */
-  get options(): Pick<RunScheduleOptions, 'allow' | 'onUndo' | 'onCleanupFailure'> & Pick<TestContext, 'clock' | 'signal'> {
+  get options(): Pick<RunScheduleOptions, 'allow' | 'onUndo' | 'onCleanupFailure'> &
+    Pick<TestContext, 'clock' | 'signal'> {
     const t = this.#t;
     return {
       allow: this.#source.allow,
