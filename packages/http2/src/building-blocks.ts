@@ -7,7 +7,7 @@ export { settleChannelOptions, verifiedHost } from './client/settled-channel-opt
 export type { SettledChannelOptions } from './client/settled-channel-options.js';
 export { SilenceWatch } from './sockets/silence-watch.js';
 export type { SilenceWatchOptions, Traffic } from './sockets/silence-watch.js';
-export { TlsSource, secure } from './client/tls.js';
+export { TlsSource, secure, secureHttpSocket } from './client/tls.js';
 export type { TlsTarget } from './client/tls.js';
 export { Inbox } from './grpc/inbox.js';
 export { highWaterBytes } from './protocol/high-water.js';

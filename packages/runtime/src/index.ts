@@ -9,6 +9,7 @@ export { createLineLogger } from './line-logger.js';
 export type { LineLoggerOptions, LogLevel } from './line-logger.js';
 export { silentLogger } from './logger.js';
 export type { LogFields, Logger } from './logger.js';
+export { rateLimitedLogger } from './rate-limited-logger.js';
 export type { Random } from './random.js';
 export { EndableIterator } from './endable-iterator.js';
 export { jsonReady } from './json-ready.js';

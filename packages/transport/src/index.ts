@@ -36,7 +36,7 @@ export type {
   UpgradeHandler,
   UpgradingConnection,
 } from '@tikv-client/http2';
-export { settleChannelOptions } from '@tikv-client/http2/building-blocks';
+export { secureHttpSocket, settleChannelOptions } from '@tikv-client/http2/building-blocks';
 export type { SettledChannelOptions } from '@tikv-client/http2/building-blocks';
 export { resolveAddressMap } from './client/address-map.js';
 export type { AddressMap, AddressMapper } from './client/address-map.js';

@@ -63,7 +63,7 @@ export interface Channel {
 
 /** `ca`, `cert` and `key` are read for each new connection: an object with getters hands out renewed certificates. */
 export interface ChannelTls extends TlsLimits {
-  /** PEM. Absent: the system's roots. */
+  /** PEM of the trust anchors: roots, intermediates or the server's own certificate. @default Node's roots */
   readonly ca?: string | Uint8Array | undefined;
   readonly cert?: string | Uint8Array | undefined;
   readonly key?: string | Uint8Array | undefined;

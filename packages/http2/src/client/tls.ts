@@ -1,13 +1,13 @@
-import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { Socket } from 'node:net';
-import { checkServerIdentity, connect, createSecureContext } from 'node:tls';
-import type { ConnectionOptions, SecureContext, TLSSocket } from 'node:tls';
+import { checkServerIdentity, connect } from 'node:tls';
+import type { TLSSocket } from 'node:tls';
 import { RenewedTls } from '../protocol/renewed-tls.js';
+import { TlsContext } from '../tls/tls-context.js';
 import type { ChannelTls } from './channel.js';
 
 export interface TlsTarget extends Pick<ChannelTls, 'serverName' | 'checkServer' | 'rejectUnauthorized'> {
-  readonly context: SecureContext;
+  readonly context: TlsContext;
   readonly host: string;
 }
 
@@ -15,13 +15,13 @@ export interface TlsTarget extends Pick<ChannelTls, 'serverName' | 'checkServer'
 export class TlsSource {
   readonly #tls: ChannelTls;
   readonly #host: string;
-  readonly #context: RenewedTls<SecureContext>;
+  readonly #context: RenewedTls<TlsContext>;
 
   /** Throws a `ConfigError` for what OpenSSL cannot read; `onRefused` hears of that later on. */
   constructor(tls: ChannelTls, host: string, onRefused: (error: unknown) => void) {
     this.#tls = tls;
     this.#host = host;
-    this.#context = new RenewedTls(tls, 'ca', createSecureContext, onRefused);
+    this.#context = new RenewedTls(tls, 'ca', (options) => new TlsContext(options), onRefused);
   }
 
   /** For the next connection. */
@@ -32,43 +32,55 @@ export class TlsSource {
 }
 
 /**
- * TLS on a connected socket, for HTTP/2. Rejects with OpenSSL's or Node's own words. An address is verified as such and never sent as
- * server name, which RFC 6066 forbids.
+ * Runs the client side of a TLS handshake on a connected socket. Rejects with OpenSSL's or Node's error. An IP address
+ * is verified as such, and is never sent as the server name, which RFC 6066 forbids.
  */
-export function secure(socket: Socket, target: TlsTarget): Promise<TLSSocket> {
-  const { context, host, serverName, checkServer, rejectUnauthorized = true } = target;
+export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http/1.1' = 'h2'): Promise<TLSSocket> {
+  const { context, host, serverName, rejectUnauthorized = true } = target;
   const name = serverName ?? host;
-  const options: ConnectionOptions = {
-    socket,
-    secureContext: context,
-    ALPNProtocols: ['h2'],
-    host: name,
-    rejectUnauthorized,
-    checkServerIdentity: (dialled, certificate) => {
-      const error = checkServerIdentity(dialled, certificate);
-      if (error !== undefined || checkServer === undefined) return error;
-      return checkServer(new X509Certificate(certificate.raw));
-    },
-    ...(isIP(name) === 0 ? { servername: name } : {}),
-  };
   return new Promise((resolve, reject) => {
-    const secured = connect(options);
+    const secured = connect({
+      socket,
+      secureContext: context.secureContext,
+      ALPNProtocols: [protocol],
+      host: name,
+      // `verifyServer` takes the place of both of Node's checks, before any application data is sent.
+      rejectUnauthorized: false,
+      checkServerIdentity: () => undefined,
+      ...(isIP(name) === 0 ? { servername: name } : {}),
+    });
     const fail = (error: Error) => {
-      // With its reason, which may come after the handshake: whoever has the socket then reads it there.
+      // An error can come after the handshake. The socket's owner then reads it from the socket.
       secured.destroy(error);
       reject(error);
     };
     const onClose = () => fail(new Error('the connection was closed during the TLS handshake'));
     secured.once('secureConnect', () => {
-      if (secured.alpnProtocol !== 'h2') {
-        fail(new Error('the server does not speak HTTP/2 over TLS (no ALPN agreement)'));
-        return;
+      const error = rejectUnauthorized ? verifyServer(secured, name, target) : undefined;
+      if (error !== undefined) return fail(error);
+      if (protocol === 'h2' && secured.alpnProtocol !== 'h2') {
+        return fail(new Error('the server does not speak HTTP/2 over TLS (no ALPN agreement)'));
       }
       secured.removeListener('close', onClose);
       resolve(secured);
     });
     secured.once('close', onClose);
-    // Stays attached: later errors come with 'close', and nobody else listens.
+    // This stays attached, because the socket's owner listens only for 'close'.
     secured.on('error', fail);
   });
+}
+
+function verifyServer(socket: TLSSocket, name: string, { context, checkServer }: TlsTarget): Error | undefined {
+  const { presented, error } = context.verifyPeer(socket, 'server');
+  if (error !== undefined) return error;
+  const certificate = presented[0]!;
+  return checkServerIdentity(name, certificate.toLegacyObject()) ?? checkServer?.(certificate);
+}
+
+/**
+ * Secures a connected socket for HTTP/1.1, and verifies the server exactly as a channel with the same `tls` does.
+ * Rejects with a `ConfigError` if the certificates cannot be read, and otherwise with the handshake's error.
+ */
+export async function secureHttpSocket(socket: Socket, host: string, tls: ChannelTls): Promise<TLSSocket> {
+  return secure(socket, new TlsSource(tls, host, () => undefined).target(), 'http/1.1');
 }

@@ -13,6 +13,9 @@ export interface TlsLimits {
   readonly ciphers?: string | undefined;
 }
 
+/** What a secure context is built from. */
+type ContextOptions = SecureContextOptions & Pems;
+
 interface Pems {
   readonly ca: string | undefined;
   readonly cert: string | undefined;
@@ -25,7 +28,7 @@ interface Pems {
  */
 export class RenewedTls<Made> {
   readonly #read: () => Pems;
-  readonly #make: (options: SecureContextOptions) => Made;
+  readonly #make: (options: Pems) => Made;
   readonly #onRefused: (error: unknown) => void;
   #pems: Pems;
   #made: Made;
@@ -38,7 +41,7 @@ export class RenewedTls<Made> {
   constructor(
     tls: TlsLimits & Readonly<Partial<Record<'ca' | 'clientCa' | 'cert' | 'key', string | Uint8Array | undefined>>>,
     caField: 'ca' | 'clientCa',
-    make: (options: SecureContextOptions) => Made,
+    make: (options: ContextOptions) => Made,
     onRefused: (error: unknown) => void,
   ) {
     const { minVersion, maxVersion, ciphers } = tls;

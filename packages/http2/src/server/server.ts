@@ -113,7 +113,7 @@ export interface RejectedConnection {
 export interface ServerTls extends TlsLimits {
   readonly cert: string | Uint8Array;
   readonly key: string | Uint8Array;
-  /** PEM of the authorities that may sign client certificates; set: a client certificate is demanded. */
+  /** PEM of the trust anchors for client certificates: roots or intermediates. If set, clients need a certificate. */
   readonly clientCa?: string | Uint8Array | undefined;
   /**
    * Has a say about clients with a good certificate. Gets it with those that it was signed by, and the client's address; a connection

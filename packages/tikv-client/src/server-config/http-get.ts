@@ -1,9 +1,8 @@
-import { request as plainRequest } from 'node:http';
-import { request as tlsRequest } from 'node:https';
-import type { RequestOptions } from 'node:https';
-import { isIP } from 'node:net';
-import { checkServerIdentity } from 'node:tls';
-import { parseAddress, resolveAddressMap } from '@tikv-client/transport';
+import { once } from 'node:events';
+import { request as httpRequest } from 'node:http';
+import type { RequestOptions } from 'node:http';
+import { connect } from 'node:net';
+import { parseAddress, resolveAddressMap, secureHttpSocket } from '@tikv-client/transport';
 import type { AddressMap, ChannelTls } from '@tikv-client/transport';
 
 /**
@@ -16,11 +15,12 @@ const longestBody = 4 * 1024 * 1024;
 
 /** One connection per request, so that nothing stays open. */
 export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
-  return async (url, signal, authority) =>
-    new Promise((resolve, reject) => {
-      const send = url.startsWith('https:') ? tlsRequest : plainRequest;
-      const headers = authority === undefined ? {} : { host: authority };
-      const request = send(url, { agent: false, signal, headers, ...tlsOptions(tls, authority) }, (response) => {
+  return async (url, signal, authority) => {
+    const target = new URL(url);
+    const headers = { host: authority ?? target.host };
+    const connection = target.protocol === 'https:' ? await overTls(target, authority, tls, signal) : { agent: false };
+    return new Promise((resolve, reject) => {
+      const request = httpRequest(target, { ...connection, signal, headers }, (response) => {
         const chunks: Uint8Array[] = [];
         let size = 0;
         response.on('data', (chunk: Uint8Array) => {
@@ -37,6 +37,7 @@ export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
       request.on('error', reject);
       request.end();
     });
+  };
 }
 
 /** Applies an address map to the URLs that `get` fetches. */
@@ -57,18 +58,22 @@ export function mappedHttpGet(get: HttpGet | undefined, map: AddressMap | undefi
   };
 }
 
-function tlsOptions(tls: ChannelTls | undefined, authority: string | undefined): RequestOptions {
-  const secrets = { ca: text(tls?.ca), cert: text(tls?.cert), key: text(tls?.key) };
-  const name = tls?.serverName ?? parseAddress(authority ?? '')?.host;
-  if (name === undefined) return secrets;
-  return {
-    ...secrets,
-    // RFC 6066 forbids an IP address as the server name.
-    servername: isIP(name) === 0 ? name : '',
-    checkServerIdentity: (_dialed, certificate) => checkServerIdentity(name, certificate),
-  };
-}
-
-function text(pem: string | Uint8Array | undefined): string | undefined {
-  return typeof pem === 'string' || pem === undefined ? pem : Buffer.from(pem).toString('utf8');
+/** Connects as gRPC channels do, so that both trust the same servers. Returns the options that use the connection. */
+async function overTls(
+  { hostname, port }: URL,
+  authority: string | undefined,
+  tls: ChannelTls | undefined,
+  signal: AbortSignal,
+): Promise<RequestOptions> {
+  const host = hostname.replaceAll(/[[\]]/g, '');
+  const socket = connect({ host, port: Number(port || 443), signal });
+  try {
+    await once(socket, 'connect');
+    const secured = await secureHttpSocket(socket, parseAddress(authority ?? '')?.host ?? host, tls ?? {});
+    // The socket is encrypted already, so the request on it is plain HTTP.
+    return { protocol: 'http:', createConnection: () => secured };
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
 }

@@ -4,8 +4,8 @@ import { DeadlineWheel } from '@tikv-client/runtime';
 import type { Timer } from '@tikv-client/runtime';
 import { SilenceWatch } from '../../sockets/silence-watch.js';
 import { SocketLink } from '../../sockets/socket-link.js';
-import { formatAddress } from '../../protocol/address.js';
 import { clientNameOf } from '../client-name.js';
+import { peerOf } from '../peer-of.js';
 import type { FrontDeps, Http2Front } from '../port/http2-front.js';
 import { createPortListener } from '../port/port-server.js';
 import type { PortListenerDeps } from '../port/port-server.js';
@@ -98,9 +98,15 @@ class ServedSocket {
     open: (peer: string, events: Events) => ServerSession,
     onPingOwed: () => void,
   ) {
-    const peer = formatAddress(socket.remoteAddress ?? 'unknown', socket.remotePort ?? 0);
+    const peer = peerOf(socket);
     this.#link = new SocketLink(socket, clock, undefined, arrivals);
-    this.#handshake = clock.setTimer(options.handshakeTimeoutMs, () => socket.destroy());
+    this.#handshake = clock.setTimer(options.handshakeTimeoutMs, () => {
+      logger.warn('rejected a connection', {
+        peer,
+        reason: `no HTTP/2 settings within ${options.handshakeTimeoutMs} ms`,
+      });
+      socket.destroy();
+    });
     this.#session = open(peer, {
       onOutput: () => this.#link.wake(),
       onPingOwed,

@@ -5,6 +5,7 @@ import type { IncomingMessage, Server as HttpServer, ServerResponse } from 'node
 import type { Socket } from 'node:net';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { clientNameOf } from '../client-name.js';
+import { peerOf } from '../peer-of.js';
 import type { Handlers, HttpHandler, HttpRequestHead, HttpResponse } from '../server.js';
 import { serveUpgrades } from './upgrades.js';
 
@@ -32,7 +33,12 @@ export function createHttpFront(
   server.on('connection', (socket: Socket) => {
     // Finds clients that are gone while they wait for an answer.
     socket.setKeepAlive(true, keepAliveMs);
-    const timer = deps.clock.setTimer(options.handshakeTimeoutMs, () => socket.destroy());
+    const timer = deps.clock.setTimer(options.handshakeTimeoutMs, () => {
+      const reason = `no HTTP request within ${options.handshakeTimeoutMs} ms`;
+      // Browsers and connection pools open connections that they never use.
+      deps.logger[socket.bytesRead === 0 ? 'debug' : 'warn']('rejected a connection', { peer: peerOf(socket), reason });
+      socket.destroy();
+    });
     const settled = (): void => {
       timer.cancel();
       socket.removeListener('close', settled).removeListener(headSeen, settled);
@@ -46,6 +52,9 @@ export function createHttpFront(
     serveUpgrades(server, upgrade, headOf, deps.logger);
   }
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
+    if (error.code?.startsWith('HPE_') === true) {
+      deps.logger.warn('rejected a malformed HTTP request', { peer: peerOf(socket as Socket), error });
+    }
     const status = error.code === 'HPE_HEADER_OVERFLOW' ? '431 Request Header Fields Too Large' : '400 Bad Request';
     if (socket.writable) socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`);
     else socket.destroy();

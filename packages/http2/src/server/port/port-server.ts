@@ -2,7 +2,7 @@ import { createServer as createNetServer, isIP } from 'node:net';
 import type { Server as NetServer, Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { checkDeps, ConfigError, describeValue } from '@tikv-client/errors';
-import { silentLogger, systemClock } from '@tikv-client/runtime';
+import { rateLimitedLogger, silentLogger, systemClock } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { formatAddress, parseAddress } from '../../protocol/address.js';
 import type { CloseOptions, Handlers, Listener, Server, ServerOptions } from '../server.js';
@@ -10,9 +10,10 @@ import { EarlyConnections } from './early-connections.js';
 import { Arrivals } from '../../sockets/arrivals.js';
 import { addressOfHost } from './host-address.js';
 import { createHttpFront } from './http-front.js';
-import { createTlsPort } from './tls-port.js';
+import { TlsPort } from './tls-port.js';
 import { KeptPort } from './kept-port.js';
 import { detectProtocol } from './protocol-switch.js';
+import { peerOf } from '../peer-of.js';
 import { removeStaleSocket } from './stale-socket.js';
 import type { CreateHttp2Front, Http2Front } from './http2-front.js';
 import { settleServerOptions } from '../settled-server-options.js';
@@ -33,7 +34,8 @@ export interface PortListenerDeps {
 export function createPortListener(createFront: CreateHttp2Front, deps: PortListenerDeps = {}): Listener {
   checkDeps(deps, { clock: true, logger: true });
   const clock = deps.clock ?? systemClock;
-  const logger = deps.logger ?? silentLogger;
+  // Clients cause nearly every line that a server logs, and they retry.
+  const logger = rateLimitedLogger(deps.logger ?? silentLogger, clock);
   return {
     listen: async (handlers: Handlers, options: ServerOptions): Promise<Server> => {
       checkHandlers(handlers);
@@ -69,8 +71,7 @@ class PortServer implements Server {
   readonly #sockets = new Set<Socket>();
   /** What listens. */
   readonly #net: NetServer;
-  /** The same, unless the port speaks plain text too: then it is given those connections that begin with TLS. */
-  readonly #tls: NetServer | undefined;
+  readonly #tls: TlsPort | undefined;
   readonly #h2: Http2Front;
   readonly #http: ReturnType<typeof createHttpFront>;
   readonly #logger: Logger;
@@ -99,8 +100,12 @@ class PortServer implements Server {
     this.#h2 = createFront(handlers, options, { clock, logger, arrivals });
     const limits = { maxBodyBytes: options.maxHttpBodyBytes, handshakeTimeoutMs: options.handshakeTimeoutMs };
     this.#http = createHttpFront(handlers, limits, { clock, logger });
-    this.#tls = options.tls === undefined ? undefined : this.#secure(options.tls);
-    this.#net = this.#tls === undefined || options.tls?.alsoPlain === true ? this.#plain() : this.#tls;
+    const { tls, handshakeTimeoutMs } = options;
+    this.#tls = tls === undefined ? undefined : new TlsPort(tls, { clock, logger, handshakeTimeoutMs });
+    this.#net = createNetServer({ noDelay: true }, (socket) => {
+      if (this.#tls === undefined || tls?.alsoPlain === true) this.#detect(socket);
+      else this.#tls.accept(socket, (secured) => this.#secured(secured));
+    });
     this.#net.maxConnections = options.maxConnections;
     this.#net.on('drop', () => this.#noteFull());
     this.#net.on('connection', (socket: Socket) => {
@@ -178,15 +183,6 @@ class PortServer implements Server {
     });
   }
 
-  #plain(): NetServer {
-    return createNetServer({ noDelay: true }, (socket) => this.#detect(socket));
-  }
-
-  #secure(tls: NonNullable<SettledServerOptions['tls']>): NetServer {
-    const deps = { clock: this.#clock, logger: this.#logger, handshakeTimeoutMs: this.#options.handshakeTimeoutMs };
-    return createTlsPort(tls, deps, (socket) => this.#secured(socket));
-  }
-
   #secured(socket: TLSSocket): void {
     if (socket.alpnProtocol === 'h2') this.#serveGrpc(socket);
     else if (socket.alpnProtocol === 'http/1.1') this.#serveHttp(socket);
@@ -202,8 +198,12 @@ class PortServer implements Server {
         this.#serveHttp(socket);
         socket.resume();
       } else if (protocol === 'tls' && this.#tls !== undefined && !(socket instanceof TLSSocket)) {
-        this.#tls.emit('connection', socket);
-      } else socket.destroy();
+        this.#tls.accept(socket, (secured) => this.#secured(secured));
+      } else {
+        const reason = protocol === 'tls' ? 'TLS handshake on a plain text port' : 'the protocol is not HTTP';
+        this.#logger.warn('rejected a connection', { peer: peerOf(socket), reason });
+        socket.destroy();
+      }
     });
   }
 

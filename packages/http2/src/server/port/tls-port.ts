@@ -1,11 +1,11 @@
 import { constants } from 'node:crypto';
 import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { createServer } from 'node:tls';
-import type { Server, TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { formatAddress } from '../../protocol/address.js';
 import { RenewedTls } from '../../protocol/renewed-tls.js';
+import { TlsContext } from '../../tls/tls-context.js';
 import type { ServerTls } from '../server.js';
 
 export interface TlsPortDeps {
@@ -14,74 +14,104 @@ export interface TlsPortDeps {
   readonly handshakeTimeoutMs: number;
 }
 
-/** A listening socket that speaks TLS. `onSecured` gets the connections whose clients may come in. */
-export function createTlsPort(
-  tls: ServerTls,
-  { clock, logger, handshakeTimeoutMs }: TlsPortDeps,
-  onSecured: (socket: TLSSocket) => void,
-): Server {
-  const refuse = (socket: TLSSocket, error: unknown): void => {
-    // Whoever looks whether a port is open hangs up before anything is said.
-    const isSilent = error instanceof Error && 'code' in error && error.code === 'ECONNRESET';
-    if (tls.onRejected === undefined || isSilent) {
-      logger[isSilent ? 'debug' : 'warn']('rejected a TLS connection', { peer: socket.remoteAddress, error });
-    } else {
-      // Node sets it, and its types do not know.
-      const { remotePort = 0, servername } = socket as TLSSocket & { readonly servername?: string | false };
-      tls.onRejected({ peer: formatAddress(addressOf(socket), remotePort), hostName: servername || '', error });
-    }
-    socket.destroy();
-  };
-  const asksForCertificate = tls.clientCa !== undefined;
-  const server = createServer(
-    {
-      requestCert: asksForCertificate,
-      rejectUnauthorized: asksForCertificate,
-      ALPNProtocols: ['http/1.1', 'h2'],
-      handshakeTimeout: handshakeTimeoutMs,
-      noDelay: true,
-    },
-    (socket) => {
-      socket.on('error', () => socket.destroy());
-      if (tls.checkClient === undefined) {
-        onSecured(socket);
-        return;
-      }
-      const timer = clock.setTimer(handshakeTimeoutMs, () => socket.destroy());
-      checked(tls.checkClient, socket)
-        .then(
-          () => {
-            if (!socket.destroyed) onSecured(socket);
-          },
-          (error: unknown) => refuse(socket, error),
-        )
-        .finally(() => timer.cancel());
-    },
-  );
-  // Of a client that resumes a session nobody looks whether its certificate has expired, and nobody knows who has signed it.
-  const secureOptions = asksForCertificate ? constants.SSL_OP_NO_TICKET : undefined;
-  const renewed = new RenewedTls(
-    tls,
-    'clientCa',
-    (options) => server.setSecureContext({ ...options, secureOptions }),
-    (error) => logger.warn('certificates cannot be read: the last ones are used', { error }),
-  );
-  server.prependListener('connection', () => renewed.current());
-  server.on('tlsClientError', (error, socket) => refuse(socket, error));
-  return server;
-}
+/** Properties that Node sets and its types omit. */
+type ServerSocket = TLSSocket & { readonly servername?: string | false; secureConnecting?: boolean };
 
-async function checked(check: NonNullable<ServerTls['checkClient']>, socket: TLSSocket): Promise<void> {
-  const chain: X509Certificate[] = [];
-  let certificate = socket.getPeerX509Certificate();
-  while (certificate !== undefined && !chain.some(({ raw }) => raw.equals(certificate!.raw))) {
-    chain.push(certificate);
-    certificate = certificate.issuerCertificate;
+/**
+ * The server side of TLS handshakes. `tls.Server` cannot be used: it drops `allowPartialTrustChain`, and closes a
+ * connection with an untrusted certificate before the certificate can be read.
+ */
+export class TlsPort {
+  readonly #tls: ServerTls;
+  readonly #deps: TlsPortDeps;
+  readonly #requiresCertificate: boolean;
+  readonly #context: RenewedTls<TlsContext>;
+
+  /** Throws a `ConfigError` if the certificates cannot be read. */
+  constructor(tls: ServerTls, deps: TlsPortDeps) {
+    this.#tls = tls;
+    this.#deps = deps;
+    this.#requiresCertificate = tls.clientCa !== undefined;
+    // Resuming a session would skip the verification of a client certificate that has expired since.
+    const secureOptions = this.#requiresCertificate ? constants.SSL_OP_NO_TICKET : undefined;
+    this.#context = new RenewedTls(
+      tls,
+      'clientCa',
+      (options) => new TlsContext({ ...options, secureOptions, honorCipherOrder: true, sessionIdContext: 'grpc' }),
+      (error) => deps.logger.warn('certificates cannot be read: the last ones are used', { error }),
+    );
   }
-  if (chain.length > 0) await check(chain, addressOf(socket));
+
+  /** Runs the handshake. Calls `onSecured` if the client is admitted, and otherwise reports why it is not. */
+  accept(raw: Socket, onSecured: (socket: TLSSocket) => void): void {
+    const { clock, logger, handshakeTimeoutMs } = this.#deps;
+    // A closed socket has no address.
+    const host = hostOf(raw);
+    const peer = formatAddress(host, raw.remotePort ?? 0);
+    const context = this.#context.current();
+    const socket: ServerSocket = new TLSSocket(raw, {
+      isServer: true,
+      secureContext: context.secureContext,
+      requestCert: this.#requiresCertificate,
+      // This only makes OpenSSL reject a client without a certificate. `verifyPeer` checks the certificate.
+      rejectUnauthorized: this.#requiresCertificate,
+      ALPNProtocols: ['http/1.1', 'h2'],
+    });
+    let isPending = true;
+    const settle = (): boolean => {
+      const wasPending = isPending;
+      isPending = false;
+      timer.cancel();
+      return wasPending;
+    };
+    const reject = (error: unknown): void => {
+      if (settle()) {
+        // Port probes connect and close without sending anything.
+        if (raw.bytesRead === 0) logger.debug('rejected a TLS connection', { peer: host, error });
+        else if (this.#tls.onRejected === undefined) logger.warn('rejected a TLS connection', { peer: host, error });
+        else this.#tls.onRejected({ peer, hostName: socket.servername || '', error });
+      }
+      socket.destroy();
+    };
+    const timer = clock.setTimer(handshakeTimeoutMs, () =>
+      reject(new Error(`the TLS handshake did not finish within ${handshakeTimeoutMs} ms`)),
+    );
+    const onClosed = (): void =>
+      reject(new Error("the client closed the connection during the TLS handshake: it may not trust the server's CA"));
+    // Outside a `tls.Server`, Node reports errors after the handshake only as `_tlsError`.
+    socket.on('error', reject).on('_tlsError', reject).once('end', onClosed).once('close', onClosed);
+    socket.once('secure', () => {
+      socket.secureConnecting = false;
+      const admit = (): void => {
+        socket.off('end', onClosed).off('close', onClosed);
+        if (settle() && !socket.destroyed) onSecured(socket);
+      };
+      if (!this.#requiresCertificate) return admit();
+      const { presented, error } = context.verifyPeer(socket, 'client');
+      if (error !== undefined) return reject(untrusted(presented[0], error));
+      socket.authorized = true;
+      const { checkClient } = this.#tls;
+      if (checkClient === undefined) return admit();
+      new Promise<void>((resolve) => resolve(checkClient(presented, host))).then(admit, reject);
+    });
+  }
 }
 
-/** A port for both kinds of addresses has those of IPv4 in a form of IPv6. Who comes through a socket file is on this machine. */
-function addressOf({ remoteAddress = '127.0.0.1' }: Socket): string {
+/** Adds the names that an operator needs to find the certificate. Keeps OpenSSL's `code`. */
+function untrusted(certificate: X509Certificate | undefined, cause: Error): Error {
+  if (certificate === undefined) return cause;
+  const { subject, issuer, validFrom, validTo } = certificate;
+  const names = `subject ${quoted(subject)}, issuer ${quoted(issuer)}, valid from ${validFrom} to ${validTo}`;
+  const error = new Error(`${cause.message} (${names})`, { cause });
+  return 'code' in cause ? Object.assign(error, { code: cause.code }) : error;
+}
+
+/** Node returns undefined for an empty name. */
+function quoted(name: string | undefined = ''): string {
+  return JSON.stringify(name.slice(0, 200).replaceAll('\n', ','));
+}
+
+/** A dual-stack port reports IPv4 addresses in IPv6 form. A client of a Unix socket is on this machine. */
+function hostOf({ remoteAddress = '127.0.0.1' }: Socket): string {
   return remoteAddress.replace(/^::ffff:(?=\d+\.)/i, '');
 }

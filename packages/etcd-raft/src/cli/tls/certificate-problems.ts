@@ -1,0 +1,44 @@
+import { X509Certificate } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { TlsFiles } from './tls-files.js';
+
+const usageIds = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2', any: '2.5.29.37.0' } as const;
+
+type Usage = 'serverAuth' | 'clientAuth';
+type Problem = { readonly file: string; readonly reason: string };
+
+/**
+ * Finds what will make the other side reject this member's own certificates. A handshake does not always carry the
+ * cause back, so the member logs it when it starts.
+ * @param now Milliseconds since 1970.
+ */
+export function certificateProblems(
+  { cert, clientCert }: Pick<TlsFiles, 'cert' | 'clientCert'>,
+  side: 'client' | 'peer',
+  now: number,
+): Problem[] {
+  if (side === 'client') return problemsOf(cert, ['serverAuth'], now);
+  if (clientCert === '') return problemsOf(cert, ['serverAuth', 'clientAuth'], now);
+  return [...problemsOf(cert, ['serverAuth'], now), ...problemsOf(clientCert, ['clientAuth'], now)];
+}
+
+function problemsOf(file: string, usages: readonly Usage[], now: number): Problem[] {
+  let certificate: X509Certificate;
+  try {
+    certificate = new X509Certificate(readFileSync(file));
+  } catch {
+    // Opening the port reports a file that cannot be read.
+    return [];
+  }
+  const { validFrom, validTo } = certificate;
+  // Node calls the extended key usages `keyUsage`. It is undefined if they are not restricted.
+  const allowed = certificate.keyUsage as readonly string[] | undefined;
+  const missing = usages.filter(
+    (usage) => allowed?.some((id) => id === usageIds[usage] || id === usageIds.any) === false,
+  );
+  return [
+    ...(now > Date.parse(validTo) ? [`it expired on ${validTo}`] : []),
+    ...(now < Date.parse(validFrom) ? [`it is not valid before ${validFrom}`] : []),
+    ...missing.map((usage) => `its extended key usage lacks ${usage}`),
+  ].map((reason) => ({ file, reason }));
+}

@@ -1,0 +1,42 @@
+import { X509Certificate } from 'node:crypto';
+
+const certificateBlock = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+/** The certificates in PEM text. Damaged blocks are skipped, as Go skips them. */
+export function readBundle(pem: string): X509Certificate[] {
+  return (pem.match(certificateBlock) ?? []).flatMap((block) => parse(block) ?? []);
+}
+
+/**
+ * Removes each certificate that closes a cycle of issuers, such as the second of two CAs that cross-sign each other.
+ * Node follows issuers through the trust store without detecting cycles, and would block the event loop forever.
+ * The first certificate is always kept.
+ */
+export function withoutCycles(pem: string): string {
+  const kept: X509Certificate[] = [];
+  const leadsTo = (from: string, to: string): boolean => {
+    const names = new Set([from]);
+    for (const name of names) {
+      for (const { subject, issuer } of kept) {
+        if (subject === name && issuer === to) return true;
+        if (subject === name) names.add(issuer);
+      }
+    }
+    return false;
+  };
+  return pem.replaceAll(certificateBlock, (block) => {
+    const certificate = parse(block);
+    if (certificate === undefined || certificate.checkIssued(certificate)) return block;
+    if (leadsTo(certificate.issuer, certificate.subject)) return '';
+    kept.push(certificate);
+    return block;
+  });
+}
+
+function parse(block: string): X509Certificate | undefined {
+  try {
+    return new X509Certificate(block);
+  } catch {
+    return undefined;
+  }
+}

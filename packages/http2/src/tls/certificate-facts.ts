@@ -1,0 +1,80 @@
+import type { X509Certificate } from 'node:crypto';
+import { readElements, readSequence } from './der.js';
+import type { DerElement } from './der.js';
+
+/** The parts of a certificate that path validation needs. Object identifiers and names are DER in hex. */
+export interface CertificateFacts {
+  readonly certificate: X509Certificate;
+  readonly subject: string;
+  readonly issuer: string;
+  readonly hasStrongSignature: boolean;
+  /** How many CAs may follow this one in a chain. */
+  readonly maxPathLength: number;
+  /** Undefined if the certificate does not restrict its usage. */
+  readonly extendedKeyUsages: readonly string[] | undefined;
+}
+
+const basicConstraints = '551d13';
+const extendedKeyUsage = '551d25';
+/** These may be critical. The others are key usage, subject alternative name and certificate policies. */
+const supportedExtensions = new Set([basicConstraints, extendedKeyUsage, '551d0f', '551d11', '551d20']);
+/** Name constraints, policy mappings, policy constraints and inhibit anyPolicy restrict a chain even if not critical. */
+const constraintExtensions = new Set(['551d1e', '551d21', '551d24', '551d36']);
+
+/** RSA and ECDSA with SHA-256, SHA-384 or SHA-512, and Ed25519. */
+const strongSignature = /^(?:2a864886f70d01010[bcd]|2a8648ce3d04030[234]|2b6570)$/;
+const strongCurves = new Set(['prime256v1', 'secp384r1', 'secp521r1']);
+
+const tags = { integer: 0x02, version: 0xa0, extensions: 0xa3 } as const;
+
+/**
+ * Reads a certificate for `findChain`. Returns undefined if it is malformed, has a weak key, or has a restriction that
+ * `findChain` does not enforce. Only OpenSSL can accept such a certificate.
+ */
+export function readFacts(certificate: X509Certificate): CertificateFacts | undefined {
+  try {
+    return hasStrongKey(certificate) ? parse(certificate) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function parse(certificate: X509Certificate): CertificateFacts | undefined {
+  const [body, algorithm] = readSequence(certificate.raw);
+  const fields = readElements(body!.content).filter(({ tag }) => tag !== tags.version);
+  const [, , issuer, , subject] = fields;
+  const extensions = new Map<string, Buffer>();
+  const list = fields.find(({ tag }) => tag === tags.extensions);
+  for (const { content } of list === undefined ? [] : readSequence(list.content)) {
+    const parts = readElements(content);
+    const id = hex(parts[0]!);
+    const isCritical = parts.length === 3 && hex(parts[1]!) !== '00';
+    if (extensions.has(id) || constraintExtensions.has(id)) return undefined;
+    if (isCritical && !supportedExtensions.has(id)) return undefined;
+    extensions.set(id, parts.at(-1)!.content);
+  }
+  const sequenceOf = (id: string): DerElement[] | undefined => {
+    const value = extensions.get(id);
+    return value === undefined ? undefined : readSequence(value);
+  };
+  const pathLength = sequenceOf(basicConstraints)?.find(({ tag }) => tag === tags.integer)?.content;
+  return {
+    certificate,
+    subject: hex(subject!),
+    issuer: hex(issuer!),
+    hasStrongSignature: strongSignature.test(hex(readElements(algorithm!.content)[0]!)),
+    maxPathLength: pathLength?.readIntBE(0, pathLength.length) ?? Infinity,
+    extendedKeyUsages: sequenceOf(extendedKeyUsage)?.map(hex),
+  };
+}
+
+function hasStrongKey({ publicKey }: X509Certificate): boolean {
+  const { modulusLength = 0, namedCurve = '' } = publicKey.asymmetricKeyDetails ?? {};
+  // The upper bound is Go's. It limits the cost of checking a signature.
+  if (publicKey.asymmetricKeyType === 'rsa') return modulusLength >= 2048 && modulusLength <= 8192;
+  return publicKey.asymmetricKeyType === 'ed25519' || strongCurves.has(namedCurve);
+}
+
+function hex({ content }: DerElement): string {
+  return content.toString('hex');
+}

@@ -1,0 +1,68 @@
+import { X509Certificate } from 'node:crypto';
+import { createSecureContext } from 'node:tls';
+import type { DetailedPeerCertificate, SecureContext, SecureContextOptions, TLSSocket } from 'node:tls';
+import { systemClock } from '@tikv-client/runtime';
+import { readBundle, withoutCycles } from './ca-bundle.js';
+import { readFacts } from './certificate-facts.js';
+import type { CertificateFacts } from './certificate-facts.js';
+import { findChain } from './find-chain.js';
+import type { TlsRole } from './find-chain.js';
+
+/** Node's only way to get OpenSSL's verdict as an error. Its types omit it. */
+interface VerifiedSocket {
+  readonly ssl: { verifyError(): Error | null };
+}
+
+export interface PeerVerification {
+  /** The peer's certificate, followed by its issuers as far as they are known. */
+  readonly presented: readonly X509Certificate[];
+  /** OpenSSL's error, if the certificate is not trusted. */
+  readonly error: Error | undefined;
+}
+
+/**
+ * The certificates of one side of a connection. It trusts the same peers as a Go program with the same files: every
+ * certificate in `ca` is a trust anchor, whether it is self-signed or not.
+ */
+export class TlsContext {
+  readonly secureContext: SecureContext;
+  readonly #ca: string | undefined;
+  #anchors: readonly CertificateFacts[] | undefined;
+
+  constructor(options: SecureContextOptions & { readonly ca?: string | undefined }) {
+    const { ca } = options;
+    this.#ca = ca;
+    const trust = ca === undefined ? {} : { ca: withoutCycles(ca), allowPartialTrustChain: true };
+    this.secureContext = createSecureContext({ ...options, ...trust });
+  }
+
+  /** Verifies the peer's chain after the handshake. OpenSSL goes first, and `findChain` tries the chains it skipped. */
+  verifyPeer(socket: TLSSocket, role: TlsRole): PeerVerification {
+    const error = (socket as TLSSocket & VerifiedSocket).ssl.verifyError() ?? undefined;
+    const presented = presentedChain(socket);
+    if (presented.length === 0) return { presented, error: error ?? new Error('the peer sent no certificate') };
+    if (error === undefined) return { presented, error };
+    this.#anchors ??= readAnchors(this.#ca ?? '');
+    // OpenSSL reads the system's time too, so an injected clock would make the two disagree.
+    const chain = findChain(presented, this.#anchors, role, systemClock.now());
+    return { presented, error: chain === undefined ? error : undefined };
+  }
+}
+
+/** `getPeerX509Certificate` would return every certificate that the peer sent, but it leaks their memory. */
+function presentedChain(socket: TLSSocket): X509Certificate[] {
+  const seen = new Set<object>();
+  const chain: X509Certificate[] = [];
+  let link = socket.getPeerCertificate(true) as Partial<DetailedPeerCertificate> | null | undefined;
+  for (; link?.raw !== undefined && !seen.has(link); link = link.issuerCertificate) {
+    seen.add(link);
+    chain.push(new X509Certificate(link.raw));
+  }
+  return chain;
+}
+
+function readAnchors(pem: string): CertificateFacts[] {
+  // Such a block carries OpenSSL's own trust settings, which can distrust a certificate.
+  if (pem.includes('-----BEGIN TRUSTED CERTIFICATE-----')) return [];
+  return readBundle(pem).flatMap((certificate) => readFacts(certificate) ?? []);
+}
