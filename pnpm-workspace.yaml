@@ -72,3 +72,4 @@ catalog:
   yaml: 2.9.1
   vscode-jsonrpc: 10.0.0
   zod: 4.6.7
+  '@microsoft/api-extractor': 7.60.1
