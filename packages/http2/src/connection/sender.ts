@@ -168,9 +168,10 @@ export class Sender {
   /** Forgets what the stream still has to send. */
   drop(stream: Stream): void {
     if (stream.queue === undefined) return;
-    for (const { bytes } of stream.queue) this.#queuedBytes -= bytes.length;
+    for (const { bytes } of stream.queue.slice(stream.queueStart)) this.#queuedBytes -= bytes.length;
     this.#queuedBytes += stream.queueOffset;
     stream.queue = undefined;
+    stream.queueStart = 0;
     stream.queueOffset = 0;
   }
 
@@ -282,18 +283,22 @@ export class Sender {
   }
 
   #sendNext(stream: Stream, queue: QueuedDataList): void {
-    const first = queue[0];
+    const first = queue[stream.queueStart];
     if (first === undefined) throw new ConnectionError(ErrorCode.INTERNAL_ERROR, 'a queue without data');
     const start = stream.queueOffset;
     const end = Math.min(first.bytes.length, start + Math.min(this.#maxFrameBytes, stream.sendWindow, this.#window));
     const isSent = end === first.bytes.length;
-    const isLast = isSent && queue.length === 1;
+    const isLast = isSent && stream.queueStart === queue.length - 1;
     const closes = isLast && stream.end === 'plain';
     this.#spend(stream, end - start);
     this.#queuedBytes -= end - start;
     this.#dataFrame(stream, first.bytes, start, end, closes);
     stream.queueOffset = isSent ? 0 : end;
-    if (isSent) queue.shift();
+    if (isSent) queue[stream.queueStart++] = sent;
+    if (2 * stream.queueStart >= queue.length) {
+      queue.splice(0, stream.queueStart);
+      stream.queueStart = 0;
+    }
     if (isLast) stream.queue = undefined;
     else this.#lineUp(stream);
     if (closes) this.#sentEnd(stream);
@@ -321,5 +326,8 @@ export class Sender {
     this.#output.append(data.subarray(start, end));
   }
 }
+
+/** Takes the place of an entry that is out, so that its bytes can be collected. */
+const sent = { bytes: Buffer.alloc(0), onSent(): void {} };
 
 type QueuedDataList = NonNullable<Stream['queue']>;

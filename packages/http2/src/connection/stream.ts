@@ -35,7 +35,9 @@ export abstract class Stream {
   keptBytes = 0;
   openedAt = 0;
   queue: QueuedData[] | undefined;
-  /** Bytes of `queue`'s first entry that are out. */
+  /** Index of the first entry of `queue` that is not out yet. `shift` would copy a long queue for every message. */
+  queueStart = 0;
+  /** Bytes of that entry that are out. */
   queueOffset = 0;
   /** Set once `finish` was called with data still in the queue. */
   end: StreamEnd | undefined;
