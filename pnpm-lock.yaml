@@ -962,6 +962,15 @@ importers:
         specifier: 'catalog:'
         version: 4.10.2
 
+  tools/api:
+    devDependencies:
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
+      typescript:
+        specifier: 'catalog:'
+        version: 6.0.3
+
   tools/bench:
     dependencies:
       '@grpc/grpc-js':
@@ -1005,6 +1014,8 @@ importers:
         version: 2.18.0
 
   tools/coverage-map: {}
+
+  tools/languages: {}
 
   tools/mutate:
     devDependencies:
