@@ -1,8 +1,6 @@
 #!/usr/bin/env node
 import { notifySystemd } from './notify-systemd.js';
-import { runMigrate } from './run-migrate.js';
 import { runServer } from './run-server.js';
-import { runSnapshot } from './run-snapshot.js';
 import { writeFreely } from './write-freely.js';
 import type { CommandProcess } from './command-process.js';
 
@@ -45,9 +43,10 @@ function end(code: number): void {
   process.kill(process.pid, signalled);
 }
 
-const commands = new Map([
-  ['snapshot', runSnapshot],
-  ['migrate', runMigrate],
+/** Loaded on demand, so that a server does not pay for them. */
+const commands = new Map<string, (given: CommandProcess) => Promise<number>>([
+  ['snapshot', async (given) => (await import('./run-snapshot.js')).runSnapshot(given)],
+  ['migrate', async (given) => (await import('./run-migrate.js')).runMigrate(given)],
 ]);
 const command = commands.get(io.args[0] ?? '') ?? runServer;
 command(io).then(end, (error: unknown) => {

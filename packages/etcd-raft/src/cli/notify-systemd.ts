@@ -1,4 +1,3 @@
-import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
 /**
@@ -11,6 +10,7 @@ export async function notifySystemd(
   isRoot: boolean,
 ): Promise<string | undefined> {
   if (environment['NOTIFY_SOCKET'] === undefined) return undefined;
+  const { execFile } = await import('node:child_process');
   await promisify(execFile)('systemd-notify', ['--ready'], { env: environment });
   return isRoot
     ? 'successfully notified init daemon'

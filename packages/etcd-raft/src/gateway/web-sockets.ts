@@ -1,7 +1,6 @@
 import { on } from 'node:events';
 import type { HttpRequestHead, HttpResponse, UpgradingConnection } from '@tikv-client/transport';
-import { WebSocketServer } from 'ws';
-import type { WebSocket } from 'ws';
+import type { WebSocket, WebSocketServer } from 'ws';
 import type { JsonGateway } from './json-gateway.js';
 
 const newLine = 10;
@@ -16,16 +15,13 @@ export function webSockets(
   gateway: JsonGateway,
   maxMessageBytes: number,
 ): (head: HttpRequestHead) => (connection: UpgradingConnection) => Promise<void> {
-  const server = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    maxPayload: maxMessageBytes,
-    handleProtocols: (_protocols, { headers }) =>
-      headers['sec-websocket-protocol']?.startsWith('Bearer') === true ? 'Bearer' : false,
-  });
+  let loading: Promise<WebSocketServer> | undefined;
   return (head) =>
-    ({ request, socket, head: first }) =>
-      new Promise((resolve, reject) => {
+    async ({ request, socket, head: first }) => {
+      // Node has removed its listener, and `ws` has not added one yet.
+      socket.on('error', () => socket.destroy());
+      const server = await (loading ??= createServer(maxMessageBytes));
+      await new Promise<void>((resolve, reject) => {
         // What has come already is told at once: nothing may be waited for before somebody listens.
         server.handleUpgrade(
           request,
@@ -34,6 +30,19 @@ export function webSockets(
           (client) => void answer(client, head, gateway).then(resolve, reject),
         );
       });
+    };
+}
+
+/** Loads `ws` on first use. It imports Node's TLS and HTTPS modules, and few clients use WebSockets. */
+async function createServer(maxMessageBytes: number): Promise<WebSocketServer> {
+  const ws = await import('ws');
+  return new ws.WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    maxPayload: maxMessageBytes,
+    handleProtocols: (_protocols, { headers }) =>
+      headers['sec-websocket-protocol']?.startsWith('Bearer') === true ? 'Bearer' : false,
+  });
 }
 
 async function answer(client: WebSocket, head: HttpRequestHead, gateway: JsonGateway): Promise<void> {

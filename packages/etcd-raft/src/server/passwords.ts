@@ -1,5 +1,3 @@
-import bcrypt from 'bcrypt';
-
 /** Turns passwords into what is stored of them. */
 export interface Passwords {
   /** @throws Error for a password that is too long */
@@ -17,8 +15,13 @@ export function bcryptPasswords(cost: number): Passwords {
       if (Buffer.byteLength(password) > longestPassword) {
         throw new Error(`bcrypt: password length exceeds ${longestPassword} bytes`);
       }
-      return bcrypt.hash(password, cost);
+      return (await loadBcrypt()).hash(password, cost);
     },
-    matches: (password, hash) => bcrypt.compare(password, hash),
+    matches: async (password, hash) => (await loadBcrypt()).compare(password, hash),
   };
+}
+
+/** Loads the native library on first use: most clusters have no passwords. */
+async function loadBcrypt() {
+  return (await import('bcrypt')).default;
 }

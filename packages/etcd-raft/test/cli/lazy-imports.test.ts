@@ -1,0 +1,22 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+/** Returns the URLs of the source files and the names of the packages that loading `entry` loads. */
+function staticImports(entry: URL): ReadonlySet<string> {
+  const found = new Set([entry.href]);
+  for (const file of found) {
+    if (!file.startsWith('file:')) continue;
+    for (const [, name = ''] of readFileSync(new URL(file), 'utf8').matchAll(/^import (?!type )[^;]*?'([^']+)';/gm)) {
+      found.add(name.startsWith('.') ? new URL(name.replace(/\.js$/, '.ts'), file).href : name);
+    }
+  }
+  return found;
+}
+
+test('a server without TLS, passwords or WebSockets does not load their libraries, nor the other commands', () => {
+  const loaded = [...staticImports(new URL('../../src/cli/main.ts', import.meta.url))];
+  expect(loaded.filter((name) => name.endsWith('/etcd-store.ts'))).toHaveLength(1);
+  const optional =
+    /^(bcrypt|jose|ws|yaml|selfsigned|@peculiar\/x509|node:child_process)$|\/run-(migrate|snapshot)\.ts$/;
+  expect(loaded.filter((name) => optional.test(name))).toEqual([]);
+});
