@@ -48,7 +48,7 @@ export interface EngineSnapshot extends EngineReader {
 }
 
 /**
- * An ordered key-value store with named column families. Keys compare as unsigned bytes. The engine copies no values: a
+ * An ordered key-value store with named column families. Keys compare as unsigned bytes. The engine need not copy values: a
  * caller hands over arrays that nobody changes any more. An unknown family is an error, as is any use after `close`.
  */
 export interface OrderedEngine extends EngineReader {

@@ -12,7 +12,7 @@ import { engineFamilies } from '../src/store/store-space.js';
 export const nobody: Caller = { user: '', authRevision: 0 };
 
 export function newEngine(): ReturnType<typeof createMemoryEngine> {
-  return createMemoryEngine({ families: engineFamilies });
+  return createMemoryEngine({ families: engineFamilies, packValues: true });
 }
 
 /** Feeds a store with entries, as a log would. */

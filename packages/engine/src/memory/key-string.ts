@@ -1,13 +1,19 @@
 /** Sorts after every latin1 string: stands for "no upper bound". */
 export const aboveAllKeys = '\u0100';
 
+/** Up to this length, a loop is faster than a call into Node's native encoder. */
+const maxLoopedKey = 32;
+
 /** Keys live as latin1 strings: their order is byte order, and comparing them is several times faster than comparing buffers. */
 export function keyToString(key: Uint8Array): string {
   return asBuffer(key).latin1Slice(0, key.length);
 }
 
 export function keyFromString(key: string): Uint8Array {
-  return Buffer.from(key, 'latin1');
+  if (key.length > maxLoopedKey) return Buffer.from(key, 'latin1');
+  const bytes = Buffer.allocUnsafe(key.length);
+  for (let at = 0; at < key.length; at += 1) bytes[at] = key.charCodeAt(at);
+  return bytes;
 }
 
 /** Lower bound of a range. */

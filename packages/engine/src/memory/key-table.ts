@@ -1,7 +1,11 @@
+import { PackedValues } from './packed-values.js';
+import type { Slot } from './packed-values.js';
+
 /** Sorted keys and their values. Only the table whose `#token` is the owner may change them; clones share chunks without owner. */
 interface Chunk {
   readonly keys: string[];
-  readonly values: Uint8Array[];
+  readonly values: Slot[];
+  packed: PackedValues;
   readonly owner: object;
 }
 
@@ -26,8 +30,13 @@ export class KeyTable {
   /** Undefined: deleted. */
   readonly #recent = new Map<string, Uint8Array | undefined>();
   #token = {};
+  /** Whether short values are copied into one buffer per chunk. */
+  readonly #packsValues: boolean;
+  /** Calls of `set` since the last merge. */
+  #recentSets = 0;
 
-  constructor(from?: KeyTable) {
+  constructor(from?: KeyTable, packsValues = false) {
+    this.#packsValues = packsValues;
     if (from === undefined) return;
     from.#settle();
     from.#token = {};
@@ -54,11 +63,13 @@ export class KeyTable {
     const chunk = this.#chunks[floorIndex(this.#firsts, key)];
     if (chunk === undefined) return undefined;
     const at = lowerBound(chunk.keys, key, 0);
-    return chunk.keys[at] === key ? chunk.values[at] : undefined;
+    return chunk.keys[at] === key ? chunk.packed.read(chunk.values[at]!) : undefined;
   }
 
   set(key: string, value: Uint8Array): void {
     this.#note(key, value);
+    // Values that are not packed yet should die young.
+    if (this.#packsValues && ++this.#recentSets >= minRecent) this.#settle();
   }
 
   delete(key: string): void {
@@ -73,12 +84,13 @@ export class KeyTable {
     const to = lowerBound(this.#firsts, end, from);
     const kept: Chunk[] = [];
     for (let i = from; i < to; i += 1) {
-      const { keys, values } = this.#chunks[i]!;
+      const chunk = this.#chunks[i]!;
+      const { keys } = chunk;
       const low = lowerBound(keys, start, 0);
       const high = lowerBound(keys, end, low);
       this.#size -= high - low;
-      if (low > 0) kept.push(this.#own(keys.slice(0, low), values.slice(0, low)));
-      if (high < keys.length) kept.push(this.#own(keys.slice(high), values.slice(high)));
+      if (low > 0) kept.push(this.#part(chunk, 0, low));
+      if (high < keys.length) kept.push(this.#part(chunk, high, keys.length));
     }
     this.#replace(from, to, kept);
   }
@@ -88,9 +100,9 @@ export class KeyTable {
     this.#settle();
     const chunks = this.#chunks;
     for (let i = Math.max(0, floorIndex(this.#firsts, start)); i < chunks.length; i += 1) {
-      const { keys, values } = chunks[i]!;
+      const { keys, values, packed } = chunks[i]!;
       for (let at = lowerBound(keys, start, 0); at < keys.length; at += 1) {
-        if (keys[at]! >= end || visit(keys[at]!, values[at]!) === false) return;
+        if (keys[at]! >= end || visit(keys[at]!, packed.read(values[at]!)) === false) return;
       }
     }
   }
@@ -100,9 +112,9 @@ export class KeyTable {
     this.#settle();
     const chunks = this.#chunks;
     for (let i = lowerBound(this.#firsts, end, 0) - 1; i >= 0; i -= 1) {
-      const { keys, values } = chunks[i]!;
+      const { keys, values, packed } = chunks[i]!;
       for (let at = lowerBound(keys, end, 0) - 1; at >= 0; at -= 1) {
-        if (keys[at]! < start || visit(keys[at]!, values[at]!) === false) return;
+        if (keys[at]! < start || visit(keys[at]!, packed.read(values[at]!)) === false) return;
       }
     }
   }
@@ -128,7 +140,8 @@ export class KeyTable {
   #settle(): void {
     if (this.#recent.size === 0) return;
     const run = [...this.#recent.keys()].sort();
-    if (this.#chunks.length === 0) this.#replace(0, 0, [this.#own([], [])]);
+    if (this.#chunks.length === 0)
+      this.#replace(0, 0, [{ keys: [], values: [], packed: PackedValues.empty, owner: this.#token }]);
     for (let to = run.length; to > 0;) {
       const index = Math.max(0, floorIndex(this.#firsts, run[to - 1]!));
       const from = index === 0 ? 0 : lowerBound(run, this.#firsts[index]!, 0);
@@ -136,10 +149,11 @@ export class KeyTable {
       this.#merge(chunk, run, from, to);
       const { length } = chunk.keys;
       if (length === 0 || length > maxChunk) this.#replace(index, index + 1, this.#cut(chunk));
-      else this.#firsts[index] = chunk.keys[0]!;
+      else this.#firsts[index] = this.#repacked(chunk).keys[0]!;
       to = from;
     }
     this.#recent.clear();
+    this.#recentSets = 0;
   }
 
   /** Brings `run[from..to)` into one chunk, without a new array unless something was deleted. */
@@ -184,23 +198,30 @@ export class KeyTable {
   }
 
   /** A chunk too long in parts, an empty one in none. */
-  #cut({ keys, values }: Chunk): Chunk[] {
+  #cut(chunk: Chunk): Chunk[] {
+    const { keys } = chunk;
     const parts = Math.ceil(keys.length / goodChunk);
     return Array.from({ length: parts }, (_, part) => {
       const from = Math.floor((keys.length * part) / parts);
       const to = Math.floor((keys.length * (part + 1)) / parts);
-      return this.#own(keys.slice(from, to), values.slice(from, to));
+      return this.#part(chunk, from, to);
     });
   }
 
-  #own(keys: string[], values: Uint8Array[]): Chunk {
-    return { keys, values, owner: this.#token };
+  /** Copies a part of a chunk into one that this table owns. */
+  #part({ keys, values, packed }: Chunk, from: number, to: number): Chunk {
+    return this.#repacked({ keys: keys.slice(from, to), values: values.slice(from, to), packed, owner: this.#token });
+  }
+
+  #repacked(chunk: Chunk): Chunk {
+    if (this.#packsValues) chunk.packed = chunk.packed.repack(chunk.values);
+    return chunk;
   }
 
   #writable(index: number): Chunk {
     let chunk = this.#chunks[index]!;
     if (chunk.owner !== this.#token) {
-      chunk = this.#own(chunk.keys.slice(), chunk.values.slice());
+      chunk = this.#part(chunk, 0, chunk.keys.length);
       this.#chunks[index] = chunk;
     }
     return chunk;

@@ -5,6 +5,9 @@ import { WriteBatch } from '../write-batch.js';
 import { createMemoryEngine } from './memory-engine.js';
 
 engineCompliance('memory', { describe, test }, () => createMemoryEngine({ families: ['default', 'other'] }));
+engineCompliance('memory with packed values', { describe, test }, () =>
+  createMemoryEngine({ families: ['default', 'other'], packValues: true }),
+);
 
 // Keys from a tiny alphabet, so that operations meet.
 const keyOf = fc.uint8Array({ maxLength: 3, max: 3 }).map((key) => key.map((byte) => [0, 0x7f, 0x80, 0xff][byte] ?? 0));

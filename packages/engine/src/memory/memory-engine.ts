@@ -8,18 +8,27 @@ import { TableReader } from './table-reader.js';
 export interface MemoryEngineOptions {
   /** Names of the column families. @default ['default'] */
   readonly families?: readonly string[] | undefined;
+  /**
+   * Copies values of up to 4 KiB into shared buffers, which saves an object per value. Reads then return views of those
+   * buffers. Leave it off if several engines are given the same values.
+   * @default false
+   */
+  readonly packValues?: boolean | undefined;
 }
 
 /** An ordered engine in memory: a sorted table per family, whose snapshots share its data and cost nothing to take. */
 export class MemoryEngine extends TableReader implements SyncOrderedEngine {
   readonly isPersistent: boolean = false;
   readonly #tables: Map<string, KeyTable>;
+  readonly #packValues: boolean | undefined;
 
   constructor(options: MemoryEngineOptions = {}, from?: MemoryEngine) {
     const tables = new Map<string, KeyTable>();
-    for (const family of options.families ?? ['default']) tables.set(family, new KeyTable(from?.table(family)));
+    for (const family of options.families ?? ['default'])
+      tables.set(family, new KeyTable(from?.table(family), options.packValues));
     super(tables, 'engine');
     this.#tables = tables;
+    this.#packValues = options.packValues;
   }
 
   get families(): readonly string[] {
@@ -28,7 +37,7 @@ export class MemoryEngine extends TableReader implements SyncOrderedEngine {
 
   /** An independent engine with the same contents; costs as little as a snapshot. */
   clone(): MemoryEngine {
-    return new MemoryEngine({ families: this.families }, this);
+    return new MemoryEngine({ families: this.families, packValues: this.#packValues }, this);
   }
 
   snapshot(): SyncEngineSnapshot {

@@ -9,6 +9,9 @@ import { engineFamilies } from '../store/store-space.js';
 export const engineNames = ['memory', 'rocksdb'] as const;
 export type EngineName = (typeof engineNames)[number];
 
+/** Half of the engine's default. Records are appended in key order, so smaller tables cause little more compaction. */
+const writeBufferBytes = 16 * 1024 * 1024;
+
 export function isEngineName(name: string): name is EngineName {
   return (engineNames as readonly string[]).includes(name);
 }
@@ -22,11 +25,11 @@ export async function openEngine(name: EngineName, folder: string): Promise<Orde
     if (await isThere(folder)) {
       throw new StorageError('foreign', `the keys of this member are in RocksDB (${folder}): use that engine`);
     }
-    return createMemoryEngine({ families: engineFamilies });
+    return createMemoryEngine({ families: engineFamilies, packValues: true });
   }
   const rocksdb = await loadRocksDb();
   try {
-    return await rocksdb.openRocksDbEngine({ path: folder, families: engineFamilies });
+    return await rocksdb.openRocksDbEngine({ path: folder, families: engineFamilies, writeBufferBytes });
   } catch (cause) {
     const reason = messageOf(cause);
     // All that the binding tells of a lock is RocksDB's sentence.

@@ -13,11 +13,11 @@ export async function* bumpRevision(chunks: AsyncIterable<Uint8Array>, amount: n
   for await (const pairs of readSnapshot(chunks)) {
     const others = pairs.filter((pair) => !isStatus(pair));
     status = decodeStatus(pairs.find(isStatus)?.value) ?? status;
-    if (others.length > 0) yield Buffer.concat(writePairs(others));
+    if (others.length > 0) yield writePairs(others);
   }
   const revision = status.revision + amount;
   const value = encodeStatus({ ...status, revision, compactRevision: revision });
-  yield Buffer.concat(writePairs([{ family: 'meta', key: statusKey, value }]));
+  yield writePairs([{ family: 'meta', key: statusKey, value }]);
 }
 
 function isStatus({ family, key }: StoredPair): boolean {

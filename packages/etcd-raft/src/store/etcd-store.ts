@@ -99,7 +99,7 @@ export class EtcdStore implements StateMachine<StoreResult> {
     const engine =
       given?.isPersistent === true
         ? new WriteBehindEngine(given, { clock })
-        : (given ?? createMemoryEngine({ families: engineFamilies }));
+        : (given ?? createMemoryEngine({ families: engineFamilies, packValues: true }));
     const space = await StoreSpace.open(engine);
     await space.other.clear();
     const state = createState(space);

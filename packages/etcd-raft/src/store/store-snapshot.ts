@@ -3,7 +3,10 @@ import type { SpaceSnapshot, StoreFamily } from './store-space.js';
 
 /** First bytes of a snapshot: what it is, and the version of its form. */
 export const snapshotHead: Buffer = Buffer.from('tikv-client etcd store 1\n');
-const chunkBytes = 256 * 1024;
+/** An engine on disk reads ahead, and discards that at the end of each chunk. */
+const chunkBytes = 1024 * 1024;
+/** Bounds a chunk of tiny pairs, whose objects are much larger than their bytes. */
+const chunkPairs = 2_000;
 const pairHeadBytes = 9;
 
 export interface StoredPair {
@@ -24,7 +27,7 @@ export async function* pairsOf(
       let bytes = 0;
       let next: Uint8Array | undefined;
       await snapshot.iterate({ family, start }, (key, value) => {
-        if (bytes >= chunkBytes) {
+        if (bytes >= chunkBytes || pairs.length >= chunkPairs) {
           next = key;
           return false;
         }
@@ -45,19 +48,23 @@ export async function* writeSnapshot(
   nextTurn: () => Promise<void>,
 ): AsyncGenerator<Uint8Array> {
   yield snapshotHead;
-  for await (const pairs of pairsOf(snapshot, nextTurn)) yield Buffer.concat(writePairs(pairs));
+  for await (const pairs of pairsOf(snapshot, nextTurn)) yield writePairs(pairs);
 }
 
-/** Pairs as they stand in a snapshot. */
-export function writePairs(pairs: readonly StoredPair[]): Uint8Array[] {
-  return pairs.flatMap(({ family, key, value }) => [pairHead(storeFamilies.indexOf(family), key, value), key, value]);
-}
-
-function pairHead(place: number, key: Uint8Array, value: Uint8Array): Uint8Array {
-  const bytes = Buffer.allocUnsafe(pairHeadBytes);
-  bytes[0] = place;
-  bytes.writeUInt32LE(key.length, 1);
-  bytes.writeUInt32LE(value.length, 5);
+/** Encodes pairs in the snapshot format. */
+export function writePairs(pairs: readonly StoredPair[]): Uint8Array {
+  let length = 0;
+  for (const { key, value } of pairs) length += pairHeadBytes + key.length + value.length;
+  const bytes = Buffer.allocUnsafe(length);
+  let at = 0;
+  for (const { family, key, value } of pairs) {
+    bytes[at] = storeFamilies.indexOf(family);
+    bytes.writeUInt32LE(key.length, at + 1);
+    bytes.writeUInt32LE(value.length, at + 5);
+    bytes.set(key, at + pairHeadBytes);
+    bytes.set(value, at + pairHeadBytes + key.length);
+    at += pairHeadBytes + key.length + value.length;
+  }
   return bytes;
 }
 

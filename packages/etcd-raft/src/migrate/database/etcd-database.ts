@@ -62,10 +62,9 @@ export class EtcdDatabase {
     let gathered: Uint8Array[] = [];
     let bytes = 0;
     for await (const pairs of this.#pairs()) {
-      for (const part of writePairs(pairs)) {
-        gathered.push(part);
-        bytes += part.length;
-      }
+      const part = writePairs(pairs);
+      gathered.push(part);
+      bytes += part.length;
       if (bytes < chunkBytes) continue;
       yield Buffer.concat(gathered);
       gathered = [];

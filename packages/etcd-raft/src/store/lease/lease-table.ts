@@ -14,11 +14,32 @@ export interface Lease {
   readonly keys: ReadonlySet<KeyString>;
 }
 
-interface MutableLease extends Lease {
+const noKeys: ReadonlySet<KeyString> = new Set();
+
+class MutableLease implements Lease {
+  readonly id: bigint;
+  readonly ttl: bigint;
   remainingTtl: bigint;
-  readonly keys: Set<KeyString>;
-  /** Keys that a write deletes which is not over yet. */
-  leaving: KeyString[];
+  /** Created with the first key: an empty set is larger than the rest of the lease. */
+  #keys: Set<KeyString> | undefined;
+
+  constructor(id: bigint, ttl: bigint, remainingTtl: bigint) {
+    this.id = id;
+    this.ttl = ttl;
+    this.remainingTtl = remainingTtl;
+  }
+
+  get keys(): ReadonlySet<KeyString> {
+    return this.#keys ?? noKeys;
+  }
+
+  add(key: KeyString): void {
+    (this.#keys ??= new Set()).add(key);
+  }
+
+  delete(key: KeyString): void {
+    this.#keys?.delete(key);
+  }
 }
 
 /** The leases that all members agree on: which there are and which keys hang on them. When they end is the leader's affair. */
@@ -26,8 +47,8 @@ export class LeaseTable {
   readonly #writes: StoreWrites;
   readonly #leases = new Map<bigint, MutableLease>();
   readonly #byKey = new Map<KeyString, bigint>();
-  /** Leases with keys that are leaving. */
-  readonly #left = new Set<MutableLease>();
+  /** For each lease, the keys that the write in progress has deleted. */
+  readonly #leaving = new Map<Lease, KeyString[]>();
   /** The lease of each key that a write has put which is not over yet. */
   readonly #joining = new Map<KeyString, bigint>();
 
@@ -50,14 +71,14 @@ export class LeaseTable {
   /** The keys of a lease as reads see them: what a write does to them counts from its end on. */
   keysOf(id: bigint): readonly KeyString[] {
     const lease = this.#leases.get(id);
-    return lease === undefined ? [] : [...lease.keys, ...lease.leaving];
+    return lease === undefined ? [] : [...lease.keys, ...(this.#leaving.get(lease) ?? [])];
   }
 
   grant(id: bigint, ttl: bigint): Lease {
     if (id === 0n) throw new Refusal('lease-not-found');
     if (ttl > maxTtl) throw new Refusal('lease-ttl-too-large');
     if (this.#leases.has(id)) throw new Refusal('lease-exists');
-    const lease: MutableLease = { id, ttl, remainingTtl: 0n, keys: new Set(), leaving: [] };
+    const lease = new MutableLease(id, ttl, 0n);
     this.#leases.set(id, lease);
     this.#save(lease);
     return lease;
@@ -90,17 +111,15 @@ export class LeaseTable {
     this.#byKey.delete(key);
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
-    lease.keys.delete(key);
-    lease.leaving.push(key);
-    this.#left.add(lease);
+    lease.delete(key);
+    const leaving = this.#leaving.get(lease);
+    if (leaving === undefined) this.#leaving.set(lease, [key]);
+    else leaving.push(key);
   }
 
   /** The write that attached and detached keys is over. */
   settle(): void {
-    if (this.#left.size > 0) {
-      for (const lease of this.#left) lease.leaving = [];
-      this.#left.clear();
-    }
+    if (this.#leaving.size > 0) this.#leaving.clear();
     if (this.#joining.size > 0) {
       for (const [key, id] of this.#joining) this.#move(key, id);
       this.#joining.clear();
@@ -110,12 +129,12 @@ export class LeaseTable {
   #move(key: KeyString, id: bigint): void {
     const before = this.#byKey.get(key);
     if (before === id) return;
-    if (before !== undefined) this.#leases.get(before)?.keys.delete(key);
+    if (before !== undefined) this.#leases.get(before)?.delete(key);
     const lease = id === 0n ? undefined : this.#leases.get(id);
     if (lease === undefined) {
       this.#byKey.delete(key);
     } else {
-      lease.keys.add(key);
+      lease.add(key);
       this.#byKey.set(key, id);
     }
   }
@@ -124,8 +143,7 @@ export class LeaseTable {
   restore(key: Uint8Array, value: Uint8Array): void {
     const id = new DataView(key.buffer, key.byteOffset).getBigInt64(0);
     const view = new DataView(value.buffer, value.byteOffset);
-    const lease = { id, ttl: view.getBigInt64(0), remainingTtl: view.getBigInt64(8), keys: new Set<KeyString>() };
-    this.#leases.set(id, { ...lease, leaving: [] });
+    this.#leases.set(id, new MutableLease(id, view.getBigInt64(0), view.getBigInt64(8)));
   }
 
   #save(lease: Lease): void {

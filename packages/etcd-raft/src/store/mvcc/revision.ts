@@ -23,10 +23,13 @@ export function revisionKey(main: number, sub: number, tombstone: boolean): Uint
 }
 
 export function decodeRevisionKey(key: Uint8Array): Revision & { readonly tombstone: boolean } {
-  const view = new DataView(key.buffer, key.byteOffset, key.byteLength);
-  return {
-    main: view.getUint32(0) * 0x1_0000_0000 + view.getUint32(4),
-    sub: view.getUint32(9) * 0x1_0000_0000 + view.getUint32(13),
-    tombstone: key.length === 18,
-  };
+  return { main: readUint64(key, 0), sub: readUint64(key, 9), tombstone: key.length === 18 };
+}
+
+/** Reads byte by byte: creating a `DataView` for each record costs more than the rest of the decoding. */
+function readUint64(bytes: Uint8Array, start: number): number {
+  if (bytes.length < start + 8) throw new RangeError('a revision key is too short');
+  let value = 0;
+  for (let at = start; at < start + 8; at += 1) value = value * 0x100 + bytes[at]!;
+  return value;
 }
