@@ -1,64 +1,120 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
+import { InvalidArgumentError } from '@tikv-client/errors';
+import { checkNesting, readTextFile, TextFileError } from '@tikv-client/text-file';
 import { parseSchedule, ScheduleSyntaxError } from '../schedule/parse-schedule.js';
-import { readReport } from '../schedule/read-report.js';
+import { compareOutput } from '../schedule/paste/compare-output.js';
+import { describeReading } from '../schedule/paste/describe-reading.js';
+import { withOriginal } from '../schedule/paste/to-schedule.js';
+import { inFile, readScheduleFile } from '../schedule/read-report.js';
+import type { ScheduleFile } from '../schedule/read-report.js';
+import { describeSandbox } from '../schedule/sandbox/describe-sandbox.js';
+import { parsePermissions } from '../schedule/sandbox/permissions.js';
+import type { Permission } from '../schedule/sandbox/permissions.js';
+import { assertAllowed, planSandbox } from '../schedule/sandbox/plan-sandbox.js';
 import { interleavingTest } from '../suites/isolation/interleaving-test.js';
 import { scheduleTests } from '../suites/isolation/schedule-tests.js';
-import type { Test } from '../suite/test.js';
 import { ModuleLoadError } from './load-module.js';
 import type { TestModule } from './load-module.js';
+import { rewriteFile } from './rewrite-file.js';
 
-/** Whether an argument names a file with what sessions did. */
-export function isSchedulePath(argument: string): boolean {
-  return /\.(schedule|txt|md|sql)$/.test(argument);
+const maxBytes = 4 * 2 ** 20;
+const maxParentheses = 200;
+
+export interface ScheduleModule extends TestModule {
+  /** How the file was read and what the sandbox does with it, for a dry run. */
+  readonly describe: (allow: unknown) => { readonly lines: readonly string[]; readonly isAllowed: boolean };
+  /** How the results written into a paste compare with the reporter's. Empty until they are written. */
+  readonly comparison: () => readonly string[];
 }
 
-/** Where the smallest schedule goes that fails in another order: beside the file. */
+export function isScheduleModule(module: TestModule): module is ScheduleModule {
+  return 'comparison' in module;
+}
+
+/** Whether an argument names a schedule or a pasted report. */
+export function isSchedulePath(argument: string): boolean {
+  return /\.(schedule|txt|md|sql)$/i.test(argument);
+}
+
+/** The path, beside the schedule, of its smallest failing interleaving. */
 export function smallestOf(path: string): string {
   return `${path.slice(0, -extname(path).length)}.smallest.txt`;
 }
 
-/** Reads a schedule as a test, which bears the file's name. With `run.writeAnswers` the file gets the server's answers. Throws ModuleLoadError. */
-export function loadSchedule(path: string): TestModule {
-  let text: string;
+/**
+ * Loads a schedule or a pasted report as a test named after the file. With `run.writeAnswers`, the test writes the
+ * server's results into the file.
+ *
+ * @throws ModuleLoadError
+ */
+export function loadSchedule(path: string): ScheduleModule {
+  const source = loading(path, () => readTextFile(path, { maxBytes }));
+  const file = loading(path, () => {
+    checkNesting(source, path, 'sql', maxParentheses);
+    return readScheduleFile(source);
+  });
+  const { text, schedule, paste, lineOf } = file;
+  const { lines, finally: last, always } = schedule;
+  if (lines.length === 0) throw new ModuleLoadError(`${path} has no session that does anything, as in A: SELECT 1`);
+  const expectsNothing = [...lines, ...last, ...always].every(({ variants }) => variants.length === 0);
+  const name = basename(path, extname(path)).replaceAll(/[^\w.-]+/g, '-');
+  const id = /^[a-z]/i.test(name) ? name : `schedule-${name}`;
+  let comparison: readonly string[] = [];
+  const rewrite = (recorded: string, isComplete: boolean): void => {
+    if (paste !== undefined) comparison = compareOutput(paste, parseSchedule(recorded), isComplete);
+    rewriteFile(path, paste === undefined ? recorded : withOriginal(recorded, comparison, source));
+  };
+  return {
+    path,
+    settings: {},
+    describe(allow) {
+      const plan = planSandbox(schedule, { allow: permissionsIn(allow) });
+      const sandbox = describeSandbox(plan).map((line) => `  ${line}`);
+      return {
+        lines: [...describeReading(schedule, paste), ...(sandbox.length === 0 ? [] : ['Sandbox:', ...sandbox])],
+        isAllowed: plan.rejections.length === 0,
+      };
+    },
+    comparison: () => comparison,
+    tests(values) {
+      const allow = permissionsIn(values['run.allow']);
+      // `list` has no such setting, and runs nothing.
+      const isRun = 'run.writeAnswers' in values;
+      if (isRun) loading(path, () => assertAllowed(planSandbox(schedule, { allow })));
+      const origin = { allow, file: path, lineOf };
+      const orders = values['run.interleavings'];
+      if (typeof orders === 'number') {
+        const write = (smallest: string): void => writeFileSync(smallestOf(path), smallest);
+        return [loading(path, () => interleavingTest(id, text, { ...origin, orders, write }), lineOf)];
+      }
+      const isWritten = values['run.writeAnswers'] === true;
+      if (expectsNothing && !isWritten && isRun)
+        throw new ModuleLoadError(
+          `${path}: no line says what is to come (=> …); --write-answers writes what the server answers`,
+        );
+      return scheduleTests(id, text, { ...origin, suite: 'schedules', rewrite: isWritten ? rewrite : undefined });
+    },
+  };
+}
+
+function permissionsIn(allow: unknown): readonly Permission[] {
   try {
-    text = readFileSync(path, 'utf8').replace(/^\ufeff/, '');
+    return parsePermissions(allow);
   } catch (error) {
-    throw new ModuleLoadError(`${path} cannot be read (${(error as NodeJS.ErrnoException).code})`, { cause: error });
-  }
-  try {
-    text = readReport(text);
-    const { lines, finally: last, always } = parseSchedule(text);
-    if (lines.length === 0) throw new ModuleLoadError(`${path} has no session that does anything, as in A: SELECT 1`);
-    const saysNothing = [...lines, ...last, ...always].every(({ variants }) => variants.length === 0);
-    const name = basename(path, extname(path)).replaceAll(/[^\w.-]+/g, '-');
-    const id = /^[a-z]/i.test(name) ? name : `schedule-${name}`;
-    return {
-      path,
-      settings: {},
-      tests(values) {
-        const orders = values['run.interleavings'];
-        if (typeof orders === 'number') return [otherOrders(path, id, text, orders)];
-        const isWritten = values['run.writeAnswers'] === true;
-        if (saysNothing && !isWritten && 'run.writeAnswers' in values)
-          throw new ModuleLoadError(
-            `${path}: no line says what is to come (=> …); --write-answers writes what the server answers`,
-          );
-        const rewrite = isWritten ? (played: string): void => writeFileSync(path, played) : undefined;
-        return scheduleTests(id, text, { suite: 'schedules', rewrite });
-      },
-    };
-  } catch (error) {
-    if (!(error instanceof ScheduleSyntaxError)) throw error;
-    throw new ModuleLoadError(`${path}: ${error.message}`, { cause: error });
+    throw error instanceof InvalidArgumentError ? new ModuleLoadError(`--${error.message}`, { cause: error }) : error;
   }
 }
 
-function otherOrders(path: string, id: string, text: string, orders: number): Test {
+/** Turns a problem with the file into a ModuleLoadError. `lineOf` is for work that counts the lines of the converted text. */
+function loading<Result>(path: string, work: () => Result, lineOf?: ScheduleFile['lineOf']): Result {
   try {
-    return interleavingTest(id, text, { orders, write: (smallest) => writeFileSync(smallestOf(path), smallest) });
+    return work();
   } catch (error) {
+    if (error instanceof TextFileError) throw new ModuleLoadError(error.message, { cause: error });
     if (!(error instanceof ScheduleSyntaxError)) throw error;
-    throw new ModuleLoadError(`${path}: ${error.message}`, { cause: error });
+    throw new ModuleLoadError(`${path}: ${(lineOf === undefined ? error : inFile(error, lineOf)).message}`, {
+      cause: error,
+    });
   }
 }

@@ -1,0 +1,213 @@
+// The ways in which reports name a session or number a step.
+import { hasTerminator, startsSql } from './sql-shape.js';
+
+const noun = '(?:session|sess|client|conn(?:ection)?|terminal|window|thread|tx|txn|trx|transaction|会话|事务)';
+/** `Session 1`, `txn2`, `client B`. A letter needs a separator, or `sessions` would be a name. */
+const longName = String.raw`${noun}(?:[ _#-]*\d+|[ _-]+[a-z])(?![\w'])`;
+/** `T1`, `s2`, `con1`. A table can have such a name too. */
+const shortName = String.raw`(?:t|s|c|con)\d{1,2}(?![\w'])`;
+const ordinals = ['first', 'second', 'third', 'fourth'];
+const ordinalName = String.raw`(?:\d(?:st|nd|rd|th)|${ordinals.join('|')}) (?:session|connection|terminal|client)\b`;
+const anyName = String.raw`(?:${longName}|${shortName}|${ordinalName}|(?:session|client|conn|txn|tx)[a-d]\b)`;
+
+/** Words that introduce a part of a report, or follow "session" and "transaction" in a sentence. */
+const notNames =
+  /^(?:\w+(?:ed|ing|tion)|(?:result|output|note|step|case|example|test|error|log|table|detail|variable|setting|start|end|begin|commit|block|wait)s?\d*|actual|schema|data|sql|query|queries|then|now|next|first|finally|setup|prepare|cleanup|config|version|environment|reproduce|repro|before|after|level|mode|side|status|state|timeout|rollback|is|mysql|mariadb|tidb)$/i;
+
+/** `Session 1` as a name of the schedule syntax. */
+export function sessionName(text: string): string {
+  const [, ordinal, kind] = /^(\w+) (session|connection|terminal|client)$/i.exec(text) ?? [];
+  const place = Number.parseInt(ordinal ?? '', 10) || ordinals.indexOf(ordinal?.toLowerCase() ?? '') + 1;
+  if (place > 0) return `${kind}${place}`;
+  return text.replace('会话', 'session').replace('事务', 'txn').replaceAll(/\W+/g, '');
+}
+
+const wholeName = new RegExp(`^${anyName}$`, 'i');
+const wholeShortName = new RegExp(`^${shortName}$`, 'i');
+
+/** Whether a text is a session's name and could hardly be anything else. */
+export function isSessionName(text: string): boolean {
+  return wholeName.test(text) || /^[A-Z]$/.test(text);
+}
+
+export function isShortName(text: string): boolean {
+  return wholeShortName.test(text);
+}
+
+/** The number in `Step 3`, anywhere in a remark, unless the remark only refers to that step. */
+export function stepIn(text: string): number | undefined {
+  const found = /(?<!\b(?:after|before|until|by|in|at|of|from|as|see|for|like|to) )\bstep[ #:_-]*(\d+)\b/i.exec(text);
+  return found === null ? undefined : Number(found[1]);
+}
+
+/** Splits off `1.`, `(2)`, `[3]`, `Step 4:` or a bullet. */
+export function splitListMarker(text: string): { readonly step: number | undefined; readonly rest: string } {
+  const found =
+    /^(?:(\d+)[.)]\s+|[([](\d+)[)\]]\s+|step[ #]*(\d+)\s*[.:)-]?\s+|\/\* *step *(\d+) *\*\/\s*|[-*+]\s+)/i.exec(text);
+  const digits = found?.slice(1).find((part) => part !== undefined);
+  return { step: digits === undefined ? undefined : Number(digits), rest: text.slice(found?.[0].length ?? 0) };
+}
+
+/** Prompts that name a program or an account: `mysql>`, `MariaDB [db]>`, `root@localhost [test]>`. */
+const clientPrompt =
+  /^(?:(?:mysql|mariadb|tidb|sql|test|obclient)(?:\s*(?:\[[^\]]*\]|\{[^}]*\}|\(+[^)]*\)+)|\s+[\w.-]+@[\w.:()-]+)*|\(?[\w.-]+@[\w.:-]+\)?(?:\s*\[[^\]]*\])?)\s*>\s*/i;
+const labelForms = [
+  new RegExp(String.raw`^/\* *(?<name>${anyName})(?<remark>[ ,:.(][^*]*)?\*/\s*`, 'i'),
+  /^\/\* *(?<name>\w+)(?: *: *\w+)? *\*\/\s*/,
+  new RegExp(String.raw`^(?:mysql|mariadb|tidb)\s*[([](?<name>${longName})[)\]]\s*>\s*`, 'i'),
+  new RegExp(String.raw`^[[(](?<name>${anyName})[\])]:?\s*`, 'i'),
+  new RegExp(String.raw`^(?:\*\*)?(?<name>${anyName})(?: ?\((?<remark>[^)]*)\))?(?:\*\*)? ?[:：>](?:\*\*)?\s*`, 'i'),
+  new RegExp(String.raw`^(?<name>\w+|${noun}[ _-]\w+)(?::|(?: \[[^\]]*\])?>)(?:\s+|$)`, 'i'),
+];
+
+export interface Prefix {
+  readonly label: string | undefined;
+  readonly hasPrompt: boolean;
+  readonly step: number | undefined;
+  readonly rest: string;
+}
+
+/** Splits off what can precede a statement: a list marker, a session's label and a client's prompt. */
+export function splitPrefix(text: string): Prefix {
+  const marker = splitListMarker(text);
+  let { rest, step } = marker;
+  let label: string | undefined;
+  let hasPrompt = false;
+  for (let part = 0; part < 3; part++) {
+    const named = labelForms.map((form) => form.exec(rest)).find((found) => found !== null);
+    const name = named?.groups?.['name'] ?? '';
+    const prompt = clientPrompt.exec(rest);
+    if (prompt !== null && !wholeName.test(name)) {
+      hasPrompt = true;
+      rest = rest.slice(prompt[0].length);
+    } else if (named !== undefined && label === undefined && isLabel(name, named[0], rest.slice(named[0].length))) {
+      label = wholeName.test(name) ? sessionName(name) : name.replaceAll(/\W+/g, '');
+      hasPrompt ||= named[0].trimEnd().endsWith('>');
+      step ??= stepIn(named.groups?.['remark'] ?? '');
+      rest = rest.slice(named[0].length);
+    }
+  }
+  return { label, hasPrompt, step, rest };
+}
+
+/** Any word can be a label, so an unusual one counts only in front of SQL. */
+function isLabel(name: string, written: string, rest: string): boolean {
+  if (isSessionName(name) || /^(?:setup|finally|always|needs)$/.test(name)) return true;
+  if (/>\s*$/.test(written)) return true;
+  if (written.startsWith('/*')) return startsSql(rest) || hasTerminator(rest);
+  return !notNames.test(name) && (startsSql(rest) || clientPrompt.test(rest) || /^\[[a-z ]+\]/.test(rest));
+}
+
+const leadIn =
+  '(?:(?:and|then|now|next|finally|first|meanwhile|afterwards|back|again|in|on|from|at|to|the|a|new|switch|go|open|start|using|use|run|execute|this|following)[ ,]+)*';
+const plainHeading = new RegExp(
+  String.raw`^${leadIn}(${anyName})(?:[ ,]+(?:again|run|runs|execute|executes|continues|continued|do|does|this|the|following))*\s*(?:$|[,:：.(-](.*))`,
+  'i',
+);
+const namedByWord = new RegExp(String.raw`^(${noun})[ _-]+(\w+) ?:?$`, 'i');
+const sessionAsSubject = new RegExp(String.raw`^${leadIn}(${longName}|${ordinalName})`, 'i');
+const sessionAsPlace = new RegExp(String.raw`\b(?:in|on|from|using) (?:the )?(${longName}|${ordinalName})`, 'i');
+const anyMention = new RegExp(String.raw`(?<![\w.])${anyName}`, 'gi');
+const unnamedSession =
+  /\b(?:another|other|new|separate|different|second|both|each|either|one) (?:\w+ )?(?:session|connection|terminal|client|window|shell|one)s?\b|另一个|另外/i;
+/** Verbs that report what happened to a session, which does not say who runs the next statement. */
+const outcome =
+  /\b(?:is|was|gets|got|should|will|would|still|while|after|before|until|when|once|blocks|blocked|unblock\w*|waits|waiting|hangs|resume\w*|return\w*|sees?|fails|holds|has)\b/i;
+
+function undecorated(text: string): string {
+  const bare = text.replaceAll(/\*\*|__|`/g, '').replace(/^[\s#/*=>~-]+/, '');
+  let end = bare.length;
+  while (end > 0 && /[\s#/*=~-]/.test(bare.charAt(end - 1))) end--;
+  return bare.slice(0, end).replace(/^[[(]([^\])]*)[\])]:?$/, '$1');
+}
+
+export interface Heading {
+  readonly session: string;
+  readonly step: number | undefined;
+}
+
+/** The session that a comment or a line of prose names for the statements below it. */
+export function headingIn(text: string, isComment: boolean): Heading | undefined {
+  if (text.length > 300) return undefined;
+  const marker = splitListMarker(undecorated(text));
+  const { rest } = marker;
+  const step = marker.step ?? stepIn(rest);
+  const [, name, remark = ''] = plainHeading.exec(rest) ?? [];
+  if (name !== undefined) {
+    const elsewhere = sessionAsPlace.exec(remark)?.[1];
+    const isRedirected =
+      !/\b(?:block|wait)/i.test(remark) &&
+      (elsewhere !== undefined || (unnamedSession.test(remark) && !remark.endsWith(')')));
+    return isRedirected || /^\s*(?:session|and\b)/i.test(remark) ? undefined : { session: sessionName(name), step };
+  }
+  const [, kind, word] = namedByWord.exec(rest) ?? [];
+  if (word !== undefined && (isComment || rest.endsWith(':')) && !notNames.test(word))
+    return { session: sessionName(`${kind}${word}`), step };
+  // A sentence that introduces code: "Session 2 then locks the same row:".
+  const actor = (sessionAsSubject.exec(rest) ?? sessionAsPlace.exec(rest))?.[1];
+  const isOnlyMention = [...rest.matchAll(anyMention)].filter(([found]) => !isShortName(found)).length === 1;
+  if (actor === undefined || !isOnlyMention || outcome.test(rest) || unnamedSession.test(rest)) return undefined;
+  return rest.endsWith(':') || /^#{2,} /.test(text) ? { session: sessionName(actor), step } : undefined;
+}
+
+/** A word and a colon alone on a line, such as `alice:`. */
+export function wordHeadingIn(text: string): string | undefined {
+  const word = /^(\w+):$/.exec(text)?.[1];
+  return word === undefined || notNames.test(word) ? undefined : word;
+}
+
+/** Whether a text could mean that another session than `current` runs the statements below it. */
+export function suggestsSwitch(text: string, current: string | undefined): boolean {
+  const rest = splitListMarker(undecorated(text.slice(0, 1000))).rest;
+  if (unnamedSession.test(rest) || /^[A-Z]:?$/.test(rest)) return true;
+  return [...rest.matchAll(anyMention)].some(({ 0: name, index }) => {
+    const before = rest.slice(0, index);
+    const isObject = /\b(?:by|for|blocks?|unblocks?|than|with|of|until|(?:blocks?|blocked|waits?|waiting) on) $/i.test(
+      before,
+    );
+    // In the middle of a sentence, `t1` is far more often a table.
+    const isTable = isShortName(name) && name.startsWith('t') && !/^(?:\w+ )?(?:in |on )?$/.test(before);
+    return !isObject && !isTable && sessionName(name).toLowerCase() !== current?.toLowerCase();
+  });
+}
+
+const trailingName = new RegExp(
+  String.raw`^(?:step *\d+[ ,:.]*)?[[(]?(?:in |on )?(${anyName}|init\b|setup\b)[\])]?(.*)$`,
+  'is',
+);
+
+export interface TrailingLabel {
+  readonly session: string;
+  /** `alone`: `T2`. `remarked`: `T2, blocks here`. `sentence`: `T2 goes on`, which may be about another session. */
+  readonly form: 'alone' | 'remarked' | 'sentence';
+  readonly remark: string;
+}
+
+/** The session at the start of the comment behind a statement. */
+export function trailingLabelIn(comment: string): TrailingLabel | undefined {
+  const [, name, rest = ''] = trailingName.exec(comment) ?? /^([A-Z])((?:[,.:].*)?)$/.exec(comment) ?? [];
+  if (name === undefined) return undefined;
+  const remark = rest.replace(/^[\s,.:;-]+/, '');
+  const isSeparated = /^\s*(?:[,.:;(-]|step\b)/i.test(rest) || saysItWaits(remark);
+  if (/^(?:init|setup)$/i.test(name) && remark !== '') return undefined;
+  return { session: sessionName(name), form: remark === '' ? 'alone' : isSeparated ? 'remarked' : 'sentence', remark };
+}
+
+/** Whether a remark states that its statement waited. "Should block" is a wish, and does not count. */
+export function saysItWaits(remark: string): boolean {
+  return /^\(?(?:is |it )?(?:block(?:s|ed|ing)?|wait(?:s|ing)?|hangs?|stuck)(?: here)?[.!]*\)?$/i.test(remark);
+}
+
+const prerequisite = new RegExp(String.raw`\b(?:after|once|when) (${longName})`, 'i');
+
+/** The session that a remark says must have acted before: "run this after session 2". */
+export function prerequisiteIn(remark: string): string | undefined {
+  const name = prerequisite.exec(remark)?.[1];
+  return name === undefined ? undefined : sessionName(name);
+}
+
+/** Whether a line is the header of columns that are drawn with spaces or bars. */
+export function isColumnHeader(text: string): boolean {
+  const cells = text.replace(/^(?:--|#)\s*/, '').split(/\s{2,}|\t|\|/);
+  return cells.filter((cell) => wholeName.test(cell.trim().replace(/:$/, '')) && !isShortName(cell.trim())).length > 1;
+}

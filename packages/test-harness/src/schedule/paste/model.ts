@@ -1,0 +1,103 @@
+// The data that the stages of `readPaste` pass on. Every `line` is a line of the user's file, counted from 1.
+
+export interface SourceLine {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** What a section of a bug report is about. Text under any other heading counts as `steps`. */
+export type Section = 'steps' | 'expected' | 'actual' | 'version';
+
+export function isResult(section: Section): boolean {
+  return section === 'expected' || section === 'actual';
+}
+
+/** A result that the reporter's client printed. Cells are text, because a terminal shows no types. */
+export type ReportedResult =
+  | { readonly type: 'rows'; readonly rows: readonly (readonly string[])[] }
+  | { readonly type: 'changed'; readonly rows: number }
+  | { readonly type: 'error'; readonly code: number }
+  | { readonly type: 'waits' };
+
+export type Reported = ReportedResult & { readonly line: number };
+
+export interface Ignored {
+  readonly line: number;
+  readonly until: number;
+  readonly reason: string;
+}
+
+/** A statement as it is written, before it has a session. */
+export interface Statement {
+  readonly line: number;
+  readonly until: number;
+  /** On one line, without its delimiter. */
+  readonly sql: string;
+  /** The session named in front of it, or by its table column. */
+  readonly label?: string | undefined;
+  /** Whether it follows a client's prompt, such as `mysql>`. */
+  readonly hasPrompt?: boolean | undefined;
+  /** The comment or remark at the end of its line, without the comment marker. */
+  readonly remark: string;
+  readonly step?: number | undefined;
+}
+
+/** What every layout is reduced to, in the order of the file. */
+export type Token = { readonly line: number } & (
+  | ({ readonly type: 'statement' } & Statement)
+  /** Names the session of the statements below it. */
+  | { readonly type: 'heading'; readonly session: string; readonly step?: number | undefined }
+  | { readonly type: 'step'; readonly step: number }
+  | { readonly type: 'section'; readonly section: Section }
+  /** A fenced block or a table starts or ends. */
+  | { readonly type: 'boundary'; readonly kind: 'open' | 'close' | 'table' }
+  | { readonly type: 'text'; readonly kind: 'comment' | 'prose' | 'shell'; readonly text: string }
+  /** Belongs to the last statement of `session`, or else to the last statement. */
+  | { readonly type: 'output'; readonly result: ReportedResult; readonly session?: string | undefined }
+  | ({ readonly type: 'ignored' } & Ignored)
+);
+
+/** A statement with its session. */
+export interface Step {
+  readonly line: number;
+  readonly until: number;
+  /** `setup` before the first session. */
+  readonly session: string;
+  readonly sql: string;
+  readonly remark: string;
+  /** The step number that the reporter gave it. */
+  readonly step: number | undefined;
+  readonly reported: readonly Reported[];
+}
+
+/** A step that may still turn out to repeat another one, or to have no session. */
+export interface Candidate extends Step {
+  readonly section: Section;
+  /** Counts fenced blocks, tables, sections and the text between them. */
+  readonly block: number;
+  /** Whether its own line, its column or a heading directly above it names its session. */
+  readonly isNamed: boolean;
+  /** Why its session is not known. It is rejected with this message unless it is left out as a repetition. */
+  readonly doubt: string | undefined;
+}
+
+export interface Note {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** How a paste was read. */
+export interface Reading {
+  /** The setup, then the sessions' statements, in the order in which they run. */
+  readonly steps: readonly Step[];
+  /** Comments and prose, which become comments of the schedule. */
+  readonly comments: readonly Note[];
+  readonly ignored: readonly Ignored[];
+  /** Rules that were applied and that the user should check. */
+  readonly warnings: readonly Note[];
+}
+
+/** Labels of the schedule syntax that are not sessions. */
+export function isSession(name: string): boolean {
+  return !['setup', 'finally', 'always', 'needs'].includes(name);
+}

@@ -1,0 +1,44 @@
+import { splitBlocks } from './blocks.js';
+import type { Block } from './blocks.js';
+import { reasonToSkip } from './classify-block.js';
+import type { Token } from './model.js';
+import { isDirective } from './mysqltest.js';
+import { readLines, withPlainSpaces } from './read-lines.js';
+import { readTable } from './read-table.js';
+import { changesConnection, opensTransaction } from './sql-shape.js';
+
+/** Reads each block of a paste in its own layout. */
+export function tokenize(paste: string): Token[] {
+  const blocks = splitBlocks(paste);
+  const isMysqltest = blocks.some(({ lines }) => lines.some(({ text }) => isDirective(withPlainSpaces(text).trim())));
+  const tokens = blocks.flatMap((block) => readBlock(block, isMysqltest));
+  return isMysqltest ? withDefaultConnection(tokens) : tokens;
+}
+
+function readBlock(block: Block, isMysqltest: boolean): Token[] {
+  const { kind, lines } = block;
+  const [line, until] = [lines[0]?.line ?? 0, lines.at(-1)?.line ?? 0];
+  if (kind === 'table') return readTable(block);
+  if (kind === 'html-comment') return [{ type: 'ignored', line, until, reason: 'an HTML comment' }];
+  if (kind !== 'fenced') return readLines(lines, { isProse: kind === 'prose', isMysqltest });
+  const reason = reasonToSkip({ ...block, lines: lines.map((one) => ({ ...one, text: withPlainSpaces(one.text) })) });
+  if (reason !== undefined) return [{ type: 'ignored', line, until, reason }];
+  return [
+    { type: 'boundary', kind: 'open', line },
+    ...readLines(lines, { isProse: false, isMysqltest }),
+    { type: 'boundary', kind: 'close', line: until },
+  ];
+}
+
+/** A mysqltest script starts on the connection `default`. Its first statements are setup until one leaves state there. */
+function withDefaultConnection(tokens: readonly Token[]): Token[] {
+  const at = tokens.findIndex(
+    (token) =>
+      token.type === 'heading' ||
+      (token.type === 'statement' && (opensTransaction(token.sql) || changesConnection(token.sql))),
+  );
+  const first = tokens[at];
+  return first?.type === 'statement'
+    ? tokens.toSpliced(at, 0, { type: 'heading', line: first.line, session: 'default' })
+    : [...tokens];
+}
