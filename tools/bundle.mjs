@@ -106,5 +106,7 @@ function settings(folder, files) {
     tsconfig: join(folder, 'tsconfig.json'),
     target: 'node20',
     platform: 'node',
+    // Deno needs the `node:` prefix of built-in modules.
+    removeNodeProtocol: false,
   };
 }

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { node, root } from '../commands.mjs';
 import { checkGitInstall, checkNpx, snapshotRepository } from './check-git.mjs';
+import { checkDocumentedCommands, checkRootManifest } from './check-sources.mjs';
 import { checkCount, checkNpm, checkPnpm, checkYarn } from './check-tarballs.mjs';
 import { defaultSelection, packCommands } from './pack.mjs';
 import { run } from './user-project.mjs';
@@ -32,6 +33,8 @@ const checks = {
   'yarn-4': async (folder) => checkYarn(folder, await defaultTarballs(), '@yarnpkg/cli-dist@4.19.0'),
   'yarn-1': async (folder) => checkYarn(folder, await defaultTarballs(), 'yarn@1.22.22'),
   npm: async (folder) => checkNpm(folder, await defaultTarballs()),
+  manifest: checkRootManifest,
+  docs: checkDocumentedCommands,
 };
 
 const queue = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(checks);

@@ -1,21 +1,55 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
-import { installNode } from '../runner/toolchains.js';
+import { PeerUnavailable, cacheFolder, installFromConda, installNode } from '../runner/toolchains.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const versions = [22, 24];
+const bunVersion = '1.5.0';
+const denoVersion = '2.8';
 
 /** Sockets, TLS and timers are Node's, and change with it. */
 export async function runNodeVersions(): Promise<PeerResult> {
   const verdicts: Verdict[] = [];
-  for (const version of versions) verdicts.push(...(await testsOn(version)));
-  return summary({ name: 'node-versions', about: '' }, versions.join(', '), verdicts);
+  for (const version of versions) {
+    verdicts.push(...(await testsOn(version)), programOn(`Node ${version}`, installNode(version), []));
+  }
+  const [bun, deno] = [`Bun ${bunVersion}`, `Deno ${denoVersion}`];
+  const denoArgs = ['run', '--allow-all', '--no-config', '--no-lock', '--node-modules-dir=manual'];
+  verdicts.push(
+    programOn(bun, installBun(), ['--no-install']),
+    programOn(deno, installFromConda(`deno-${denoVersion}`, `deno=${denoVersion}`, 'deno'), denoArgs),
+  );
+  return summary({ name: 'node-versions', about: '' }, [...versions, bun, deno].join(', '), verdicts);
+}
+
+/** Installs Bun from its makers' npm package. The build on conda-forge is too old. */
+function installBun(): string {
+  const folder = join(cacheFolder, `bun-${bunVersion}`);
+  const program = join(folder, 'node_modules/.bin/bun');
+  if (!existsSync(program)) {
+    const { status, stderr } = spawnSync('npm', ['install', '--prefix', folder, `bun@${bunVersion}`], { encoding: 'utf8' });
+    if (status !== 0) throw new PeerUnavailable(`npm install bun failed: ${stderr}`);
+  }
+  return program;
+}
+
+/** Runs a user's TypeScript program on the built packages. It has to exit by itself once it has closed everything. */
+function programOn(name: string, runtime: string, args: readonly string[]): Verdict {
+  const id = `${name}: both clients work against both embedded servers`;
+  const { status, stdout, stderr, error } = spawnSync(runtime, [...args, 'e2e/install/use-everything.ts'], {
+    cwd: root,
+    encoding: 'utf8',
+    env: { ...process.env, DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' },
+    timeout: 60_000,
+  });
+  if (status === 0 && stdout.includes('used everything')) return { id, outcome: 'passed' };
+  return { id, outcome: 'failed', detail: `${error?.message ?? `exit code ${status}`}: ${stdout}${stderr}` };
 }
 
 interface Report {
