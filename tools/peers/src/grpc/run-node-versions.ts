@@ -33,7 +33,9 @@ function installBun(): string {
   const folder = join(cacheFolder, `bun-${bunVersion}`);
   const program = join(folder, 'node_modules/.bin/bun');
   if (!existsSync(program)) {
-    const { status, stderr } = spawnSync('npm', ['install', '--prefix', folder, `bun@${bunVersion}`], { encoding: 'utf8' });
+    const { status, stderr } = spawnSync('npm', ['install', '--prefix', folder, `bun@${bunVersion}`], {
+      encoding: 'utf8',
+    });
     if (status !== 0) throw new PeerUnavailable(`npm install bun failed: ${stderr}`);
   }
   return program;
