@@ -31,15 +31,14 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
   return [...unseen, ...serial, ...isolationInProse(steps, tokens)];
 }
 
-/** "Run these concurrently", above sessions that are listed one after the other, leaves their order open. */
+/** "Run these concurrently", about sessions that are listed one after the other, leaves their order open. */
 function checkConcurrency(steps: readonly Step[], tokens: readonly Token[]): Note[] {
   const switches = steps.filter(({ session }, at) => at > 0 && session !== steps[at - 1]?.session);
-  const [second] = switches.filter((one) => steps[steps.indexOf(one) - 1]?.session !== 'init');
+  const second = switches[steps[0]?.session === 'init' ? 1 : 0];
   if (second === undefined || switches.length >= new Set(steps.map(({ session }) => session)).size) return [];
   const mention = tokens.find(
     (token) =>
       token.type === 'text' &&
-      token.line < second.line &&
       /\b(?:run|execute|submit|start)\b.*\b(?:concurrent|simultaneous|in parallel|at the same time)/i.test(token.text),
   );
   if (mention === undefined) return [];

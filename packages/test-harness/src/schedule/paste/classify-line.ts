@@ -38,6 +38,8 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
   if (prefix.hasPrompt && rest === '') return { type: 'blank' };
   if (isStatement({ ...prefix, rest })) return { type: 'sql', ...prefix, rest };
   const isComment = /^(?:--|#|\/\/|\/\*.*\*\/$)/.test(text);
+  if (prefix.label !== undefined && /^(?:--\s|#)/.test(rest))
+    return { type: 'heading', session: prefix.label, step: prefix.step };
   if (prefix.label !== undefined && rest !== '' && !isComment && !isProse)
     return { type: saysItWaits(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
   if (prefix.label !== undefined && rest === '') return { type: 'heading', session: prefix.label, step: prefix.step };
@@ -49,10 +51,10 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
   if (section !== undefined) return { type: 'section', section };
   const step = /^\W*step/i.test(text) ? stepIn(text) : undefined;
   if (step !== undefined) return { type: 'step', step };
-  if (isComment) return { type: 'comment' };
-  if (shell.test(text)) return { type: 'shell' };
   const word = wordHeadingIn(text);
   if (word !== undefined) return { type: 'word', word };
+  if (isComment) return { type: 'comment' };
+  if (shell.test(text)) return { type: 'shell' };
   if (isProse) return { type: isMistypedSql(prefix) ? 'unknown' : 'prose' };
   return { type: isSentence(prefix.rest) ? 'prose' : 'unknown' };
 }

@@ -8,11 +8,14 @@ const longName = String.raw`${noun}(?:[ _#-]*\d+|[ _-]+[a-z])(?![\w'])`;
 const shortName = String.raw`(?:t|s|c|con)\d{1,2}(?![\w'])`;
 const ordinals = ['first', 'second', 'third', 'fourth'];
 const ordinalName = String.raw`(?:\d(?:st|nd|rd|th)|${ordinals.join('|')}) (?:session|connection|terminal|client)\b`;
-const anyName = String.raw`(?:${longName}|${shortName}|${ordinalName}|(?:session|client|conn|txn|tx)[a-d]\b)`;
+const anyName = String.raw`(?:${longName}|${shortName}|${ordinalName}|(?:session|client|conn|txn|tx)[a-fx-z]\b)`;
 
 /** Words that introduce a part of a report, or follow "session" and "transaction" in a sentence. */
 const notNames =
   /^(?:\w+(?:ed|ing|tion)|(?:result|output|note|step|case|example|test|error|log|table|detail|variable|setting|start|end|begin|commit|block|wait)s?\d*|actual|schema|data|sql|query|queries|then|now|next|first|finally|setup|prepare|cleanup|config|version|environment|reproduce|repro|before|after|level|mode|side|status|state|timeout|rollback|is|mysql|mariadb|tidb)$/i;
+
+const introducesCode =
+  /^(?:result|output|note|step\d*|case\d*|example|sql|query|then|now|next|expected|actual|error|schema|mysql|mariadb|tidb)$/i;
 
 /** `Session 1` as a name of the schedule syntax. */
 export function sessionName(text: string): string {
@@ -95,7 +98,7 @@ function isLabel(name: string, written: string, rest: string): boolean {
   if (isSessionName(name) || /^(?:setup|finally|always|needs)$/.test(name)) return true;
   if (/>\s*$/.test(written)) return true;
   if (written.startsWith('/*')) return startsSql(rest) || hasTerminator(rest);
-  return !notNames.test(name) && (startsSql(rest) || clientPrompt.test(rest) || /^\[[a-z ]+\]/.test(rest));
+  return !introducesCode.test(name) && (startsSql(rest) || clientPrompt.test(rest) || /^\[[a-z ]+\]/.test(rest));
 }
 
 const leadIn =
@@ -150,16 +153,21 @@ export function headingIn(text: string, isComment: boolean): Heading | undefined
   return rest.endsWith(':') || /^#{2,} /.test(text) ? { session: sessionName(actor), step } : undefined;
 }
 
-/** A word and a colon alone on a line, such as `alice:`. */
+/** A word and a colon alone on a line, such as `alice:`, or a word alone in a block comment. */
 export function wordHeadingIn(text: string): string | undefined {
-  const word = /^(\w+):$/.exec(text)?.[1];
+  const word = /^(?:(\w+):|\/\* *(\w+) *\*\/)$/.exec(text)?.slice(1).join('');
   return word === undefined || notNames.test(word) ? undefined : word;
 }
 
 /** Whether a text could mean that another session than `current` runs the statements below it. */
 export function suggestsSwitch(text: string, current: string | undefined): boolean {
   const rest = splitListMarker(undecorated(text.slice(0, 1000))).rest;
-  if (unnamedSession.test(rest) || /^[A-Z]:?$/.test(rest)) return true;
+  if (
+    unnamedSession.test(rest) ||
+    /^[A-Z]:?$/.test(rest) ||
+    (namedByWord.test(rest) && !/ (?:start|end|begin|commit)s?$/i.test(rest))
+  )
+    return true;
   return [...rest.matchAll(anyMention)].some(({ 0: name, index }) => {
     const before = rest.slice(0, index);
     const isObject = /\b(?:by|for|blocks?|unblocks?|than|with|of|until|(?:blocks?|blocked|waits?|waiting) on) $/i.test(

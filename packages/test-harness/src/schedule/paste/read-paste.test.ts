@@ -80,6 +80,14 @@ describe('sessions', () => {
     ).toEqual(['2 setup: create table t1 (a int)', '3 setup: insert into t1 values (1)', '4 s1: begin']);
   });
 
+  test('any word can name a session', () => {
+    expect(read('/* alice */', 'begin;', 'fred: begin;', '/* t3 */ -- resumes', 'commit;')).toEqual([
+      '2 alice: begin',
+      '3 fred: begin',
+      '5 t3: commit',
+    ]);
+  });
+
   test('leaving the client closes the connection', () => {
     expect(read('s1> begin;', 's1> exit', 'Bye')).toEqual(['1 s1: begin', '2 s1: [reconnect]']);
   });
@@ -165,6 +173,7 @@ describe('text that is not a step', () => {
     ['sql', 'Server version: 10.11.6-MariaDB', 'version information'],
     ['bash', 'tiup playground v7.1.0\nset -e', 'shell commands'],
     ['', '[mysqld]\nautocommit = 0', 'configuration'],
+    ['sql', 'db=*# /* T1 */ commit;\nCOMMIT', 'a transcript of PostgreSQL'],
     ['yaml', 'a: select 1', 'configuration'],
     ['go', 'db.Exec(`\ndelete from acct;\n`)', 'program code'],
     ['', '*** (1) TRANSACTION:\nupdate acct set cash = 1', 'a server log'],
@@ -314,6 +323,8 @@ test.each([
   ['a step in words', `${fenced('s1> begin;')}\nCommit the transaction.`, 4, 'contain a step'],
   ['a line that is SQL or prose', 's1> begin;\n\nDelete one row from acct', 3, 'SQL or prose'],
   ['a mistyped verb', `Intro\n${fenced('-- session 1\nupdat acct set cash = 1;')}`, 4, 'is not a statement'],
+  ['a typographic quote', 's1> begin;\ns1> select ‘a’;', 2, 'plain quote'],
+  ['a heading that may be a name', '-- session 1\nbegin;\n-- session fred\ncommit;', 4, 'line 3 mentions'],
   ['an open quote', "s1> begin;\ns1> select 'a;\ns2> begin;", 2, "closing '"],
   ['two writers in one row', '| a | b |\n|-|-|\n| delete from t | commit |', 3, 'its own row'],
   ['words in place of a statement', '| a | b |\n|-|-|\n| begin | |\n| commit the work | |', 4, 'is not a statement'],
@@ -345,8 +356,8 @@ test.each([
   ],
   [
     'concurrent sessions without an order',
-    'Run both at the same time.\na> delete from t;\nb> delete from t;',
-    3,
+    'a> delete from t;\nb> delete from t;\nRun both at the same time.',
+    2,
     'which order',
   ],
   ['a loop of mysqltest', '--connection one\nlet $n = 3;', 2, 'not supported'],

@@ -50,6 +50,11 @@ export class StatementScanner {
       else if (/^\\g(?!\w)/i.test(text.slice(at, at + 3))) return stop(true, at + 2);
       else if (char === '#' || /^(?:--(?:\s|$)|\/\/)/.test(text.slice(at, at + 3))) return stop(false, at);
       else {
+        if ('‘’“”'.includes(char))
+          throw new ScheduleSyntaxError(
+            this.#line,
+            `an editor has put ${char} in this statement; replace it with a plain quote`,
+          );
         if (`'"\``.includes(char)) this.#closer = char;
         else if (text.startsWith('/*', at)) this.#closer = '*/';
         else if (char === '(') this.#depth++;
