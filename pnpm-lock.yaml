@@ -63,6 +63,9 @@ catalogs:
     commander:
       specifier: 14.0.3
       version: 14.0.3
+    csv-parse:
+      specifier: 7.0.3
+      version: 7.0.3
     esbuild:
       specifier: 0.27.7
       version: 0.27.7
@@ -87,9 +90,6 @@ catalogs:
     jsonc-parser:
       specifier: 3.3.1
       version: 3.3.1
-    junit-report-builder:
-      specifier: 5.1.2
-      version: 5.1.2
     knip:
       specifier: 6.44.2
       version: 6.44.2
@@ -129,6 +129,9 @@ catalogs:
     rocksdb-native:
       specifier: 3.18.1
       version: 3.18.1
+    saxes:
+      specifier: 6.0.0
+      version: 6.0.0
     selfsigned:
       specifier: 5.5.0
       version: 5.5.0
@@ -168,6 +171,9 @@ catalogs:
     ws:
       specifier: 8.23.4
       version: 8.23.4
+    xmlbuilder:
+      specifier: 15.1.1
+      version: 15.1.1
     yaml:
       specifier: 2.9.1
       version: 2.9.1
@@ -807,6 +813,9 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 14.0.3
+      csv-parse:
+        specifier: 'catalog:'
+        version: 7.0.3
       eta:
         specifier: 'catalog:'
         version: 4.6.0
@@ -816,9 +825,6 @@ importers:
       jsonc-parser:
         specifier: 'catalog:'
         version: 3.3.1
-      junit-report-builder:
-        specifier: 'catalog:'
-        version: 5.1.2
       mysql2:
         specifier: 'catalog:'
         version: 3.24.5(@types/node@20.19.25)
@@ -840,6 +846,9 @@ importers:
       vscode-jsonrpc:
         specifier: 'catalog:'
         version: 10.0.0
+      xmlbuilder:
+        specifier: 'catalog:'
+        version: 15.1.1
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -847,6 +856,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      saxes:
+        specifier: 'catalog:'
+        version: 6.0.0
       selfsigned:
         specifier: 'catalog:'
         version: 5.5.0
@@ -3772,6 +3784,9 @@ packages:
     resolution: {integrity: sha512-uV2QOWP2nWzsy2aMp8aRibhi9dlzF5Hgh5SHaB9OiTGEyDTiJJyx0uy51QXdyWbtAHNua4XJzUKca3OzKUd3vA==}
     engines: {node: '>= 8'}
 
+  csv-parse@7.0.3:
+    resolution: {integrity: sha512-YFd3QM/yo17vH91L1IOZuvl09zM0zEEtdfTcOCKWcMdM++MNaQSyp09slXyFCLaPXvHstQFx/xC8myiFHSMUvw==}
+
   date-fns@4.4.0:
     resolution: {integrity: sha512-+1UMbeh68lH1SegH83CGWwpb6OHHbpSgr3+s5Eww5M4CAgswBpoWS0AjTOfEJ33HiYKz1hdj/KTFprzXHmq/6w==}
 
@@ -4899,6 +4914,10 @@ packages:
   safer-buffer@2.1.2:
     resolution: {integrity: sha512-YZo3K82SD7Riyi0E1EQPojLz7kpepnSQI9IyPbHHg1XXXevb5dJI7tpyN2ADxGcQbHG7vcyRHk0cbwqcQriUtg==}
 
+  saxes@6.0.0:
+    resolution: {integrity: sha512-xAg7SOnEhrm5zI3puOOKyy1OMcMlIJZYNJY7xLBwSze0UjhPLnWfj2GF2EpT0jmzaJKIWKHLsaSSajf35bcYnA==}
+    engines: {node: '>=v12.22.7'}
+
   selfsigned@5.5.0:
     resolution: {integrity: sha512-ftnu3TW4+3eBfLRFnDEkzGxSF/10BJBkaLJuBHZX0kiPS7bRdlpZGu6YGt4KngMkdTwJE6MbjavFpqHvqVt+Ew==}
     engines: {node: '>=18'}
@@ -5365,6 +5384,9 @@ packages:
   xmlbuilder@15.1.1:
     resolution: {integrity: sha512-yMqGBqtXyeN1e3TGYvgNgDVZ3j84W4cwkOXQswghol6APgZWaff9lnbvN7MHYJOiXsvGPXtjTYJEiC9J2wv9Eg==}
     engines: {node: '>=8.0'}
+
+  xmlchars@2.2.0:
+    resolution: {integrity: sha512-JZnDKK8B0RCDw84FNdDAIpZK+JuJw+s7Lz8nksI7SIuU3UXJJslUthsi+uWBUYOwPFwW7W7PRLRfUKpxjtjFCw==}
 
   y18n@5.0.8:
     resolution: {integrity: sha512-0pfFzegeDWJHJIAmTLRP2DwHjdF5s7jo9tuztdQxAhINCdvS+3nGINqPd00AphqJR/0LhANUS6/+7SCb98YOfA==}
@@ -7707,6 +7729,8 @@ snapshots:
       shebang-command: 2.0.0
       which: 2.0.2
 
+  csv-parse@7.0.3: {}
+
   date-fns@4.4.0: {}
 
   debug@4.4.3(supports-color@7.2.0):
@@ -9097,6 +9121,10 @@ snapshots:
 
   safer-buffer@2.1.2: {}
 
+  saxes@6.0.0:
+    dependencies:
+      xmlchars: 2.2.0
+
   selfsigned@5.5.0:
     dependencies:
       '@peculiar/x509': 1.14.3
@@ -9514,6 +9542,8 @@ snapshots:
   ws@8.23.4: {}
 
   xmlbuilder@15.1.1: {}
+
+  xmlchars@2.2.0: {}
 
   y18n@5.0.8: {}
 

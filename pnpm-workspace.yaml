@@ -35,6 +35,7 @@ catalog:
   bcrypt: 6.0.0
   cli-table3: 0.6.5
   commander: 14.0.3
+  csv-parse: 7.0.3
   esbuild: 0.27.7
   eta: 4.6.0
   etcd3: 1.1.2
@@ -43,7 +44,6 @@ catalog:
   jest: 30.5.2
   jose: 6.2.17
   jsonc-parser: 3.3.1
-  junit-report-builder: 5.1.2
   knip: 6.44.2
   mysql2: 3.24.5
   oxfmt: 0.78.0
@@ -57,6 +57,7 @@ catalog:
   publint: 0.3.25
   pure-rand: 8.4.2
   rocksdb-native: 3.18.1
+  saxes: 6.0.0
   selfsigned: 5.5.0
   smol-toml: 1.9.1
   sorted-btree: 2.1.0
@@ -69,6 +70,7 @@ catalog:
   uplot: 1.6.32
   vitest: 4.1.12
   ws: 8.23.4
+  xmlbuilder: 15.1.1
   yaml: 2.9.1
   vscode-jsonrpc: 10.0.0
   zod: 4.6.7

@@ -1,6 +1,7 @@
 import { systemClock } from '@tikv-client/runtime';
 import type { WorkloadResult } from '../run/result.js';
 import type { WorkloadProgress } from '../run/run-workload.js';
+import { forTerminal } from '../report/printable.js';
 import { progressLine, workloadLine } from '../report/progress-line.js';
 
 /**
@@ -39,7 +40,7 @@ export class ConsoleProgress {
   workload(result: WorkloadResult): void {
     this.#latest = undefined;
     this.#clear();
-    this.#out.write(`${workloadLine(result)}\n`);
+    this.#out.write(`${forTerminal(workloadLine(result))}\n`);
   }
 
   stop(): void {
@@ -50,8 +51,9 @@ export class ConsoleProgress {
   }
 
   #show(): void {
-    const line = this.#line();
-    if (line === undefined) return;
+    const text = this.#line();
+    if (text === undefined) return;
+    const line = forTerminal(text);
     if (!this.#out.isTTY) {
       this.#out.write(`${line}\n`);
       return;

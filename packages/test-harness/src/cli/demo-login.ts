@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import type { ClusterTarget, EtcdLogin } from '../config/cluster-target.js';
+import { readPassword } from './read-files.js';
 
 type Flags = Readonly<Record<string, string | undefined>>;
 
-/** Who asks an etcd with authentication: flags come before what the target says. Throws TypeError. */
+/** Who asks an etcd with authentication: flags come before what the target says. Throws TypeError or UsageError. */
 export function demoLogin(flags: Flags, target: ClusterTarget | undefined): EtcdLogin | undefined {
   const given = [
     ['--user', flags['user']],
@@ -13,15 +13,6 @@ export function demoLogin(flags: Flags, target: ClusterTarget | undefined): Etcd
   if (given === undefined) return target?.login;
   if (target?.kind !== 'etcd' || target.addresses === undefined)
     throw new TypeError(`${given[0]}: is for --target etcd://host:port`);
-  const password = flags['password'] ?? (flags['passwordFile'] && firstLine(flags['passwordFile']));
+  const password = flags['password'] ?? (flags['passwordFile'] && readPassword(flags['passwordFile']));
   return { user: flags['user'] ?? target.login?.user ?? 'root', password: password ?? target.login?.password };
-}
-
-function firstLine(file: string): string {
-  try {
-    return readFileSync(file, 'utf8').split(/\r?\n/)[0] ?? '';
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new TypeError(`--password-file: ${file} cannot be read (${code})`, { cause: error });
-  }
 }

@@ -1,7 +1,9 @@
 import type { Logger } from '@tikv-client/runtime';
+import { TextFileError } from '@tikv-client/text-file';
 import { ConfigError } from '../config/config-error.js';
 import { RecordError } from '../data/key-values/record-error.js';
 import { SelectionError } from '../run/tests/select-tests.js';
+import type { Secrets } from '../sql/secrets.js';
 import { ServerStartError } from '../target/trouble/started-server.js';
 import { UnreachableError } from '../target/unreachable-error.js';
 
@@ -15,6 +17,8 @@ export interface CliIo {
   readonly progress?: NodeJS.WriteStream | undefined;
   /** Written where somebody asked for a log. */
   readonly log?: Logger | undefined;
+  /** Collects the command's secrets as they become known. */
+  readonly secrets?: Secrets | undefined;
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Aborted by the first SIGINT or SIGTERM. */
   readonly signal: AbortSignal;
@@ -24,7 +28,7 @@ export interface CliIo {
 
 /** Whether whoever called can put this right: its message is all there is to say, and the exit code is 2. */
 export function isWrongCall(error: unknown): error is Error {
-  return [UsageError, ConfigError, SelectionError, RecordError, UnreachableError, ServerStartError].some(
+  return [UsageError, ConfigError, SelectionError, RecordError, TextFileError, UnreachableError, ServerStartError].some(
     (kind) => error instanceof kind,
   );
 }

@@ -9,6 +9,8 @@ import { modesOf } from '../run/options.js';
 import { replayCommand } from '../run/replay.js';
 import { runDemo } from '../run/run-demo.js';
 import { formatSummary } from '../report/summary.js';
+import { forTerminal } from '../report/printable.js';
+import { Secrets } from '../sql/secrets.js';
 import { ConsoleProgress } from './console-progress.js';
 import { isWrongCall } from './io.js';
 import type { DemoRequest } from './demo-flags.js';
@@ -29,7 +31,7 @@ function fail(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   const stack = process.env['TIKV_HARNESS_STACK'] === undefined || !(error instanceof Error) ? '' : `\n${error.stack}`;
   process.stderr.write(
-    expected ? `${message}\n` : `unexpected: ${message} (TIKV_HARNESS_STACK=1 shows where)${stack}\n`,
+    forTerminal(expected ? `${message}\n` : `unexpected: ${message} (TIKV_HARNESS_STACK=1 shows where)${stack}\n`),
   );
   process.exitCode = expected ? 2 : 1;
 }
@@ -62,7 +64,12 @@ async function main(): Promise<void> {
   const { options, log: flags } = request;
   const given = { flags, environment: process.env };
   process.exitCode = await withLog(
-    { given, known: logSettings, command: replayCommand(options, request.login?.user) },
+    {
+      given,
+      known: logSettings,
+      command: replayCommand(options, request.login?.user),
+      secrets: new Secrets().add(request.login?.password),
+    },
     (log) => demo(request, log),
   );
 }
@@ -75,7 +82,7 @@ async function demo(request: DemoRequest, logger: Logger | undefined): Promise<n
       'raw workloads only, as the cluster is taken to run API version 1; --mode txn runs the transactional ones\n',
     );
   }
-  process.stdout.write(`${announcement(options)}\n\n`);
+  print(`${announcement(options)}\n`);
   const progress = new ConsoleProgress(process.stdout);
   const result = await runDemo(options, {
     clock: systemClock,
@@ -89,9 +96,13 @@ async function demo(request: DemoRequest, logger: Logger | undefined): Promise<n
     onStep: (what) => progress.step(what),
   });
   progress.stop();
-  process.stdout.write(`\n${formatSummary(result)}\n`);
-  for (const line of writeOutputs(result, outputs)) process.stdout.write(`${line}\n`);
+  print(`\n${formatSummary(result)}`);
+  for (const line of writeOutputs(result, outputs)) print(line);
   return result.interrupted ? 130 : result.ok ? 0 : 1;
+}
+
+function print(line: string): void {
+  process.stdout.write(`${forTerminal(line)}\n`);
 }
 
 /** The first SIGINT or SIGTERM asks for a graceful end, the second ends at once. */

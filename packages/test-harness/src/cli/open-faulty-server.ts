@@ -40,7 +40,12 @@ export async function openFaultyServer(
     const login = await logIn(options, config, io);
     const server = keep(login.server);
     const way = needProxy(faultNames) ? keep(await createTcpProxy({ target: address })) : undefined;
-    const through = { ...login.options, host: '127.0.0.1', port: Number(way?.address.split(':')[1]) };
+    const through = {
+      ...login.options,
+      ...(options.tls !== undefined && { serverName: options.serverName ?? host }),
+      host: '127.0.0.1',
+      port: Number(way?.address.split(':')[1]),
+    };
     const exposed = way === undefined ? server : keep(await openServer(through, config, io));
     const faults = joinFaults(process?.faults, way === undefined ? undefined : networkFaults(way, 'COMMIT'));
     return { server, exposed, faults, [Symbol.asyncDispose]: close };

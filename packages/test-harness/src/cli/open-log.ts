@@ -6,7 +6,9 @@ import type { Given } from '../config/resolve-config.js';
 import type { Settings } from '../config/setting.js';
 import { logSettings } from '../config/settings.js';
 import type { logLevels } from '../config/settings.js';
+import type { Secrets } from '../sql/secrets.js';
 import { UsageError } from './io.js';
+import { identifiers } from './mask-result.js';
 
 export interface LogOptions {
   /** Its name gets a number: `harness.log` is `harness.1.log`, and the next one `harness.2.log`. */
@@ -16,17 +18,26 @@ export interface LogOptions {
   readonly size: string;
 }
 
+interface LogRequest {
+  readonly given: Given;
+  /** All that a configuration file may hold. */
+  readonly known: Settings;
+  readonly command: string;
+  /** Masked in every field. */
+  readonly secrets: Secrets;
+}
+
 /** Files that are kept beside the one that is written. */
 const kept = 5;
 
-/** Does the work with a log, where the settings name a file for one. `known`: all that a configuration file may hold. */
+/** Does the work with a log, where the settings name a file for one. */
 export async function withLog(
-  { given, known, command }: { readonly given: Given; readonly known: Settings; readonly command: string },
+  { given, known, command, secrets }: LogRequest,
   work: (log: Logger | undefined) => Promise<number>,
 ): Promise<number> {
   const { 'log.file': file, 'log.level': level, 'log.size': size } = resolveConfig(logSettings, given, known).values;
   if (file === undefined) return work(undefined);
-  const log = await openLog({ file, level, size });
+  const log = await openLog({ file, level, size }, secrets);
   const { logger } = log;
   logger.info('begin', { command });
   try {
@@ -42,7 +53,10 @@ export async function withLog(
 }
 
 /** A log of JSON lines in files that follow each other. Throws UsageError where they cannot be written. */
-async function openLog({ file, level, size }: LogOptions): Promise<{ logger: Logger; close(): Promise<void> }> {
+async function openLog(
+  { file, level, size }: LogOptions,
+  secrets: Secrets,
+): Promise<{ logger: Logger; close(): Promise<void> }> {
   const [{ default: pino }, { default: roll }] = await Promise.all([import('pino'), import('pino-roll')]);
   let stream: Awaited<ReturnType<typeof roll>>;
   try {
@@ -64,8 +78,9 @@ async function openLog({ file, level, size }: LogOptions): Promise<{ logger: Log
   );
   const at =
     (name: LogOptions['level']) =>
-    (message: string, fields: LogFields = {}): void =>
-      log[name](fields, message);
+    (message: string, fields: LogFields = {}): void => {
+      if (log.isLevelEnabled(name)) log[name](secrets.maskFields(fields, identifiers), secrets.mask(message));
+    };
   return {
     logger: { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') },
     close: () =>

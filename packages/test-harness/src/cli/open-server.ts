@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { systemClock } from '@tikv-client/runtime';
 import type { ResolvedConfig } from '../config/resolve-config.js';
 import { chooseServer } from '../config/server-choice.js';
@@ -7,30 +6,47 @@ import type { serverSettings } from '../config/settings.js';
 import type { SqlServer } from '../sql/connection.js';
 import { loggedServer } from '../sql/logged-server.js';
 import { openSqlServer } from '../sql/open-sql-server.js';
+import { resolveServerAddress, ServerAddressError } from '../sql/server-address.js';
 import type { SqlServerOptions } from '../sql/server-address.js';
 import { SqlError } from '../sql/sql-error.js';
 import { UsageError } from './io.js';
 import type { CliIo } from './io.js';
+import { readPassword, readPem } from './read-files.js';
 
 type ServerConfig = ResolvedConfig<typeof serverSettings>;
 
-/** The server that the settings mean, with the password from its file. */
-export async function serverChoice(config: ServerConfig): Promise<ServerChoice> {
+/** The server that the settings name, with the password and certificates from their files. */
+export async function serverChoice(config: ServerConfig, io: CliIo): Promise<ServerChoice> {
   const choice = chooseServer(config);
   const file = config.values['server.passwordFile'];
-  if (file === undefined) return choice;
-  if (choice.kind === 'sql' && choice.options.password === undefined)
-    return { ...choice, options: { ...choice.options, password: await passwordIn(file) } };
-  if (choice.kind === 'etcd' && choice.login !== undefined && choice.login.password === undefined)
-    return { ...choice, login: { ...choice.login, password: await passwordIn(file) } };
+  const passwordOf = ({ user, password }: Pick<SqlServerOptions, 'user' | 'password'>): string | undefined => {
+    const found = password ?? (file === undefined ? undefined : readPassword(file));
+    // Masking a password that equals the user name would reveal it.
+    if (found !== user) io.secrets?.add(found);
+    return found;
+  };
+  if (choice.kind === 'sql')
+    return {
+      ...choice,
+      options: withCertificates({ ...choice.options, password: passwordOf(choice.options) }, config),
+    };
+  if (choice.kind === 'etcd' && choice.login !== undefined)
+    return { ...choice, login: { ...choice.login, password: passwordOf(choice.login) } };
   return choice;
 }
 
-async function passwordIn(file: string): Promise<string> {
+function withCertificates(options: SqlServerOptions, { values }: ServerConfig): SqlServerOptions {
+  const all = {
+    ...options,
+    ca: readPem('ca', values['server.ca']),
+    cert: readPem('cert', values['server.cert']),
+    key: readPem('key', values['server.key']),
+    serverName: values['server.tlsServerName'],
+  };
   try {
-    return (await readFile(file, 'utf8')).split(/\r?\n/)[0] ?? '';
+    return { ...all, tls: resolveServerAddress(all).tls };
   } catch (error) {
-    throw new UsageError(`--password-file: ${file} cannot be read (${(error as NodeJS.ErrnoException).code})`);
+    throw error instanceof ServerAddressError ? new UsageError(`--${error.message}`, { cause: error }) : error;
   }
 }
 
@@ -38,8 +54,9 @@ async function passwordIn(file: string): Promise<string> {
 export async function sqlChoice(
   config: ServerConfig,
   what: string,
+  io: CliIo,
 ): Promise<Extract<ServerChoice, { kind: 'sql' | 'replay' }>> {
-  const choice = await serverChoice(config);
+  const choice = await serverChoice(config, io);
   if (choice.kind === 'sql' || choice.kind === 'replay') return choice;
   throw new UsageError(
     `--target: ${what} need a server for SQL, as in tidb://root@127.0.0.1:4000; on ${choice.kind} use workload NAME, or run workloads`,
@@ -68,6 +85,7 @@ export async function logIn(
   }
   const { default: ask } = await import('@inquirer/password');
   const password = await ask({ message: `password of ${options.user} at ${options.host}:${options.port}` });
+  if (password !== options.user) io.secrets?.add(password);
   return logIn({ ...options, password }, config, io);
 }
 
@@ -100,6 +118,8 @@ function adviceOn(
     return `this needs a server for SQL, and none answers at ${place}, where TiDB would: start one (tiup playground), or name yours as in --target mysql://root@127.0.0.1:3306. Without any: demo, workload bank, run workloads --target tikv`;
   if (errno === 2003) return `nobody answers at ${place}: start the server, or name another with --target or --host`;
   if (errno === 2005) return `there is no host ${host}: check --target or --host`;
+  if (errno === 2026)
+    return `TLS with ${place} failed (${serverMessage.trim()}): check --ca, --cert, --key and --tls-server-name`;
   if (errno === 1045)
     return `${place} refuses the user ${user} (${serverMessage}): check --user, and --password, --password-file or TIDB_PASSWORD`;
   if (errno === 1049) return `${place} has no schema ${database}: create it, or name another with --database`;

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { ChannelTls } from 'tikv-client';
 import type { Logger } from '@tikv-client/runtime';
 import { createProxiedTransport } from '@tikv-client/simulator';
@@ -11,6 +10,7 @@ import { networkFaults } from '../target/trouble/network-faults.js';
 import { joinFaults, needProxy } from '../target/trouble/real-faults.js';
 import { startServer } from '../target/trouble/started-server.js';
 import { UnreachableError } from '../target/unreachable-error.js';
+import { readPem } from './read-files.js';
 
 export interface OpenTargetDeps {
   readonly logger?: Logger | undefined;
@@ -23,6 +23,7 @@ export async function openTarget(options: DemoOptions, { logger, login }: OpenTa
   if (!isReal(options)) return openEmbedded(options, logger);
   const { pd, etcd = [], start, faults = [] } = options;
   const addresses = pd ?? etcd;
+  const tls = tlsOf(options);
   const server = start === undefined ? undefined : await startServer(start, addresses);
   let way: ProxiedTransport | undefined;
   const end = async (): Promise<void> => {
@@ -31,7 +32,7 @@ export async function openTarget(options: DemoOptions, { logger, login }: OpenTa
   };
   try {
     way = needProxy(faults) ? await createProxiedTransport() : undefined;
-    const target = await openReal(options, { transport: way, logger, login });
+    const target = await openReal(options, { transport: way, logger, login }, tls);
     return {
       ...target,
       faults: joinFaults(server?.faults, way === undefined ? undefined : networkFaults(way)),
@@ -52,9 +53,9 @@ export async function openTarget(options: DemoOptions, { logger, login }: OpenTa
 async function openReal(
   options: DemoOptions,
   { login, ...deps }: OpenTargetDeps & { readonly transport: ProxiedTransport | undefined },
+  tls: ChannelTls | undefined,
 ): Promise<Target> {
   const { pd, etcd = [], callTimeoutMs: timeoutMs } = options;
-  const tls = tlsOf(options);
   if (pd === undefined) {
     const { openEtcdTarget } = await import('../target/etcd/etcd-target.js');
     return openEtcdTarget({ endpoints: etcd, timeoutMs, tls, ...login }, deps);
@@ -72,9 +73,9 @@ async function openReal(
 }
 
 function tlsOf({ ca, cert, key }: DemoOptions): ChannelTls | undefined {
-  const read = (file: string | undefined): string | undefined =>
-    file === undefined ? undefined : readFileSync(file, 'utf8');
-  return ca === undefined && cert === undefined ? undefined : { ca: read(ca), cert: read(cert), key: read(key) };
+  return ca === undefined && cert === undefined
+    ? undefined
+    : { ca: readPem('ca', ca), cert: readPem('cert', cert), key: readPem('key', key) };
 }
 
 /** With a transport of ours the client leaves it to us to ask stores for their version, which has nothing to do with faults. */

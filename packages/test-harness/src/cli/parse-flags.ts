@@ -1,4 +1,5 @@
 import { Command, CommanderError } from 'commander';
+import { forTerminal } from '../report/printable.js';
 import { clusterCommand } from './commands/cluster.js';
 import { compareCommand } from './commands/compare.js';
 import { configCommand } from './commands/config.js';
@@ -71,9 +72,10 @@ export async function parseFlags(args: readonly string[], version = ''): Promise
     program.parse([...args], { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
-    return { kind: 'exit', code: error.exitCode === 0 ? 0 : 2, text };
+    return { kind: 'exit', code: error.exitCode === 0 ? 0 : 2, text: forTerminal(text) };
   }
   if (begin !== undefined) return { kind: 'command', begin };
   if (given === undefined) return { kind: 'exit', code: 2, text: program.helpInformation() };
-  return demoRequest(given);
+  const request = await demoRequest(given);
+  return request.kind === 'exit' ? { ...request, text: forTerminal(request.text) } : request;
 }

@@ -1,15 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { parseRecording, RecordingError } from '../recording/recording.js';
 import type { Recording } from '../recording/recording.js';
 import { UsageError } from './io.js';
+import { readUserFile, resultLimits } from './read-files.js';
 
 /** The recording that `--target replay:FILE` names. Throws UsageError. */
 export function readRecording(file: string): Recording {
+  const text = readUserFile('--target: ', file, resultLimits);
   try {
-    return parseRecording(readFileSync(file, 'utf8'));
+    return parseRecording(text);
   } catch (error) {
-    const why =
-      error instanceof RecordingError ? error.message : `it cannot be read (${(error as NodeJS.ErrnoException).code})`;
-    throw new UsageError(`--target: ${file}: ${why}`, { cause: error });
+    if (!(error instanceof RecordingError)) throw error;
+    throw new UsageError(`--target: ${file}: ${error.message}`, { cause: error });
   }
 }

@@ -1,20 +1,38 @@
-import { readFileSync } from 'node:fs';
 import type { TestRunResult } from '../run/tests/run-result.js';
+import { maskSecrets } from '../sql/secret-patterns.js';
+import { Secrets } from '../sql/secrets.js';
 import { UsageError } from './io.js';
+import { maskResult } from './mask-result.js';
+import { readUserFile, resultLimits } from './read-files.js';
+
+/** Reads a file that `--json` wrote. Returns undefined if it is not JSON. Throws UsageError, whose message starts with `prefix`. */
+export function readResult(file: string, prefix: string): object | undefined {
+  const text = readUserFile(prefix, file, resultLimits);
+  try {
+    const result: unknown = JSON.parse(text);
+    return typeof result === 'object' && result !== null ? result : undefined;
+  } catch {
+    // The parser's message would quote the file, which may be a password file named by mistake.
+    return undefined;
+  }
+}
+
+/** The result of a test run, or undefined if it is something else. Secrets that an older version stored are masked. */
+export function asTestRun(result: Partial<TestRunResult> | undefined): TestRunResult | undefined {
+  if (result?.kind !== 'tests' || result.format !== 1 || !Array.isArray(result.tests)) return undefined;
+  const run = result as TestRunResult;
+  const comparison = new Secrets().maskFields(run.comparison);
+  return {
+    ...run,
+    replay: maskSecrets(result.replay ?? ''),
+    tests: run.tests.map((test) => maskResult(test)),
+    comparison,
+  };
+}
 
 /** A result of tests that `--json` wrote. Throws UsageError; `where`: the flag that names the file. */
 export function readTestRun(file: string, where: string): TestRunResult {
-  let run: Partial<TestRunResult>;
-  try {
-    run = JSON.parse(readFileSync(file, 'utf8')) as typeof run;
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new UsageError(
-      `${where}${file} ${code === undefined ? 'is no result of run --json' : `cannot be read (${code})`}`,
-      { cause: error },
-    );
-  }
-  if (run?.kind !== 'tests' || run.format !== 1 || !Array.isArray(run.tests))
-    throw new UsageError(`${where}${file} is no result of run --json`);
-  return run as TestRunResult;
+  const run = asTestRun(readResult(file, where));
+  if (run === undefined) throw new UsageError(`${where}${file} is no result of run --json`);
+  return run;
 }

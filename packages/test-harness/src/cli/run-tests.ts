@@ -63,7 +63,8 @@ export async function runTests(plan: TestPlan, config: TestsConfig, io: CliIo): 
   // A recording answers what was asked with its own seed and scale, and nothing else.
   const seed = recordedRun === undefined ? values['run.seed'] : Number(recordedRun.seed);
   const scale = recordedRun?.scale ?? plan.scale;
-  const recorded = values['run.record'] === undefined ? undefined : recordServer(server, { seed: String(seed), scale });
+  const recorded =
+    values['run.record'] === undefined ? undefined : recordServer(server, { seed: String(seed), scale }, io);
   const timeoutMs = values['run.timeout'] + (plan.durationMs ?? 0);
   const options = { seed, scale, timeoutMs, keepFailedSchemas: values['run.keepSchemas'] };
   // What happens on the way to the server would not be in its recording.
@@ -98,7 +99,7 @@ async function serverOf(
   config: TestsConfig,
   io: CliIo,
 ): Promise<TestedServer> {
-  const choice = await sqlChoice(config, 'tests of SQL');
+  const choice = await sqlChoice(config, 'tests of SQL', io);
   if (choice.kind === 'replay') {
     const recording = readRecording(choice.file);
     const { run = { seed: String(config.values['run.seed']), scale } } = recording;

@@ -1,9 +1,8 @@
 import { systemClock } from '@tikv-client/runtime';
 import type { ClusterTarget } from '../config/cluster-target.js';
 import type { ResolvedConfig } from '../config/resolve-config.js';
-import type { Values } from '../config/setting.js';
 import { runSettings, workloadSettings } from '../config/settings.js';
-import type { outputSettings } from '../config/settings.js';
+import type { outputSettings, serverSettings } from '../config/settings.js';
 import { demoOptionsSchema, modesOf } from '../run/options.js';
 import type { DemoInput, DemoOptions } from '../run/options.js';
 import { registry } from '../run/registry.js';
@@ -19,7 +18,9 @@ import { openTarget } from './open-target.js';
 import { refuseFlags } from './refuse-flags.js';
 import { runAndReport } from './run-and-report.js';
 
-type WorkloadsConfig = ResolvedConfig<typeof outputSettings & typeof runSettings & typeof clusterAccess>;
+type WorkloadsConfig = ResolvedConfig<
+  typeof outputSettings & typeof runSettings & typeof serverSettings & typeof clusterAccess
+>;
 
 /** How a real cluster lets its clients in, and which keys are used there. */
 export const clusterAccess = {
@@ -38,6 +39,7 @@ export const unusedOnClusters = {
   'run.workers': 'workloads run one after the other, as each is a crowd of clients',
   'run.record': sqlAlone,
   'run.writeAnswers': sqlAlone,
+  'run.allow': sqlAlone,
   'run.interleavings': sqlAlone,
   'run.keepSchemas': sqlAlone,
   'output.showSql': sqlAlone,
@@ -88,7 +90,8 @@ export async function runWorkloads(
   }
 }
 
-function optionsFor({ kind, addresses }: ClusterTarget, { values }: WorkloadsConfig): DemoOptions {
+function optionsFor({ kind, addresses }: ClusterTarget, config: WorkloadsConfig): DemoOptions {
+  const { values } = config;
   const { 'run.duration': durationMs, 'workload.apiVersion': apiVersion } = values;
   const isReal = addresses !== undefined;
   const input: DemoInput = {
@@ -103,7 +106,7 @@ function optionsFor({ kind, addresses }: ClusterTarget, { values }: WorkloadsCon
     mode: values['workload.mode'] ?? (kind === 'tikv' && isReal ? 'txn' : undefined),
     apiVersion: apiVersion === undefined ? undefined : apiVersion === '2' ? 2 : 1,
     keyspace: values['workload.keyspace'],
-    ...tlsFiles(values),
+    ...tlsFiles(config),
     ...(kind === 'etcd' ? { etcd: [...(addresses ?? [])] } : { pd: isReal ? [...addresses] : undefined }),
   };
   const parsed = demoOptionsSchema.safeParse(
@@ -114,11 +117,15 @@ function optionsFor({ kind, addresses }: ClusterTarget, { values }: WorkloadsCon
 }
 
 /** Names of PEM files that can be read. Throws UsageError. */
-export function tlsFiles(
-  values: Values<Pick<typeof workloadSettings, 'workload.ca' | 'workload.cert' | 'workload.key'>>,
-): Pick<DemoInput, 'ca' | 'cert' | 'key'> {
+export function tlsFiles({
+  values,
+  written,
+}: ResolvedConfig<
+  typeof serverSettings & Pick<typeof workloadSettings, 'workload.ca' | 'workload.cert' | 'workload.key'>
+>): Pick<DemoInput, 'ca' | 'cert' | 'key'> {
   const read = (name: 'ca' | 'cert' | 'key'): string | undefined => {
-    const file = values[`workload.${name}`];
+    const general = values[`server.${name}`];
+    const file = written.get(`server.${name}`)?.source === 'flag' ? general : (values[`workload.${name}`] ?? general);
     try {
       return file === undefined ? undefined : readable(file);
     } catch (error) {

@@ -4,7 +4,10 @@ import { longFlag, resolveConfig } from '../config/resolve-config.js';
 import type { ResolvedConfig } from '../config/resolve-config.js';
 import type { Settings } from '../config/setting.js';
 import { allSettings, logSettings } from '../config/settings.js';
+import { withPassword } from '../config/show-config.js';
+import { forTerminal } from '../report/printable.js';
 import { quoteWord } from '../run/replay.js';
+import { Secrets } from '../sql/secrets.js';
 import type { CliIo } from './io.js';
 import { withLog } from './open-log.js';
 
@@ -68,8 +71,14 @@ export function buildCommand<Rows extends Settings>(
       const given = { flags, environment: io.environment, file };
       const config = resolveConfig(command.settings, given, { ...allSettings, ...command.settings });
       const replay = replayOf(command, config, args, file?.name);
-      return withLog({ given, known: { ...allSettings, ...command.settings }, command: replay }, (log) =>
-        command.run({ config, args, io: log === undefined ? io : { ...io, log }, replay }),
+      const secrets = new Secrets();
+      // The login's password is added when the server is chosen.
+      for (const [key, { value }] of config.written)
+        if (rows[key]?.secret === true && key !== 'server.password') secrets.add(String(value));
+      const print = (line: string): void => io.print(forTerminal(line));
+      const say = (line: string): void => io.say(forTerminal(line));
+      return withLog({ given, known: { ...allSettings, ...command.settings }, command: replay, secrets }, (log) =>
+        command.run({ config, args, io: { ...io, print, say, secrets, log: log ?? io.log }, replay }),
       );
     });
   });
@@ -87,7 +96,7 @@ function replayOf(
   for (const [key, { value, source }] of written) {
     const row = settings[key];
     if (row === undefined || row.secret === true || key.startsWith('output.') || key === 'run.record') continue;
-    const word = quoteWord(String(value).replace(/(:\/\/[^:@/]*):[^@/]*@/, '$1@'));
+    const word = quoteWord(String(withPassword(key, value, '')));
     if (source === 'environment') variables.push(`${row.variable}=${word}`);
     if (source === 'flag') flags.push(longFlag(row), ...(typeof value === 'boolean' ? [] : [word]));
   }

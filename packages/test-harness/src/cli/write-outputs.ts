@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import type { DemoResult } from '../run/result.js';
 import { renderReport } from '../report/render-report.js';
+import { Secrets } from '../sql/secrets.js';
 import { UsageError } from './io.js';
 
 export interface OutputFiles {
@@ -25,7 +26,8 @@ export function prepareOutputs(
 }
 
 /** Writes the report, and the figures where asked for; returns the lines that say so. */
-export function writeOutputs(result: DemoResult, { json, report }: OutputFiles): string[] {
+export function writeOutputs(unmasked: DemoResult, { json, report }: OutputFiles): string[] {
+  const result = new Secrets().maskFields(unmasked);
   const lines: string[] = [];
   if (json !== undefined) {
     writeFileSync(json, `${JSON.stringify(result, undefined, 2)}\n`);

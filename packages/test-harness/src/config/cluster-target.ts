@@ -1,3 +1,5 @@
+import { masked } from '../sql/secret-patterns.js';
+
 /** A cluster of keys and values. Without addresses it is one that the program starts in its own process, and may hurt. */
 export interface ClusterTarget {
   readonly kind: 'tikv' | 'etcd';
@@ -50,10 +52,14 @@ function parseLogin(kind: ClusterTarget['kind'], text: string): EtcdLogin {
 
 /** `host:port` with commas between them; the port may be left out. Throws TypeError. */
 export function parseAddresses(text: string): readonly string[] {
+  // The text may hold a password, so errors repeat as little of it as possible.
+  if (text.includes('@')) throw new TypeError('must be host:port with commas between them, without user and password');
   return text.split(',').map((part) => {
     const [, host, port = String(usualPort)] = /^(\[[0-9a-fA-F:]+\]|[\w.-]+)(?::(\d{1,5}))?$/.exec(part.trim()) ?? [];
     if (host === undefined || Number(port) < 1 || Number(port) > 65_535)
-      throw new TypeError(`must be host:port with commas between them, not "${part}"`);
+      throw new TypeError(
+        `must be host:port with commas between them, not "${part.replace(/:(?!\d*$|\/\/).{4,}/s, `:${masked}`)}"`,
+      );
     return `${host}:${port}`;
   });
 }

@@ -35,7 +35,7 @@ describe('configuration', () => {
     });
     expect(() => resolveConfig(allSettings, all)).toThrow(
       [
-        'c.json: unknown key run.worker; known there: tags, withoutTags, tests, workers, shard, repeat, rerun, compare, order, seed, timeout, duration, scale, record, writeAnswers, interleavings, keepSchemas',
+        'c.json: unknown key run.worker; known there: tags, withoutTags, tests, workers, shard, repeat, rerun, compare, order, seed, timeout, duration, scale, record, writeAnswers, dryRun, allow, interleavings, keepSchemas',
         'c.json: server must be a table of settings',
         'c.json: unknown key speed; known there: target, server, run, python, output, monitor, data, log, workload, cluster',
         'TIDB_HOST: must be a text that is not empty',

@@ -30,6 +30,10 @@ export function chooseServer(config: ServerConfig): ServerChoice {
   const usual = sources.indexOf('default');
   const { target } = values;
   const common = { connectTimeoutMs: values['server.connectTimeout'], tls: values['server.tls'] };
+  if (values['server.host'].includes('@'))
+    throw new ConfigError([
+      '--host: must be a host or host:port; pass a URL with --target, or use --user and --password',
+    ]);
   if (target === undefined || rank('server.host') < rank('target')) {
     const { host, port } = splitHost(values['server.host']);
     return {
@@ -48,7 +52,11 @@ export function chooseServer(config: ServerConfig): ServerChoice {
   if (target.startsWith('replay:')) {
     const file = target.slice('replay:'.length);
     if (file === '') throw new ConfigError(['--target: replay: needs a file, as in replay:run.json']);
-    refuseGiven(config, [...sqlAlone, ...logins], 'is for servers, and --target names a recording');
+    refuseGiven(
+      config,
+      [...sqlAlone, ...logins, 'server.ca', 'server.cert', 'server.key'],
+      'is for servers, and --target names a recording',
+    );
     return { kind: 'replay', file };
   }
   const over = <Value>(key: Key, inTarget: Value | undefined, single: Value | undefined): Value | undefined =>
@@ -82,7 +90,14 @@ export function chooseServer(config: ServerConfig): ServerChoice {
 }
 
 const logins = ['server.user', 'server.password', 'server.passwordFile'] as const;
-const sqlAlone = ['server.host', 'server.port', 'server.database', 'server.tls', 'server.connectTimeout'] as const;
+const sqlAlone = [
+  'server.host',
+  'server.port',
+  'server.database',
+  'server.tls',
+  'server.tlsServerName',
+  'server.connectTimeout',
+] as const;
 
 function takesLogin({ kind, addresses }: ClusterTarget): boolean {
   return kind === 'etcd' && addresses !== undefined;

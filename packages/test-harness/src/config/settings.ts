@@ -63,8 +63,20 @@ export const serverSettings = {
   },
   'server.tls': {
     flag: '--tls <how>',
-    about: 'of a server for SQL: required (checks the certificate) or insecure (takes any)',
+    about: 'TLS to a SQL server: required (verifies its certificate and host name) or insecure (verifies nothing)',
     schema: oneOf('required', 'insecure'),
+  },
+  'server.ca': {
+    flag: '--ca <file>',
+    about: "CA certificates that verify the server's certificate (PEM); enables TLS",
+    schema: text,
+  },
+  'server.cert': { flag: '--cert <file>', about: 'client certificate (PEM); enables TLS', schema: text },
+  'server.key': { flag: '--key <file>', about: 'private key of the client certificate (PEM)', schema: text },
+  'server.tlsServerName': {
+    flag: '--tls-server-name <name>',
+    about: "name that a SQL server's certificate must have, if it is not the host; enables TLS",
+    schema: text,
   },
   'server.connectTimeout': {
     flag: '--connect-timeout <time>',
@@ -151,6 +163,18 @@ export const runSettings = {
     schema: onOff,
     fallback: false,
   },
+  'run.dryRun': {
+    flag: '--dry-run',
+    about: 'prints how each schedule or pasted report is read, without contacting a server',
+    schema: onOff,
+    fallback: false,
+  },
+  'run.allow': {
+    flag: '--allow <kinds>',
+    about:
+      'lets schedules change the server outside their own schema: schemas, globals, accounts, files, kill, server or all',
+    schema: names,
+  },
   'run.interleavings': {
     flag: '--interleavings <n>',
     about:
@@ -198,13 +222,9 @@ export const workloadSettings = {
     about: 'starts the server of --target, ends it afterwards, and may kill or pause it meanwhile',
     schema: text,
   },
-  'workload.ca': { flag: '--ca <file>', about: 'PEM of the authority of a TiKV or etcd that speaks TLS', schema: text },
-  'workload.cert': {
-    flag: '--cert <file>',
-    about: 'PEM of the certificate that it wants of its clients',
-    schema: text,
-  },
-  'workload.key': { flag: '--key <file>', about: 'PEM of its private key', schema: text },
+  'workload.ca': { flag: '--ca <file>', about: 'replaces server.ca for TiKV and etcd', schema: text },
+  'workload.cert': { flag: '--cert <file>', about: 'replaces server.cert for TiKV and etcd', schema: text },
+  'workload.key': { flag: '--key <file>', about: 'replaces server.key for TiKV and etcd', schema: text },
   'workload.mode': {
     flag: '--mode <mode>',
     about: 'raw or txn: which keys of TiKV, where both have a workload of this name',
@@ -297,6 +317,12 @@ export const dataSettings = {
     flag: '-f, --format <format>',
     about: 'csv or tsv; without it the name of the file decides',
     schema: oneOf('csv', 'tsv'),
+  },
+  'data.escapeFormulas': {
+    flag: '--escape-formulas',
+    about: "puts ' before text that a spreadsheet would evaluate, such as phone numbers; not for files to import",
+    schema: onOff,
+    fallback: false,
   },
 } as const satisfies Settings;
 

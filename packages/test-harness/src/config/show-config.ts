@@ -1,28 +1,24 @@
 import { stringify } from 'smol-toml';
+import { maskAddress, masked, maskSecrets } from '../sql/secret-patterns.js';
 import type { ResolvedConfig } from './resolve-config.js';
 import { longFlag } from './resolve-config.js';
 import type { Settings } from './setting.js';
 
-const hidden = '***';
-
 /** Each setting that has a value, with where it comes from; secrets and passwords inside addresses are masked. */
 export function describeConfig<Rows extends Settings>(rows: Rows, { written }: ResolvedConfig<Rows>): string[] {
   const lines = [...written].map(([key, { value, source }]): readonly [string, string] => [
-    `${key} = ${show(value, rows[key]?.secret === true)}`,
+    `${key} = ${rows[key]?.secret === true ? masked : JSON.stringify(withPassword(key, value, `:${masked}`))}`,
     source === 'environment' ? (rows[key]?.variable ?? source) : source,
   ]);
   const width = Math.max(0, ...lines.map(([setting]) => setting.length));
   return lines.map(([setting, source]) => `${setting.padEnd(width)}  # ${source}`);
 }
 
-function show(value: unknown, secret: boolean): string {
-  if (secret) return hidden;
-  return JSON.stringify(withPassword(value, `:${hidden}`));
-}
-
-/** An address with something else where its password stands. */
-function withPassword(value: unknown, instead: string): unknown {
-  return typeof value === 'string' ? value.replace(/(:\/\/[^:@/]*):[^@/]*@/, `$1${instead}@`) : value;
+/** The value of a setting, with `instead` in place of an address's password and the colon before it. */
+export function withPassword(key: string, value: unknown, instead: string): unknown {
+  if (typeof value !== 'string') return value;
+  if (key === 'target' || key === 'server.host') return maskAddress(value, instead);
+  return maskSecrets(value).replaceAll(`:${masked}@`, `${instead}@`);
 }
 
 /** A file with every setting: values where there are some, the others as comments (TOML) or left out (JSON). Secrets are never in it. */
@@ -35,7 +31,7 @@ export function generateConfig<Rows extends Settings>(
   if (format === 'json') {
     const tables: Record<string, unknown> = {};
     for (const [key] of shown) {
-      const value = withPassword(written.get(key)?.value, '');
+      const value = withPassword(key, written.get(key)?.value, '');
       const [table, name] = split(key);
       if (value === undefined) continue;
       if (table === '') tables[name] = value;
@@ -53,7 +49,7 @@ export function generateConfig<Rows extends Settings>(
     // Such a flag turns off what the key turns on.
     const when = row.flag.startsWith('--no-') ? 'false: ' : '';
     lines.push(`# ${when}${row.about} (${longFlag(row)}${variable})`);
-    const value = withPassword(written.get(key)?.value, '');
+    const value = withPassword(key, written.get(key)?.value, '');
     lines.push(value === undefined ? `# ${name} =` : stringify({ [name]: value }).trim());
   }
   return `${lines.join('\n').trim()}\n`;

@@ -5,6 +5,11 @@ export interface DelimitedOptions {
   readonly separator?: string | undefined;
   /** Default a newline. */
   readonly lineEnd?: string | undefined;
+  /**
+   * Puts `'` before text that a spreadsheet would evaluate: text that starts with `=`, `+`, `-`, `@`, a tab or a CR.
+   * That changes the data, so leave it off for files that a database imports. Default: false.
+   */
+  readonly escapeFormulas?: boolean | undefined;
 }
 
 const chunkBytes = 65_536;
@@ -15,11 +20,12 @@ const chunkBytes = 65_536;
  */
 export function* delimitedText(
   rows: Iterable<readonly Field[]>,
-  { separator = ',', lineEnd = '\n' }: DelimitedOptions = {},
+  { separator = ',', lineEnd = '\n', escapeFormulas = false }: DelimitedOptions = {},
 ): Generator<Uint8Array, void> {
   let text = '';
   for (const row of rows) {
-    text += row.map((field) => fieldText(field, separator)).join(separator) + lineEnd;
+    const fields = escapeFormulas ? row.map(withoutFormula) : row;
+    text += fields.map((field) => fieldText(field, separator, lineEnd)).join(separator) + lineEnd;
     if (text.length < chunkBytes) continue;
     yield Buffer.from(text);
     text = '';
@@ -27,9 +33,15 @@ export function* delimitedText(
   if (text !== '') yield Buffer.from(text);
 }
 
-function fieldText(field: Field, separator: string): string {
+function withoutFormula(field: Field): Field {
+  return typeof field === 'string' && /^(?:\s*[=+@-]|[\t\r])/.test(field) ? `'${field}` : field;
+}
+
+function fieldText(field: Field, separator: string, lineEnd: string): string {
   if (field === null) return '\\N';
-  if (typeof field === 'number') return String(field);
-  const text = field.replaceAll('\\', '\\\\');
-  return text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  const text = String(field).replaceAll('\\', '\\\\');
+  // LOAD DATA reads the word NULL as a null value unless it is quoted.
+  const needsQuotes =
+    text.includes(separator) || (lineEnd !== '' && text.includes(lineEnd)) || /["\r\n]|^NULL$/.test(text);
+  return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
 }

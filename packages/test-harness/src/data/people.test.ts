@@ -33,3 +33,10 @@ test('fields are quoted where they need it, NULL is \\N, and nothing is lost bet
   expect(lines).toHaveLength(20_001);
   expect(lines[19_999]).toBe('19999,Zoë');
 });
+
+test('quotes the word NULL and a custom line ending, and escapes formulas on request', () => {
+  expect(textOf(delimitedText([['NULL', 'a|b', '=1']], { lineEnd: '|' }))).toBe('"NULL","a|b",=1|');
+  expect(textOf(delimitedText([['=1,2', '@a', ' -b', -1, 'a=']], { escapeFormulas: true }))).toBe(
+    `"'=1,2",'@a,' -b,-1,a=\n`,
+  );
+});

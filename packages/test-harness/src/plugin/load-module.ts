@@ -19,7 +19,7 @@ export interface TestModule {
 
 /** Whether an argument names a module, and not a suite. */
 export function isModulePath(argument: string): boolean {
-  return /\.[cm]?[jt]s$/.test(argument);
+  return /\.[cm]?[jt]s$/i.test(argument);
 }
 
 /**
@@ -27,6 +27,8 @@ export function isModulePath(argument: string): boolean {
  * flags. Throws ModuleLoadError.
  */
 export async function loadTestModule(path: string): Promise<TestModule> {
+  if (!/\.[cm]?[jt]s$/.test(path))
+    throw new ModuleLoadError(`${path} does not load: Node needs its extension in lower case, so rename the file`);
   let module: Readonly<Record<string, unknown>>;
   try {
     module = (await import(pathToFileURL(resolve(path)).href)) as Readonly<Record<string, unknown>>;

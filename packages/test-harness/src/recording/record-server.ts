@@ -1,10 +1,13 @@
 import { checkServer } from '../sql/check-arguments.js';
 import type { SqlResult, SqlServer } from '../sql/connection.js';
 import { interceptServer } from '../sql/intercept-server.js';
-import type { QueryCall, QueryInterceptor } from '../sql/intercept-server.js';
+import type { QueryInterceptor } from '../sql/intercept-server.js';
 import type { LockWait } from '../sql/lock-wait.js';
+import { masked, maskSecrets } from '../sql/secret-patterns.js';
+import { Secrets } from '../sql/secrets.js';
 import { SqlError } from '../sql/sql-error.js';
 import { InfileDigest } from './infile-digest.js';
+import { recordStatement } from './recorded-statement.js';
 import { recordValue } from './recorded-value.js';
 import type { RecordedAnswer, Recording } from './recording.js';
 import { SchemaNames } from './schema-names.js';
@@ -26,10 +29,26 @@ export interface RecordedServer {
   recording(): Recording;
 }
 
-/** `run` is kept with the recording: the seed and the scale of its tests. */
-export function recordServer(inner: SqlServer, run?: Recording['run']): RecordedServer {
+/**
+ * Records what a server responds. Passwords in statements and results are masked.
+ *
+ * @param run the seed and scale of the tests, which the recording keeps
+ * @param options `secrets`: further values to mask, such as the login's password
+ */
+export function recordServer(
+  inner: SqlServer,
+  run?: Recording['run'],
+  options: { readonly secrets?: Iterable<string> | undefined } = {},
+): RecordedServer {
   checkServer(inner);
   const schemas = new SchemaNames();
+  const neutralize = (value: string): string => schemas.toNeutral(value);
+  const secrets = new Secrets(options.secrets).distinctive();
+  // A test may check that a password hash changed, so different secrets in results get different masks.
+  const hashes = new Map<string, string>();
+  const maskOf = (secret: string): string =>
+    hashes.get(secret) ?? hashes.set(secret, `${masked}${hashes.size + 1}`).get(secret)!;
+  const resultText = (value: string): string => secrets.maskValues(maskSecrets(neutralize(value), maskOf));
   const names = new SessionNames();
   const sessions: Listened[] = [];
   /** The newest answer of each test, as `after` tells it, with how many there were. */
@@ -40,15 +59,15 @@ export function recordServer(inner: SqlServer, run?: Recording['run']): Recorded
     return async (call, next) => {
       const before = newest.get(group)?.answered ?? 0;
       const infile = call.options.infile === undefined ? undefined : new InfileDigest(call.options.infile);
-      const answer = question(call, schemas);
+      const answer: Growing = recordStatement(call.statement, call.options.parameters, neutralize, secrets);
       session.pending = answer;
       try {
         const result = await next(infile === undefined ? call : { ...call, options: { ...call.options, infile } });
-        Object.assign(answer, outcome(result, schemas));
+        Object.assign(answer, outcome(result, resultText));
         return result;
       } catch (error) {
         if (error instanceof SqlError) {
-          answer.error = [error.errno, error.sqlState, schemas.toNeutral(error.serverMessage)];
+          answer.error = [error.errno, error.sqlState, secrets.mask(neutralize(error.serverMessage))];
         }
         throw error;
       } finally {
@@ -66,9 +85,9 @@ export function recordServer(inner: SqlServer, run?: Recording['run']): Recorded
   };
 
   const server = interceptServer(inner, {
-    connected: (connection, options) => {
+    connected: (connection, { name }) => {
       const session = {
-        session: names.next(options.name),
+        session: names.next(name),
         serverId: connection.serverId,
         answers: [],
         pending: undefined,
@@ -95,16 +114,8 @@ export function recordServer(inner: SqlServer, run?: Recording['run']): Recorded
   };
 }
 
-function question({ statement, options }: QueryCall, schemas: SchemaNames): Growing {
-  const text = (value: string): string => schemas.toNeutral(value);
-  const { parameters } = options;
-  const ask = text(statement);
-  return parameters === undefined ? { ask } : { ask, parameters: parameters.map((value) => recordValue(value, text)) };
-}
-
 /** Only what is not as it mostly is. */
-function outcome(result: SqlResult, schemas: SchemaNames): Partial<RecordedAnswer> {
-  const text = (value: string): string => schemas.toNeutral(value);
+function outcome(result: SqlResult, text: (value: string) => string): Partial<RecordedAnswer> {
   const { columns, rows, kinds, affectedRows, changedRows, insertId, warnings, info } = result;
   return {
     ...(columns.length > 0 && {

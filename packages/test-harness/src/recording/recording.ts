@@ -71,9 +71,12 @@ export function formatRecording({ sessions, product, version, run }: Recording):
 
 /** Reads what `formatRecording` wrote. Throws RecordingError. */
 export function parseRecording(text: string): Recording {
-  const lines = text.split('\n').filter((line) => line !== '');
-  const { product, version, run } = parseLine(headerSchema, lines[0] ?? '', 1);
-  const sessions = lines.slice(1).map((line, at) => parseLine(sessionSchema, line, at + 2));
+  const [first = { line: '', number: 1 }, ...others] = text
+    .split('\n')
+    .map((line, at) => ({ line, number: at + 1 }))
+    .filter(({ line }) => line.trim() !== '');
+  const { product, version, run } = parseLine(headerSchema, first.line, first.number);
+  const sessions = others.map(({ line, number }) => parseLine(sessionSchema, line, number));
   return { product, version, run, sessions };
 }
 

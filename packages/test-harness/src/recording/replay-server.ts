@@ -6,7 +6,8 @@ import type { ConnectOptions, QueryOptions, SqlConnection, SqlResult, SqlServer 
 import type { LockWait } from '../sql/lock-wait.js';
 import { SqlError } from '../sql/sql-error.js';
 import { InfileDigest } from './infile-digest.js';
-import { recordValue, replayValue } from './recorded-value.js';
+import { matchesRecorded } from './recorded-statement.js';
+import { replayValue } from './recorded-value.js';
 import type { RecordedAnswer, RecordedSession, Recording } from './recording.js';
 import { SchemaNames } from './schema-names.js';
 import { SessionNames } from './session-names.js';
@@ -172,10 +173,8 @@ class ReplayConnection implements SqlConnection {
     const answer = this.#session.answers[this.#next];
     const place = `statement ${this.#next + 1}`;
     if (answer === undefined) throw new NotRecordedError(this.#session.session, statement, `${place} is after its end`);
-    const same =
-      answer.ask === text(statement) &&
-      JSON.stringify(answer.parameters) === JSON.stringify(parameters?.map((value) => recordValue(value, text)));
-    if (!same) throw new NotRecordedError(this.#session.session, statement, `${place} is ${answer.ask}`);
+    if (!matchesRecorded(answer, statement, parameters, text))
+      throw new NotRecordedError(this.#session.session, statement, `${place} is ${answer.ask}`);
     this.#next += 1;
     return answer;
   }

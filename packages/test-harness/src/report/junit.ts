@@ -1,41 +1,89 @@
-import junit from 'junit-report-builder';
-import { changeLines } from './comparison.js';
-import { wayToFailure } from './way-to-failure.js';
+import xml from 'xmlbuilder';
+import type { XMLElement } from 'xmlbuilder';
+import type { TestChange } from '../differential/compare-runs.js';
 import type { TestRunResult } from '../run/tests/run-result.js';
+import type { TestResult } from '../suite/result.js';
+import { changeLines } from './comparison.js';
+import { printable } from './printable.js';
+import { sourceLines, wayToFailure } from './way-to-failure.js';
+
+interface Case {
+  readonly test: TestResult;
+  /** The element that marks a case which did not pass. */
+  readonly mark:
+    | {
+        readonly name: 'skipped' | 'failure' | 'error';
+        readonly attributes: Attributes;
+        readonly text?: string | undefined;
+      }
+    | undefined;
+}
+
+type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** The run as JUnit XML: a suite for each suite, a case for each time a test ran. */
 export function renderJunit(run: TestRunResult): string {
-  const report = junit.newBuilder();
-  const suites = new Map<string, ReturnType<typeof report.testSuite>>();
-  for (const test of run.tests) {
-    let suite = suites.get(test.suite);
-    if (suite === undefined) {
-      suite = report.testSuite().name(test.suite).timestamp(new Date(run.startedAt));
-      suite.property('server', run.server).property('seed', String(run.seed)).property('again', run.replay);
-      suites.set(test.suite, suite);
-    }
-    const row = suite
-      .testCase()
-      .className(test.suite)
-      .name(`${test.id} ${test.title}`)
-      .time(test.durationMs / 1000);
-    const { failure } = test;
-    const change = run.comparison?.changes.find(({ id }) => id === test.id);
-    if (test.outcome === 'skipped') row.skipped();
-    else if (failure?.kind === 'assertion') {
-      row.failure(failure.message, failure.kind);
-      if (failure.place !== undefined) row.file(failure.place.replace(/:\d+$/, ''));
-    } else if (test.outcome === 'failed') row.error(test.reason ?? '', failure?.kind ?? 'error', failure?.stack);
-    else if (change !== undefined) row.failure(changeLines(change, true).join('\n'), 'changed');
-    const said = [
-      ...(test.outcome === 'skipped' ? [`skipped: ${test.reason ?? ''}`] : []),
-      ...test.notes,
-      // Whoever reads it in CI has no terminal to look at.
-      ...(failure?.place === undefined ? [] : [`at ${failure.place}`]),
-      ...(test.outcome === 'failed' ? wayToFailure(test) : []),
-      ...(test.output === undefined ? [] : [test.output]),
-    ];
-    if (said.length > 0) row.standardOutput(said.join('\n'));
+  const changes = new Map(run.comparison?.changes.map((change) => [change.id, change]));
+  const cases = run.tests.map((test) => ({ test, mark: markOf(test, changes.get(test.id)) }));
+  const root = xml.create('testsuites', { encoding: 'UTF-8' }).att(countsOf(cases));
+  const timestamp = new Date(run.startedAt).toISOString().slice(0, 19);
+  for (const name of new Set(run.tests.map(({ suite }) => suite))) {
+    const own = cases.filter(({ test }) => test.suite === name);
+    const suite = add(root, 'testsuite', { name, timestamp, ...countsOf(own) });
+    const properties = add(suite, 'properties', {});
+    for (const [key, value] of Object.entries({ server: run.server, seed: run.seed, again: run.replay }))
+      add(properties, 'property', { name: key, value });
+    for (const one of own) addCase(suite, one);
   }
-  return report.build();
+  return root.end({ pretty: true });
+}
+
+function markOf({ outcome, failure, reason = '' }: TestResult, change: TestChange | undefined): Case['mark'] {
+  if (outcome === 'skipped') return { name: 'skipped', attributes: {} };
+  if (failure?.kind === 'assertion') {
+    const { message, kind, expected, actual = 'nothing' } = failure;
+    const text = expected === undefined ? undefined : `expected: ${expected}\nactual:   ${actual}`;
+    return { name: 'failure', attributes: { message, type: kind }, text };
+  }
+  if (outcome === 'failed')
+    return { name: 'error', attributes: { message: reason, type: failure?.kind ?? 'error' }, text: failure?.stack };
+  return change && { name: 'failure', attributes: { message: changeLines(change, true).join('\n'), type: 'changed' } };
+}
+
+function countsOf(cases: readonly Case[]): Attributes {
+  const count = (name: string): number => cases.filter(({ mark }) => mark?.name === name).length;
+  return { tests: cases.length, failures: count('failure'), errors: count('error'), skipped: count('skipped') };
+}
+
+function addCase(suite: XMLElement, { test, mark }: Case): void {
+  const { failure, warnings = [], cleanupFailures = [] } = test;
+  const element = add(suite, 'testcase', {
+    classname: test.suite,
+    name: `${test.id} ${test.title}`,
+    time: test.durationMs / 1000,
+    file: failure?.source?.file ?? failure?.place?.replace(/:\d+$/, ''),
+  });
+  if (mark !== undefined) add(element, mark.name, mark.attributes, mark.text);
+  const output = [
+    ...(test.outcome === 'skipped' ? [`skipped: ${test.reason ?? ''}`] : []),
+    ...test.notes,
+    ...warnings.map((warning) => `warning: ${warning}`),
+    // Whoever reads it in CI has no terminal to look at.
+    ...sourceLines(failure),
+    ...(test.outcome === 'failed' ? wayToFailure(test) : []),
+    ...(test.output === undefined ? [] : [test.output]),
+  ];
+  if (output.length > 0) add(element, 'system-out', {}, output.join('\n'));
+  if (cleanupFailures.length > 0)
+    add(element, 'system-err', {}, cleanupFailures.map((one) => `clean-up failed: ${one}`).join('\n'));
+}
+
+/** The library escapes markup. XML has no escape for control characters, so those are spelled out. */
+function add(parent: XMLElement, name: string, attributes: Attributes, text?: string): XMLElement {
+  const element = parent.ele(name);
+  for (const [key, value] of Object.entries(attributes))
+    if (value !== undefined) element.att(key, printable(String(value)));
+  if (text === undefined) return element;
+  // CDATA keeps SQL readable in the file, but cannot contain its own terminator.
+  return text.includes(']]>') ? element.txt(printable(text)) : element.cdata(printable(text));
 }

@@ -14,7 +14,7 @@ describe('report', () => {
       '<h1>OK: every promise was kept</h1>',
       '<dt>1 of 1</dt><dd>promises held</dd>',
       'Worst stall: 0.32 s without a successful call, in raw A after 0.45 s: store 2 stops',
-      '>raw A</a> <small>update heavy</small></th><td>300</td>',
+      '>raw A</a> <small>update heavy</small></th><td class="held"><b>OK</b></td><td>300</td>',
       '9.3',
       'notLeader 6',
       '310 attempts on all 10 keys',
@@ -54,8 +54,11 @@ describe('report', () => {
     const [, json = '', , script = ''] =
       /id="result">(.*?)<\/script>.*?<script>(.*?)<\/script>\n<script>(.*?)<\/script>/s.exec(page) ?? [];
     const drawn: Array<{ series: number; points: number[]; lines: number }> = [];
+    const labels = new Set<string>();
+    const distributions: Array<number | undefined> = [];
     class Chart {
-      bbox = { top: 0, height: 10 };
+      width = 300;
+      bbox = { top: 0, left: 0, width: 300, height: 10 };
       lines = 0;
       ctx = {
         save() {},
@@ -64,11 +67,19 @@ describe('report', () => {
         beginPath() {},
         moveTo() {},
         lineTo() {},
-        fillText() {},
+        fillText: (text: string) => labels.add(text),
         fillRect() {},
         stroke: () => (this.lines += 1),
       };
-      constructor(options: { series: unknown[]; hooks: { draw: Array<(chart: Chart) => void> } }, data: number[][]) {
+      constructor(
+        options: {
+          series: unknown[];
+          scales: { y: { distr?: number } };
+          hooks: { draw: Array<(chart: Chart) => void> };
+        },
+        data: number[][],
+      ) {
+        distributions.push(options.scales.y.distr);
         for (const draw of options.hooks.draw) draw(this);
         drawn.push({ series: options.series.length, points: data.map((column) => column.length), lines: this.lines });
       }
@@ -77,6 +88,7 @@ describe('report', () => {
       }
     }
     const document = {
+      createElement: () => ({ getContext: () => ({ measureText: ({ length }: string) => ({ width: length * 6 }) }) }),
       getElementById: (id: string) => (id === 'result' ? { textContent: json } : { id, clientWidth: 300 }),
     };
     runInNewContext(script, {
@@ -93,6 +105,9 @@ describe('report', () => {
       { series: 2, points: [1, 1], lines: 2 },
       { series: 3, points: [1, 1, 1], lines: 2 },
     ]);
+    expect(labels).toContain('1 store 2 stops');
+    // uPlot calls a logarithmic scale distribution 3.
+    expect(distributions).toEqual([undefined, 3, undefined, 3]);
   });
 
   test('the data element gives the very result back', () => {

@@ -1,5 +1,5 @@
 import { Eta } from 'eta';
-import type { DemoResult } from '../run/result.js';
+import type { DemoResult, WorkloadResult } from '../run/result.js';
 import { counted, headlineOf } from './headline.js';
 import { pageScript, pageStyle, reportTemplate } from './report-template.js';
 import { byKind, retriesByKind } from './summary.js';
@@ -16,6 +16,7 @@ export function renderReport(result: DemoResult, assets: ReportAssets): string {
     result,
     headline: headlineOf(result),
     counted,
+    verdictOf,
     retries: byKind(retriesByKind(result.workloads)) || 'none',
     json: scriptJson(result),
     pageStyle,
@@ -24,6 +25,15 @@ export function renderReport(result: DemoResult, assets: ReportAssets): string {
     // A closing tag inside the script would end it early.
     chartScript: assets.chartScript.replaceAll('</', '<\\/'),
   });
+}
+
+/** A workload's cell in the verdict column. `result` selects its colour. */
+function verdictOf({ invariants }: WorkloadResult): { readonly result: string; readonly text: string } {
+  const count = (of: string): number => invariants.filter(({ result }) => result === of).length;
+  if (count('violated') > 0)
+    return { result: 'violated', text: `FAILED: ${count('violated')} of ${invariants.length} violated` };
+  if (count('unknown') > 0 || invariants.length === 0) return { result: 'unknown', text: 'INCONCLUSIVE' };
+  return { result: 'held', text: 'OK' };
 }
 
 /** JSON that can stand inside a script element, whatever strings it holds. */

@@ -24,9 +24,9 @@ export const reportTemplate = `<!doctype html>
 </ul><% } %>
 <h2>Workloads</h2>
 <div class="scroll"><table>
-<thead><tr><th>workload</th><th>calls</th><th>calls/s</th><th>p50 ms</th><th>p99 ms</th><th>max ms</th><th>worst stall</th><th>retries</th><th>conflicts</th><th>unde\u00adter\u00admined</th><th>failed</th></tr></thead>
+<thead><tr><th>workload</th><th>verdict</th><th>calls</th><th>calls/s</th><th>p50 ms</th><th>p99 ms</th><th>max ms</th><th>worst stall</th><th>retries</th><th>conflicts</th><th>unde\u00adter\u00admined</th><th>failed</th></tr></thead>
 <tbody><% it.result.workloads.forEach((row, at) => { %>
-<tr><th><a href="#workload-<%= at %>"><%= row.mode %> <%= row.name %></a> <small><%= row.title %></small></th><td><%= it.counted(row.operations) %></td><td><%= it.counted(Math.round(row.operationsPerSecond)) %></td><td><%= row.latency.p50Ms.toFixed(1) %></td><td><%= row.latency.p99Ms.toFixed(1) %></td><td><%= row.latency.maxMs.toFixed(0) %></td><td><%= row.stall.ms.toFixed(0) %> ms</td><td><%= it.counted(row.attempts.retries) %></td><td><%= it.counted(row.conflicts) %></td><td><%= row.undetermined %></td><td><%= it.counted(row.failedCalls) %></td></tr><% }) %>
+<tr><th><a href="#workload-<%= at %>"><%= row.mode %> <%= row.name %></a> <small><%= row.title %></small></th><% const verdict = it.verdictOf(row); %><td class="<%= verdict.result %>"><b><%= verdict.text %></b></td><td><%= it.counted(row.operations) %></td><td><%= it.counted(Math.round(row.operationsPerSecond)) %></td><td><%= row.latency.p50Ms.toFixed(1) %></td><td><%= row.latency.p99Ms.toFixed(1) %></td><td><%= row.latency.maxMs.toFixed(0) %></td><td><%= row.stall.ms.toFixed(0) %> ms</td><td><%= it.counted(row.attempts.retries) %></td><td><%= it.counted(row.conflicts) %></td><td><%= row.undetermined %></td><td><%= it.counted(row.failedCalls) %></td></tr><% }) %>
 </tbody></table></div>
 <p>Retries by kind: <%= it.retries %></p>
 <% it.result.workloads.forEach((row, at) => { %>
@@ -36,7 +36,7 @@ export const reportTemplate = `<!doctype html>
 <li class="<%= invariant.result %>"><b><%= invariant.result %></b> <%= invariant.name %> <small><%= invariant.detail %></small></li><% }) %>
 </ul>
 <div class="chart" id="throughput-<%= at %>" role="img" aria-label="calls per second over time"></div>
-<div class="chart" id="latency-<%= at %>" role="img" aria-label="latency over time"></div>
+<div class="chart" id="latency-<%= at %>" role="img" aria-label="latency over time, on a logarithmic axis"></div>
 <% if (row.faults.length > 0) { %><details><summary><%= row.faults.length %> faults</summary><ol><% row.faults.forEach((fault) => { %>
 <li><%= (fault.atMs / 1000).toFixed(2) %><%= fault.untilMs ? ' to ' + (fault.untilMs / 1000).toFixed(2) : '' %> s: <%= fault.what %><%= fault.error ? ' (refused: ' + fault.error + ')' : '' %></li><% }) %>
 </ol></details><% } %>
@@ -71,55 +71,93 @@ small { opacity: .75; } pre { white-space: pre-wrap; overflow-wrap: anywhere; bo
 .u-legend { font-size: .85em; }
 `;
 
-/** Draws the charts: throughput and latency over one time axis, a dashed line with a number for each fault, and a shade while it lasts. */
+/** Draws the charts: throughput and latency over one time axis. A fault is a dashed line with its name, and a shade while it lasts. */
 export const pageScript = `(() => {
   const result = JSON.parse(document.getElementById('result').textContent);
   const dark = matchMedia('(prefers-color-scheme: dark)').matches;
   const ink = dark ? '#c9d1d9' : '#24292f';
   const grid = { stroke: dark ? '#8883' : '#8882', width: 1 };
   const axis = (label, size) => ({ label, stroke: ink, grid, ticks: grid, size });
-  const marks = (faults) => (chart) => {
+  const labelHeight = 14, maxLabelRows = 6;
+  const font = (scale) => 11 * scale + 'px system-ui';
+  const ruler = document.createElement('canvas').getContext('2d');
+  ruler.font = font(1);
+  // Each name takes the first row with space for it. If there is none, the fault's number refers to the list below the charts.
+  const layOut = (faults, xOf, right) => {
+    const ends = [];
+    return faults.map((fault, at) => {
+      const x = xOf(fault.atMs / 1000);
+      for (const text of [at + 1 + ' ' + fault.what + (fault.error ? ' (rejected)' : ''), String(at + 1)]) {
+        const width = ruler.measureText(text).width + 8;
+        const left = Math.max(0, Math.min(x, right - width));
+        const free = ends.findIndex((end) => end <= left);
+        const row = free < 0 ? ends.length : free;
+        if (row >= maxLabelRows) continue;
+        ends[row] = left + width;
+        return { text, left, row };
+      }
+      return undefined;
+    });
+  };
+  const marks = (faults, rows) => (chart) => {
     const { ctx, bbox } = chart;
+    const scale = devicePixelRatio;
+    const xOf = (seconds) => chart.valToPos(seconds, 'x', true);
+    const labels = layOut(faults, (seconds) => xOf(seconds) / scale, chart.width);
     ctx.save();
-    ctx.strokeStyle = dark ? '#ff7b72' : '#cf222e';
-    ctx.fillStyle = ctx.strokeStyle;
-    ctx.font = 11 * devicePixelRatio + 'px system-ui';
+    ctx.strokeStyle = ctx.fillStyle = dark ? '#ff7b72' : '#cf222e';
+    ctx.font = font(scale);
+    ctx.textAlign = 'left';
+    ctx.textBaseline = 'bottom';
+    ctx.lineWidth = scale;
     ctx.setLineDash([4, 4]);
     faults.forEach((fault, at) => {
-      const x = chart.valToPos(fault.atMs / 1000, 'x', true);
+      const x = xOf(fault.atMs / 1000);
+      if (x < bbox.left - 1 || x > bbox.left + bbox.width + 1) return;
       if (fault.untilMs) {
         ctx.globalAlpha = .08;
-        ctx.fillRect(x, bbox.top, chart.valToPos(fault.untilMs / 1000, 'x', true) - x, bbox.height);
+        ctx.fillRect(x, bbox.top, Math.min(xOf(fault.untilMs / 1000), bbox.left + bbox.width) - x, bbox.height);
         ctx.globalAlpha = 1;
       }
       ctx.beginPath();
       ctx.moveTo(x, bbox.top);
       ctx.lineTo(x, bbox.top + bbox.height);
       ctx.stroke();
-      ctx.fillText(String(at + 1), x + 3, bbox.top + (11 + 11 * (at % 3)) * devicePixelRatio);
+      const label = labels[at];
+      if (label && label.row < rows) ctx.fillText(label.text, label.left * scale, bbox.top - (2 + label.row * labelHeight) * scale);
     });
     ctx.restore();
   };
   const charts = [];
-  const draw = (id, series, data, faults, label) => {
+  const draw = (id, series, data, faults, label, isLogarithmic) => {
     const element = document.getElementById(id);
-    const width = () => element.clientWidth;
-    const chart = new uPlot({
-      width: width(), height: 220, cursor: { sync: { key: id.split('-')[1] } },
-      scales: { x: { time: false } },
-      series: [{ label: 'seconds' }, ...series],
-      axes: [axis(undefined, 32), axis(label, 60)],
-      hooks: { draw: [marks(faults)] },
-    }, data, element);
-    charts.push(() => chart.setSize({ width: width(), height: 220 }));
+    const first = data[0][0] ?? 0;
+    const last = Math.max(data[0].at(-1) ?? 1, ...faults.map(({ atMs }) => atMs / 1000));
+    let chart;
+    const render = () => {
+      chart?.destroy();
+      const width = element.clientWidth;
+      const labels = layOut(faults, (seconds) => 80 + (seconds - first) / (last - first || 1) * (width - 105), width);
+      const rows = Math.max(0, ...labels.map((one) => one ? one.row + 1 : 0));
+      const values = (_, ticks) => ticks.map((tick) => tick === null ? '' : String(Number(tick.toPrecision(3))));
+      chart = new uPlot({
+        width, height: 220 + rows * labelHeight, padding: [12 + rows * labelHeight, 25, 0, 0], cursor: { sync: { key: id.split('-')[1] } },
+        scales: { x: { time: false, min: first, max: last }, y: isLogarithmic ? { distr: 3 } : {} },
+        series: [{ label: 'seconds' }, ...series],
+        axes: [axis(undefined, 32), { ...axis(label, 60), labelSize: 20, ...(isLogarithmic && { values }) }],
+        hooks: { draw: [marks(faults, rows)] },
+      }, data, element);
+    };
+    render();
+    charts.push(render);
   };
   result.workloads.forEach((row, at) => {
     const x = row.timeline.map((point) => point.atMs / 1000);
     const rate = row.timeline.map((point) => point.operations * 1000 / row.stretchMs);
-    const of = (field) => row.timeline.map((point) => point.operations === 0 ? null : point[field]);
+    const of = (field) => row.timeline.map((point) => point.operations === 0 || !(point[field] > 0) ? null : point[field]);
     draw('throughput-' + at, [{ label: 'calls/s', stroke: '#218bff', width: 2 }], [x, rate], row.faults, 'calls/s');
     draw('latency-' + at, [{ label: 'p50 ms', stroke: '#2da44e', width: 2 }, { label: 'p99 ms', stroke: '#d4a72c', width: 2 }],
-      [x, of('p50Ms'), of('p99Ms')], row.faults, 'ms');
+      [x, of('p50Ms'), of('p99Ms')], row.faults, 'ms (log scale)', true);
   });
   addEventListener('resize', () => charts.forEach((resize) => resize()));
 })();

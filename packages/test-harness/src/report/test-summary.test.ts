@@ -1,3 +1,4 @@
+import { SaxesParser } from 'saxes';
 import { expect, test } from 'vitest';
 import { buildFacts, changedSettings } from '../sql/describe-build.js';
 import type { TestRunResult } from '../run/tests/run-result.js';
@@ -114,4 +115,58 @@ test('what a test noted is in every report', () => {
   const noted = run([{ ...failed('x-1', []), notes: ['120 transfers'] }]);
   const reports = [formatTestSummary(noted), renderJunit(noted), JSON.stringify(testTimeline(noted))];
   expect(reports.map((text) => text.includes('120 transfers'))).toEqual([true, true, true]);
+});
+
+test('JUnit XML is well-formed and keeps any text', () => {
+  const text = 'a ]]> b ]]> <c d="&amp;"> \u001b[31m \0 \uffff \ud800 😀';
+  const failure = { kind: 'assertion', message: text, steps: [], expected: text, actual: text } as const;
+  const found: string[] = [];
+  const parser = new SaxesParser();
+  parser.on('text', (content) => found.push(content));
+  parser.on('cdata', (content) => found.push(content));
+  parser.on('opentag', ({ attributes }) => found.push(...Object.values(attributes)));
+  parser.write(renderJunit(run([{ ...failed('x', []), title: text, output: text, failure }]))).close();
+  const kept = String.raw`a ]]> b ]]> <c d="&amp;"> \x1b[31m \x00 \uffff \ud800 😀`;
+  // The title, the message, expected, actual and the output.
+  expect(found.join('').split(kept)).toHaveLength(5 + 1);
+});
+
+test('every report shows warnings and clean-up failures of a test that passed', () => {
+  const passed = run([
+    { ...failed('x', []), outcome: 'passed', warnings: ['not checked'], cleanupFailures: ['no DROP'] },
+  ]);
+  for (const report of [formatTestSummary(passed), renderJunit(passed), JSON.stringify(testTimeline(passed))])
+    expect(report).toMatch(/not checked[^]*clean-up failed: (?:x: )?no DROP/);
+});
+
+test.each([
+  ['the statement that the failure names', 0, 'SELECT 1'],
+  ['the last statement before the failure', undefined, 'SELECT 2'],
+])('the timeline opens at %s', (_, statement, text) => {
+  const statements = [1, 2, 3].map((at) => ({
+    session: 'A',
+    statement: `SELECT ${at}`,
+    startedMs: at * 10,
+    durationMs: 1,
+  }));
+  const source = { file: 'a.txt', line: 7, text: 'A: SELECT 1 => 5' };
+  const failure = {
+    kind: 'assertion',
+    message: 'm',
+    steps: [],
+    atMs: 25,
+    expected: '5',
+    actual: '1',
+    source,
+    statement,
+  } as const;
+  const [section] = testTimeline(run([{ ...failed('x', statements), failure }])).sections;
+  expect(section!.events[section!.opensAt!]).toMatchObject({ text, kind: 'verdict' });
+  expect(section!.failure).toMatchObject({
+    place: 'a.txt:7',
+    source: source.text,
+    statement: `A: ${text}`,
+    expected: '5',
+    actual: '1',
+  });
 });

@@ -2,13 +2,14 @@ import type { TestRunResult } from '../run/tests/run-result.js';
 import type { TestResult } from '../suite/result.js';
 import { shorten } from '../suite/show.js';
 import { counted, several } from './headline.js';
-import { answerOf, onOneLine, wayToFailure } from './way-to-failure.js';
+import { answerOf, onOneLine, sourceLines, wayToFailure } from './way-to-failure.js';
 
 /** Failures whose statements are told. */
 const mostWays = 3;
 /** Tests that failed before they asked anything, for the same reason, and are told one by one. */
 const mostAlike = 3;
 const longestList = 200;
+const maxRemarks = 20;
 
 /** What a person wants to know of a run of tests: failures with their reasons, why some were skipped, the verdict. */
 export function formatTestSummary(run: TestRunResult): string {
@@ -19,7 +20,7 @@ export function formatTestSummary(run: TestRunResult): string {
   const lines = told.flatMap((test) => [
     `FAILED ${test.id} (${kindOf(test)}) ${test.title}`,
     ...indented(test.reason ?? ''),
-    ...(test.failure?.place === undefined ? [] : indented(`at ${test.failure.place}`)),
+    ...sourceLines(test.failure).flatMap(indented),
     ...printedLines(test).slice(-10),
     // Where much fails, one often fails because of the other, and the first few tell why.
     ...(toldInFull.includes(test) ? wayToFailure(test).map((line) => `         ${line}`) : []),
@@ -30,6 +31,8 @@ export function formatTestSummary(run: TestRunResult): string {
   }
   if (told.some((test) => test.statements.length > 0 && !toldInFull.includes(test)))
     lines.push('how it came to the other failures: --report or --show-sql');
+  lines.push(...listed('warning', tests, ({ warnings }) => warnings));
+  lines.push(...listed('clean-up failed', tests, ({ cleanupFailures }) => cleanupFailures));
   const reasons = new Map<string, number>();
   for (const { outcome, reason = '' } of tests)
     if (outcome === 'skipped') reasons.set(reason, (reasons.get(reason) ?? 0) + 1);
@@ -52,6 +55,19 @@ export function formatTestSummary(run: TestRunResult): string {
     `again: ${run.replay}`,
   );
   return lines.join('\n');
+}
+
+/** A line for each distinct remark. Remarks do not affect the verdict. */
+function listed(
+  label: string,
+  tests: readonly TestResult[],
+  remarksOf: (test: TestResult) => readonly string[] | undefined,
+): string[] {
+  const lines = [
+    ...new Set(tests.flatMap((test) => (remarksOf(test) ?? []).map((one) => `${label}: ${test.id}: ${one}`))),
+  ];
+  if (lines.length <= maxRemarks) return lines;
+  return [...lines.slice(0, maxRemarks), `${label}: ${lines.length - maxRemarks} more, which --report and --json have`];
 }
 
 /** A server that is gone fails every test with the same words, and hides what failed before. */

@@ -1,4 +1,4 @@
-import type { StatementRecord, TestResult } from '../suite/result.js';
+import type { StatementRecord, TestFailure, TestResult } from '../suite/result.js';
 import { several } from './headline.js';
 import { shorten } from '../suite/show.js';
 
@@ -18,6 +18,19 @@ export function wayToFailure({ statements, statementsLeftOut }: TestResult): str
     `(${several(before + statementsLeftOut, 'statement')} before that: --report or --show-sql has them)`,
     ...lines,
   ];
+}
+
+/** `FILE:LINE` of a failure, as far as it is known. */
+export function placeOf({ source, place }: TestFailure): string | undefined {
+  if (source === undefined) return place;
+  return source.file === undefined ? `line ${source.line}` : `${source.file}:${source.line}`;
+}
+
+/** Where a test failed, with the source line if the result has it. */
+export function sourceLines(failure: TestFailure | undefined): string[] {
+  const place = failure && placeOf(failure);
+  if (place === undefined) return [];
+  return [`at ${place}`, ...(failure?.source === undefined ? [] : [`  ${onOneLine(failure.source.text)}`])];
 }
 
 export function onOneLine(statement: string): string {

@@ -35,7 +35,7 @@ const numbers: Readonly<Record<Exclude<ErrorClass, 'other'>, readonly number[]>>
   'schema-changed': [1412, 8027, 8028],
   // 8258: the table is being imported into. 8176, 8252: the server's memory, or the share of a resource group, is used up.
   busy: [9001, 9002, 9003, 9004, 9005, 9008, 9010, 9011, 9012, 9013, 8176, 8252, 8258, 1040, 1203],
-  connection: [1053, 1927, 2002, 2003, 2005, 2006, 2012, 2013],
+  connection: [1053, 1927, 2002, 2003, 2005, 2006, 2012, 2013, 2026],
   interrupted: [1317, 1969, 3024, 8253],
   statement: [
     1044, 1045, 1049, 1050, 1051, 1054, 1060, 1061, 1064, 1091, 1142, 1146, 1193, 1235, 1273, 1305, 1503, 8048, 8108,

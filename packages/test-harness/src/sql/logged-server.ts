@@ -1,6 +1,8 @@
 import type { Clock, Logger } from '@tikv-client/runtime';
 import type { SqlServer } from './connection.js';
 import { interceptServer } from './intercept-server.js';
+import { maskSecrets } from './secret-patterns.js';
+import { Secrets } from './secrets.js';
 import { SqlError } from './sql-error.js';
 
 /** The server, with a log: connections at `info`, those that break at `warn`, every statement with its answer at `debug`. */
@@ -11,7 +13,7 @@ export function loggedServer(server: SqlServer, logger: Logger, clock: Pick<Cloc
       logger.info('connected', { ...who, database });
       return async (call, next) => {
         const begin = clock.monotonic();
-        const { statement } = call;
+        const statement = maskSecrets(call.statement);
         const durationMs = (): number => Math.round((clock.monotonic() - begin) * 10) / 10;
         try {
           const result = await next(call);
@@ -20,7 +22,8 @@ export function loggedServer(server: SqlServer, logger: Logger, clock: Pick<Cloc
           return result;
         } catch (error) {
           const errno = error instanceof SqlError ? error.errno : undefined;
-          const serverMessage = error instanceof SqlError ? error.serverMessage : String(error);
+          const message = error instanceof SqlError ? error.serverMessage : String(error);
+          const serverMessage = new Secrets().learn(call.statement).mask(message);
           logger.debug('statement', { ...who, statement, durationMs: durationMs(), errno, error: serverMessage });
           if (error instanceof SqlError && error.class === 'connection')
             logger.warn('connection lost', { ...who, errno, error: serverMessage });

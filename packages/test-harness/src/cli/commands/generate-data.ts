@@ -45,7 +45,10 @@ async function run({ config, args, io }: Invocation<typeof settings>): Promise<n
       io.say(rate(person.id));
     }
   }
-  const text = delimitedText(lines(), { separator: format === 'tsv' ? '\t' : ',' });
+  const text = delimitedText(lines(), {
+    separator: format === 'tsv' ? '\t' : ',',
+    escapeFormulas: values['data.escapeFormulas'],
+  });
   try {
     await pipeline(Readable.from(text, { objectMode: false }), createWriteStream(path), { signal: io.signal });
   } catch (error) {

@@ -25,7 +25,7 @@ async function run({ config, args, io }: Invocation<typeof settings>): Promise<n
       throw new UsageError(`a job has a number, not "${text}": SHOW IMPORT JOBS lists them`);
     return Number(text);
   });
-  const choice = await sqlChoice(config, 'import jobs');
+  const choice = await sqlChoice(config, 'import jobs', io);
   if (choice.kind === 'replay') throw new UsageError('--target: a recording has no import jobs to follow');
   await using server = await openServer(choice.options, config, io);
   if (!server.has('import-into')) throw new UsageError(`${server.version} has no import jobs: TiDB has them since 7.2`);

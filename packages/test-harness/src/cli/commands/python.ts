@@ -72,8 +72,14 @@ async function run({ config: given, args, replay, io }: Invocation<typeof settin
   const covers = values['run.tests'] === undefined ? 'everything' : 'the same tests';
   const baseline = before === undefined ? undefined : ({ run: before, covers } as const);
   checkOutputs(config);
-  const choice = await sqlChoice(config, 'plugins');
-  const { host, port, user, password, database }: SqlServerOptions = choice.kind === 'replay' ? {} : choice.options;
+  const choice = await sqlChoice(config, 'plugins', io);
+  const options: SqlServerOptions = choice.kind === 'replay' ? {} : choice.options;
+  const { host, port, user, password, database, tls, ca, cert, key, serverName } = options;
+  // A plugin may log in as another user or at another host. That login needs TLS as much as the first one.
+  const openServer = (other: SqlServerOptions): Promise<SqlServer> => {
+    if (other.password !== other.user) io.secrets?.add(other.password);
+    return openSqlServer({ ...(other.host === host ? { tls, ca, cert, key, serverName } : { tls, ca }), ...other });
+  };
   let source: PluginServer | undefined;
   try {
     const files = await findPythonFiles(args);
@@ -100,7 +106,7 @@ async function run({ config: given, args, replay, io }: Invocation<typeof settin
             wanted === undefined || wanted.some((text) => `${file.path}::${handler}`.toLowerCase().includes(text)),
           runTag: () => drawRunTag(systemRandom),
         },
-        { clock: systemClock, openServer: openSqlServer },
+        { clock: systemClock, openServer },
       ),
     );
     return await runAndReport({ jobs, where: source?.where ?? 'mock connections', replay, baseline }, config, io);
@@ -144,6 +150,9 @@ async function pluginServer(
       'run.keepSchemas': nobody,
       'workload.start': nobody,
       'server.tls': nobody,
+      'server.ca': nobody,
+      'server.cert': nobody,
+      'server.tlsServerName': nobody,
       'server.connectTimeout': nobody,
     });
     return undefined;
@@ -151,7 +160,7 @@ async function pluginServer(
   const start = config.values['workload.start'];
   const place = await openFaultyServer(choice.options, { start, faultNames: networkFaultNames }, config, io);
   const { server, exposed, faults } = place;
-  const recorded = file === undefined ? undefined : recordServer(server);
+  const recorded = file === undefined ? undefined : recordServer(server, undefined, io);
   return {
     where: `${server.address} (${server.version})`,
     open: () => recorded?.server ?? server,

@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { outputSettings } from '../../config/settings.js';
 import type { DemoResult } from '../../run/result.js';
-import type { TestRunResult } from '../../run/tests/run-result.js';
 import { formatSummary } from '../../report/summary.js';
 import { UsageError } from '../io.js';
+import { asTestRun, readResult } from '../read-test-run.js';
 import { checkOutputs, finishRun } from '../report-run.js';
 import type { Invocation, SettingsCommand } from '../settings-command.js';
 import { writeOutputs } from '../write-outputs.js';
@@ -24,21 +23,16 @@ export const reportCommand: SettingsCommand<typeof settings> = {
 
 async function run({ config, args, io }: Invocation<typeof settings>): Promise<number> {
   const [file = ''] = args;
-  let result: Partial<TestRunResult> | Partial<DemoResult>;
-  try {
-    result = JSON.parse(readFileSync(file, 'utf8')) as typeof result;
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    throw new UsageError(`${file} cannot be read: ${code ?? message}`);
-  }
+  const result = readResult(file, '');
+  if (result === undefined) throw new UsageError(`${file} cannot be read: it is not a JSON object`);
   const outputs = {
     ...config,
     values: { ...config.values, 'output.json': undefined, 'output.verbose': false, 'output.showSql': false },
   };
   checkOutputs(outputs);
-  if ('kind' in result && result.kind === 'tests' && result.format === 1)
-    return finishRun(result as TestRunResult, outputs, io);
-  if (!('workloads' in result) || result.format !== 2)
+  const tests = asTestRun(result);
+  if (tests !== undefined) return finishRun(tests, outputs, io);
+  if (!('workloads' in result) || !('format' in result) || result.format !== 2)
     throw new UsageError(`${file} is no result of this version's --json`);
   const demo = result as DemoResult;
   if (config.values['output.junit'] !== undefined) throw new UsageError('--junit: the main job has no tests');

@@ -4,6 +4,7 @@ import type { Values } from '../../config/setting.js';
 import { isModulePath, loadTestModule, ModuleLoadError } from '../../plugin/load-module.js';
 import type { TestModule } from '../../plugin/load-module.js';
 import { isSchedulePath, loadSchedule, smallestOf } from '../../plugin/load-schedule.js';
+import { onOneLine } from '../../report/way-to-failure.js';
 import { parseShard } from '../../run/tests/order-jobs.js';
 import { demandUnique, selectTests } from '../../run/tests/select-tests.js';
 import type { Test } from '../../suite/test.js';
@@ -12,6 +13,7 @@ import { workloadTests } from '../../suites/workloads/workload-tests.js';
 import { readBaseline } from '../baseline.js';
 import type { Baseline } from '../baseline.js';
 import { UsageError } from '../io.js';
+import { loadPositionals } from '../load-positionals.js';
 import { serverChoice } from '../open-server.js';
 import { readTestRun } from '../read-test-run.js';
 import { refuseFlags } from '../refuse-flags.js';
@@ -42,14 +44,13 @@ function isTestFile(argument: string): boolean {
   return isModulePath(argument) || isSchedulePath(argument);
 }
 
-/** Loads the modules among the arguments: their flags have to be known before flags are read. */
+/** Loads the files among the positional arguments. It runs before flags are parsed, because a module may add flags. */
 export async function loadModules(args: readonly string[]): Promise<readonly TestModule[]> {
   if (args[0] !== 'run' && args[0] !== 'list') return [];
+  const load = async (path: string): Promise<TestModule> =>
+    isSchedulePath(path) ? loadSchedule(path) : loadTestModule(path);
   try {
-    const files = args.slice(1).filter(isTestFile);
-    return await Promise.all(
-      files.map(async (path) => (isSchedulePath(path) ? loadSchedule(path) : loadTestModule(path))),
-    );
+    return await loadPositionals(args.slice(1), settings, isTestFile, load);
   } catch (error) {
     if (error instanceof ModuleLoadError) throw new UsageError(error.message, { cause: error });
     throw error;
@@ -89,7 +90,7 @@ export function listCommand(modules: readonly TestModule[]): SettingsCommand<typ
     settings: withModules(listSettings, modules),
     run: async ({ config, args, io }) => {
       for (const { id, suite, tags, title } of chosen(args, modules, config.values))
-        io.print([id, suite, tags.join(',') || '-', title].join('\t'));
+        io.print([id, suite, tags.join(',') || '-', title].map(onOneLine).join('\t'));
       return 0;
     },
   };
@@ -137,7 +138,7 @@ async function run(
   const { values } = config;
   checkOutputs(config);
   const baseline = before === undefined ? undefined : { run: before, covers: coverage(args, values) };
-  const choice = await serverChoice(config);
+  const choice = await serverChoice(config, io);
   const shard = values['run.shard'] === undefined ? undefined : shardOf(values['run.shard']);
   const ids =
     failuresOf(values['run.rerun']) ??
@@ -209,9 +210,6 @@ function describeWritten(before: ReadonlyMap<string, string> = new Map(), replay
 const clustersAlone = 'is for TiKV and etcd';
 
 const unusedOnSql = {
-  'workload.ca': `${clustersAlone}; a server for SQL takes --tls`,
-  'workload.cert': clustersAlone,
-  'workload.key': clustersAlone,
   'workload.mode': clustersAlone,
   'workload.apiVersion': clustersAlone,
   'workload.keyspace': clustersAlone,

@@ -64,7 +64,7 @@ async function run(call: Call): Promise<number> {
   const { config, args, io } = call;
   const [name = ''] = args;
   checkOutputs({ values: { ...config.values, 'output.junit': undefined } });
-  const choice = newcomersChoice(name, await serverChoice(config), call);
+  const choice = newcomersChoice(name, await serverChoice(config, io), call);
   refuseFlags(config, settings, choice.kind === 'sql' ? unused.sql : unused.cluster);
   if (choice.kind === 'replay')
     throw new UsageError('--target: a recording answers what was asked of it, and clients at work ask something new');
@@ -103,7 +103,6 @@ function newcomersChoice(name: string, choice: ServerChoice, { config, io }: Cal
 }
 
 const keysAlone = 'is for TiKV';
-const tlsAlone = 'is for TiKV and etcd; a server for SQL takes --tls';
 
 /** Flags that would change nothing there. */
 const unused = {
@@ -111,9 +110,6 @@ const unused = {
     'workload.mode': keysAlone,
     'workload.apiVersion': keysAlone,
     'workload.keyspace': keysAlone,
-    'workload.ca': tlsAlone,
-    'workload.cert': tlsAlone,
-    'workload.key': tlsAlone,
   },
   cluster: { 'workload.prepare': 'is for servers for SQL' },
 } as const;
@@ -207,7 +203,7 @@ async function onCluster(
     apiVersion: values['workload.apiVersion'] === undefined ? undefined : values['workload.apiVersion'] === '2' ? 2 : 1,
     keyspace: values['workload.keyspace'],
     start,
-    ...tlsFiles(values),
+    ...tlsFiles(config),
     faults: faults === undefined ? undefined : [...(await faultsFrom(faults, place))],
     ...(kind === 'etcd'
       ? { etcd: [...(addresses ?? [])] }

@@ -17,7 +17,10 @@ async function* chunksOf(bytes: Uint8Array, size: number): AsyncIterable<Uint8Ar
 
 async function recordsOf(file: string, content: string | Uint8Array, size = 7): Promise<string[]> {
   const records: string[] = [];
-  for await (const { pairs } of readKeyValues(file, chunksOf(Buffer.from(content), size)))
+  for await (const { pairs } of readKeyValues(file, {
+    open: () => chunksOf(Buffer.from(content), size),
+    canReopen: true,
+  }))
     for (const { key, value } of pairs)
       records.push(`${Buffer.from(key).toString('latin1')}=${Buffer.from(value).toString('latin1')}`);
   return records;
@@ -29,6 +32,18 @@ describe('files of keys and values', () => {
     ['a.jsonl', '\ufeff{"key":"a","value":""}\n', ['a=']],
     ['a.tsv', String.raw`a${'\t'}1\t2\\n` + '\nb\t', ['a=1\t2\\n', 'b=']],
     ['a.tsv', String.raw`a${'\t'}\"1\"` + '\n  \nkey\tvalue', ['a="1"', 'key=value']],
+    ['a.jsonl', Buffer.from('\ufeff{"key":"a","value":"1"}\r\n', 'utf16le'), ['a=1']],
+    ['a.tsv', 'Key\tValue\na\t1\n\t\n', ['a=1']],
+    // These are valid without quoting rules, so their quotes are data.
+    ['a.tsv', 'a\t"1\nb\t2"\nc\t"say "x""\\n', ['a="1', 'b=2"', 'c="say "x""\n']],
+    ['a.tsv', 'a\tC:\\temp\n"b"\t"1 ""x"""\n', ['a=C:\\temp', 'b=1 "x"']],
+    ['a.tsv', 'a\t"1\n2"\nb\t3', ['a=1\n2', 'b=3']],
+    ['a.tsv', Buffer.from('\ufeff"a"\t1\r\n', 'utf16le'), ['a=1']],
+    ['A.CSV', '\ufeffa,"1,""2""\r\n3"\r\n,\r\nb,\\n\rc,,,', ['a=1,"2"\r\n3', 'b=\\n', 'c=']],
+    ['a.csv', 'a;1,5\nb;2\n', ['a=1,5', 'b=2']],
+    ['a.csv', 'sep=;\r\na;1,5\r\n', ['a=1,5']],
+    ['a.csv', 'note;Value;Key\nx;1,5;a\n', ['a=1,5']],
+    ['a.csv', 'key, value\na, "1"\n', ['a=1']],
   ])('%s: %j', async (file, content, records) => {
     expect(await recordsOf(file, content)).toEqual(records);
   });
@@ -40,14 +55,14 @@ describe('files of keys and values', () => {
     ['a.jsonl', ' {"key":"b"}', 'line 1, column 2: this object has no value'],
     ['a.jsonl', '[1]', 'line 1, column 1: an object with the texts key and value belongs here'],
     ['a.jsonl', Buffer.from('{"key":"\u00fc\u00fc\u00ff"}', 'latin1'), 'line 1, column 9: this is no UTF-8'],
-    [
-      'a.jsonl',
-      Buffer.from('\ufeff{"key":"a"}', 'utf16le'),
-      'line 1, column 1: this is UTF-16: save the file as UTF-8',
-    ],
-    ['a.tsv', 'Key\tValue\na\t1', 'line 1, column 1: this looks like a header: leave it out'],
-    ['a.tsv', 'a\t"1 ""x"""', 'line 1, column 3: quotes around it, as spreadsheets write them'],
-    ['a.tsv', 'b\t"say "x""\n"a"\t1', 'line 2, column 1: quotes around it'],
+    ['a.jsonl', '['.repeat(70), 'line 1, column 65: nested more than 64 levels deep'],
+    ['a.tsv', 'b\t"say "x""\n"a"\t1', 'line 1, column 1: text follows a closing quote'],
+    ['a.csv', 'a,"1\r\n2"\r\nb,1,2', 'line 3, column 1: expected 2 fields, found 3'],
+    ['a.csv', 'My records\na,1', 'line 1, column 1: expected 2 fields, found 1'],
+    ['a.csv', 'a,1\nb,"2\nc,3', 'line 2, column 1: a quote is not closed'],
+    ['a.csv', 'a,1\n,2', 'line 2, column 1: the key must not be empty'],
+    ['a.csv', 'a;1,5\nb;2,5', 'line 1, column 1: the separator may be "," or ";"; add a header line'],
+    ['a.csv', Buffer.from('a,1\nb,\u00fc', 'latin1'), 'line 2, column 1: invalid UTF-8'],
     ['a.tsv', 'a\t1\n\u00fcb', 'line 2, column 3: the line ends without a tab'],
     ['a.tsv', '\t1', 'line 1, column 1: the key must not be empty'],
     ['a.tsv', '\u00fc\t1\t2', 'line 1, column 4: there is a second tab'],
@@ -78,6 +93,12 @@ describe('files of keys and values', () => {
         expect(found).toEqual(records.map(([key, value]) => `${key}=${value}`));
       }),
     );
+  });
+
+  test('a CSV file that is longer than the sample for its separator loses no record', async () => {
+    const records = Array.from({ length: 5000 }, (_, at) => [`key ${at}`, `a;\n"${at}"`] as const);
+    const text = records.map(([key, value]) => `${key};"${value.replaceAll('"', '""')}"\r\n`).join('');
+    expect(await recordsOf('a.csv', text, 4099)).toEqual(records.map((record) => record.join('=')));
   });
 
   test('a sample stays within its size, and knows the last value of each key in it', () => {

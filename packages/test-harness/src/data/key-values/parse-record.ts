@@ -1,3 +1,4 @@
+import { checkNesting, TextFileError } from '@tikv-client/text-file';
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type { ParseError } from 'jsonc-parser';
 import type { Pair } from '../../target/raw-target.js';
@@ -24,6 +25,8 @@ export function parseJsonRecord(line: Uint8Array): Pair | undefined {
 export function flawOfJson(line: Uint8Array): Flaw {
   const text = textOf(line);
   if (text === undefined) return { at: endOfText(line), problem: 'this is no UTF-8' };
+  const tooDeep = nestingFlaw(text);
+  if (tooDeep !== undefined) return tooDeep;
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { disallowComments: true });
   const [error] = errors;
@@ -37,6 +40,18 @@ export function flawOfJson(line: Uint8Array): Flaw {
     if (name === 'key' && node.value === '') return { at: node.offset, problem: 'key must not be empty' };
   }
   return { at: 0, problem: 'this cannot be read' };
+}
+
+/** `JSON.parse` accepts any depth, but the parser that explains errors is recursive. */
+function nestingFlaw(text: string): Flaw | undefined {
+  const maxDepth = 64;
+  try {
+    checkNesting(text, '', 'json', maxDepth);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof TextFileError)) throw error;
+    return { at: (error.position?.column ?? 1) - 1, problem: `nested more than ${maxDepth} levels deep` };
+  }
 }
 
 const [tab, backslash] = [0x09, 0x5c];

@@ -1,21 +1,16 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, statSync } from 'node:fs';
 import { extname } from 'node:path';
+import { transcodeToUtf8 } from '@tikv-client/text-file';
 import type { Pair } from '../../target/raw-target.js';
-import { flawOfJson, flawOfTabbed, parseJsonRecord, parseTabbedRecord } from './parse-record.js';
+import { readEscapedTsv, readJsonLines } from './read-lines.js';
 import { RecordError } from './record-error.js';
-import type { Flaw } from './record-error.js';
+import type { RecordReader } from './record-format.js';
 
-const json = { parse: parseJsonRecord, flawOf: flawOfJson };
-const tabbed = { parse: parseTabbedRecord, flawOf: flawOfTabbed };
-/** By the end of a file's name. */
-const formats: Readonly<Record<string, typeof json>> = { '.jsonl': json, '.ndjson': json, '.tsv': tabbed };
-
-/** Bytes of a line: no store takes a larger record. */
-const longestLine = 16 * 2 ** 20;
+const extensions = ['.jsonl', '.ndjson', '.csv', '.tsv'];
 
 /** Whether this name says how to read the file. */
 export function hasKnownFormat(file: string): boolean {
-  return formats[extname(file).toLowerCase()] !== undefined;
+  return extensions.includes(extname(file).toLowerCase());
 }
 
 /** Records that came together, and how many bytes of the file they and those before them are. */
@@ -24,61 +19,67 @@ export interface KeyValueBatch {
   readonly readBytes: number;
 }
 
+/** The bytes of a file. */
+export interface DataSource {
+  readonly open: () => AsyncIterable<Uint8Array>;
+  /** False for a named pipe. */
+  readonly canReopen: boolean;
+}
+
 /**
- * Reads a file of keys and values, however large: a record a line, in JSON (`.jsonl`) or with a tab between them (`.tsv`). Lines without anything but
- * spaces are passed over. Throws RecordError at the first record that cannot be read.
- * @param source default: the file
+ * Streams a file of keys and values of any size: JSON lines, CSV or TSV, by its extension. Blank lines and a header
+ * are skipped. Throws RecordError at the first invalid record, and TextFileError for invalid UTF-16.
  */
 export async function* readKeyValues(
   file: string,
-  source: AsyncIterable<Uint8Array> = createReadStream(file, { highWaterMark: 2 ** 18 }),
+  source: DataSource = sourceOf(file),
 ): AsyncGenerator<KeyValueBatch, void> {
-  const format = formats[extname(file).toLowerCase()];
-  if (format === undefined) throw new RangeError(`${file}: must end in ${Object.keys(formats).join(', ')}`);
-  let [line, readBytes] = [0, 0];
-  let rest = Buffer.alloc(0);
-  const parse = (bytes: Uint8Array): Pair | undefined => {
-    line += 1;
-    const end = bytes.at(-1) === 0x0d ? bytes.length - 1 : bytes.length;
-    const own = bytes.subarray(line === 1 && isByteOrderMark(bytes) ? 3 : 0, end);
-    if (own.every((byte) => byte === space)) return undefined;
-    const pair = format.parse(own);
-    const flaw = (line === 1 ? flawOfStart(own) : undefined) ?? (pair === undefined ? format.flawOf(own) : undefined);
-    if (flaw === undefined) return pair;
-    throw new RecordError(file, { line, column: flaw.at + 1 }, flaw.problem);
-  };
-  for await (const chunk of source) {
-    readBytes += chunk.length;
-    const bytes = Buffer.concat([rest, chunk]);
-    const pairs: Pair[] = [];
-    let from = 0;
-    for (let to = bytes.indexOf(0x0a, rest.length); to >= 0; to = bytes.indexOf(0x0a, from)) {
-      const pair = parse(bytes.subarray(from, to));
-      if (pair !== undefined) pairs.push(pair);
-      from = to + 1;
+  const read = await readerFor(file, source);
+  let readBytes = 0;
+  async function* counted(): AsyncGenerator<Uint8Array, void> {
+    for await (const chunk of source.open()) {
+      readBytes += chunk.length;
+      yield chunk;
     }
-    rest = bytes.subarray(from);
-    if (rest.length > longestLine)
-      throw new RecordError(file, { line: line + 1, column: 1 }, `longer than ${longestLine / 2 ** 20} MiB`);
-    if (pairs.length > 0) yield { pairs, readBytes };
   }
-  const last = rest.length === 0 ? undefined : parse(rest);
-  if (last !== undefined) yield { pairs: [last], readBytes };
+  for await (const pairs of read(file, transcodeToUtf8(counted(), file)))
+    if (pairs.length > 0) yield { pairs, readBytes };
 }
 
-const space = 0x20;
-
-/** What spreadsheets and shells put first, and what would be taken for a record or for nonsense. */
-function flawOfStart(line: Uint8Array): Flaw | undefined {
-  const [first, second, third, fourth] = line;
-  // The zero tells a letter from a key that begins with these bytes.
-  if ((first === 0xff && second === 0xfe && fourth === 0) || (first === 0xfe && second === 0xff && third === 0))
-    return { at: 0, problem: 'this is UTF-16: save the file as UTF-8' };
-  if (/^key\tvalue$/i.test(Buffer.from(line).toString('latin1')))
-    return { at: 0, problem: 'this looks like a header: leave it out, or put the record of this name further below' };
-  return undefined;
+function sourceOf(file: string): DataSource {
+  return { open: () => createReadStream(file, { highWaterMark: 2 ** 18 }), canReopen: statSync(file).isFile() };
 }
 
-function isByteOrderMark(bytes: Uint8Array): boolean {
-  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+async function readerFor(file: string, source: DataSource): Promise<RecordReader> {
+  if (!hasKnownFormat(file)) throw new RangeError(`${file}: must end in ${extensions.join(', ')}`);
+  const extension = extname(file).toLowerCase();
+  if (extension === '.csv') return (await import('./read-csv.js')).readCsv;
+  if (extension !== '.tsv') return readJsonLines;
+  const isQuoted = source.canReopen && (await isQuotedTsv(file, () => transcodeToUtf8(source.open(), file)));
+  return isQuoted ? (await import('./read-csv.js')).readQuotedTsv : readEscapedTsv;
+}
+
+/**
+ * TSV has two dialects, and the choice must hold for the whole file. It is the quoted one if a field starts with a quote
+ * and the file is not valid in the escaped one.
+ */
+async function isQuotedTsv(file: string, open: () => AsyncIterable<Uint8Array>): Promise<boolean> {
+  if (!(await hasOpeningQuote(open()))) return false;
+  try {
+    for await (const _ of readEscapedTsv(file, open()));
+    return false;
+  } catch (error) {
+    if (error instanceof RecordError) return true;
+    throw error;
+  }
+}
+
+async function hasOpeningQuote(chunks: AsyncIterable<Uint8Array>): Promise<boolean> {
+  let previous = '\n';
+  for await (const chunk of chunks) {
+    const text = previous + Buffer.from(chunk).toString('latin1');
+    if (/[\t\n\r]"/.test(text)) return true;
+    previous = text.at(-1)!;
+  }
+  return false;
 }

@@ -3,7 +3,7 @@ import type { TestRunResult } from '../../run/tests/run-result.js';
 import type { StatementRecord, TestResult } from '../../suite/result.js';
 import { withoutRunTag } from '../../suite/schema-name.js';
 import { changeLines, comparisonVerdict } from '../comparison.js';
-import { answerOf } from '../way-to-failure.js';
+import { answerOf, placeOf } from '../way-to-failure.js';
 import { verdictOf } from '../test-summary.js';
 import type { Timeline, TimelineEvent, TimelineKind, TimelineSection } from './timeline.js';
 
@@ -42,8 +42,11 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
     text: title,
     ...(outcome === 'failed' ? { detail: 'failed' } : {}),
   }));
-  for (const one of statements)
-    events.push(eventOf(one, statements, 1 + sessions.indexOf(one.session), test.durationMs));
+  const calls = statements.map((one) => eventOf(one, statements, 1 + sessions.indexOf(one.session), test.durationMs));
+  const failedAt = failedStatement(test);
+  const failed = statements[failedAt];
+  if (failed !== undefined) calls[failedAt] = { ...calls[failedAt]!, kind: 'verdict' };
+  events.push(...calls);
   if (failure !== undefined) {
     const { message, expected, actual } = failure;
     const detail = expected === undefined ? undefined : `expected ${expected}, got ${actual ?? 'nothing'}`;
@@ -59,19 +62,49 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
   events.sort((a, b) => a.atMs - b.atMs);
   const statement = change?.answers[0]?.statement;
   const changedAt = events.findIndex(({ text }) => withoutRunTag(text) === statement);
+  const opensAt = changedAt >= 0 || failed === undefined ? changedAt : events.indexOf(calls[failedAt]!);
   const left = test.statementsLeftOut > 0 ? [`${test.statementsLeftOut} more statements are not shown`] : [];
   const changed = change === undefined ? [] : ['changed:', ...changeLines(change, true)];
-  const said = [changed.join('\n'), test.reason, failure?.stack, ...test.notes, test.output, ...left].filter(
-    (part) => part !== undefined && part !== '',
-  );
+  const said = [
+    changed.join('\n'),
+    failure === undefined ? test.reason : failure.stack,
+    ...test.notes,
+    test.output,
+    ...left,
+  ].filter((part) => part !== undefined && part !== '');
   return {
     title: `${change === undefined ? '' : 'changed: '}${test.id.endsWith(test.title) ? test.id : `${test.id}: ${test.title}`}`,
     outcome: test.outcome,
     explanation: said.length === 0 ? undefined : said.join('\n\n'),
+    failure: failure && {
+      message: test.reason ?? failure.message,
+      place: placeOf(failure),
+      source: failure.source?.text,
+      statement: failed && `${failed.session}: ${failed.statement}`,
+      expected: failure.expected,
+      actual: failure.actual,
+    },
+    warnings: [...(test.warnings ?? []), ...(test.cleanupFailures ?? []).map((one) => `clean-up failed: ${one}`)],
     lanes: ['test', ...sessions],
     events,
-    ...(changedAt >= 0 && { opensAt: changedAt }),
+    ...(opensAt >= 0 && { opensAt }),
   };
+}
+
+/**
+ * The index of the statement at which a test failed, or -1. A test in code does not name one, so this is then the last
+ * statement that completed before the failure.
+ */
+function failedStatement({ failure, statements, statementsLeftOut }: TestResult): number {
+  if (failure?.statement !== undefined) return failure.statement;
+  if (failure === undefined || failure.kind === 'teardown' || statementsLeftOut > 0) return -1;
+  const { atMs = Infinity } = failure;
+  const before = [...statements.entries()].filter(([, one]) => one.session !== 'schema' && one.startedMs <= atMs);
+  const endOf = ({ startedMs, durationMs = Infinity }: StatementRecord): number => startedMs + durationMs;
+  const pending = before.find(([, one]) => endOf(one) > atMs || one.durationMs === undefined);
+  if (failure.kind === 'timeout' && pending !== undefined) return pending[0];
+  const completed = before.filter(([, one]) => one.durationMs !== undefined && endOf(one) <= atMs);
+  return completed.toSorted(([, a], [, b]) => endOf(a) - endOf(b)).at(-1)?.[0] ?? -1;
 }
 
 function eventOf(one: StatementRecord, all: readonly StatementRecord[], lane: number, endMs: number): TimelineEvent {

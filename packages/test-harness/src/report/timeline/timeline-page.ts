@@ -14,9 +14,14 @@ export const timelineTemplate = `<!doctype html>
 <dl><% it.timeline.facts.forEach(([name, value]) => { %><div><dt><%= name %></dt><dd><%= value %></dd></div><% }) %></dl>
 </header>
 <main>
+<aside id="tests">
+<label>Show <select id="status"></select></label>
 <nav id="list" aria-label="what ran"></nav>
+</aside>
 <section>
 <h2 id="title"></h2>
+<dl id="failure" hidden></dl>
+<ul id="warnings" hidden></ul>
 <pre id="explanation" hidden></pre>
 <form id="tools" role="search">
 <input id="search" type="search" placeholder="search: a statement, a key, a session" aria-label="search events">
@@ -49,11 +54,15 @@ h1 { font-size: 1.5rem; margin: 0; } header p { margin: .2rem 0; } h2 { font-siz
 dl { display: flex; flex-wrap: wrap; gap: .2rem 1.5rem; margin: .3rem 0; } dl div { display: flex; gap: .4rem; }
 dt { opacity: .7; } dd { margin: 0; font-family: ui-monospace, monospace; font-size: .9em; overflow-wrap: anywhere; }
 main { display: flex; gap: 1rem; margin-top: 1rem; } main > section { flex: 1; min-width: 0; }
-nav { width: 20rem; max-height: 90vh; overflow: auto; } nav[hidden] { display: none; }
+[hidden] { display: none !important; }
+aside { width: 20rem; } nav { max-height: 85vh; overflow: auto; margin-top: .5rem; } select { font: inherit; }
 nav button { display: block; width: 100%; text-align: left; border: 0; border-left: 3px solid var(--good); background: none; padding: .25rem .5rem; font: inherit; color: inherit; cursor: pointer; overflow-wrap: anywhere; }
 nav button.failed { border-color: var(--bad); } nav button.skipped { border-color: var(--line); opacity: .7; }
 nav button[aria-current=true] { background: var(--line); }
-#explanation { white-space: pre-wrap; overflow-wrap: anywhere; border-left: 3px solid var(--bad); padding-left: .7rem; max-height: 16rem; overflow: auto; }
+#failure { display: grid; grid-template-columns: max-content 1fr; gap: .15rem 1rem; align-items: baseline; margin: .5rem 0 .8rem; padding: .5rem .7rem; border-left: 3px solid var(--bad); background: #cf222e11; }
+#failure dd { white-space: pre-wrap; max-height: 12rem; overflow: auto; } #failure .expected { color: var(--good); } #failure .actual { color: var(--bad); }
+#warnings { list-style: none; margin: .5rem 0; padding: .4rem .7rem; border-left: 3px solid #d4a72c; background: #d4a72c18; overflow-wrap: anywhere; }
+#explanation { white-space: pre-wrap; overflow-wrap: anywhere; border-left: 3px solid var(--line); padding-left: .7rem; max-height: 16rem; overflow: auto; }
 form { display: flex; gap: .4rem; flex-wrap: wrap; align-items: center; } #search { flex: 1; min-width: 12rem; } .gap { width: 1rem; }
 input, button { font: inherit; } canvas { width: 100%; display: block; margin: .5rem 0; border: 1px solid var(--line); cursor: crosshair; }
 #selected { min-height: 1.5em; font-family: ui-monospace, monospace; font-size: .9em; white-space: pre-wrap; overflow-wrap: anywhere; }
@@ -62,7 +71,7 @@ table { border-collapse: collapse; width: 100%; font-size: .88em; } th, td { tex
 th { position: sticky; top: 0; background: Canvas; } td:first-child { white-space: nowrap; font-variant-numeric: tabular-nums; opacity: .75; }
 tbody tr { cursor: pointer; } tr.picked { outline: 2px solid var(--pick); outline-offset: -2px; } tr.hit { background: #d4a72c33; }
 tr.error td, tr.verdict td { color: var(--bad); } small { opacity: .75; }
-@media (max-width: 60rem) { main { flex-direction: column; } nav { width: auto; max-height: 12rem; } }
+@media (max-width: 60rem) { main { flex-direction: column; } aside { width: auto; } nav { max-height: 12rem; } }
 `;
 
 /** Draws the lanes of one section, and the events around the one that is picked. */
@@ -90,6 +99,11 @@ export const timelineScript = `(() => {
     section = sections[at];
     [...element('list').children].forEach((button, place) => button.setAttribute('aria-current', String(place === at)));
     element('title').textContent = section.title;
+    const facts = ['message', 'place', 'source', 'statement', 'expected', 'actual'].filter((name) => section.failure?.[name] !== undefined);
+    element('failure').hidden = facts.length === 0;
+    element('failure').replaceChildren(...facts.flatMap((name) => [make('dt', { message: 'failure', place: 'at' }[name] ?? name), make('dd', section.failure[name], name)]));
+    element('warnings').hidden = !section.warnings?.length;
+    element('warnings').replaceChildren(...(section.warnings ?? []).map((text) => make('li', text)));
     element('explanation').hidden = !section.explanation;
     element('explanation').textContent = section.explanation ?? '';
     const verdict = section.events.findIndex(({ kind }) => kind === 'verdict');
@@ -226,7 +240,7 @@ export const timelineScript = `(() => {
   element('out').onclick = () => zoom(2);
   element('all').onclick = () => show(0, Infinity);
   addEventListener('keydown', (event) => {
-    if (event.target === element('search')) return;
+    if (event.target === element('search') || event.target === element('status')) return;
     if (event.key === 'ArrowRight') step(1);
     else if (event.key === 'ArrowLeft') step(-1);
     else return;
@@ -255,7 +269,23 @@ export const timelineScript = `(() => {
     button.onclick = () => open(at);
     return button;
   }));
-  element('list').hidden = sections.length < 2;
+  const filters = {
+    all: () => true,
+    failed: ({ outcome }) => outcome === 'failed',
+    passed: ({ outcome }) => outcome === 'passed',
+    skipped: ({ outcome }) => outcome === 'skipped',
+    'with warnings': ({ warnings }) => warnings?.length > 0,
+  };
+  element('status').append(...Object.entries(filters).map(([value, holds]) => {
+    const count = sections.filter(holds).length;
+    return Object.assign(make('option', value + ' (' + count + ')'), { value, disabled: count === 0 });
+  }));
+  element('status').onchange = () => {
+    const holds = filters[element('status').value];
+    [...element('list').children].forEach((button, at) => { button.hidden = !holds(sections[at]); });
+    if (!holds(section)) open(sections.findIndex(holds));
+  };
+  element('tests').hidden = sections.length < 2;
   if (sections.length > 0) open(Math.max(0, sections.findIndex(({ outcome }) => outcome === 'failed')));
   else element('title').textContent = 'nothing ran';
 })();

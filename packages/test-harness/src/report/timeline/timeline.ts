@@ -33,6 +33,22 @@ export interface TimelineSection {
   readonly outcome: 'passed' | 'failed' | 'skipped';
   /** Why, and what a judge says: shown in full. */
   readonly explanation?: string | undefined;
+  /** Where and how the test failed. It is shown first. */
+  readonly failure?:
+    | {
+        readonly message: string;
+        /** `FILE:LINE`. */
+        readonly place?: string | undefined;
+        /** The text of that line. */
+        readonly source?: string | undefined;
+        /** The failed statement, with its session. */
+        readonly statement?: string | undefined;
+        readonly expected?: string | undefined;
+        readonly actual?: string | undefined;
+      }
+    | undefined;
+  /** Problems that do not affect the outcome. */
+  readonly warnings?: readonly string[] | undefined;
   /** Sessions, clients, stores, members: a row each. */
   readonly lanes: readonly string[];
   /** In the order in which they began. */

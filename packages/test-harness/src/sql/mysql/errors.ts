@@ -24,6 +24,8 @@ export function toSqlError(failure: unknown, statement: string, where: 'connecti
       serverMessage: message || (code ?? 'connection failed'),
     });
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return client(2005);
+  if (where === 'connecting' && /^(?:HANDSHAKE_(?:NO_)?SSL|ERR_(?:OSSL|SSL|TLS))_/.test(code ?? ''))
+    return client(2026);
   if (where === 'connecting') return client(code === 'PROTOCOL_CONNECTION_LOST' ? 2013 : 2003);
   if (code !== undefined && lost.has(code)) return client(2013);
   // mysql2 says without a code that a connection had ended before.

@@ -1,8 +1,3 @@
-import { connect } from 'node:net';
-import type { Socket } from 'node:net';
-import { createConnection } from 'mysql2/promise';
-import type { Connection } from 'mysql2/promise';
-import { shareSignal } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { capabilityOf, productOf } from '../capabilities.js';
 import type { Capability, SqlProduct } from '../capabilities.js';
@@ -10,10 +5,10 @@ import type { ConnectOptions, SqlConnection, SqlServer } from '../connection.js'
 import type { LockWait } from '../lock-wait.js';
 import type { ServerAddress } from '../server-address.js';
 import { SqlError } from '../sql-error.js';
+import { dial } from './dial.js';
 import { toSqlError } from './errors.js';
 import { lockViews, readLockWaits } from './lock-views.js';
 import { MysqlConnection } from './mysql-connection.js';
-import { exactValues, toValue } from './values.js';
 
 /**
  * InnoDB answers from a copy of its lock tables that it renews only when nobody has read it for 100 ms. Reads closer together
@@ -126,41 +121,5 @@ export class MysqlServer implements SqlServer {
     }
     if (this.#side === side) this.#side = undefined;
     return this.#aside();
-  }
-}
-
-interface Dialled {
-  readonly driver: Connection;
-  readonly socket: Socket;
-}
-
-async function dial(address: ServerAddress, { database, signal }: ConnectOptions): Promise<Dialled> {
-  signal?.throwIfAborted();
-  // A socket of our own: mysql2 cannot let one go whose other side is silent.
-  const socket = connect({ host: address.host, port: address.port, noDelay: true, keepAlive: true });
-  const onAbort = (): void => void socket.destroy(new Error('aborted'));
-  if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });
-  try {
-    const driver = await createConnection({
-      ...exactValues,
-      stream: () => socket,
-      host: address.host,
-      user: address.user,
-      password: address.password,
-      database: database ?? address.database ?? '',
-      connectTimeout: address.connectTimeoutMs,
-      charset: 'utf8mb4',
-      typeCast: toValue,
-      // Rows that were found but not changed do not count, and a space before a parenthesis means what the server says.
-      flags: ['-FOUND_ROWS', '-IGNORE_SPACE'],
-      ...(address.tls === undefined ? {} : { ssl: { rejectUnauthorized: address.tls === 'required' } }),
-    });
-    return { driver, socket };
-  } catch (error) {
-    socket.destroy();
-    signal?.throwIfAborted();
-    throw toSqlError(error, '', 'connecting');
-  } finally {
-    signal?.removeEventListener('abort', onAbort);
   }
 }

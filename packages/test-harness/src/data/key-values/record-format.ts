@@ -1,0 +1,7 @@
+import type { Pair } from '../../target/raw-target.js';
+
+/** No store accepts a larger record. */
+export const maxRecordBytes = 16 * 2 ** 20;
+
+/** Parses a stream of chunks into batches of records. Throws RecordError. */
+export type RecordReader = (file: string, chunks: AsyncIterable<Uint8Array>) => AsyncIterable<readonly Pair[]>;

@@ -1,0 +1,60 @@
+import { connect } from 'node:net';
+import type { Socket } from 'node:net';
+import { createConnection } from 'mysql2/promise';
+import type { Connection, SslOptions } from 'mysql2/promise';
+import { shareSignal } from '@tikv-client/runtime';
+import type { ConnectOptions } from '../connection.js';
+import type { ServerAddress } from '../server-address.js';
+import { toSqlError } from './errors.js';
+import { exactValues, toValue } from './values.js';
+
+interface Dialled {
+  readonly driver: Connection;
+  readonly socket: Socket;
+}
+
+/** Connects and logs in. With TLS, the certificate is verified before the login is sent. Throws SqlError. */
+export async function dial(address: ServerAddress, { database, signal }: ConnectOptions): Promise<Dialled> {
+  signal?.throwIfAborted();
+  // A socket of our own: mysql2 cannot let one go whose other side is silent.
+  const socket = connect({ host: address.host, port: address.port, noDelay: true, keepAlive: true });
+  const serverName = address.serverName ?? address.host;
+  // mysql2 passes no name to TLS for an IP address. Node then reads this field, and without it would verify "localhost".
+  if (address.tls !== undefined) socket.once('connect', () => Object.assign(socket, { _host: serverName }));
+  const onAbort = (): void => void socket.destroy(new Error('aborted'));
+  if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });
+  try {
+    const driver = await createConnection({
+      ...exactValues,
+      stream: () => socket,
+      host: serverName,
+      port: address.port,
+      user: address.user,
+      password: address.password,
+      database: database ?? address.database ?? '',
+      connectTimeout: address.connectTimeoutMs,
+      charset: 'utf8mb4',
+      typeCast: toValue,
+      // Rows that were found but not changed do not count, and a space before a parenthesis means what the server says.
+      flags: ['-FOUND_ROWS', '-IGNORE_SPACE'],
+      ...(address.tls === undefined ? {} : { ssl: tlsOptions(address) }),
+    });
+    return { driver, socket };
+  } catch (error) {
+    socket.destroy();
+    signal?.throwIfAborted();
+    throw toSqlError(error, '', 'connecting');
+  } finally {
+    signal?.removeEventListener('abort', onAbort);
+  }
+}
+
+function tlsOptions({ tls, ca, cert, key }: ServerAddress): SslOptions {
+  const verifies = tls === 'required';
+  return {
+    rejectUnauthorized: verifies,
+    verifyIdentity: verifies,
+    ...(ca !== undefined && { ca }),
+    ...(cert !== undefined && key !== undefined && { cert, key }),
+  };
+}
