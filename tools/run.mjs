@@ -82,8 +82,16 @@ const jobs = {
     await step('tidy', node(...tsx, 'tools/tidy/src/main.ts'));
     await step('unused code', installedProgram('knip', 'knip', '--no-progress', '--no-config-hints'));
     await step('generated code', node(...tsx, 'tools/codegen/src/main.ts', '--check'));
+    await step('API reports', node(...tsx, 'tools/api/src/main.ts'));
+    await step('Python and Go', node(...tsx, 'tools/languages/src/main.ts'));
     await step('installations', node('tools/install/check.mjs'));
     await step('release dry run', node('tools/release-dry-run.mjs'));
+  },
+  /** Rewrites the reports in `api/`. Fails if that would drop something that is not listed in `api/removed.json`. */
+  async api() {
+    await bundle();
+    await types();
+    await step('API reports', node(...tsx, 'tools/api/src/main.ts', '--write'));
   },
   /** Builds the documentation site; `npm run docs serve` serves it on loopback. Its dependencies have their own lockfile. */
   async docs() {

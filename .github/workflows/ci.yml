@@ -12,6 +12,14 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: '${{ matrix.node }}' }
       - run: npm test
+  yarn:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 20 }
+      - run: npm run build
+      - run: node tools/install/check.mjs yarn-1 yarn-4
   site:
     runs-on: ubuntu-latest
     steps:

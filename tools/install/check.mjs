@@ -1,4 +1,4 @@
-// Installs the project in every documented way, outside the checkout, and uses each installation. Needs a build with
+// Installs the project in the documented ways, outside the checkout, and uses each installation. Needs a build with
 // declarations. `node tools/install/check.mjs NAME…` runs only the named checks.
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,19 +25,23 @@ const allTarballs = shared(async () => {
 });
 
 // The longest come first, so that the workers finish together.
-const checks = {
+const defaultChecks = {
   git: async (folder) => checkGitInstall(folder, await repository()),
   pnpm: async (folder) => checkPnpm(folder, await allTarballs()),
   lint: async () => run(root, node('tools/install/lint-tarballs.mjs', await allTarballs())),
   npx: async (folder) => checkNpx(folder, await repository()),
-  'yarn-4': async (folder) => checkYarn(folder, await defaultTarballs(), '@yarnpkg/cli-dist@4.19.0'),
-  'yarn-1': async (folder) => checkYarn(folder, await defaultTarballs(), 'yarn@1.22.22'),
   npm: async (folder) => checkNpm(folder, await defaultTarballs()),
   manifest: checkRootManifest,
   docs: checkDocumentedCommands,
 };
+// Yarn downloads every dependency again, so these run only by name. The workflow has a job for them.
+const checks = {
+  ...defaultChecks,
+  'yarn-4': async (folder) => checkYarn(folder, await defaultTarballs(), '@yarnpkg/cli-dist@4.19.0'),
+  'yarn-1': async (folder) => checkYarn(folder, await defaultTarballs(), 'yarn@1.22.22'),
+};
 
-const queue = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(checks);
+const queue = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(defaultChecks);
 try {
   await Promise.all(Array.from({ length: concurrency }, work));
 } finally {
