@@ -36,3 +36,11 @@ test('nothing is claimed without evidence', () => {
   expect(verdict('select 1', `${grid('| 1 | 1 |')}\n90 rows in set`, ' => (1, 1)')).toMatch(/^Not compared/);
   expect(verdict('commit', 'ERROR 9007 (HY000): Write conflict', '', false)).toMatch(/^Not compared: the run stopped/);
 });
+
+test('a reproduced report lists the queries that it shows no output for', () => {
+  const paste = readPaste('a> delete from t;\nQuery OK, 1 row affected\na> select 1;');
+  expect(compareOutput(paste, parseSchedule('a: delete from t => 1 changed\na: select 1 => 1'), true)).toEqual([
+    expect.stringMatching(/^Reproduced/),
+    '  line 3 of the report shows no output, so it was not compared',
+  ]);
+});

@@ -5,6 +5,7 @@ import type { Schedule } from '../parse-schedule.js';
 import { quote, unquote } from '../quoted-text.js';
 import { isSession } from './model.js';
 import type { Reading, ReportedResult, Step } from './model.js';
+import { isPlainRead } from './sql-shape.js';
 
 /** A result of the reporter's, in the words of the schedule syntax. */
 export function describeReported(result: ReportedResult): string {
@@ -54,10 +55,17 @@ export function compareOutput({ steps }: Reading, recorded: Schedule, isComplete
       ...differences,
     ];
   if (!isComplete) return [`Not compared: the run stopped early, after ${count} that the report also has.`];
+  // The bug may be in a result that the report gives only in words.
+  const unseen = statements.filter(({ sql, reported }) => isPlainRead(sql) && reported.length === 0);
+  const caveat =
+    compared === 0
+      ? []
+      : unseen.map(({ line }) => `  line ${line} of the report shows no output, so it was not compared`);
   return [
     compared === 0
       ? 'Not compared: the report has no client output that belongs to a step.'
       : `Reproduced: this server agrees with the report in ${compared} of ${count}.`,
+    ...caveat,
   ];
 }
 
