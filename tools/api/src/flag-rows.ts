@@ -1,0 +1,108 @@
+import { Command } from 'commander';
+import { parseCli } from '../../../packages/embedded-tikv/src/cli/cli-options.js';
+import { flags, idleFlags } from '../../../packages/etcd-raft/src/cli/flags.js';
+import { parseFlags as parseEtcdFlags } from '../../../packages/etcd-raft/src/cli/parse-flags.js';
+import { serverConfig } from '../../../packages/etcd-raft/src/cli/server-config.js';
+import { serverLogLevel } from '../../../packages/etcd-raft/src/cli/server-log.js';
+import { snapshotFlags } from '../../../packages/etcd-raft/src/cli/snapshot-flags.js';
+import { parseFaults } from '../../../packages/test-harness/src/cli/fault-names.js';
+import { parseFlags as parseHarnessFlags } from '../../../packages/test-harness/src/cli/parse-flags.js';
+import type { Setting } from '../../../packages/test-harness/src/config/setting.js';
+import { allSettings } from '../../../packages/test-harness/src/config/settings.js';
+import { demoOptionsSchema } from '../../../packages/test-harness/src/run/options.js';
+import { workloadNames } from '../../../packages/test-harness/src/run/registry.js';
+import { sqlWorkloads } from '../../../packages/test-harness/src/workload/sql/sql-workloads.js';
+import type { Row } from './name-list.js';
+import { keysOfTable, wordsIn } from './source-tables.js';
+
+/** The subcommands, flags, enumerated values, variables and configuration keys of the three programs. */
+export async function flagRows(): Promise<Row[]> {
+  const embedded = await commandOf(() => parseCli(['--help'], ''));
+  const harness = await commandOf(() => parseHarnessFlags(['--help']));
+  return [...commandRows(embedded, ''), ...commandRows(harness, ''), ...(await harnessRows()), ...etcdRows()];
+}
+
+/** The programs build their Commander definition inside the function that parses, so it is captured as it is used. */
+async function commandOf(parse: () => unknown): Promise<Command> {
+  const original = Object.getOwnPropertyDescriptor(Command.prototype, 'parse')!;
+  const captured: Command[] = [];
+  Command.prototype.parse = function (this: Command, ...args) {
+    captured.push(this);
+    return (original.value as Command['parse']).apply(this, args);
+  };
+  try {
+    await parse();
+  } finally {
+    Object.defineProperty(Command.prototype, 'parse', original);
+  }
+  if (captured[0] === undefined) throw new Error('a program did not call Commander: update its reader in tools/api');
+  return captured[0];
+}
+
+function commandRows(command: Command, parent: string): Row[] {
+  const name = parent + command.name();
+  const options = command.options.flatMap((option) => {
+    const values =
+      option.argChoices ??
+      choicesOf((value) => option.parseArg?.(value, undefined), `${option.flags} ${option.description}`);
+    const [main, ...others] = [option.long, option.short].filter((flag) => flag !== undefined);
+    return [[`${name} ${main}`, values], ...others.map((flag): Row => [`${name} ${flag}`])] satisfies Row[];
+  });
+  const aliases = command.aliases().map((alias): Row => [parent + alias]);
+  return [[name], ...aliases, ...options, ...command.commands.flatMap((child) => commandRows(child, `${name} `))];
+}
+
+async function harnessRows(): Promise<Row[]> {
+  const rows = Object.entries<Setting>(allSettings).flatMap(([key, { schema, variable, about }]): Row[] => [
+    [`tikv-harness setting ${key}`, choicesOf((value) => schema.parse(value), about)],
+    ...(variable === undefined ? [] : [[`tikv-harness variable ${variable}`] as const]),
+  ]);
+  for (const [system, real] of [
+    ['tikv', false],
+    ['etcd', false],
+    ['sql', true],
+  ] as const) {
+    const names = await parseFaults('all', { system, real, started: true });
+    rows.push([`tikv-harness --faults on ${real ? 'a real server' : `embedded ${system}`}`, names]);
+  }
+  return [
+    ...rows,
+    ['tikv-harness demo --mode', choicesOf((mode) => demoOptionsSchema.parse({ mode }), '')],
+    ['tikv-harness demo --workloads', workloadNames],
+    ['tikv-harness workload', [...workloadNames, ...Object.keys(sqlWorkloads)]],
+  ];
+}
+
+function etcdRows(): Row[] {
+  const cli = 'etcd-raft/src/cli';
+  const logLevels = wordsIn(`${cli}/server-log.ts`).map((word) => word.toLowerCase());
+  const valuesOf = (name: string, help: string): string[] =>
+    choicesOf((value) => serverConfig(parseEtcdFlags([`--${name}=${value}`], {})), help);
+  return [
+    ...Object.entries(flags).map(([name, { help }]): Row => [`etcd-raft --${name}`, valuesOf(name, help)]),
+    ...Object.keys(idleFlags).map((name): Row => [`etcd-raft --${name}`]),
+    ['etcd-raft --feature-gates', keysOfTable(`${cli}/feature-gates.ts`, 'defaults')],
+    ['etcd-raft --log-level', logLevels.filter((word) => serverLogLevel(word) !== undefined)],
+    ...keysOfTable(`${cli}/snapshot-flags.ts`, 'defaults').map((name): Row => [`etcd-raft snapshot --${name}`]),
+    ['etcd-raft snapshot --write-out', choicesOf((value) => snapshotFlags(['file', `--write-out=${value}`]), '')],
+    ...keysOfTable(`${cli}/run-migrate.ts`, 'options').map((name): Row => [`etcd-raft migrate --${name}`]),
+  ];
+}
+
+/** A parser that accepts one of these takes free text, a number or a quantity. */
+const openValues = ['not-a-choice', '7', '700', '70000', '0.7', '7s', '7m', 'host:7', 'http://localhost:7', 'true'];
+
+/** The enumerated values of a flag: the words of its help and of its error message that its parser accepts. */
+function choicesOf(parse: (value: string) => unknown, help: string): string[] {
+  const errorOf = (value: string): string | undefined => {
+    try {
+      parse(value);
+      return undefined;
+    } catch (error) {
+      return String(error);
+    }
+  };
+  if (openValues.some((value) => errorOf(value) === undefined)) return [];
+  const words = `${help} ${errorOf(openValues[0]!)}`.match(/\w+(?:[.-]\w+)*/g) ?? [];
+  return [...new Set(words)].filter((word) => errorOf(word) === undefined);
+}

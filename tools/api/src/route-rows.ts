@@ -1,0 +1,70 @@
+import { readdirSync } from 'node:fs';
+import { createAdminApi } from '../../../packages/embedded-tikv/src/cli/admin-api.js';
+import type { Route } from '../../../packages/embedded-tikv/src/pd/http/route-table.js';
+import { createEtcdCluster } from '../../../packages/etcd-raft/src/cluster/create-etcd-cluster.js';
+import { gatewayRoutes } from '../../../packages/etcd-raft/src/gateway/gateway-routes.js';
+import type { Row } from './name-list.js';
+import { keysOfTable, wordsIn } from './source-tables.js';
+
+/** The HTTP routes of the two servers, with their methods where the server has them in a table. */
+export async function routeRows(): Promise<Row[]> {
+  return [
+    ...(await pdRows()),
+    ...(await adminRows()),
+    ...pathsIn('embedded-tikv/src/cluster/front/status-port.ts').map((path): Row => [`embedded-tikv store ${path}`]),
+    ...Object.keys(gatewayRoutes).map((path): Row => [`etcd-raft client ${path}`, ['POST']]),
+    ...(await etcdStatusRows()),
+    ...pathsIn('etcd-raft/src/member/member-list-page.ts').map((path): Row => [`etcd-raft peer ${path}`]),
+    ['etcd-raft kv /{key}', keysOfTable('etcd-raft/src/gateway/key-api.ts', 'methods')],
+    ...pathsIn('etcd-raft/src/gateway/key-api.ts').map((path): Row => [`etcd-raft kv ${path}`]),
+  ];
+}
+
+function pathsIn(file: string): string[] {
+  return wordsIn(file).filter((word) => /^\/[a-z][\w/-]*$/.test(word));
+}
+
+/** Each module of PD's HTTP API exports its table as `…Routes`. */
+async function pdRows(): Promise<Row[]> {
+  const folder = new URL('../../../packages/embedded-tikv/src/pd/http/', import.meta.url);
+  const rows: Row[] = [];
+  for (const file of readdirSync(folder).filter((name) => /(?<!\.test)\.ts$/.test(name))) {
+    const module = (await import(new URL(file, folder).href)) as Record<string, readonly Route[]>;
+    const routes = Object.entries(module).flatMap(([name, table]) => (name.endsWith('Routes') ? table : []));
+    rows.push(...routes.map(({ path, methods }): Row => [`embedded-tikv pd ${path}`, Object.keys(methods)]));
+  }
+  return rows;
+}
+
+/** Without a cluster, the handler responds with 503 to the routes that it has, and runs none of them. */
+async function adminRows(): Promise<Row[]> {
+  const handle = createAdminApi(() => undefined);
+  const rest = { headers: {}, body: new Uint8Array(), signal: new AbortController().signal };
+  const rows: Row[] = [];
+  for (const word of wordsIn('embedded-tikv/src/cli/admin-api.ts').filter((one) => /^[a-z-]+$/.test(one))) {
+    const url = `/embedded/v1/${word}`;
+    for (const method of ['GET', 'POST']) {
+      if ((await handle({ ...rest, method, url })).status === 503) rows.push([`embedded-tikv pd ${url}`, [method]]);
+    }
+  }
+  return rows;
+}
+
+/** These routes have no table. A member on loopback is asked for every path that the handlers' sources mention. */
+async function etcdStatusRows(): Promise<Row[]> {
+  await using cluster = await createEtcdCluster();
+  const words = ['status-pages', 'client-pages'].flatMap((name) => wordsIn(`etcd-raft/src/member/${name}.ts`));
+  const names = [...new Set(words)].filter((word) => /^\/?[a-z][a-z_/]*$/.test(word));
+  const served = async (paths: readonly string[]): Promise<string[]> => {
+    const found: string[] = [];
+    for (const path of paths) {
+      const response = await fetch(`http://${cluster.endpoints[0]}${path}`);
+      await response.arrayBuffer();
+      if (response.ok) found.push(path);
+    }
+    return found;
+  };
+  const pages = await served(names.map((name) => name.replace(/^\/?/, '/')));
+  const checks = names.filter((name) => name.includes('_')).flatMap((name) => [`/livez/${name}`, `/readyz/${name}`]);
+  return [...pages, ...(await served(checks))].map((path): Row => [`etcd-raft client ${path}`, ['GET']]);
+}
