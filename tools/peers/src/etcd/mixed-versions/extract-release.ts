@@ -1,0 +1,45 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { cacheFolder, peersFolder, PeerUnavailable } from '../../runner/toolchains.js';
+
+const root = join(peersFolder, '../..');
+
+/**
+ * Extracts the packages of a commit from git history and returns the folder's `etcd-raft` program, as a source file.
+ * Nothing is installed: the old packages import each other, and take third-party modules from this checkout.
+ * @throws PeerUnavailable in a clone that lacks the commit.
+ */
+export function extractEtcdRaft(commit: string): string {
+  const folder = join(cacheFolder, `etcd-raft-${commit}`);
+  if (!existsSync(folder)) extract(commit, folder);
+  link(join(folder, 'packages'));
+  return join(folder, 'packages/etcd-raft/src/cli/main.ts');
+}
+
+function extract(commit: string, folder: string): void {
+  const paths = [':(glob)packages/*/src/**', ':(glob)packages/*/*.json', 'tsconfig.base.json'];
+  const archive = spawnSync('git', ['archive', commit, '--', ...paths], { cwd: root, maxBuffer: 2 ** 28 });
+  if (archive.status !== 0) throw new PeerUnavailable(`commit ${commit} is not in this clone: git fetch --unshallow`);
+  const unfinished = `${folder}.part`;
+  rmSync(unfinished, { recursive: true, force: true });
+  mkdirSync(unfinished, { recursive: true });
+  const { status } = spawnSync('tar', ['-x'], { cwd: unfinished, input: archive.stdout });
+  if (status !== 0) throw new PeerUnavailable(`tar could not extract commit ${commit}`);
+  renameSync(unfinished, folder);
+}
+
+/** Runs every time, because the cache may have been filled by another checkout. */
+function link(packages: string): void {
+  for (const name of readdirSync(packages)) {
+    const modules = join(packages, name, 'node_modules');
+    rmSync(modules, { recursive: true, force: true });
+    mkdirSync(modules);
+    symlinkSync(packages, join(modules, '@tikv-client'), 'junction');
+    const installed = join(root, 'packages', name, 'node_modules');
+    for (const dependency of existsSync(installed) ? readdirSync(installed) : []) {
+      if (dependency === '@tikv-client' || dependency.startsWith('.')) continue;
+      symlinkSync(join(installed, dependency), join(modules, dependency), 'junction');
+    }
+  }
+}

@@ -1,0 +1,87 @@
+import { deepStrictEqual, strictEqual } from 'node:assert';
+import { eventually } from '../../runner/eventually.js';
+import type { EtcdProgram } from '../etcd-servers.js';
+import type { Member } from './member.js';
+
+/** Members snapshot after this many entries and keep fewer, so one round of writes outruns a stopped member's log. */
+export const snapshotCount = 10;
+
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+/** Operations on three members, with a model of what they have acknowledged. */
+export class MixedCluster {
+  readonly #members: readonly Member[];
+  readonly #values = new Map<string, string>();
+  /** The key attached to each lease. */
+  readonly #leases = new Map<number, string>();
+  readonly #roles: string[] = [];
+
+  constructor(members: readonly Member[]) {
+    this.#members = members;
+  }
+
+  async moveLeaderTo(target: Member): Promise<void> {
+    const { id } = await target.status();
+    await eventually('leadership moves', async () => {
+      const statuses = await Promise.all(this.#members.map((member) => member.status()));
+      if (statuses.every(({ leader }) => leader === id)) return true;
+      const leader = this.#members[statuses.findIndex((status) => status.leader === status.id)];
+      await leader?.call('maintenance/transfer-leadership', { targetID: id });
+      return false;
+    });
+  }
+
+  /** Sends each kind of write through each of `members`. Followers forward them to the leader. */
+  async write(members: readonly Member[] = this.#members): Promise<void> {
+    for (const member of members) {
+      const lease = this.#leases.size + 1;
+      const key = (name: string): string => base64(`${lease}/${name}`);
+      await member.call('lease/grant', { ID: lease, TTL: 3600 });
+      await member.call('kv/put', { key: key('leased'), value: key('leased'), lease });
+      this.#leases.set(lease, key('leased'));
+      this.#values.set(key('leased'), key('leased'));
+      for (let count = 0; count < snapshotCount; count++) {
+        await member.call('kv/put', { key: key('counter'), value: base64(String(count)) });
+      }
+      const { header } = await member.call('kv/txn', {
+        compare: [{ key: key('counter'), target: 'VERSION', version: snapshotCount }],
+        success: [
+          { request_delete_range: { key: key('counter') } },
+          { request_put: { key: key('done'), value: base64('yes') } },
+        ],
+      });
+      this.#values.set(key('done'), base64('yes'));
+      await member.call('kv/compaction', { revision: Number(header.revision) - 3, physical: true });
+      await member.call('auth/role/add', { name: `role-${lease}` });
+      this.#roles.push(`role-${lease}`);
+    }
+  }
+
+  /** Kills `follower`, writes until the log no longer reaches back to it, and restarts it with `program`. */
+  async sendSnapshot(leader: Member, follower: Member, program: EtcdProgram): Promise<void> {
+    await this.moveLeaderTo(leader);
+    await follower.stop('SIGKILL');
+    const running = this.#members.filter((member) => member !== follower);
+    await this.write(running);
+    await follower.start(program);
+    const { id } = await leader.status();
+    await eventually('a snapshot arrives from the leader', async () => (await follower.snapshotsFrom(id)) > 0);
+  }
+
+  /** Every member has exactly the acknowledged keys, leases and roles, and the same history. */
+  async verify(): Promise<void> {
+    const histories = [];
+    for (const member of this.#members) {
+      const all = { key: base64('\0'), range_end: base64('\0') };
+      const { kvs } = await member.call<{ kvs: { key: string; value: string }[] }>('kv/range', all);
+      deepStrictEqual(new Map(kvs.map(({ key, value }) => [key, value])), this.#values);
+      for (const [ID, key] of this.#leases) {
+        deepStrictEqual((await member.call<{ keys: string[] }>('lease/timetolive', { ID, keys: true })).keys, [key]);
+      }
+      deepStrictEqual((await member.call<{ roles: string[] }>('auth/role/list')).roles, this.#roles.toSorted());
+      const { hash, header } = await member.call<{ hash: number }>('maintenance/hashkv');
+      histories.push(JSON.stringify({ hash, revision: header.revision, kvs }));
+    }
+    strictEqual(new Set(histories).size, 1, `the members' histories differ:\n${histories.join('\n')}`);
+  }
+}
