@@ -20,6 +20,7 @@ import { refuseFlags } from '../refuse-flags.js';
 import { checkOutputs } from '../report-run.js';
 import { runTests, startable } from '../run-tests.js';
 import { clusterAccess, runWorkloads, unusedOnClusters } from '../run-workloads.js';
+import { describeComparisons, dryRun } from '../schedule-files.js';
 import type { Invocation, SettingsCommand } from '../settings-command.js';
 
 const listSettings = {
@@ -68,6 +69,7 @@ export function runCommand(modules: readonly TestModule[]): SettingsCommand<type
       'run ddl --tests index --workers 8 --junit results.xml',
       'run --shard 2/3 --order random --seed 7',
       'run ./my-tests.js --repeat 100',
+      'run report.md --dry-run',
       'run report.txt --write-answers',
       'run --rerun-failures last.json --json last.json',
       'run --json before.json, and after an upgrade: run --compare before.json',
@@ -134,6 +136,7 @@ async function run(
   { config: given, args, replay, io }: Invocation<typeof settings>,
   modules: readonly TestModule[],
 ): Promise<number> {
+  if (given.values['run.dryRun']) return dryRun(args, modules, given.values['run.allow'], io);
   const { run: before, config } = readBaseline(given);
   const { values } = config;
   checkOutputs(config);
@@ -169,7 +172,8 @@ async function run(
   });
   const { 'run.scale': scale, 'run.duration': durationMs } = values;
   const written = values['run.writeAnswers'] ? textsOf(args.filter(isSchedulePath)) : undefined;
-  const findings = (): string => describeWritten(written, replay) + describeSmallest(smallest, replay);
+  const findings = (): string =>
+    describeComparisons(modules) + describeWritten(written, replay) + describeSmallest(smallest, replay);
   const start = values['workload.start'];
   const interleavings = values['run.interleavings'] ?? 0;
   const smallest = interleavings === 0 ? [] : args.filter(isSchedulePath);

@@ -44,7 +44,7 @@ export function stepIn(text: string): number | undefined {
 }
 
 /** Splits off `1.`, `(2)`, `[3]`, `Step 4:` or a bullet. */
-export function splitListMarker(text: string): { readonly step: number | undefined; readonly rest: string } {
+function splitListMarker(text: string): { readonly step: number | undefined; readonly rest: string } {
   const found =
     /^(?:(\d+)[.)]\s+|[([](\d+)[)\]]\s+|step[ #]*(\d+)\s*[.:)-]?\s+|\/\* *step *(\d+) *\*\/\s*|[-*+]\s+)/i.exec(text);
   const digits = found?.slice(1).find((part) => part !== undefined);

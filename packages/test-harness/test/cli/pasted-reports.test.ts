@@ -1,0 +1,106 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { startImportServer } from '../../src/index.js';
+import { programInFolder } from './program.js';
+
+const { call, folder, write } = programInFolder();
+
+const report = (count: number): string => `The count is wrong, even for Zoë.
+
+\`\`\`
+CREATE TABLE t (id INT);
+-- session 1
+mysql> INSERT INTO t VALUES (1), (2);
+Query OK, 2 rows affected (0.00 sec)
+-- session 2
+mysql> SELECT COUNT(*) FROM t;
++---+
+| n |
++---+
+| ${count} |
++---+
+\`\`\`
+`;
+
+function originalIn(written: string): string {
+  return [...written.matchAll(/^#\| ?(.*)$/gm)].map(([, line]) => `${line}\n`).join('');
+}
+
+test('a dry run prints the reading, and needs no server', async () => {
+  write('dry.md', report(1));
+  expect(await call('run @dry.md --dry-run --target replay:@missing.jsonl')).toEqual({
+    code: 0,
+    lines: [
+      join(folder, 'dry.md'),
+      'Sessions: session1, session2',
+      'Setup:',
+      '  line 4       setup: CREATE TABLE t (id INT)',
+      'Order:',
+      '  line 6       session1: INSERT INTO t VALUES (1), (2)',
+      '                 reported on line 7: 2 changed',
+      '  line 9       session2: SELECT COUNT(*) FROM t',
+      '                 reported on line 10: 1',
+      'Ignored:',
+      '  line 1       prose',
+    ],
+  });
+  expect(readFileSync(join(folder, 'dry.md'), 'utf8')).toBe(report(1));
+  expect(await call('run txn --dry-run')).toEqual({
+    code: 2,
+    lines: [expect.stringContaining('takes only schedules')],
+  });
+});
+
+test.each([
+  [
+    1,
+    'Not reproduced: this server differs from the report in 1 of 2 results.\n  line 9 of the report, session2: SELECT COUNT(*) FROM t\n    the report has 1; this server gives 2',
+  ],
+  [2, 'Reproduced: this server agrees with the report in 2 of 2 results.'],
+])('--write-answers keeps a paste that shows %i, and compares with it', async (count, comparison) => {
+  await using server = await startImportServer();
+  write('kept.md', report(count));
+  const { code, lines } = await call('run @kept.md --write-answers', { TIDB_URL: server.url });
+  expect([code, lines.join('\n')]).toEqual([0, expect.stringContaining(comparison)]);
+  const written = readFileSync(join(folder, 'kept.md'), 'utf8');
+  expect(written).toContain('\nsession2: SELECT COUNT(*) FROM t => 2\n');
+  expect(originalIn(written)).toBe(report(count));
+  expect(await call('run @kept.md --write-answers', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
+  expect(readFileSync(join(folder, 'kept.md'), 'utf8')).toBe(written);
+});
+
+test.each([
+  ['utf-8', (text: string) => Buffer.from(text)],
+  ['utf-16le', (text: string) => Buffer.from(text, 'utf16le')],
+  ['utf-16be', (text: string) => Buffer.from(text, 'utf16le').swap16()],
+])('a paste in %s with a byte order mark and CRLF keeps all three', async (encoding, encode) => {
+  await using server = await startImportServer();
+  const path = join(folder, 'WINDOWS.MD');
+  writeFileSync(path, encode(`\uFEFF${report(2).replaceAll('\n', '\r\n')}`));
+  expect(await call('run @WINDOWS.MD --write-answers', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
+  const written = new TextDecoder(encoding, { ignoreBOM: true, fatal: true }).decode(readFileSync(path));
+  expect(written).toMatch(/^\uFEFF(?:.*\r\n)+$/);
+  expect(originalIn(written)).toBe(report(2));
+  expect(await call('run @WINDOWS.MD', { TIDB_URL: server.url })).toMatchObject({ code: 0 });
+});
+
+test('a failure names the line of the paste', async () => {
+  await using server = await startImportServer();
+  const broken = report(1).replace('CREATE TABLE t (id INT);', 'INSERT INTO missing VALUES (1);');
+  write('broken.md', broken);
+  const { code, lines } = await call('run @broken.md --write-answers', { TIDB_URL: server.url });
+  expect([code, lines.join('\n')]).toEqual([1, expect.stringMatching(/line 4: expected done, got error 1146/)]);
+  expect(readFileSync(join(folder, 'broken.md'), 'utf8')).toBe(broken);
+});
+
+test('the sandbox names the line of the paste, before any server is contacted', async () => {
+  write('users.md', report(1).replace('INSERT INTO t VALUES (1), (2)', 'DROP USER ann'));
+  expect(await call('run @users.md --write-answers --target replay:@missing.jsonl')).toEqual({
+    code: 2,
+    lines: [expect.stringMatching(/users\.md: line 6: .*--allow accounts/)],
+  });
+  const dry = await call('run @users.md --dry-run');
+  expect([dry.code, dry.lines.at(-1)]).toEqual([2, expect.stringMatching(/^ {2}line 6: rejected: /)]);
+  expect(await call('run @users.md --dry-run --allow accounts')).toMatchObject({ code: 0 });
+});
