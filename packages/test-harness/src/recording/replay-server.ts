@@ -39,6 +39,12 @@ export function replayServer(
   return new ReplayServer(recording, name, clock);
 }
 
+/**
+ * A recording made without lock views marks no waits. A response that is held back during this many polls, while no other
+ * response is given, was blocked. Sessions poll every 5 ms.
+ */
+const stalledPolls = 1_000;
+
 interface Pending {
   readonly serverId: number;
   readonly answer: RecordedAnswer;
@@ -55,6 +61,7 @@ class ReplayServer implements SqlServer {
   readonly #schemas = new SchemaNames();
   readonly #answered = new Map<string, number>();
   readonly #pending = new Set<Pending>();
+  #pollsSinceAnswer = 0;
   readonly #clock: Pick<Clock, 'nextTurn'>;
 
   constructor({ product, version, sessions }: Recording, name: string, clock: Pick<Clock, 'nextTurn'>) {
@@ -80,10 +87,12 @@ class ReplayServer implements SqlServer {
 
   async lockWaits(): Promise<readonly LockWait[]> {
     const waits: LockWait[] = [];
+    const isStalled = ++this.#pollsSinceAnswer >= stalledPolls;
     for (const each of this.#pending) {
-      if (each.answer.waits === undefined) continue;
+      const kind = each.answer.waits ?? (isStalled ? 'unknown' : undefined);
+      if (kind === undefined) continue;
       each.seenWaiting = true;
-      waits.push({ waiter: each.serverId, blockers: [], kind: each.answer.waits, statement: each.answer.ask });
+      waits.push({ waiter: each.serverId, blockers: [], kind, statement: each.answer.ask });
     }
     // Whoever asked hears of the wait before its end.
     this.#clock.nextTurn(() => this.#releaseReady());
@@ -115,6 +124,7 @@ class ReplayServer implements SqlServer {
       });
     } finally {
       leave();
+      this.#pollsSinceAnswer = 0;
       this.#answered.set(session.session, (this.#answered.get(session.session) ?? 0) + 1);
       this.#releaseReady();
     }

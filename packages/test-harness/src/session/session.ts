@@ -45,8 +45,8 @@ export interface SessionOptions {
   /** How long a statement may take before it is killed on the server. Default 30,000. */
   readonly timeoutMs?: number | undefined;
   /**
-   * After how long a silent statement counts as one that waits, where the server's views do not tell. Default 250 on a server without
-   * views, 5,000 on one with them.
+   * After how long a silent statement counts as one that waits, where the server's views do not tell. Default 250 on a server whose lock
+   * views cannot be read, and never on any other.
    */
   readonly quietMs?: number | undefined;
   /** Most statements that may wait for their turn; one more is refused. Default 1,000. */

@@ -96,16 +96,19 @@ export class SessionStep implements Step {
     const { server, clock, serverId, statement } = this.#parts;
     const since = clock.monotonic();
     if (await this.#endsWithin(promptMs)) return undefined;
+    let hasViews = false;
     for (;;) {
       // A server that is gone tells nothing; the statement itself will say so.
       const waits = await server.lockWaits().catch(() => undefined);
       if (this.#ended) return undefined;
       const own = waits?.find(({ waiter }) => waiter === serverId());
       if (own !== undefined) return own;
-      const quietMs = this.#parts.quietMs ?? (waits === undefined ? 250 : 5_000);
+      hasViews ||= waits !== undefined;
+      // A statement that the views do not list is slow, however long it takes.
+      const quietMs = this.#parts.quietMs ?? (hasViews ? Infinity : 250);
       const leftMs = since + quietMs - clock.monotonic();
       if (leftMs <= 0) return { waiter: serverId(), blockers: [], kind: 'unknown', statement };
-      if (await this.#endsWithin(waits === undefined ? leftMs : Math.min(leftMs, promptMs))) return undefined;
+      if (await this.#endsWithin(hasViews ? Math.min(leftMs, promptMs) : leftMs)) return undefined;
     }
   }
 

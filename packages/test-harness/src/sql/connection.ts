@@ -39,7 +39,10 @@ export interface QueryOptions {
 
 /** One connection: a session of the server. Statements are sent in the order of the calls, one at a time. */
 export interface SqlConnection extends AsyncDisposable {
-  /** What CONNECTION_ID() answers: for KILL and for the server's views. */
+  /**
+   * Identifies it to `SqlServer.kill` and in `SqlServer.lockWaits`. It is the value of CONNECTION_ID() if a number can hold that
+   * exactly, and otherwise a handle that is unique within its SqlServer.
+   */
   readonly serverId: number;
   /** Rejects with SqlError when the server refuses, or is gone. */
   query(statement: string, options?: QueryOptions): Promise<SqlResult>;

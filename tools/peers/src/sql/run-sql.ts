@@ -6,6 +6,7 @@ import { DatabaseServer } from './database-server.js';
 import type { DatabaseProduct } from './database-server.js';
 import { faultCases } from './fault-cases.js';
 import { pluginCases } from './plugin-cases.js';
+import { sandboxCases } from './sandbox-cases.js';
 import { scheduleCases } from './schedule-cases.js';
 import { workloadCases } from './workload-cases.js';
 import { sessionCases } from './session-cases.js';
@@ -17,6 +18,7 @@ export async function runSql(product: DatabaseProduct): Promise<PeerResult> {
     ...driverCases,
     ...sessionCases,
     ...scheduleCases,
+    ...sandboxCases,
     ...pluginCases,
     ...faultCases(product),
     ...workloadCases(product),

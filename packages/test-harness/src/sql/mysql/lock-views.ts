@@ -1,5 +1,5 @@
 import type { SqlProduct } from '../capabilities.js';
-import type { SqlResult } from '../connection.js';
+import type { SqlResult, SqlValue } from '../connection.js';
 import type { LockWait } from '../lock-wait.js';
 
 /** What to ask for waits, and how to read it. Servers differ in their views, not in what they say. */
@@ -11,7 +11,7 @@ export interface LockViews {
 }
 
 const states = `SELECT id AS waiter, state, info AS statement FROM information_schema.processlist
-  WHERE state LIKE 'Waiting for %lock%' OR state = 'User lock'`;
+  WHERE state LIKE 'Waiting for %lock%' OR state IN ('User lock', 'Waiting for table flush')`;
 
 export const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
   mariadb: {
@@ -36,23 +36,28 @@ export const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
   },
   // TIDB_TRX calls a transaction LockWaiting as soon as it asks for a lock, held or free. DATA_LOCK_WAITS has those that wait for one, and
   // statements outside of a transaction, which meet the lock when they commit. Leftovers of a transaction that is over hold nobody up.
+  // Behind a load balancer the sessions are on different nodes, and only the CLUSTER_ view covers them all.
   tidb: {
     engine: `SELECT w.session_id AS waiter, b.session_id AS blocker, 'RECORD' AS type, NULL AS tbl, NULL AS idx,
         l.key_info AS lock_key, w.current_sql_digest_text AS statement
       FROM information_schema.data_lock_waits l
-      JOIN information_schema.tidb_trx w ON w.id = l.trx_id
-      JOIN information_schema.tidb_trx b ON b.id = l.current_holding_trx_id`,
+      JOIN information_schema.cluster_tidb_trx w ON w.id = l.trx_id
+      JOIN information_schema.cluster_tidb_trx b ON b.id = l.current_holding_trx_id`,
     states: undefined,
   },
 };
 
 /** One wait for each session that waits, from the rows of both questions. */
-export function readLockWaits(engine: SqlResult['rows'], others: SqlResult['rows']): LockWait[] {
+export function readLockWaits(
+  engine: SqlResult['rows'],
+  others: SqlResult['rows'],
+  serverIdOf: (value: SqlValue | undefined) => number = Number,
+): LockWait[] {
   const waits = new Map<number, LockWait>();
   for (const row of engine) {
-    const waiter = Number(row['waiter']);
+    const waiter = serverIdOf(row['waiter']);
     const before = waits.get(waiter)?.blockers ?? [];
-    const blocker = row['blocker'] === null ? [] : [Number(row['blocker'])];
+    const blocker = row['blocker'] === null ? [] : [serverIdOf(row['blocker'])];
     waits.set(waiter, {
       waiter,
       blockers: [...new Set([...before, ...blocker])],
@@ -64,7 +69,7 @@ export function readLockWaits(engine: SqlResult['rows'], others: SqlResult['rows
     });
   }
   for (const row of others) {
-    const waiter = Number(row['waiter']);
+    const waiter = serverIdOf(row['waiter']);
     if (!waits.has(waiter))
       waits.set(waiter, {
         waiter,

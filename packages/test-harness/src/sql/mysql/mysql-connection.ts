@@ -11,6 +11,7 @@ import { toResult } from './values.js';
 export interface MysqlConnectionParts {
   readonly driver: Connection;
   readonly socket: Socket;
+  readonly serverId: number;
   readonly clock: Clock;
   /** Interrupts what this connection runs, from beside it. */
   readonly interrupt: (serverId: number) => Promise<void>;
@@ -30,7 +31,7 @@ export class MysqlConnection implements SqlConnection {
 
   constructor(parts: MysqlConnectionParts) {
     this.#parts = parts;
-    this.serverId = parts.driver.threadId;
+    this.serverId = parts.serverId;
     // What breaks between two statements is told by the next one.
     parts.driver.on('error', () => {});
   }

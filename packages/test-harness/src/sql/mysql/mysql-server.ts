@@ -1,20 +1,16 @@
+import { deadlineAfter, waitWithin } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { capabilityOf, productOf } from '../capabilities.js';
 import type { Capability, SqlProduct } from '../capabilities.js';
-import type { ConnectOptions, SqlConnection, SqlServer } from '../connection.js';
+import type { ConnectOptions, SqlConnection, SqlServer, SqlValue } from '../connection.js';
 import type { LockWait } from '../lock-wait.js';
 import type { ServerAddress } from '../server-address.js';
 import { SqlError } from '../sql-error.js';
+import { ConnectionIds } from './connection-ids.js';
 import { dial } from './dial.js';
 import { toSqlError } from './errors.js';
-import { lockViews, readLockWaits } from './lock-views.js';
+import { LockMonitor } from './lock-monitor.js';
 import { MysqlConnection } from './mysql-connection.js';
-
-/**
- * InnoDB answers from a copy of its lock tables that it renews only when nobody has read it for 100 ms. Reads closer together
- * than that would see the same old moment again and again.
- */
-const viewRestMs = 110;
 
 /** A server behind mysql2. */
 export class MysqlServer implements SqlServer {
@@ -26,8 +22,8 @@ export class MysqlServer implements SqlServer {
   readonly #open = new Set<SqlConnection>();
   /** Asks the views and kills: it must not wait behind what it is to look at. */
   #side: Promise<SqlConnection> | undefined;
-  #lookedAt = -Infinity;
-  #looking: Promise<readonly LockWait[]> | undefined;
+  readonly #ids = new ConnectionIds((serverId) => [...this.#open].some((open) => open.serverId === serverId));
+  readonly #locks: LockMonitor;
   #closed = false;
 
   constructor(address: ServerAddress, version: string, clock: Clock) {
@@ -35,6 +31,7 @@ export class MysqlServer implements SqlServer {
     this.#clock = clock;
     this.version = version;
     this.product = productOf(version);
+    this.#locks = new LockMonitor({ product: this.product, clock, ids: this.#ids, connection: () => this.#aside() });
     this.address = `mysql://${address.user}@${address.host}:${address.port}/${address.database ?? ''}`;
   }
 
@@ -56,6 +53,7 @@ export class MysqlServer implements SqlServer {
     const dialled = await dial(this.#address, options);
     const connection = new MysqlConnection({
       ...dialled,
+      serverId: await this.#serverIdOf(dialled, options.signal),
       clock: this.#clock,
       interrupt: (serverId) => this.kill(serverId, 'query'),
       onEnd: (ended) => this.#open.delete(ended),
@@ -73,7 +71,7 @@ export class MysqlServer implements SqlServer {
   async kill(serverId: number, what: 'query' | 'connection'): Promise<void> {
     const side = await this.#aside();
     try {
-      await side.query(`KILL ${what.toUpperCase()} ${serverId}`);
+      await side.query(`KILL ${what.toUpperCase()} ${this.#ids.idOf(serverId)}`);
     } catch (error) {
       // 1094: it had ended already.
       if (!(error instanceof SqlError && error.errno === 1094)) throw error;
@@ -81,9 +79,7 @@ export class MysqlServer implements SqlServer {
   }
 
   lockWaits(): Promise<readonly LockWait[]> {
-    // Whoever asks while a reading is still to begin shares it.
-    this.#looking ??= this.#look();
-    return this.#looking;
+    return this.#locks.waits();
   }
 
   async close(): Promise<void> {
@@ -96,17 +92,26 @@ export class MysqlServer implements SqlServer {
     return this.close();
   }
 
-  async #look(): Promise<readonly LockWait[]> {
+  /** The handshake carries 32 bits of the id. TiDB's may have 64, and a proxy in front of it sends an id of its own. */
+  async #serverIdOf(
+    { driver, socket }: Awaited<ReturnType<typeof dial>>,
+    signal: AbortSignal | undefined,
+  ): Promise<number> {
+    if (this.product !== 'tidb') return driver.threadId;
+    const statement = 'SELECT CONNECTION_ID()';
+    const limits = { deadline: deadlineAfter(this.#clock, this.#address.connectTimeoutMs), signal };
+    const late = (): SqlError =>
+      new SqlError({ errno: 2013, sqlState: 'HY000', serverMessage: 'no response after the login', statement });
+    driver.on('error', () => {});
     try {
-      await this.#clock.sleep(Math.max(0, this.#lookedAt + viewRestMs - this.#clock.monotonic()));
-    } finally {
-      this.#looking = undefined;
+      const [rows] = await waitWithin(driver.query({ sql: statement, rowsAsArray: true }), this.#clock, limits, late);
+      return this.#ids.serverIdOf((rows as SqlValue[][])[0]?.[0] ?? driver.threadId);
+    } catch (error) {
+      driver.destroy();
+      socket.destroy();
+      signal?.throwIfAborted();
+      throw toSqlError(error, statement, 'connecting');
     }
-    const side = await this.#aside();
-    const { engine, states } = lockViews[this.product];
-    const { rows } = await side.query(engine);
-    this.#lookedAt = this.#clock.monotonic();
-    return readLockWaits(rows, states === undefined ? [] : (await side.query(states)).rows);
   }
 
   async #aside(): Promise<SqlConnection> {
