@@ -63,7 +63,10 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
   void io.stopped.then(() => stopping.abort(new Error('stopped; run it again to go on')));
   const channels: Channel[] = [];
   try {
-    const passwords = given.passwords === undefined ? new Map<string, string>() : readPasswordList(given.passwords);
+    const passwords =
+      given.passwords === undefined
+        ? new Map<string, string>()
+        : readPasswordList(given.passwords, (message) => io.writeError(`Warning: ${message}\n`));
     const login = parseLogin(given['from-user']);
     if (login !== undefined && !passwords.has(login.name)) passwords.set(login.name, login.password);
     const tls = {

@@ -37,7 +37,13 @@ describe('the configuration file', () => {
 describe('the password list of migrate', () => {
   test.each(['utf8', 'utf16le'] as const)('may be %s with a byte order mark and CRLF', (encoding) => {
     const file = fileWith('\ufeffida:a:b\r\n\r\n# operators\r\njörg:c d\r\n', encoding);
-    expect(Object.fromEntries(readPasswordList(file))).toEqual({ ida: 'a:b', jörg: 'c d' });
+    expect(Object.fromEntries(readPasswordList(file, expect.unreachable))).toEqual({ ida: 'a:b', jörg: 'c d' });
+  });
+
+  test('keeps whitespace around a password, with a warning', () => {
+    const warnings: string[] = [];
+    expect(readPasswordList(fileWith('ida:a \n'), (message) => warnings.push(message)).get('ida')).toBe('a ');
+    expect(warnings).toEqual([expect.stringContaining('line 1: the password starts or ends with whitespace')]);
   });
 
   test.each([
@@ -46,6 +52,6 @@ describe('the password list of migrate', () => {
     ['ida:a\nida:hunter2', 'line 2: an earlier line gives this user a different password'],
   ])('%j is rejected without its content', (text, message) => {
     const file = fileWith(text);
-    expect(() => readPasswordList(file)).toThrow(new Error(`${file}: ${message}`));
+    expect(() => readPasswordList(file, expect.unreachable)).toThrow(new Error(`${file}: ${message}`));
   });
 });

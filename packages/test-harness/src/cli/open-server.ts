@@ -110,7 +110,7 @@ function isNamed({ written }: ServerConfig): boolean {
 
 function adviceOn(
   { errno, serverMessage }: SqlError,
-  { host, port, user, database }: SqlServerOptions,
+  { host, port, user, password = '', database }: SqlServerOptions,
   isGiven: boolean,
 ): string {
   const place = `${host}:${port}`;
@@ -120,6 +120,8 @@ function adviceOn(
   if (errno === 2005) return `there is no host ${host}: check --target or --host`;
   if (errno === 2026)
     return `TLS with ${place} failed (${serverMessage.trim()}): check --ca, --cert, --key and --tls-server-name`;
+  if (errno === 1045 && password !== password.trim())
+    return `${place} refuses the user ${user} (${serverMessage}): the password starts or ends with whitespace, which counts as part of it`;
   if (errno === 1045)
     return `${place} refuses the user ${user} (${serverMessage}): check --user, and --password, --password-file or TIDB_PASSWORD`;
   if (errno === 1049) return `${place} has no schema ${database}: create it, or name another with --database`;

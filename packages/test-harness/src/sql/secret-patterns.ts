@@ -3,7 +3,9 @@ export const masked = '***';
 
 /** A quoted string, which a shortened statement may leave open. */
 const quoted = String.raw`'(?:[^'\\]|\\[^]|''){0,4096}'?|"(?:[^"\\]|\\[^]|""){0,4096}"?`;
-const literal = String.raw`(?:_\w+\s*|[xn])?(?:${quoted})|0x[\da-f]+|\?`;
+/** The same inside another string, as in the result of SHOW CREATE USER or in JSON. */
+const nested = String.raw`''[^'\s,;)][^']{0,4096}(?:'')?|\\(?:'[^'\\]{0,4096}(?:\\')?|"[^"\\]{0,4096}(?:\\")?)`;
+const literal = String.raw`(?:_\w+\s*|[xn])?(?:${nested}|${quoted})|0x[\da-f]+|\?`;
 const gap = String.raw`(?:\s|/\*[^*]{0,200}\*/)`;
 const name = String.raw`(?:\w+|'\w+'|"\w+"|\x60\w+\x60)`;
 const account = String.raw`(?:'[^']{0,255}'|"[^"]{0,255}"|[^\s='"]){1,300}`;
@@ -43,12 +45,18 @@ export function maskSecrets(text: string, replace: (secret: string) => string = 
   return patterns.reduce(
     (result, pattern) =>
       result.replaceAll(pattern, (match, context: string, secret: string) => {
-        const [, open = '', content = secret, close = ''] =
-          /^((?:_\w+\s*|[xn])?['"])([^]*?)(['"]?)$/i.exec(secret) ?? [];
+        const [open, content, close] = splitQuotes(secret);
         return content === '' || secret === '?' ? match : `${context}${open}${replace(content)}${close}`;
       }),
     text,
   );
+}
+
+/** The opening quote with any prefix, the content, and the closing quote. Either quote may be missing. */
+function splitQuotes(secret: string): readonly [open: string, content: string, close: string] {
+  const [open = '', quote = ''] = /^(?:_\w+\s*|[xn])?(''(?=[^'])|\\?['"])/i.exec(secret) ?? [];
+  const rest = secret.slice(open.length);
+  return rest.endsWith(quote) ? [open, rest.slice(0, rest.length - quote.length), quote] : [open, rest, ''];
 }
 
 /** The indexes of the `?` placeholders whose values are secret, as in `IDENTIFIED BY ?`. */

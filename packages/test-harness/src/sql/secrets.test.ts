@@ -27,6 +27,8 @@ test.each([
   "IMPORT INTO t FROM 's3://bucket/a.csv?access-key=~&secret-access-key=~&region=x'",
   'there is no suite mysql://root:~@db:4000/shop',
   'root:~@tcp(db:4000)/shop',
+  "'CREATE USER a IDENTIFIED BY PASSWORD ''~'' ACCOUNT LOCK'",
+  String.raw`{"sql":"CREATE USER a IDENTIFIED BY \"~\""}`,
   "unknown option '--pasword=~'",
 ])('masks the credentials in %j', (text) => {
   expect(maskSecrets(text.replaceAll('~', 'p@/s#s'))).toBe(text.replaceAll('~', '***'));
@@ -35,6 +37,7 @@ test.each([
 test.each([
   "ALTER USER a PASSWORD EXPIRE INTERVAL 90 DAY COMMENT 'x'",
   "CREATE USER a IDENTIFIED WITH 'auth_socket'",
+  "CREATE USER a IDENTIFIED BY '', b IDENTIFIED BY ''",
   "UPDATE t SET note = 'password' WHERE id = 1",
   'mysql://root@db:4000/shop and etcd://a:2379,b:2379',
   'check --user, and --password, --password-file or TIDB_PASSWORD',

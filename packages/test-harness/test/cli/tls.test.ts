@@ -66,3 +66,10 @@ test.each([
   write('empty.pem', '');
   expect(await call(`run txn --port 1 ${flags}`)).toEqual({ code: 2, lines: [expect.stringContaining(message)] });
 });
+
+test('a denied login points out whitespace at the end of the password file', async () => {
+  await using gate = await startTlsGate(identities.get('address')!);
+  write('password', 'Sesame-1 \r\n');
+  const { lines } = await call(`run txn --port ${gate.port} --tls insecure --password-file @password`);
+  expect(lines).toEqual([expect.stringContaining('the password starts or ends with whitespace')]);
+});

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { startImportServer } from '../../src/index.js';
 import { programInFolder } from './program.js';
 import { testModule } from './test-module.js';
 
@@ -58,7 +59,15 @@ describe('encodings and limits', () => {
     expect((await call('compare @result.json @wide.json')).code).toBe(0);
   });
 
+  test('a schedule may be UTF-16 with non-breaking spaces and an upper-case extension', async () => {
+    write('WIDE.TXT', asWindowsSavesIt("A:\u00a0SELECT\u00a0VERSION()\u00a0=>\u00a0'a\u00a0b'\n"));
+    await using server = await startImportServer();
+    const { lines } = await call('run @WIDE.TXT', { TIDB_URL: server.url });
+    expect(lines.join('\n')).toContain("line 1: expected 'a\u00a0b', got '8.0.11-TiDB");
+  });
+
   const readers = [
+    ['list @f.txt', 'f.txt'],
     ['config print -c @f.toml', 'f.toml'],
     ['run txn --port 1 --password-file @f', 'f'],
     ['demo --target etcd://127.0.0.1:1 --password-file @f', 'f'],
@@ -74,6 +83,7 @@ describe('encodings and limits', () => {
 
   test.each([
     ['config print -c @f.json', 'f.json', '['.repeat(100_000), 'nested more than 64 levels deep'],
+    ['list @f.sql', 'f.sql', `A: SELECT ${'('.repeat(201)}`, 'nested more than 200 levels deep'],
     ['report @f.json', 'f.json', '['.repeat(100_000), 'nested more than 64 levels deep'],
     ['config print -c @f.toml', 'f.toml', '#'.repeat(2 ** 20 + 1), 'larger than the limit of 1 MiB'],
     ['run txn --port 1 --password-file @f', 'f', 'x'.repeat(2 ** 16 + 1), 'larger than the limit of 64 KiB'],

@@ -80,7 +80,8 @@ export const browserCases: readonly BrowserCase[] = [
       match(await page.locator('h1').innerText(), /1 failed/);
       // It opens where something failed, and says what.
       match(await page.locator('#title').innerText(), /^T21/);
-      match(await selected(page), /the second update/);
+      match(await selected(page), /^B at .*UPDATE documents/);
+      match(await page.locator('#failure').innerText(), /the second update.*statement\s+B: UPDATE.*expected.*actual/s);
       ok((await coloursOf(page, '#lanes')) > 10, 'the lanes are empty');
 
       await page.getByRole('searchbox').fill("B 'by b'");
@@ -92,6 +93,11 @@ export const browserCases: readonly BrowserCase[] = [
       await page.getByRole('button', { name: /^T22/ }).click();
       match(await page.locator('#title').innerText(), /^T22/);
       equal(await page.locator('#explanation').isVisible(), false);
+      equal(await page.locator('#failure').isVisible(), false);
+
+      await page.getByLabel('Show').selectOption('failed');
+      equal(await page.locator('#list button:visible').count(), 1);
+      match(await page.locator('#title').innerText(), /^T21/);
     },
   },
   {
@@ -132,6 +138,7 @@ export const browserCases: readonly BrowserCase[] = [
     write: writeDemo,
     async use(page) {
       match(await page.locator('h1').innerText(), /held|kept|OK/i);
+      equal(await page.locator('tbody td').first().innerText(), 'OK');
       const charts = page.locator('.chart canvas');
       deepEqual([await charts.count(), (await coloursOf(page, '.chart canvas')) > 2], [2, true]);
       await page.getByRole('link', { name: /^raw A/ }).click();

@@ -60,6 +60,8 @@ describe('files of keys and values', () => {
     ['a.csv', 'a,"1\r\n2"\r\nb,1,2', 'line 3, column 1: expected 2 fields, found 3'],
     ['a.csv', 'My records\na,1', 'line 1, column 1: expected 2 fields, found 1'],
     ['a.csv', 'a,1\nb,"2\nc,3', 'line 2, column 1: a quote is not closed'],
+    ['a.csv', 'My records,\n,\nkey,value\na,1', 'line 1, column 1: a title precedes the header'],
+    ['a.csv', 'a, 1\nb, 2', 'line 1, column 1: most values start with a space'],
     ['a.csv', 'a,1\n,2', 'line 2, column 1: the key must not be empty'],
     ['a.csv', 'a;1,5\nb;2,5', 'line 1, column 1: the separator may be "," or ";"; add a header line'],
     ['a.csv', Buffer.from('a,1\nb,\u00fc', 'latin1'), 'line 2, column 1: invalid UTF-8'],

@@ -80,7 +80,19 @@ function dialectOf(file: string, head: Buffer, separators: readonly string[]): D
     const problem = `the separator may be ${one} or ${other}; add a header line such as key${second.delimiter}value`;
     throw new RecordError(file, { line: 1, column: 1 }, problem);
   }
-  return { delimiter: best!.delimiter, hasSeparatorLine };
+  const { delimiter, rows } = best!;
+  const titles = rows.findIndex(([, value = '']) => value !== '');
+  if (titles > 0 && headerOf(rows[titles]!) !== undefined)
+    throw new RecordError(
+      file,
+      { line: 1, column: 1 },
+      'a title precedes the header; remove the lines above the header',
+    );
+  if (delimiter !== '\t' && rows.filter(([, value = '']) => value.startsWith(' ')).length > rows.length / 2) {
+    const problem = `most values start with a space; add the header "key${delimiter} value" to drop those spaces, or "key${delimiter}value" to keep them`;
+    throw new RecordError(file, { line: 1, column: 1 }, problem);
+  }
+  return { delimiter, hasSeparatorLine };
 }
 
 /** The rows that are not blank, up to the first syntax error. */

@@ -68,6 +68,7 @@ input, button { font: inherit; } canvas { width: 100%; display: block; margin: .
 #selected { min-height: 1.5em; font-family: ui-monospace, monospace; font-size: .9em; white-space: pre-wrap; overflow-wrap: anywhere; }
 #scroll { overflow: auto; max-height: 55vh; }
 table { border-collapse: collapse; width: 100%; font-size: .88em; } th, td { text-align: left; vertical-align: top; padding: .15rem .5rem; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
+.by-lane { table-layout: fixed; } .by-lane th:first-child { width: 5.5rem; }
 th { position: sticky; top: 0; background: Canvas; } td:first-child { white-space: nowrap; font-variant-numeric: tabular-nums; opacity: .75; }
 tbody tr { cursor: pointer; } tr.picked { outline: 2px solid var(--pick); outline-offset: -2px; } tr.hit { background: #d4a72c33; }
 tr.error td, tr.verdict td { color: var(--bad); } small { opacity: .75; }
@@ -100,6 +101,7 @@ export const timelineScript = `(() => {
     [...element('list').children].forEach((button, place) => button.setAttribute('aria-current', String(place === at)));
     element('title').textContent = section.title;
     const facts = ['message', 'place', 'source', 'statement', 'expected', 'actual'].filter((name) => section.failure?.[name] !== undefined);
+    if (section.failure?.source !== undefined && section.failure.source === section.failure.statement) facts.splice(facts.indexOf('statement'), 1);
     element('failure').hidden = facts.length === 0;
     element('failure').replaceChildren(...facts.flatMap((name) => [make('dt', { message: 'failure', place: 'at' }[name] ?? name), make('dd', section.failure[name], name)]));
     element('warnings').hidden = !section.warnings?.length;
@@ -188,6 +190,7 @@ export const timelineScript = `(() => {
     const columns = section.lanes.length <= mostColumns;
     const head = make('tr');
     for (const name of columns ? ['time', ...section.lanes] : ['time', 'who', 'what']) head.append(make('th', name));
+    element('events').className = columns ? 'by-lane' : '';
     element('events').tHead.replaceChildren(head);
     const first = Math.max(0, Math.min(picked - mostRows / 2, section.events.length - mostRows));
     const found = new Set(hits);
