@@ -82,7 +82,19 @@ describe('insert', () => {
     withTxn(async ({ client, other }) => {
       const txn = await client.begin({ mode: 'pessimistic' });
       await put(other, { a: 'theirs' });
+      expect(await txn.lockKeys(['a'])).toMatchObject([{ exists: true }]);
+      txn.insert('a', 'mine');
+      expect(await failure(txn.commit())).toMatchObject({ code: 'KEY_EXISTS' });
+      await client.txn.backgroundIdle();
+      expect(await values(client, 'a')).toEqual(['theirs']);
+    }));
+
+  test('throws at once for a key that the caller has read under a lock it already held', async () =>
+    withTxn(async ({ client, other }) => {
+      const txn = await client.begin({ mode: 'pessimistic' });
+      await put(other, { a: 'theirs' });
       await txn.lockKeys(['a']);
+      await txn.lockKeys(['a'], { checkExistence: true });
       expect(() => txn.insert('a', 'mine')).toThrow('key exists');
       await txn.rollback();
     }));

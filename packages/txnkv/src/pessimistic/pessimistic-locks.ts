@@ -93,9 +93,22 @@ export class PessimisticLocks {
    */
   async lock(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
     await this.#ready(targets, limits);
-    if (wish.shared) return this.#lockShared(targets, wish, limits);
-    for (const { key } of targets) this.demandUnshared('keys', key);
-    return this.#lockNewest(targets, wish, limits);
+    if (!wish.shared) for (const { key } of targets) this.demandUnshared('keys', key);
+    const findings = await (wish.shared
+      ? this.#lockShared(targets, wish, limits)
+      : this.#lockNewest(targets, wish, limits));
+    if (wish.returnValues || wish.checkExistence) this.#noteSeen(targets);
+    return findings;
+  }
+
+  /**
+   * Marks the keys that the caller asked about and that exist, so that `insert` throws for them. A fair lock can also reveal that
+   * a key exists, but only after a conflict. Marking that key would let a race decide whether `insert` or `commit` fails.
+   */
+  #noteSeen(targets: readonly LockTarget[]): void {
+    for (const { key } of targets) {
+      if (this.existence(key) === true) this.#core.buffer.setFlags(key, 'setLockedValueExists');
+    }
   }
 
   async #lockNewest(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
@@ -397,8 +410,8 @@ export class PessimisticLocks {
     if (before === undefined) this.#statement?.taken.add(name);
     this.#statement?.spare.delete(name);
     const locked = shared ? 'setLockedShared' : 'setLocked';
-    if (exists === undefined) buffer.setFlags(key, locked);
-    else buffer.setFlags(key, locked, exists ? 'setLockedValueExists' : 'setLockedValueNotExists');
+    if (exists === false) buffer.setFlags(key, locked, 'setLockedValueNotExists');
+    else buffer.setFlags(key, locked);
   }
 
   /** Gives back whatever a failed call may have locked. `forUpdateTs` is undefined if none of its requests reached a store. */

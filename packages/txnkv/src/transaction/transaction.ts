@@ -156,8 +156,9 @@ export class Transaction {
   }
 
   /**
-   * Writes a value to a key that must be absent: `KeyExistsError` at once when this transaction has written it, and otherwise
-   * from `lockKeys` or `commit`.
+   * Writes a value to a key that must be absent. If the key exists, `commit` rejects with `KeyExistsError`, or an earlier call
+   * that locks the key does. `insert` itself throws that error only if the caller has already seen the key: this transaction
+   * wrote it, or found it with `getForUpdate`, `returnValues` or `checkExistence` under a pessimistic lock.
    */
   insert(key: Bytes, value: Bytes): void;
   insert(key: Bytes, value: Bytes, options?: unknown): void {
