@@ -9,7 +9,7 @@ export class DecodeError extends Error {
   /** Whose value it is, where a view of a prefix read it. For code that asks: neither inspection nor JSON shows it, as it may be private. */
   declare readonly key?: string;
 
-  constructor(message: string, options: { readonly key?: string; readonly cause?: unknown } = {}) {
+  constructor(message?: string, options: { readonly key?: string; readonly cause?: unknown } = {}) {
     super(message, 'cause' in options ? { cause: options.cause } : undefined);
     if (options.key !== undefined) Object.defineProperty(this, 'key', { value: options.key });
   }

@@ -16,3 +16,4 @@ export { tikvVersions } from './version/release.js';
 export type { TikvVersion } from './version/release.js';
 export type { TxnSeededBugs } from './store/txn/txn-seeded-bugs.js';
 export type { ClusterViolation } from './store/violations.js';
+export type { PeerMutations, StoreMutations, TxnMutations } from './deprecated.js';

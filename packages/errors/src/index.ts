@@ -55,3 +55,4 @@ export type { TikvErrorCode, TikvErrorOptions } from './tikv-error.js';
 export { CommitTsLagError, FutureTimestampError, TooLargeError, TxnAbortedByGcError } from './transaction-errors.js';
 export type { TooLargeFields } from './transaction-errors.js';
 export { ClosedError, ConfigError, InvalidArgumentError, UndeterminedError } from './usage-errors.js';
+export { AbortError } from './deprecated.js';

@@ -140,7 +140,9 @@ describe('the tree', () => {
   });
 
   test('an error is an instance of its own class and of no sibling', () => {
-    const classes = Object.values(errors).filter((value) => typeof value === 'function' && 'codes' in value);
+    const classes = [...new Set(Object.values(errors))].filter(
+      (value) => typeof value === 'function' && 'codes' in value,
+    );
     for (const [error, name] of tree) {
       const matching = classes
         .filter((one) => error instanceof (one as typeof errors.TikvError))
@@ -152,10 +154,11 @@ describe('the tree', () => {
   test('every class of the tree is in the table', () => {
     const names = Object.entries(errors).filter(([, value]) => typeof value === 'function' && 'codes' in value);
     const abstract = ['KeyError'];
+    const aliases = ['AbortError'];
     expect(
       names
         .map(([name]) => name)
-        .filter((name) => !abstract.includes(name))
+        .filter((name) => !abstract.includes(name) && !aliases.includes(name))
         .sort(),
     ).toEqual(tree.map(([, name]) => name).sort());
   });

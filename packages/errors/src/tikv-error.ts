@@ -35,7 +35,9 @@ export type TikvErrorCode =
   | 'KEY_RETRYABLE'
   | 'KEY_TXN_NOT_FOUND'
   | 'KEY_COMMIT_TS_TOO_LARGE'
-  | 'KEY_TXN_ABORTED';
+  | 'KEY_TXN_ABORTED'
+  // Deprecated: no error has this code. Compare with `KEY_TXN_ABORTED`.
+  | 'KEY_ABORT';
 
 export interface TikvErrorOptions {
   /** What led to this error. */

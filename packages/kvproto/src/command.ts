@@ -10,6 +10,8 @@ export interface Command<Req, Res> extends Method<Req, Res> {
   /** Field number in the oneof of BatchCommandsRequest.Request and BatchCommandsResponse.Response; absent: unary only. */
   readonly batch?: number | undefined;
   readonly access: 'read' | 'write';
+  /** @deprecated Use `access`. */
+  readonly mode?: 'read' | 'write' | undefined;
   readonly family: 'raw' | 'txn' | 'store';
   /** Whether a response can carry `regionError`. */
   readonly regionError: boolean;
@@ -19,6 +21,12 @@ export interface Command<Req, Res> extends Method<Req, Res> {
   /** Hand-written writers for batches; absent: the generated code is used. */
   readonly hotRequest?: HotCodec<Req> | undefined;
   readonly hotResponse?: HotCodec<Res> | undefined;
+}
+
+/** A command of the built-in tables. */
+export interface TableCommand<Req, Res> extends Command<Req, Res> {
+  /** @deprecated Use `access`. */
+  readonly mode: 'read' | 'write';
 }
 
 export type AnyCommand = Command<object, object>;
@@ -45,7 +53,7 @@ export function command<Req, Res>(
   request: MessageFns<Req>,
   response: MessageFns<Res>,
   traits: CommandTraits<Req, Res>,
-): Command<Req, Res> {
+): TableCommand<Req, Res> {
   const generated = method(traits.kind ?? 'unary', `/${traits.service ?? 'tikvpb.Tikv'}/${name}`, request, response);
   return {
     ...generated,
@@ -54,6 +62,7 @@ export function command<Req, Res>(
     name,
     batch: traits.batch,
     access: traits.access,
+    mode: traits.access,
     family: traits.family,
     regionError: traits.regionError ?? true,
     hotRequest: traits.hotRequest,

@@ -1,6 +1,6 @@
 // TiKV's and PD's protobuf messages, services and the command table.
 export { codecOf, WireError, type Codec, type DeepPartial, type Method, type MethodKind } from '@tikv-client/wire';
-export type { AnyCommand, Command } from './command.js';
+export type { AnyCommand, Command, TableCommand } from './command.js';
 export { keysInside, type CompositeKind, type KeyField, type KeyKind } from './key-field.js';
 export { commandByBatchTag, commandByPath, commands, emptyCommand } from './commands.js';
 export { debugCommands } from './debug-commands.js';

@@ -6,7 +6,7 @@ import type { pdpb } from '@tikv-client/kvproto';
 import { jsonReady, silentLogger, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcTransport } from '@tikv-client/transport';
-import type { Transport } from '@tikv-client/transport';
+import type { MinimalTransport } from '@tikv-client/transport';
 import { checkKey, checkLimit, checkOptions, checkRanges, checkUint64 } from './call/check-arguments.js';
 import { PdCaller } from './call/pd-caller.js';
 import type { CallRules, CallerDeps } from './call/pd-caller.js';
@@ -38,7 +38,7 @@ import { TsoStreams } from './tso/tso-streams.js';
 
 /** What `createPdClient` works with; all default to the system's. */
 export interface PdClientDeps {
-  readonly transport?: Transport | undefined;
+  readonly transport?: MinimalTransport | undefined;
   readonly clock?: Clock | undefined;
   readonly random?: Random | undefined;
   readonly logger?: Logger | undefined;

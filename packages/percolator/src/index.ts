@@ -40,3 +40,4 @@ export { keysAndLocks } from './inspect/keys-and-locks.js';
 export type { KeyVersions } from './inspect/keys-and-locks.js';
 export { mvccGetByKey, mvccGetByStartTs } from './inspect/mvcc-get.js';
 export { scanLock } from './inspect/scan-lock.js';
+export { oldestLockTs } from './deprecated.js';

@@ -100,6 +100,7 @@ async function applyEffects(
         if (verdict.backoff !== undefined) selector.owe(store.id, { kind: verdict.backoff, reason });
         break;
       case 'turnToLeader':
+      case 'leaderOnly':
         selector.turnToLeader(verdict.invalidate !== undefined);
         break;
       case 'cacheRegions':

@@ -20,6 +20,6 @@ export { attemptTimeout, longestAttemptMs, resolveRegionRequesterOptions } from 
 export type { RegionRequesterOptions, ResolvedRegionRequesterOptions } from './options.js';
 export { RegionRequester, createRegionRequester } from './region-requester.js';
 export type { RegionRequesterDeps } from './region-requester.js';
-export type { RequestGate } from './requester-parts.js';
+export type { RequestGate } from './send-options.js';
 export type { ContextFields, SendOptions } from './send-options.js';
 export type { BatchContext, ShardJob } from './shard/shard-job.js';

@@ -170,7 +170,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const values = this.#values;
     values?.plan(region.valueBytes);
     let request = requestWith(this.#request, context, this.#attempt === 1, region, values?.count ?? 0);
-    const held = this.#parts.gate?.(this.#command, request, { deadline, signal });
+    const held = this.#options.gate?.(this.#command, request, { deadline, signal });
     if (held !== undefined) {
       this.#attempt -= 1;
       this.#recover(held.then(() => this.#dispatch(region, target, this.#parts.clock.monotonic())));

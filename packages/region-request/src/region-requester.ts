@@ -4,7 +4,6 @@ import type { RegionErrorKind } from '@tikv-client/errors';
 import { chain } from '@tikv-client/interceptor';
 import type { Command } from '@tikv-client/kvproto';
 import type { Region, RegionCache } from '@tikv-client/region-cache';
-import type { StoreRpc } from '@tikv-client/rpc';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import { Contexts } from './context.js';
 import type { Admission } from './interceptors/admission.js';
@@ -14,8 +13,8 @@ import { requestMetrics } from './interceptors/metrics.js';
 import type { ReadResponse, RegionRequest, RegionResponse, Regroup, RequestFor } from './region-message.js';
 import { RegionCall } from './region-call.js';
 import type { RequestCodec } from './codec/request-codec.js';
-import type { RequestGate, RequesterParts } from './requester-parts.js';
-import type { SendOptions } from './send-options.js';
+import type { RequesterParts, RequesterRpc } from './requester-parts.js';
+import type { RequestGate, SendOptions } from './send-options.js';
 import { tracingInterceptor } from './interceptors/tracing.js';
 import type { RegionRequesterOptions } from './options.js';
 import { resolveRegionRequesterOptions } from './options.js';
@@ -24,7 +23,7 @@ import { runShards } from './shard/shard-job.js';
 
 export interface RegionRequesterDeps {
   readonly cache: RegionCache;
-  readonly rpc: StoreRpc;
+  readonly rpc: RequesterRpc;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -49,8 +48,11 @@ export class RegionRequester {
   readonly #parts: RequesterParts;
 
   /** Use `createRegionRequester`. */
-  constructor(parts: RequesterParts) {
-    this.#parts = parts;
+  constructor(parts: RequesterParts);
+  /** For subclasses. Otherwise use `createRegionRequester`. */
+  constructor(options: RegionRequesterOptions, deps: RegionRequesterDeps);
+  constructor(...args: [RequesterParts] | [RegionRequesterOptions, RegionRequesterDeps]) {
+    this.#parts = args.length === 1 ? args[0] : createParts(...args);
   }
 
   /** The same requester for one caller, who hears of the reason of every backoff. */
@@ -65,9 +67,9 @@ export class RegionRequester {
     });
   }
 
-  /** The same requester with `gate` in front of every attempt, in place of any other gate. */
+  /** The same requester with `gate` in front of every attempt, in place of any other gate. Calls still go through this object's methods. */
   gated(gate: RequestGate): RegionRequester {
-    return new RegionRequester({ ...this.#parts, gate });
+    return new GatedRequester(this.#parts, this, gate);
   }
 
   get cache(): RegionCache {
@@ -143,6 +145,39 @@ export class RegionRequester {
   }
 }
 
+/** Adds a gate to the options of each call and delegates it, so that a subclass or a spy of the inner requester sees the call. */
+class GatedRequester extends RegionRequester {
+  readonly #inner: RegionRequester;
+  readonly #gate: RequestGate;
+
+  constructor(parts: RequesterParts, inner: RegionRequester, gate: RequestGate) {
+    super(parts);
+    this.#inner = inner;
+    this.#gate = gate;
+  }
+
+  override noting(hear: (kind: BackoffKind, reason: Error) => void): RegionRequester {
+    return this.#inner.noting(hear).gated(this.#gate);
+  }
+
+  override gated(gate: RequestGate): RegionRequester {
+    return this.#inner.gated(gate);
+  }
+
+  override send: RegionRequester['send'] = (command, request, options, read) =>
+    this.#inner.send(command, request, { ...options, gate: this.#gate }, read);
+
+  override start: RegionRequester['start'] = (command, request, options, read, resolve, reject) =>
+    this.#inner.start(command, request, { ...options, gate: this.#gate }, read, resolve, reject);
+
+  override sendToRegion: RegionRequester['sendToRegion'] = (command, request, options, read) =>
+    this.#inner.sendToRegion(command, request, { ...options, gate: this.#gate }, read);
+
+  override sendShards(job: ShardJob): Promise<void> {
+    return this.#inner.sendShards(job);
+  }
+}
+
 function both<A, B>(
   first: ((a: A, b: B) => void) | undefined,
   second: ((a: A, b: B) => void) | undefined,
@@ -156,6 +191,10 @@ function both<A, B>(
 
 /** A requester over a region cache and the stores' connections. It holds nothing that has to be closed. */
 export function createRegionRequester(options: RegionRequesterOptions, deps: RegionRequesterDeps): RegionRequester {
+  return new RegionRequester(options, deps);
+}
+
+function createParts(options: RegionRequesterOptions, deps: RegionRequesterDeps): RequesterParts {
   const resolved = resolveRegionRequesterOptions(options);
   const { cache, rpc, clock, random, codec, tracer, meter } = deps;
   const forget = rpc.onHealthFeedback((_, { health }) => {
@@ -165,13 +204,12 @@ export function createRegionRequester(options: RegionRequesterOptions, deps: Reg
   const metrics = meter === undefined ? undefined : requestMetrics(meter, clock);
   const tracing = tracer === undefined ? undefined : tracingInterceptor(tracer, clock);
   const layers = [...(deps.interceptors ?? []), tracing, metrics?.interceptor].filter((layer) => layer !== undefined);
-  return new RegionRequester({
+  return {
     cache,
     rpc,
     clock,
     random,
     codec,
-    gate: undefined,
     onRegionError: both(deps.onRegionError, metrics?.onRegionError),
     onBackoff: both(deps.onBackoff, metrics?.onBackoff),
     onRetried: metrics?.onRetried,
@@ -182,5 +220,5 @@ export function createRegionRequester(options: RegionRequesterOptions, deps: Reg
     interceptors: layers.length === 0 ? undefined : chain(...layers),
     admission: deps.admission,
     waits: new InterceptorWaits(clock, cache.closing),
-  });
+  };
 }

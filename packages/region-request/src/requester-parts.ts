@@ -2,7 +2,7 @@ import type { BackoffKind } from '@tikv-client/backoff';
 import type { RegionErrorKind } from '@tikv-client/errors';
 import type { RegionCache } from '@tikv-client/region-cache';
 import type { StoreRpc } from '@tikv-client/rpc';
-import type { CallLimits, Clock, Random } from '@tikv-client/runtime';
+import type { Clock, Random } from '@tikv-client/runtime';
 import type { ResolvedRegionRequesterOptions } from './options.js';
 import type { Contexts } from './context.js';
 import type { Admission } from './interceptors/admission.js';
@@ -10,29 +10,21 @@ import type { RpcInterceptor } from './interceptors/intercepted.js';
 import type { InterceptorWaits } from './interceptors/interceptor-wait.js';
 import type { RequestCodec } from './codec/request-codec.js';
 
-/**
- * Decides whether an attempt may be sent. Undefined: it may. A promise holds the attempt back until it resolves, and the gate is then
- * asked again; a rejection fails the call. `request.context` is that of the attempt, and keys have no keyspace prefix yet.
- */
-export type RequestGate = (
-  command: { readonly name: string },
-  request: object,
-  limits: CallLimits,
-) => Promise<void> | undefined;
+/** What a requester uses of a `StoreRpc`. Without `obstacle`, errors do not report why a store is unreachable. */
+export interface RequesterRpc extends Omit<StoreRpc, 'obstacle'>, Partial<Pick<StoreRpc, 'obstacle'>> {}
 
 /** What the calls of one requester share. */
 export interface RequesterParts {
   readonly cache: RegionCache;
-  readonly rpc: StoreRpc;
+  readonly rpc: RequesterRpc;
   readonly clock: Clock;
   readonly random: Random;
   readonly options: ResolvedRegionRequesterOptions;
   readonly contexts: Contexts;
   readonly interceptors: RpcInterceptor | undefined;
-  readonly admission: Admission | undefined;
+  readonly admission?: Admission | undefined;
   readonly waits: InterceptorWaits;
   readonly codec: RequestCodec | undefined;
-  readonly gate: RequestGate | undefined;
   readonly onRegionError: ((kind: RegionErrorKind, storeId: bigint) => void) | undefined;
   readonly onBackoff: ((kind: BackoffKind, sleptMs: number, reason: Error) => void) | undefined;
   readonly onRetried: ((retries: number) => void) | undefined;

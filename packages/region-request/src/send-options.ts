@@ -1,6 +1,7 @@
 import type { Backoffer } from '@tikv-client/backoff';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { Region } from '@tikv-client/region-cache';
+import type { CallLimits } from '@tikv-client/runtime';
 import type { RouteOptions } from './decide/select-options.js';
 import type { RpcInterceptor } from './interceptors/intercepted.js';
 
@@ -31,6 +32,16 @@ export type ContextFields = Partial<
  * at once, and not only where the request was slow.
  */
 export const traceFlags = Object.freeze({ immediateLog: 1n, requests: 2n, writeDetails: 4n, readDetails: 8n });
+
+/**
+ * Decides whether an attempt may be sent. Undefined: it may. A promise holds the attempt back until it resolves, and the gate is then
+ * asked again; a rejection fails the call. `request.context` is that of the attempt, and keys have no keyspace prefix yet.
+ */
+export type RequestGate = (
+  command: { readonly name: string },
+  request: object,
+  limits: CallLimits,
+) => Promise<void> | undefined;
 
 /** Settings of one request. Exactly one of `key` and `region` is set. */
 export interface SendOptions extends RouteOptions {
@@ -65,6 +76,8 @@ export interface SendOptions extends RouteOptions {
    * at once, by what the region's values have been like; with `region` they are all asked for.
    */
   readonly items?: number | undefined;
+  /** Consulted before every attempt. `RegionRequester.gated` sets it. */
+  readonly gate?: RequestGate | undefined;
   /** Called when an attempt has waited for admission, before its request is built again. */
   readonly onAdmissionWait?: (() => void) | undefined;
   /** Name of the operation in errors. @default the command's name */

@@ -6,7 +6,7 @@ import { DeadlineWheel, silentLogger, systemClock } from '@tikv-client/runtime';
 import type { Logger, Timer } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { createGrpcTransport, MappedTransport, resolveAddressMap, StatusCode } from '@tikv-client/transport';
-import type { Transport } from '@tikv-client/transport';
+import type { MinimalTransport } from '@tikv-client/transport';
 import { AbortGroups } from './abort-groups.js';
 import { LivenessProber } from './liveness-prober.js';
 import { resolveStoreRpcOptions } from './options.js';
@@ -19,7 +19,7 @@ import type { FeedbackListener, Liveness, SendDone, SendOptions, StoreRpc, Store
 
 /** What `createStoreRpc` works with; all default to the system's. */
 export interface StoreRpcDeps {
-  readonly transport?: Transport | undefined;
+  readonly transport?: MinimalTransport | undefined;
   readonly clock?: Clock | undefined;
   readonly logger?: Logger | undefined;
 }

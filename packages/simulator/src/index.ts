@@ -37,3 +37,4 @@ export type { MachineFault, MachineFaultPlan, MachineProgram } from './world/mac
 export type { ClockSkew } from './world/machine-clock.js';
 export type { CrashKind, Machine } from './world/machines.js';
 export type { PlayedAction, World } from './world/world.js';
+export { shrinkSchedule } from './deprecated.js';

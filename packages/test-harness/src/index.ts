@@ -21,19 +21,15 @@ export type { RecordedAnswer, RecordedSession, Recording } from './recording/rec
 export { NotRecordedError, replayServer } from './recording/replay-server.js';
 export { headlineOf } from './report/headline.js';
 export type { Headline } from './report/headline.js';
-export { renderReport } from './report/render-report.js';
 export type { ReportAssets } from './report/render-report.js';
 export { renderTimeline } from './report/timeline/render-timeline.js';
 export type { Timeline, TimelineEvent, TimelineKind, TimelineSection } from './report/timeline/timeline.js';
-export { formatSummary } from './report/summary.js';
 export { apiVersionOf, demoOptionsSchema, modesOf } from './run/options.js';
 export type { DemoInput, DemoOptions, ModeChoice } from './run/options.js';
 export { registry } from './run/registry.js';
 export type { DemoResult, FaultMark, WorkloadResult } from './run/result.js';
-export { runDemo } from './run/run-demo.js';
 export type { DemoDeps } from './run/run-demo.js';
 export type { WorkloadProgress } from './run/run-workload.js';
-export { planFaults } from './run/schedule.js';
 export type { FaultPlanOptions, TimedFault } from './run/schedule.js';
 export { ExpectationError, Expectations } from './suite/expectations.js';
 export type { Outcome, StatementRecord, StepResult, TestFailure, TestResult } from './suite/result.js';
@@ -60,6 +56,12 @@ export { parseSchedule, ScheduleSyntaxError } from './schedule/parse-schedule.js
 export type { Schedule } from './schedule/parse-schedule.js';
 export { recordSchedule, runSchedule, ScheduleError } from './schedule/run-schedule.js';
 export type { RunScheduleOptions, ScheduleRun } from './schedule/run-schedule.js';
+export { describeSandbox } from './schedule/sandbox/describe-sandbox.js';
+export type { Permission } from './schedule/sandbox/permissions.js';
+export { planSandbox, SandboxError } from './schedule/sandbox/plan-sandbox.js';
+export type { Rejection, SandboxOptions, SandboxPlan } from './schedule/sandbox/plan-sandbox.js';
+export type { ScheduleWarning } from './schedule/schedule-run.js';
+export type { SourceLine } from './suite/result.js';
 export { Barrier, BarrierError } from './session/barrier.js';
 export type { BarrierOptions } from './session/barrier.js';
 export { Broadcast } from './session/broadcast.js';
@@ -103,8 +105,6 @@ export { bytesOf, textOf } from './target/text.js';
 export { rawTargetOf } from './target/tikv/client-target.js';
 export { txnTargetOf } from './target/tikv/client-txn-target.js';
 export type { CallTiming, TransactionalClient, TxnTargetOptions } from './target/tikv/client-txn-target.js';
-export { openClusterTarget } from './target/tikv/cluster-target.js';
-export { openEmbeddedTarget } from './target/tikv/embedded-target.js';
 export type {
   KeyTruth,
   KeyWrite,
@@ -125,7 +125,8 @@ export type { RegisterCall } from './workload/plans/register-call.js';
 export { RevisionedRegisters } from './workload/plans/revisioned-registers.js';
 export type { PerformRegisterCall, RevisionedRegistersOptions } from './workload/plans/revisioned-registers.js';
 export type { LatencySummary } from './workload/measure/latency-recorder.js';
-export type { RunStatistics, Stall } from './workload/measure/run-statistics.js';
+export { RunStatistics } from './workload/measure/run-statistics.js';
+export type { Stall } from './workload/measure/run-statistics.js';
 export type { TimelinePoint } from './workload/measure/timeline.js';
 export { drawRawCall } from './workload/plans/raw-call.js';
 export type { RawCall, RawCallMix } from './workload/plans/raw-call.js';
@@ -163,3 +164,36 @@ export type { RunWorkflowOptions, TraceEntry, WorkflowRun } from './workflow/run
 export { standardWorkflow } from './workflow/standard-workflow.js';
 export { defineWorkflow, WorkflowDefinitionError } from './workflow/workflow.js';
 export type { StateHandler, StateScope, WorkflowDefinition } from './workflow/workflow.js';
+export type { CoreWorkload } from './workload/ycsb/core-workloads.js';
+
+// Current functions that also accept deprecated argument forms.
+export { formatSummary, planFaults, renderReport, runDemo } from './deprecated/demo.js';
+export type { MinimalTarget } from './deprecated/demo-target.js';
+export type { MinimalClient, MinimalRawTarget, MinimalTxnTarget } from './deprecated/minimal-client.js';
+export { openClusterTarget, openEmbeddedTarget } from './deprecated/open-targets.js';
+
+// Deprecated names.
+export { modeOf } from './deprecated/demo.js';
+export type { Format1Result, Mode } from './deprecated/demo.js';
+export type { DemoTarget } from './deprecated/demo-target.js';
+export { describeFault, faultNames, parseFaults } from './deprecated/faults.js';
+export type { FaultAction, FaultName } from './deprecated/faults.js';
+export {
+  latest,
+  loadRecords,
+  OperationSource,
+  performRaw,
+  performTransaction,
+  recordKey,
+  runWorkload,
+  scrambledZipfian,
+  TransactionJournal,
+  uniform,
+  uniqueValue,
+  verifyRun,
+  verifyTransactions,
+  workloads,
+  ycsbTheta,
+  Zipfian,
+} from './deprecated/ycsb.js';
+export type { KeyChooser, MeasuredKind, Operation, OperationKind, TxnMode, WorkloadName } from './deprecated/ycsb.js';

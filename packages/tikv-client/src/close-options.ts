@@ -9,10 +9,14 @@ export interface CloseOptions {
   readonly drainMs?: number | undefined;
 }
 
-/** A handler of signals or events may hand over what it was called with: only an object says something. */
+/**
+ * Reads `drainMs`. `close` is often an event handler and receives a signal name, an error or an event, so other values and
+ * properties are ignored. A misspelling of `drainMs` is rejected, because ignoring it would end calls without draining.
+ */
 export function toDrainMs(options: unknown): number {
   if (typeof options !== 'object' || options === null) return 0;
-  checkOptionNames(options, ['drainMs']);
+  const drainOptions = Object.entries(options).filter(([name]) => /^drain/i.test(name));
+  checkOptionNames(Object.fromEntries(drainOptions), ['drainMs']);
   const drainMs = 'drainMs' in options ? (options.drainMs ?? 0) : 0;
   if (typeof drainMs !== 'number' || !(drainMs >= 0)) {
     throw InvalidArgumentError.of('drainMs', 'a number of at least 0', drainMs);

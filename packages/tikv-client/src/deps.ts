@@ -3,7 +3,7 @@ import { ConfigError, checkDeps, describeValue } from '@tikv-client/errors';
 import { areInterceptors, interceptorsWanted } from '@tikv-client/region-request';
 import type { RpcInterceptor } from '@tikv-client/region-request';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
-import type { Transport } from '@tikv-client/transport';
+import type { MinimalTransport } from '@tikv-client/transport';
 import { depNames } from './options.js';
 import type { HttpGet } from './server-config/http-get.js';
 import type { TraceCategory } from './telemetry/spans.js';
@@ -11,7 +11,7 @@ import type { TraceCategory } from './telemetry/spans.js';
 /** What a client works with; all default to the system's. Nothing is shared between two clients that is not passed here. */
 export interface TikvClientDeps {
   /** Makes the connections. @default gRPC over sockets */
-  readonly transport?: Transport | undefined;
+  readonly transport?: MinimalTransport | undefined;
   /** Time, deadlines and pauses. @default the system's */
   readonly clock?: Clock | undefined;
   /** Jitter of pauses, and choice among equal replicas. @default the system's */

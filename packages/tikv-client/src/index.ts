@@ -17,6 +17,7 @@ export type { TraceCategory } from './telemetry/spans.js';
 export type { CheckResult, StoreHealth, TikvHealth } from './health/health.js';
 export type { HttpGet } from './server-config/http-get.js';
 export {
+  AbortError,
   AssertionFailedError,
   BodyMissingError,
   ClosedError,
@@ -172,6 +173,13 @@ export type {
 } from '@tikv-client/region-request';
 export type { StoreConnectionSnapshot, StorePoolSnapshot, StoreRpcOptions, StoreRpcSnapshot } from '@tikv-client/rpc';
 export type { CallOptions, Clock, LogFields, Logger, Random, Timer } from '@tikv-client/runtime';
-export type { AddressMap, ChannelOptions, ChannelState, ChannelTls, Transport } from '@tikv-client/transport';
+export type {
+  AddressMap,
+  ChannelOptions,
+  ChannelState,
+  ChannelTls,
+  MinimalTransport,
+  Transport,
+} from '@tikv-client/transport';
 export { bigint, DecodeError, json, text } from '@tikv-client/codec';
 export type { EntryRange, PrefixEntry, ValueCodec } from '@tikv-client/codec';

@@ -21,7 +21,7 @@ import type {
   Transaction,
   TxnClient,
 } from '@tikv-client/txnkv';
-import type { Transport } from '@tikv-client/transport';
+import type { MinimalTransport } from '@tikv-client/transport';
 import { createGrpcTransport } from '@tikv-client/transport';
 import { AdminClient } from './admin/admin-client.js';
 import type { TikvClientSnapshot } from './client-snapshot.js';
@@ -97,7 +97,7 @@ export class TikvClient {
       readonly clock: Clock;
       readonly random: Random;
       readonly logger: Logger;
-      readonly transport: Transport;
+      readonly transport: MinimalTransport;
     },
   ) {
     const { clock, random, logger, transport, meter, interceptors } = deps;

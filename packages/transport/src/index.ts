@@ -67,3 +67,4 @@ export { HttpQuery, percentDecode } from './server/http/query.js';
 export { matchRoute } from './server/http/routes.js';
 export type { RouteMatch, RoutePath } from './server/http/routes.js';
 export { decodeRequest, methodHandler } from './server/method-handler.js';
+export type { MinimalChannel, MinimalTransport } from './client/minimal-transport.js';

@@ -143,6 +143,7 @@ export const depNames = {
   logger: true,
   listener: true,
   seededBugs: true,
+  mutations: true,
   createPlacementDriver: true,
 } as const;
 

@@ -42,6 +42,8 @@ export interface EmbeddedClusterDeps {
   readonly listener?: Listener | undefined;
   /** Bugs to order, for tests of tests. */
   readonly seededBugs?: SeededBugs | undefined;
+  /** @deprecated Use `seededBugs`. */
+  readonly mutations?: SeededBugs | undefined;
   /** Another PD, for tests. */
   readonly createPlacementDriver?: CreatePlacementDriver | undefined;
 }
@@ -125,7 +127,7 @@ export class EmbeddedCluster implements ClusterOperator {
         listener,
         members,
         violations,
-        seededBugs: deps.seededBugs ?? {},
+        seededBugs: deps.seededBugs ?? deps.mutations ?? {},
         allocId: () => ids.next(),
         reports: () => self.cluster?.reports,
       });

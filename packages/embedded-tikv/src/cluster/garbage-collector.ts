@@ -64,7 +64,7 @@ export class GarbageCollector {
     const { safePoint } = this.#move;
     this.#move = undefined;
     if (safePoint <= 0n) return;
-    this.#pd.collectBelow(safePoint);
+    this.#pd.collectBelow?.(safePoint);
     // Without this, a lifetime below the stores' polling interval would have no effect.
     for (const { store } of this.#members.all()) store.gc.pollSoon();
   }

@@ -66,8 +66,8 @@ export interface PlacementDriver {
   timestamp(): bigint | undefined;
   /** The highest timestamp that PD has ever issued, or 0. Issues none, works without a leader, and ignores `stepBackTso`. */
   newestTimestamp?(): bigint;
-  /** Moves the safe points of every GC there is up to `safePoint`, as far as barriers and service safe points allow. */
-  collectBelow(safePoint: bigint): void;
+  /** Moves the safe points of every GC there is up to `safePoint`, as far as barriers and service safe points allow. Without it, `gcLifeTimeMs` has no effect. */
+  collectBelow?(safePoint: bigint): void;
   /** Versions below them that nobody can read any more may go. */
   gcSafePoints(): GcSafePoints;
   /** True: no member is leader (GetMembers has none, other calls fail as on a PD without leader) until false. */

@@ -4,7 +4,7 @@ import { pdMethods } from '@tikv-client/kvproto';
 import type { pdpb } from '@tikv-client/kvproto';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { addressOf, Endpoints, MappedTransport, StatusCode } from '@tikv-client/transport';
-import type { Channel, Metadata, Transport } from '@tikv-client/transport';
+import type { Channel, Metadata, MinimalTransport } from '@tikv-client/transport';
 import { judgeHeader } from './verdict.js';
 import type { PdClientSettings } from '../options.js';
 import type { PdHealth, PdMember } from '../pd-client.js';
@@ -13,7 +13,7 @@ import type { PdHealth, PdMember } from '../pd-client.js';
 const noPd = 'no placement driver is served there';
 
 export interface DirectoryDeps {
-  readonly transport: Transport;
+  readonly transport: MinimalTransport;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly settings: PdClientSettings;

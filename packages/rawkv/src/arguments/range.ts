@@ -9,7 +9,7 @@ import { toBytes } from './bytes.js';
  */
 export type RawRange =
   | { readonly start?: Bytes | undefined; readonly end?: Bytes | undefined }
-  | { readonly prefix: Bytes };
+  | { readonly prefix: Bytes; readonly start?: never; readonly end?: never };
 
 export interface KeyBounds {
   readonly start: Uint8Array;

@@ -1,5 +1,5 @@
 import { compareBytes, copyBytes } from '@tikv-client/codec';
-import type { metapb } from '@tikv-client/kvproto';
+import { metapb } from '@tikv-client/kvproto';
 import type { Store } from '../store/store.js';
 import type { InvalidReason } from './invalid-reason.js';
 import { keyToLatin1 } from './key-order.js';
@@ -90,6 +90,14 @@ export class Region {
     this.downPeers = parts.downPeers ?? [];
     this.pendingPeers = parts.pendingPeers ?? [];
     if (this.downPeers.length > 0) this.flags.expireAfterTtl = true;
+  }
+
+  /** @deprecated Use `id`, `epoch`, `startKey`, `endKey` and `replicas`, from which this is built. */
+  get meta(): metapb.Region {
+    const { id, startKey, endKey, epoch: regionEpoch } = this;
+    const live = this.replicas.map(({ peer }) => peer);
+    const peers = [...live, ...this.downPeers.filter((down) => live.every((peer) => peer.id !== down.id))];
+    return metapb.Region.fromPartial({ id, startKey, endKey, regionEpoch, peers });
   }
 
   get leaderReplica(): Replica | undefined {

@@ -93,9 +93,12 @@ export class ReplicaSelector {
     return this.#trial(index).errors.includes(kind);
   }
 
-  noteError(index: number, kind: RegionErrorKind): void {
+  /** Records an error. Returns what `hasGiven` returned before the call. */
+  noteError(index: number, kind: RegionErrorKind): boolean {
     const trial = this.#trial(index);
-    if (!trial.errors.includes(kind)) trial.errors = [...trial.errors, kind];
+    if (trial.errors.includes(kind)) return true;
+    trial.errors = [...trial.errors, kind];
+    return false;
   }
 
   /** The kinds of errors that a replica gave, the first one first. */
@@ -123,20 +126,27 @@ export class ReplicaSelector {
     return this.#busyLeader === index && this.#busyCount >= 1;
   }
 
-  noteLeaderBusy(index: number): void {
-    if (!this.#countsAsLeader(index)) return;
+  /** Records a busy response. Returns what `isLeaderBusyAgain` returned before the call. */
+  noteLeaderBusy(index: number): boolean {
+    if (!this.#countsAsLeader(index)) return false;
+    const isAgain = this.isLeaderBusyAgain(index);
     this.#busyCount = this.#busyLeader === index ? this.#busyCount + 1 : 1;
     this.#busyLeader = index;
+    return isAgain;
   }
 
+  /** @deprecated Pass `estimated` instead of the time. */
+  canFastRetry(index: number, now: number): boolean;
   /**
    * Whether to go on without a pause after a busy answer of `index`: unless the leader is sought and has to be asked again anyway.
    * `estimated`: the store said how long it will be busy, which a request with a busy threshold does not wait for.
    */
-  canFastRetry(index: number, estimated: boolean): boolean {
+  canFastRetry(index: number, estimated: boolean): boolean;
+  canFastRetry(index: number, estimated: boolean | number): boolean {
     if (this.#strategy !== 'leader') return true;
     const { leader } = this.region;
-    const busy = this.#trial(leader).has('busy') || (estimated && index === leader && this.#busyThresholdMs > 0);
+    const busy =
+      this.#trial(leader).has('busy') || (estimated === true && index === leader && this.#busyThresholdMs > 0);
     return busy || !this.#leads(leader);
   }
 
@@ -166,6 +176,11 @@ export class ReplicaSelector {
     this.#strategy = 'leader';
     this.#busyThresholdMs = 0;
     this.#surviveInvalidation = survive;
+  }
+
+  /** @deprecated Use `turnToLeader`. */
+  restrictToLeader(survive: boolean): void {
+    this.turnToLeader(survive);
   }
 
   owe(storeId: bigint, pending: PendingBackoff): void {

@@ -40,6 +40,12 @@ export class Store {
     return this.health.isSlow;
   }
 
+  /** @deprecated Use `health.markSlow()` or `health.reset()`. */
+  set slow(isSlow: boolean) {
+    if (isSlow) this.health.markSlow();
+    else this.health.reset();
+  }
+
   /** Takes over what the placement driver says; returns whether the address or the labels differ from before. */
   resolve(meta: metapb.Store): boolean {
     const changed = this.address !== meta.address || !sameLabels(this.labels, meta.labels);
@@ -56,8 +62,8 @@ export class Store {
     return changed;
   }
 
-  /** `now`: on the monotonic scale of the clock. */
-  bury(now: number): void {
+  /** `now`: on the monotonic scale of the clock. Without it, the store stays a tombstone and PD is not asked again. */
+  bury(now = Infinity): void {
     this.state = 'tombstone';
     this.buriedAt = now;
     this.failEpoch += 1;

@@ -30,6 +30,8 @@ export type Effect =
   | 'markStoreSlow'
   | 'pendingBackoff'
   | 'turnToLeader'
+  // Deprecated: no verdict has this effect. Compare with `turnToLeader`.
+  | 'leaderOnly'
   | 'cacheRegions'
   | 'replaceBuckets'
   | 'storeNeedCheck'

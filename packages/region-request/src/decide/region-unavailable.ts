@@ -6,14 +6,14 @@ import type { StoreRpc } from '@tikv-client/rpc';
 export function regionUnavailable(
   region: Region,
   selector: ReplicaSelector | undefined,
-  rpc: Pick<StoreRpc, 'obstacle'>,
+  rpc: Partial<Pick<StoreRpc, 'obstacle'>>,
 ): RegionUnavailableError {
   const problems = region.replicas.map((replica, index) => {
     const { id, address } = replica.store;
     return {
       storeId: id,
       address,
-      problem: problemOf(replica, selector?.errorsOf(index) ?? [], rpc.obstacle(address)),
+      problem: problemOf(replica, selector?.errorsOf(index) ?? [], rpc.obstacle?.(address)),
       index,
     };
   });

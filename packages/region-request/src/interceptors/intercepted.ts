@@ -32,7 +32,7 @@ export interface InterceptedEnd {
 
 /** One attempt through the onion, the first layer outermost, for as long as its call lasts. */
 export function startIntercepted(
-  { rpc, waits }: { readonly rpc: StoreRpc; readonly waits: InterceptorWaits },
+  { rpc, waits }: { readonly rpc: Pick<StoreRpc, 'send'>; readonly waits: InterceptorWaits },
   call: RpcCall,
   layers: InterceptorChain<RpcCall, unknown>,
   options: SendOptions & { readonly deadline: number },
@@ -55,7 +55,7 @@ export function startIntercepted(
 
 /** Once `wait` is abandoned nothing is sent any more: its caller has been told what became of the call. */
 async function sendThrough(
-  rpc: StoreRpc,
+  rpc: Pick<StoreRpc, 'send'>,
   call: RpcCall,
   layers: InterceptorChain<RpcCall, unknown>,
   options: SendOptions,

@@ -17,7 +17,11 @@ export class Trace {
   #b = 0x9e3779b9;
   #count = 0;
 
-  constructor({ keepLines = 200, onLine }: TraceOptions = {}) {
+  /** @deprecated Pass `{ keepLines }`. */
+  constructor(keepLines: number | undefined);
+  constructor(options?: TraceOptions);
+  constructor(options: TraceOptions | number = {}) {
+    const { keepLines = 200, onLine }: TraceOptions = typeof options === 'number' ? { keepLines: options } : options;
     this.#keep = keepLines;
     this.#onLine = onLine;
   }

@@ -49,7 +49,7 @@ export function buildDemo(chosen: (flags: Record<string, string>) => void): Comm
     .option('--workloads <names>', `all, or some of ${workloadNames.join(',')} (default: ${usualNames.join(',')})`)
     .option(
       '--data <file>',
-      'loads a file of keys and values and reads them: JSON lines {"key":"…","value":"…"} (.jsonl), or with a tab between them (.tsv)',
+      'loads a file of keys and values and reads them: JSON lines {"key":"…","value":"…"} (.jsonl), or two columns (.csv, .tsv)',
     )
     .option('--records <n>', 'records loaded before each of the workloads A to F (default: 1000)')
     .option('--duration <time>', 'length of each workload: 500ms, 30s, 2m (default: what a minute in all has time for)')
@@ -125,7 +125,7 @@ const flagsOf: Readonly<Record<string, string>> = {
 };
 
 function dataFile(file: string): string {
-  if (!hasKnownFormat(file)) throw new TypeError(`${file} must end in .jsonl or .tsv`);
+  if (!hasKnownFormat(file)) throw new TypeError(`${file} must end in .jsonl, .csv or .tsv`);
   return readable(file);
 }
 

@@ -1,3 +1,4 @@
+import { currentFaultName } from '../deprecated/faults.js';
 import { etcdFaultNames } from '../target/etcd/etcd-faults.js';
 import { realFaultNames } from '../target/trouble/real-faults.js';
 import { processFaultNames } from '../target/trouble/started-server.js';
@@ -16,7 +17,7 @@ export async function parseFaults(text: string, place: FaultPlace): Promise<read
   if (text === 'none') return [];
   const known = await knownFaults(place);
   if (text === 'all') return known;
-  const names = [...new Set(text.split(',').map((name) => name.trim()))];
+  const names = [...new Set(text.split(',').map((name) => currentFaultName(name.trim())))];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown === undefined) return names;
   if (place.real && processFaultNames.includes(unknown))

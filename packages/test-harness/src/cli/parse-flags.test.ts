@@ -75,7 +75,7 @@ describe('flags', () => {
     ['--workloads AX', '--workloads: must be of A, B, C'],
     ['--workloads bank --mode raw', '--workloads: bank: not in mode raw'],
     ['--data nothing.jsonl', '--data: nothing.jsonl cannot be read (ENOENT)'],
-    ['--data package.json', '--data: package.json must end in .jsonl or .tsv'],
+    ['--data package.json', '--data: package.json must end in .jsonl, .csv or .tsv'],
     ['--pd no%where', '--pd: must be host:port with commas between them, not "no%where"'],
     ['--pd a --target tikv://b', '--pd: --target names a cluster already'],
     ['--target tikv://me@a', '--target: TiKV knows no users'],

@@ -21,6 +21,8 @@ export interface WorkloadResult {
   /** Which key space of TiKV, or another system. */
   readonly mode: KeyMode | 'etcd' | 'sql';
   readonly name: string;
+  /** @deprecated Use `name`. */
+  readonly workload?: string | undefined;
   readonly title: string;
   readonly seconds: number;
   readonly operations: number;

@@ -73,11 +73,12 @@ export async function runDemo(options: DemoOptions, deps: DemoDeps): Promise<Dem
   onStep?.(address === undefined ? 'stopping the cluster' : 'removing what was written');
   const cleanupFailure = target === undefined ? undefined : await closeTarget(target);
   if (wrongCall !== undefined) throw wrongCall;
+  const modes = modesOf(options);
   return demoResult({
     interrupted: signal.aborted,
     target: description,
     seed: options.seed,
-    settings: { ...options, modes: modesOf(options), apiVersion: apiVersionOf(options) },
+    settings: { ...options, mode: modes.length === 1 ? modes[0] : 'both', modes, apiVersion: apiVersionOf(options) },
     replay: deps.replay ?? replayCommand(options),
     failure,
     cleanupFailure,

@@ -112,6 +112,7 @@ export function resultOf(
   return {
     mode,
     name,
+    workload: name,
     title,
     seconds,
     operations: statistics.operations,

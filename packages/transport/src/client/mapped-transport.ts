@@ -12,6 +12,7 @@ import type {
 } from '@tikv-client/http2';
 import type { Logger } from '@tikv-client/runtime';
 import type { AddressMapper } from './address-map.js';
+import type { MinimalChannel, MinimalTransport } from './minimal-transport.js';
 
 export interface MappedTransportOptions {
   /** Undefined: no address is mapped. */
@@ -32,7 +33,7 @@ interface Route {
 /** The channel that carries the calls to an advertised address. `target` is undefined where there is none to connect to. */
 interface Leg {
   readonly target: string | undefined;
-  readonly channel: Channel;
+  readonly channel: MinimalChannel;
 }
 
 /** Addresses come and go. Beyond this many, the one that was opened longest ago is forgotten. */
@@ -43,11 +44,11 @@ const maxRoutes = 4096;
  * TLS verifies remain the advertised address. Callers therefore never see a mapped address and cannot pass one on to a server.
  */
 export class MappedTransport implements Transport {
-  readonly #inner: Transport;
+  readonly #inner: MinimalTransport;
   readonly #options: MappedTransportOptions;
   readonly #routes = new Map<string, Route>();
 
-  constructor(inner: Transport, options: MappedTransportOptions) {
+  constructor(inner: MinimalTransport, options: MappedTransportOptions) {
     this.#inner = inner;
     this.#options = options;
   }
@@ -134,11 +135,11 @@ class MappedChannel implements Channel {
   }
 
   get bytesReceived(): number {
-    return this.#leg.channel.bytesReceived;
+    return this.#leg.channel.bytesReceived ?? 0;
   }
 
   get bytesSent(): number {
-    return this.#leg.channel.bytesSent;
+    return this.#leg.channel.bytesSent ?? 0;
   }
 
   unary(path: string, request: Uint8Array, options: RpcOptions, done: UnaryDone): () => void {
@@ -164,7 +165,7 @@ class MappedChannel implements Channel {
     this.#leg.channel.close();
   }
 
-  #channel(): Channel {
+  #channel(): MinimalChannel {
     const before = this.#leg;
     if (!this.#hasFailed || this.#isClosed) return before.channel;
     this.#hasFailed = false;

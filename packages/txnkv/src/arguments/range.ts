@@ -10,7 +10,7 @@ import { toBytes } from './bytes.js';
  */
 export type TxnRange =
   | { readonly start?: Bytes | undefined; readonly end?: Bytes | undefined }
-  | { readonly prefix: Bytes };
+  | { readonly prefix: Bytes; readonly start?: never; readonly end?: never };
 
 const none = new Uint8Array(0);
 

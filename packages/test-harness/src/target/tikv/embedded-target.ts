@@ -30,10 +30,15 @@ const methods: Readonly<Record<KeyMode, readonly string[]>> = {
 };
 
 /** A cluster in this process that can be hurt. */
-export async function openEmbeddedTarget(
+export async function openEmbeddedTarget(options: EmbeddedTargetOptions, deps?: EmbeddedTargetDeps): Promise<Target> {
+  return (await startEmbeddedTarget(options, deps)).target;
+}
+
+/** As `openEmbeddedTarget`, and also returns the cluster. */
+export async function startEmbeddedTarget(
   { apiVersion, stores, regions }: EmbeddedTargetOptions,
   { network, clock, random, logger, seededBugs }: EmbeddedTargetDeps = {},
-): Promise<Target> {
+): Promise<{ readonly cluster: EmbeddedCluster; readonly target: Target }> {
   const { createEmbeddedCluster, tikvFault, tikvFaults } = await import('@tikv-client/embedded-tikv');
   // Every version stays: outcomes are compared with them in the end, however long a run was.
   const cluster = await createEmbeddedCluster(
@@ -52,7 +57,7 @@ export async function openEmbeddedTarget(
       return { name, text: fault.text, lasts: row.lasts, perform: () => fault.perform(cluster) };
     },
   };
-  return {
+  const target: Target = {
     description: `embedded cluster, ${pds} PD, ${stores} stores${apiVersion === 2 ? ', API version 2' : ''}`,
     prefix: Buffer.from('demo/'),
     connect: (options) =>
@@ -74,6 +79,7 @@ export async function openEmbeddedTarget(
     },
     close: () => cluster.close(),
   };
+  return { cluster, target };
 }
 
 /** Splits at these borders and spreads the leaders over the stores. */

@@ -32,6 +32,11 @@ export class RunStatistics {
     return this.#endedAt;
   }
 
+  /** @deprecated Call `end`. */
+  set endedAt(at: number | undefined) {
+    this.#endedAt = at;
+  }
+
   /** The longest time in which no call ended well. */
   get stall(): Stall {
     return this.#stall;

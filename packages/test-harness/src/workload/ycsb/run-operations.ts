@@ -70,7 +70,10 @@ export async function loadRecords(
 }
 
 /** The operations on raw keys: a lost race of a compare-and-swap is told to `onConflict`. */
-export function performRaw(target: RawTarget, onConflict: () => void): Perform {
+export function performRaw(
+  target: Pick<RawTarget, 'get' | 'put' | 'scan' | 'compareAndSwap'>,
+  onConflict: () => void,
+): Perform {
   return async (operation, value) => {
     const key = recordKey(operation.record);
     switch (operation.kind) {

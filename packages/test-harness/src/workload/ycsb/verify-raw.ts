@@ -10,19 +10,24 @@ export interface VerifyOptions {
   readonly records: number;
   /** What stands before each record's key in the recorder's keys. */
   readonly prefix: Uint8Array;
+  /** States per key, see `checkKeyLinearizability`. */
+  readonly maxStates?: number | undefined;
 }
 
 /** Reads everything back, once the faults are over, and judges the history. The reads become part of it. */
 export async function verifyRaw(
-  target: RawTarget,
+  target: Pick<RawTarget, 'batchGet'>,
   recorder: HistoryRecorder,
   options: VerifyOptions,
 ): Promise<Invariant[]> {
   const final = await readBack(target, options);
-  return judgeRawHistory(recorder, (key) => final.get(key) ?? null);
+  return judgeRawHistory(recorder, (key) => final.get(key) ?? null, { maxStates: options.maxStates });
 }
 
-async function readBack(target: RawTarget, { records, prefix }: VerifyOptions): Promise<Map<string, Value>> {
+async function readBack(
+  target: Pick<RawTarget, 'batchGet'>,
+  { records, prefix }: VerifyOptions,
+): Promise<Map<string, Value>> {
   const final = new Map<string, Value>();
   const batch = 512;
   for (let from = 0; from < records; from += batch) {
