@@ -3,8 +3,14 @@ import type { Clock, Timer } from '@tikv-client/runtime';
 /**
  * What happens to one packet: delivered after `delayMs` (0: in the next turn), never delivered because the connection breaks here
  * for both sides, or held, with all that follow it in the same direction, until `MemoryNetwork.wake`.
+ *
+ * With `bytesPerSecond` the packet first takes the time to transmit it, after the earlier packets of its connection.
+ * Connections do not share that bandwidth.
  */
-export type LinkVerdict = { readonly delayMs: number } | 'drop-connection' | 'stall';
+export type LinkVerdict =
+  | { readonly delayMs: number; readonly bytesPerSecond?: number | undefined }
+  | 'drop-connection'
+  | 'stall';
 
 /**
  * Asked once for every packet when it is sent (and again on `wake` for one that was held). `from` and `to` are host names of
@@ -32,6 +38,7 @@ export class Link {
   readonly #ends: LinkEnds;
   readonly #onTheWay: Packet[] = [];
   #held: Packet[] = [];
+  #transmittedAt = -Infinity;
   #arrivesAt = -Infinity;
   #keepalive: Timer | undefined;
   #closed = false;
@@ -90,7 +97,9 @@ export class Link {
       return;
     }
     const now = this.#clock.monotonic();
-    this.#arrivesAt = Math.max(this.#arrivesAt, now + Math.max(0, verdict.delayMs));
+    const transmitMs = (1_000 * packet.bytes) / (verdict.bytesPerSecond ?? Infinity);
+    this.#transmittedAt = Math.max(this.#transmittedAt, now) + transmitMs;
+    this.#arrivesAt = Math.max(this.#arrivesAt, this.#transmittedAt + Math.max(0, verdict.delayMs));
     this.#onTheWay.push(packet);
     // One event per packet, each delivering the oldest: a turn can never overtake a timer that is due at the same instant.
     if (this.#arrivesAt <= now) this.#clock.nextTurn(() => this.#arrive());

@@ -5,7 +5,7 @@ import { calmLink, cuts } from './link-rules.js';
 
 /** What becomes of one packet. `stall` without an end holds the stream until the partition heals. */
 export type PacketFate =
-  | { readonly kind: 'deliver'; readonly delayMs: number }
+  | { readonly kind: 'deliver'; readonly delayMs: number; readonly bytesPerSecond?: number }
   | { readonly kind: 'stall' }
   | { readonly kind: 'break' };
 
@@ -57,11 +57,11 @@ export class LinkFaults {
     };
   }
 
-  /** Removes all partitions and rules of single links, and all losses. Latencies stay. */
+  /** Removes all partitions and rules of single links, all losses and bandwidth limits. Latencies stay. */
   heal(): void {
     this.#partitions.clear();
     this.#rules.clear();
-    this.#base = { ...this.#base, dropRate: 0 };
+    this.#base = { ...this.#base, dropRate: 0, bytesPerSecond: undefined };
     this.#onHeal();
   }
 
@@ -79,12 +79,13 @@ export class LinkFaults {
     }
     const rule = this.#rules.get(`${from}>${to}`) ?? this.#base;
     const delayMs = drawLatency(rule.latency, this.#random);
+    const limit = rule.bytesPerSecond === undefined ? {} : { bytesPerSecond: rule.bytesPerSecond };
     if (rule.dropRate > 0 && this.#random.next() < rule.dropRate) {
       this.#dropped += 1;
       if (rule.onDrop === 'break') return this.#break();
-      return { kind: 'deliver', delayMs: delayMs + drawLatency(rule.retransmit, this.#random) };
+      return { kind: 'deliver', delayMs: delayMs + drawLatency(rule.retransmit, this.#random), ...limit };
     }
-    return { kind: 'deliver', delayMs };
+    return { kind: 'deliver', delayMs, ...limit };
   }
 
   counts(): LinkFaultCounts {

@@ -7,7 +7,9 @@ export function linkPolicy(links: LinkFaults): LinkPolicy {
     const fate = links.decide(from, to);
     switch (fate.kind) {
       case 'deliver':
-        return { delayMs: fate.delayMs };
+        return fate.bytesPerSecond === undefined
+          ? { delayMs: fate.delayMs }
+          : { delayMs: fate.delayMs, bytesPerSecond: fate.bytesPerSecond };
       case 'stall':
         return 'stall';
       case 'break':

@@ -12,6 +12,8 @@ export interface LinkRule {
   readonly onDrop: 'stall' | 'break';
   /** Time until a lost packet arrives after all. */
   readonly retransmit: Latency;
+  /** Bandwidth of each connection on the link. @default unlimited */
+  readonly bytesPerSecond?: number | undefined;
 }
 
 /** A perfect network that takes a millisecond. */
