@@ -58,6 +58,12 @@ export interface RaftConfig {
    */
   readonly maxUncommittedEntriesSize?: number | undefined;
   /**
+   * Bytes that each entry with a payload adds to `maxUncommittedEntriesSize`. Set it to an entry's size in memory, so
+   * that the limit also holds for tiny entries.
+   * @default 0
+   */
+  readonly entryOverheadBytes?: number | undefined;
+  /**
    * How many appends may be on their way to one member.
    * @default 256
    */
@@ -181,6 +187,7 @@ export function resolveConfig(config: RaftConfig, noLogger: RaftLogger): Resolve
     maxUncommittedEntriesSize: size('maxUncommittedEntriesSize', config.maxUncommittedEntriesSize ?? 0) || Infinity,
     maxInflightMsgs,
     maxInflightBytes,
+    entryOverheadBytes: count('entryOverheadBytes', config.entryOverheadBytes ?? 0),
     checkQuorum: config.checkQuorum ?? false,
     preVote: config.preVote ?? false,
     readOnlyOption,

@@ -243,3 +243,16 @@ describe('RawNode', () => {
     expect(create).toThrow(RaftError);
   });
 });
+
+describe('entryOverheadBytes', () => {
+  it('counts against maxUncommittedEntriesSize until the entry is applied', () => {
+    const group = new Group([1n], { maxUncommittedEntriesSize: 300, entryOverheadBytes: 99 });
+    const node = group.nodes.get(1n)!;
+    node.campaign();
+    for (let round = 0; round < 2; round++) {
+      group.settle();
+      for (const letter of 'abc') node.propose(encode(letter));
+      expect(() => node.propose(encode('d'))).toThrow(RaftError);
+    }
+  });
+});

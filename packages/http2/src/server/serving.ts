@@ -6,7 +6,7 @@ import { Inbox } from '../grpc/inbox.js';
 import { CallSignal } from './call-signal.js';
 import { toMetadata } from '../protocol/metadata.js';
 import type { Metadata, MetadataInit } from '../protocol/metadata.js';
-import { highWaterBytes } from '../protocol/high-water.js';
+import { highWaterBytes, queuedSize } from '../protocol/high-water.js';
 import type { ServerCall, ServerStream, ServerStreamHandlers, StreamHandler, UnaryHandler } from './server.js';
 import { statusOfThrown } from '../protocol/status-error.js';
 import { StatusCode } from '../protocol/status.js';
@@ -242,9 +242,9 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
     if (!types.isUint8Array(message)) {
       throw new TypeError(`a message must be a Uint8Array, got ${describeValue(message)}`);
     }
-    const { byteLength } = message;
-    this.#queuedBytes += byteLength;
-    this.transmit(message, () => this.#written(byteLength));
+    const size = queuedSize(message);
+    this.#queuedBytes += size;
+    this.transmit(message, () => this.#written(size));
     if (this.#queuedBytes < highWaterBytes) return true;
     this.#wantsDrain = true;
     return false;

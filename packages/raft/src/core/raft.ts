@@ -224,7 +224,7 @@ export class Raft {
   appendEntries(entries: readonly Pick<Entry, 'type' | 'data' | 'typeIsWritten'>[]): boolean {
     const { term } = this;
     let index = this.log.lastIndex();
-    const size = payloadSize(entries);
+    const size = payloadSize(entries, this.config.entryOverheadBytes);
     // Entries without payload always pass: a new leader's first one, and the end of a joint configuration.
     if (this.uncommittedSize > 0 && size > 0 && this.uncommittedSize + size > this.config.maxUncommittedEntriesSize) {
       this.logger.warn?.(

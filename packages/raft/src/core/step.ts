@@ -63,7 +63,10 @@ export function step(raft: Raft, message: Message): void {
       const last = message.entries.at(-1);
       if (last === undefined) return;
       appliedTo(raft, last.index, entriesSize(message.entries));
-      raft.uncommittedSize = Math.max(raft.uncommittedSize - payloadSize(message.entries), 0);
+      raft.uncommittedSize = Math.max(
+        raft.uncommittedSize - payloadSize(message.entries, raft.config.entryOverheadBytes),
+        0,
+      );
       return;
     }
     case MessageType.MsgVote:

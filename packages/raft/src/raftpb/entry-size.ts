@@ -29,10 +29,10 @@ export function entriesSize(entries: readonly Entry[]): number {
   return size;
 }
 
-/** The bytes that were proposed, without what the log adds. */
-export function payloadSize(entries: readonly Pick<Entry, 'data'>[]): number {
+/** The bytes that were proposed, plus `overhead` for each entry that has any. */
+export function payloadSize(entries: readonly Pick<Entry, 'data'>[], overhead = 0): number {
   let size = 0;
-  for (const entry of entries) size += entry.data.length;
+  for (const { data } of entries) if (data.length > 0) size += data.length + overhead;
   return size;
 }
 
