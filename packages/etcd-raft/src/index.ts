@@ -1,6 +1,8 @@
 // A replicated state machine on Raft, and the etcd-v3-compatible store built on it.
 export type { ClusterMember, EtcdCluster } from './cluster/etcd-cluster.js';
 export type { EtcdClusterOptions } from './cluster/cluster-options.js';
+export type { ClusterClientTls } from './cluster/cluster-tls.js';
+export type { PartitionDirection } from './cluster/peer-network.js';
 export { createEtcdCluster } from './cluster/create-etcd-cluster.js';
 export type { EtcdClusterDeps } from './cluster/create-etcd-cluster.js';
 export { EtcdMember } from './member/etcd-member.js';

@@ -1,13 +1,14 @@
 import type { OrderedEngine } from '@tikv-client/engine';
 import { ConfigError, describeValue } from '@tikv-client/errors';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
-import type { Listener } from '@tikv-client/transport';
+import type { Listener, ServerTls } from '@tikv-client/transport';
 import { engineNames, isEngineName } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
 import { resolveNodeOptions } from '../node/node-options.js';
 import type { RaftNodeOptions } from '../node/node-options.js';
 import { settleServiceOptions } from '../server/server-options.js';
 import type { EtcdServiceOptions } from '../server/server-options.js';
+import type { ClusterTls } from './cluster-tls.js';
 
 export interface EtcdClusterOptions {
   /** 1 to 9. @default 1 */
@@ -24,6 +25,11 @@ export interface EtcdClusterOptions {
   readonly strictReconfigCheck?: boolean | undefined;
   /** Keys are pages too, at `keyEndpoint` of each member. @default false */
   readonly keyApi?: boolean | undefined;
+  /**
+   * Serves clients over TLS. `true` generates certificates, and `'mutual'` also requires a client certificate: pass
+   * `cluster.clientTls` to the client. An object supplies your own certificates. @default false
+   */
+  readonly tls?: boolean | 'mutual' | ServerTls | undefined;
   /** Limits of the services. */
   readonly services?: EtcdServiceOptions | undefined;
 }
@@ -37,6 +43,7 @@ const known = {
   snapshotCatchUpEntries: true,
   strictReconfigCheck: true,
   keyApi: true,
+  tls: true,
   services: true,
 } satisfies Record<keyof EtcdClusterOptions, true>;
 
@@ -65,6 +72,7 @@ export interface ClusterWorld {
   readonly random: Random;
   readonly logger: Logger;
   readonly clients: Listener;
+  readonly tls: ClusterTls | undefined;
   /** Where a member listens: 2379 for clients, 9121 for keys as pages. */
   readonly address: (name: string, port: number) => string;
   readonly createDisk: (name: string) => Disk;
@@ -96,6 +104,7 @@ export function resolveClusterOptions(options: EtcdClusterOptions): ResolvedClus
   for (const [name, value] of Object.entries({ keyApi, strictReconfigCheck })) {
     if (typeof value !== 'boolean') throw new ConfigError(name, `must be true or false, got ${describeValue(value)}`);
   }
+  checkTls(options.tls);
   const node = { electionMs, heartbeatMs, snapshotCatchUpEntries, snapshotCount, strictReconfigCheck, maxLearners: 9 };
   resolveNodeOptions({ name: '', ...node });
   settleServiceOptions(services);
@@ -107,4 +116,11 @@ export function resolveClusterOptions(options: EtcdClusterOptions): ResolvedClus
     node,
     services: { electionTimeoutMs: electionMs, ...services },
   };
+}
+
+function checkTls(tls: unknown): void {
+  if (tls === undefined || typeof tls === 'boolean' || tls === 'mutual') return;
+  if (typeof tls === 'object' && tls !== null && 'cert' in tls && 'key' in tls) return;
+  // The value is not printed, because it may be a private key.
+  throw new ConfigError('tls', "must be true, false, 'mutual' or an object with cert and key");
 }

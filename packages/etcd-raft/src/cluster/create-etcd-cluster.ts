@@ -14,6 +14,8 @@ import type { EngineName } from '../member/open-engine.js';
 import { engineFamilies } from '../store/store-space.js';
 import { depNames, resolveClusterOptions } from './cluster-options.js';
 import type { ClusterWorld, EtcdClusterOptions } from './cluster-options.js';
+import { generateClusterTls } from './cluster-tls.js';
+import type { ClusterTls } from './cluster-tls.js';
 import { EtcdCluster } from './etcd-cluster.js';
 
 export interface EtcdClusterDeps {
@@ -53,10 +55,16 @@ export async function createEtcdCluster(
     random,
     logger,
     clients: transport ?? createGrpcListener({ clock, logger }),
+    tls: await tlsOf(options),
     address: (name, port) => (transport instanceof MemoryNetwork ? `${name}:${port}` : '127.0.0.1:0'),
     createDisk: deps.createDisk ?? (() => new MemoryDisk()),
     ...(await enginesOf(resolved.engine, deps.openEngine)),
   });
+}
+
+async function tlsOf({ tls = false }: EtcdClusterOptions): Promise<ClusterTls | undefined> {
+  if (tls === false) return undefined;
+  return typeof tls === 'object' ? { server: tls, client: undefined } : generateClusterTls(tls === 'mutual');
 }
 
 async function enginesOf(

@@ -4,8 +4,10 @@ import type { Listener } from '@tikv-client/transport';
 import { EtcdMember } from '../member/etcd-member.js';
 import type { InitialCluster } from '../node/initial-cluster.js';
 import type { ClusterWorld, ResolvedClusterOptions } from './cluster-options.js';
+import type { ClusterClientTls } from './cluster-tls.js';
 import { KeptAddresses } from './kept-addresses.js';
 import { PeerNetwork } from './peer-network.js';
+import type { PartitionDirection } from './peer-network.js';
 
 /** A member as its cluster shows it. */
 export interface ClusterMember {
@@ -42,6 +44,8 @@ export class EtcdCluster {
   readonly #world: ClusterWorld;
   readonly #peers: PeerNetwork;
   readonly #places: Place[] = [];
+  /** The number in the newest member's name. Names of removed members are not used again. */
+  #lastNumber = 0;
   #isClosed = false;
 
   private constructor(options: ResolvedClusterOptions, world: ClusterWorld) {
@@ -53,7 +57,7 @@ export class EtcdCluster {
   /** Called by `createEtcdCluster`. */
   static async start(options: ResolvedClusterOptions, world: ClusterWorld): Promise<EtcdCluster> {
     const cluster = new EtcdCluster(options, world);
-    for (let number = 1; number <= options.members; number++) cluster.#addPlace(`etcd-${number}`);
+    for (let number = 1; number <= options.members; number++) cluster.#addPlace();
     try {
       await Promise.all(cluster.#places.map((place) => cluster.#open(place, 'new')));
       // Nobody can lead yet, so there is nothing to wait for.
@@ -69,6 +73,11 @@ export class EtcdCluster {
   /** `host:port` of every member, running or not. */
   get endpoints(): string[] {
     return this.#places.map(({ endpoint }) => endpoint);
+  }
+
+  /** The `tls` option for a client, if the cluster generated its certificates. */
+  get clientTls(): ClusterClientTls | undefined {
+    return this.#world.tls?.client;
   }
 
   get members(): ClusterMember[] {
@@ -133,9 +142,26 @@ export class EtcdCluster {
     await this.startMember(name);
   }
 
-  /** No packet passes between this member and the others; clients still reach it. */
-  partitionMember(name: string): void {
-    this.#peers.cutOff(this.#place(name).name);
+  /**
+   * Cuts a member off from the others. Clients still reach it. With `direction: 'outbound'` only the messages that it
+   * sends are cut, and with `'inbound'` only those that are sent to it.
+   */
+  partitionMember(
+    name: string,
+    { direction = 'both' }: { readonly direction?: PartitionDirection | undefined } = {},
+  ): void {
+    if (!['both', 'outbound', 'inbound'].includes(direction)) {
+      throw new ConfigError('direction', `must be 'both', 'outbound' or 'inbound', got ${describeValue(direction)}`);
+    }
+    this.#peers.cutOff(this.#place(name).name, direction);
+  }
+
+  /** Limits each connection between this member and the others, in both directions. */
+  limitBandwidth(name: string, bytesPerSecond: number): void {
+    if (typeof bytesPerSecond !== 'number' || !(bytesPerSecond > 0)) {
+      throw new ConfigError('bytesPerSecond', `must be a number above 0, got ${describeValue(bytesPerSecond)}`);
+    }
+    this.#peers.limitBandwidth(this.#place(name).name, bytesPerSecond);
   }
 
   /** Packets between this member and the others take so much longer. */
@@ -146,7 +172,7 @@ export class EtcdCluster {
     this.#peers.delay(this.#place(name).name, ms);
   }
 
-  /** Ends what `partitionMember` and `slowMember` did. */
+  /** Undoes `partitionMember`, `slowMember` and `limitBandwidth`. */
   healMember(name: string): void {
     this.#peers.heal(this.#place(name).name);
   }
@@ -162,16 +188,32 @@ export class EtcdCluster {
   async addMember({ isLearner = false }: { readonly isLearner?: boolean } = {}): Promise<string> {
     const helper = this.#leader()?.member ?? this.#places.find(({ member }) => member !== undefined)?.member;
     if (helper === undefined) throw new ConfigError('members', 'none is running');
-    const place = this.#addPlace(`etcd-${this.#places.length + 1}`);
+    const place = this.#addPlace();
     try {
       await helper.node.addMember({ peerUrls: [place.peerUrl], isLearner });
       await this.#open(place, 'existing');
     } catch (error) {
       this.#places.splice(this.#places.indexOf(place), 1);
+      if (place.name === `etcd-${this.#lastNumber}`) this.#lastNumber -= 1;
       throw error;
     }
     await place.member!.join();
     return place.name;
+  }
+
+  /** Removes a member from the cluster and stops it. It may be running or not, and a leader hands over first. */
+  async removeMember(name: string): Promise<void> {
+    const place = this.#place(name);
+    await place.opening;
+    const others = this.#places.filter((other) => other !== place && other.member !== undefined);
+    const helper = (others.find((other) => !this.#peers.isCutOff(other.name)) ?? others[0])?.member;
+    if (helper === undefined) throw new ConfigError('name', `${name} cannot be removed: no other member is running`);
+    await place.member?.node.handOver();
+    await helper.node.removeMember(place.id);
+    if (!this.#places.includes(place)) return;
+    this.#places.splice(this.#places.indexOf(place), 1);
+    await place.member?.kill();
+    await place.addresses?.release();
   }
 
   /** Ends all members, those that are about to start too. */
@@ -190,7 +232,8 @@ export class EtcdCluster {
     await this.close();
   }
 
-  #addPlace(name: string): Place {
+  #addPlace(): Place {
+    const name = `etcd-${++this.#lastNumber}`;
     const peerUrl = `http://${name}:2380`;
     const endpoint = this.#world.address(name, 2379);
     const keyEndpoint = this.#options.keyApi ? this.#world.address(name, 9121) : undefined;
@@ -219,17 +262,18 @@ export class EtcdCluster {
   }
 
   async #openMember(place: Place, state: InitialCluster['state']): Promise<void> {
-    const { clock, random, logger, clients } = this.#world;
+    const { clock, random, logger, clients, tls } = this.#world;
     const { name, endpoint, keyEndpoint, disk } = place;
     const members = this.#places.map(({ name: one, peerUrl }) => ({ name: one, peerUrls: [peerUrl] }));
     const { network } = this.#peers;
-    const addresses = new KeptAddresses(clients);
+    const addresses = new KeptAddresses(clients, tls?.server);
     const member = await EtcdMember.open(
       {
         initialCluster: { name, members, state, token: this.#options.token },
         peerAddresses: [`${name}:2380`],
         clientAddresses: [endpoint],
         keyAddresses: keyEndpoint === undefined ? [] : [keyEndpoint],
+        clientScheme: tls === undefined ? 'http' : 'https',
         node: this.#options.node,
         services: this.#options.services,
       },

@@ -2,25 +2,37 @@ import type { Clock } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
 import type { LinkVerdict } from '@tikv-client/transport';
 
+/** Which of a member's messages are affected: all, those that it sends, or those that are sent to it. */
+export type PartitionDirection = 'both' | 'outbound' | 'inbound';
+
 /**
  * The network between members in one process. A member that is cut off is so as by a broken switch: connections stay, what is said
  * meanwhile waits, and arrives when the member is healed, unless that takes longer than connections last.
  */
 export class PeerNetwork {
   readonly network: MemoryNetwork;
-  readonly #cutOff = new Set<string>();
+  readonly #cannotSend = new Set<string>();
+  readonly #cannotReceive = new Set<string>();
+  readonly #bytesPerSecond = new Map<string, number>();
   readonly #delaysMs = new Map<string, number>();
 
   constructor(clock: Clock) {
-    this.network = new MemoryNetwork({ clock, link: (from, to) => this.#verdict(nameOf(from), nameOf(to)) });
+    this.network = new MemoryNetwork({ clock, link: (from, to) => this.#verdict(from, to) });
   }
 
-  cutOff(member: string): void {
-    this.#cutOff.add(member);
+  cutOff(member: string, direction: PartitionDirection): void {
+    if (direction !== 'inbound') this.#cannotSend.add(member);
+    if (direction !== 'outbound') this.#cannotReceive.add(member);
   }
 
+  /** Whether the member is cut off in either direction. */
   isCutOff(member: string): boolean {
-    return this.#cutOff.has(member);
+    return this.#cannotSend.has(member) || this.#cannotReceive.has(member);
+  }
+
+  /** Limits each connection from and to the member. */
+  limitBandwidth(member: string, bytesPerSecond: number): void {
+    this.#bytesPerSecond.set(member, bytesPerSecond);
   }
 
   /** All packets from and to the member take so much longer. */
@@ -30,14 +42,22 @@ export class PeerNetwork {
   }
 
   heal(member: string): void {
-    this.#cutOff.delete(member);
+    this.#cannotSend.delete(member);
+    this.#cannotReceive.delete(member);
+    this.#bytesPerSecond.delete(member);
     this.#delaysMs.delete(member);
     this.network.wake();
   }
 
   #verdict(from: string, to: string): LinkVerdict {
-    if (this.#cutOff.has(from) || this.#cutOff.has(to)) return 'stall';
-    return { delayMs: (this.#delaysMs.get(from) ?? 0) + (this.#delaysMs.get(to) ?? 0) };
+    // A member sends its messages on connections that it opens, and only the listening end has a port.
+    const [sender, receiver] = from.includes(':') ? [to, nameOf(from)] : [from, nameOf(to)];
+    if (this.#cannotSend.has(sender) || this.#cannotReceive.has(receiver)) return 'stall';
+    const limitOf = (member: string): number => this.#bytesPerSecond.get(member) ?? Infinity;
+    return {
+      delayMs: (this.#delaysMs.get(sender) ?? 0) + (this.#delaysMs.get(receiver) ?? 0),
+      bytesPerSecond: Math.min(limitOf(sender), limitOf(receiver)),
+    };
   }
 }
 

@@ -49,6 +49,8 @@ export interface EtcdMemberOptions {
   readonly keyAddresses?: readonly string[] | undefined;
   /** Where clients are told to find the member. @default where it listens */
   readonly clientUrls?: readonly string[] | undefined;
+  /** The scheme of the default `clientUrls`. @default 'http' */
+  readonly clientScheme?: 'http' | 'https' | undefined;
   /** When members compare their data. @default never */
   readonly corruptionChecks?: CorruptionChecks | undefined;
   /** What is told of calls that take long, and of how long all do. @default nothing */
@@ -181,7 +183,8 @@ export class EtcdMember {
    * @throws CorruptionError when it has something else, if it is to look
    */
   async join(signal?: AbortSignal): Promise<void> {
-    const { clientUrls = this.#endpoints.map((endpoint) => `http://${endpoint}`), retention } = this.#options;
+    const { clientScheme = 'http', retention } = this.#options;
+    const { clientUrls = this.#endpoints.map((endpoint) => `${clientScheme}://${endpoint}`) } = this.#options;
     await this.node.publish(clientUrls, signal);
     const { corruptionChecks } = this.#options;
     if (corruptionChecks?.atStart === true) await this.#corruption.beforeServing();
