@@ -26,12 +26,19 @@ type EtcdAction =
   | { readonly kind: 'moveLeader'; readonly machine: string }
   | { readonly kind: 'crashClient'; readonly client: string };
 
+/** Limits every connection, or lifts the limit. */
+interface BandwidthFault {
+  readonly kind: 'limitBandwidth';
+  readonly bytesPerSecond?: number;
+}
+
 /** All that happens to a cluster, by the names that totals have. */
 export const etcdFaults = [
   'restart',
   'crash',
   'cut',
   'lossy',
+  'limitBandwidth',
   'failSync',
   'slowDisk',
   'skew',
@@ -43,7 +50,7 @@ export const etcdFaults = [
 ] as const;
 
 /**
- * An etcd cluster of 3 to 5 members, with their keys in memory or on disk, that hand over, restart, crash, lose their power, are cut off, whose disks fail and rot and whose clocks are wrong, while
+ * An etcd cluster of 3 to 5 members, with their keys in memory or on disk, that hand over, restart, crash, lose their power, are cut off or short of bandwidth, whose disks fail and rot and whose clocks are wrong, while
  * members are added, removed and replaced, under sessions that read and write and die, watches that go on where they were, and leases that
  * are kept alive. Every answer must fit to the order of revisions, every watch sees every change once, members have the same history in the
  * end, and no lease ends before its time.
@@ -233,7 +240,20 @@ class EtcdRun implements MachineProgram {
       count: 8,
       draw: (source) => ({ action: this.#draw(source) }),
     });
+    const limits = randomSchedule<BandwidthFault>(this.#world.random.fork('bandwidth'), {
+      durationMs: faultsWithinMs,
+      count: 2,
+      // Values are small here, so it takes 0.5 to 8 kB/s for appends and snapshots to fall behind heartbeats.
+      draw: (source) => ({
+        action: { kind: 'limitBandwidth', bytesPerSecond: 500 * 2 ** source.below(5) },
+        undo: { action: { kind: 'limitBandwidth' }, afterMs: 500 + source.below(4_000) },
+      }),
+    });
     await Promise.all([
+      this.#world.play(limits, ({ kind, bytesPerSecond }) => {
+        if (bytesPerSecond !== undefined) this.#totals?.countFault(kind);
+        this.#world.links.setDefault({ bytesPerSecond });
+      }),
       this.#world.play(faults, async (fault) => {
         if (!isRepair(fault)) this.#totals?.countFault(fault.kind);
         await this.#faults.perform(fault);

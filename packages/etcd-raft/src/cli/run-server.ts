@@ -1,6 +1,5 @@
 import { createSystemDisk, systemClock, systemRandom } from '@tikv-client/runtime';
 import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { collectDefaultMetrics, Registry } from 'prom-client';
 import { CorruptionError } from '../member/corruption-check.js';
@@ -24,9 +23,10 @@ import { measuredPeers } from './metrics/measured-peers.js';
 import { tellOpenFiles } from './metrics/open-files.js';
 import { logOutputs } from './log-outputs.js';
 import { logRotationOf } from './log-rotation.js';
-import { FlagError, isTrue, parseFlags, UsageError } from './parse-flags.js';
+import { FlagError, isTrue, UsageError } from './parse-flags.js';
 import type { GivenFlags } from './parse-flags.js';
 import type { CommandProcess } from './command-process.js';
+import { readFlags } from './read-flags.js';
 import { serverConfig } from './server-config.js';
 import type { ServerConfig } from './server-config.js';
 import type { SecurePorts } from './tls/secure-ports.js';
@@ -135,6 +135,7 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
     },
     (error: unknown) => {
       if (error instanceof CorruptionError) refuse(error);
+      else if (!stopping.signal.aborted) log.error('failed to join the cluster', { error: messageOf(error) });
     },
   );
   const why = await Promise.race([io.stopped, member.node.stopped, refused]);
@@ -151,28 +152,6 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
   }
   log.info('stopped the etcd server', { name });
   return 0;
-}
-
-/** Flags and variables or, where they name one, what a file says. */
-async function readFlags({ args, environment }: CommandProcess): Promise<GivenFlags> {
-  const flags = parseFlags(args, environment);
-  const file = flags.values['config-file'];
-  if (file === '') return flags;
-  const { flagsOfFile } = await import('./config-file.js');
-  const written = flagsOfFile(await readFile(file, 'utf8'));
-  const read = parseFile(written.args);
-  const warnings = [...written.warnings, ...read.warnings];
-  if (flags.given.size > 1) warnings.push(`only ${file} counts: other flags and variables are ignored`);
-  // A file may leave out what the command line may not.
-  return { ...read, given: new Set([...read.given, 'advertise-client-urls']), warnings };
-}
-
-function parseFile(args: readonly string[]): GivenFlags {
-  try {
-    return parseFlags(args, {});
-  } catch (error) {
-    throw error instanceof UsageError ? new FlagError(`configuration file: ${error.message}`) : error;
-  }
 }
 
 function discoverBy(discovery: Discovery, deps: DiscoverDeps): EtcdMemberDeps['discover'] {

@@ -58,16 +58,16 @@ export async function planBeginning(initial: InitialCluster, deps: InitialCluste
   const others = initial.members.filter((member) => member !== self).flatMap(({ peerUrls }) => peerUrls);
   if (initial.state === 'existing') {
     const description = await describeCluster(others, existingClusterTimeoutMs, deps);
-    if (description === undefined) {
-      throw new InitialClusterError(
-        'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs',
-      );
+    if ('failures' in description) {
+      const message =
+        'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
+      throw new InitialClusterError([message, ...description.failures].join('; '));
     }
     return { kind: 'join', identity: await identityIn(description, initial, deps.addressOf) };
   }
   const beginning = identify(initial);
-  const known = others.length === 0 ? undefined : await describeCluster(others, newClusterTimeoutMs, deps);
-  refuseIfStarted(known, beginning.identity.memberId);
+  const known = await describeCluster(others, newClusterTimeoutMs, deps);
+  if (!('failures' in known)) refuseIfStarted(known, beginning.identity.memberId);
   return { kind: 'bootstrap', ...beginning };
 }
 
@@ -106,12 +106,12 @@ function memberNamed({ name, members }: InitialCluster) {
   throw new InitialClusterError(`couldn't find local name "${name}" in the initial cluster configuration`);
 }
 
-/** What the first member to answer says, or undefined when none does in time. */
+/** Returns the description from the first member that responds, or else the failure at each URL. */
 async function describeCluster(
   urls: readonly string[],
   timeoutMs: number,
   { transport, clock }: InitialClusterDeps,
-): Promise<ClusterDescription | undefined> {
+): Promise<ClusterDescription | { readonly failures: readonly string[] }> {
   const found = new AbortController();
   const deadline = clock.monotonic() + timeoutMs;
   const asked = urls.map(
@@ -125,14 +125,14 @@ async function describeCluster(
           // A member that is joining itself knows nothing yet.
           const description = answer === undefined ? undefined : decodeClusterDescription(answer);
           if (description !== undefined && description.members.length > 0) resolve(description);
-          else reject(new Error(failure?.message ?? 'the member knows no cluster yet'));
+          else reject(new Error(`${url}: ${failure?.message ?? 'the member knows no cluster yet'}`));
         });
       }),
   );
   try {
     return await Promise.any(asked);
-  } catch {
-    return undefined;
+  } catch (error) {
+    return { failures: (error as AggregateError).errors.map((failure: Error) => failure.message) };
   } finally {
     found.abort();
   }
@@ -172,9 +172,9 @@ async function identityIn(
 }
 
 /** What a member has confirmed is counted on, so it must not come back without its data. */
-function refuseIfStarted(known: ClusterDescription | undefined, id: bigint): void {
+function refuseIfStarted(known: ClusterDescription, id: bigint): void {
   // A name it has from the beginning; where clients reach it, it says itself.
-  const clientUrls = known?.members.find((member) => member.id === id)?.clientUrls ?? [];
+  const clientUrls = known.members.find((member) => member.id === id)?.clientUrls ?? [];
   if (clientUrls.length === 0) return;
   throw new InitialClusterError(
     `member ${id.toString(16)} has already been bootstrapped, and its data directory is empty: remove the member, add it again, and start it with --initial-cluster-state=existing`,

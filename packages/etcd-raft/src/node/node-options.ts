@@ -41,7 +41,7 @@ export interface RaftNodeOptions {
   readonly maxLearners?: number | undefined;
   /** Largest proposal, in bytes. @default 1.5 MiB */
   readonly maxProposalBytes?: number | undefined;
-  /** Proposals that may wait for their result together, in bytes. @default 256 MiB */
+  /** Memory for proposals that wait for their result, in bytes. Each counts with its bookkeeping. @default 256 MiB */
   readonly maxPendingBytes?: number | undefined;
   /** The member goes on alone, with its data: for when a majority is lost for good. Only for one start. @default false */
   readonly forceNewCluster?: boolean | undefined;

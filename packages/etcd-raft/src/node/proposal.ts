@@ -12,11 +12,14 @@ export type ProposalKind = 'state-machine' | 'attributes';
 
 const kinds: readonly ProposalKind[] = ['state-machine', 'attributes'];
 const headBytes = 13;
+const slabBytes = 16 * 1024;
 
 /** Marks the proposals of one start of one member. */
 export class Session {
   readonly #high: number;
   readonly #low: number;
+  #slab = Buffer.alloc(0);
+  #slabUsed = 0;
 
   constructor(random: { below(bound: number): number }) {
     this.#high = random.below(2 ** 32);
@@ -25,7 +28,7 @@ export class Session {
 
   /** An entry as raft takes proposals. `data` is copied. */
   propose(kind: ProposalKind, request: number, data: Uint8Array): Entry {
-    const bytes = Buffer.allocUnsafe(headBytes + data.length);
+    const bytes = this.#allocate(headBytes + data.length);
     bytes[0] = kinds.indexOf(kind);
     bytes.writeUInt32LE(this.#high, 1);
     bytes.writeUInt32LE(this.#low, 5);
@@ -42,6 +45,17 @@ export class Session {
   /** The same for changes of members, which name their requests in text. */
   nameOf(request: number): string {
     return `${this.#high.toString(16)}-${this.#low.toString(16)}-${request}`;
+  }
+
+  /** Entries stay in memory for long. In Node's shared pool each would keep short-lived buffers alive with it. */
+  #allocate(bytes: number): Buffer {
+    if (bytes > slabBytes / 4) return Buffer.allocUnsafeSlow(bytes);
+    if (this.#slabUsed + bytes > this.#slab.length) {
+      this.#slab = Buffer.allocUnsafeSlow(slabBytes);
+      this.#slabUsed = 0;
+    }
+    this.#slabUsed += bytes;
+    return this.#slab.subarray(this.#slabUsed - bytes, this.#slabUsed);
   }
 }
 

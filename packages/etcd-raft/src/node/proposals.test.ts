@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { PendingCalls } from './pending-calls.js';
 import { payloadOf, Session } from './proposal.js';
 import { Proposals } from './proposals.js';
+import type { ReplicationError } from './replication-error.js';
 
 interface Member {
   isLeader: boolean;
@@ -26,18 +27,24 @@ function create(member: Member) {
       given.push(entries.map(textOf).join(''));
       return { term: termNow(), isForTerm: true };
     },
+    term: termNow,
     leadership: () => (member.isLeader ? { term: termNow(), isHandingOver: member.isHandingOver === true } : undefined),
     hasUnapplied: () => member.hasUnapplied === true,
     writeMs: () => 1,
   });
   const calls = new PendingCalls(clock, 5_000, () => new Error('too late'));
-  const propose = (letter: string): void => proposals.add('state-machine', Buffer.from(letter), calls.begin({}));
+  const failed: string[] = [];
+  const propose = (letter: string): void => {
+    const call = calls.begin<void>({});
+    call.promise.catch((error: ReplicationError) => failed.push(`${letter}: ${error.code}`));
+    proposals.add('state-machine', Buffer.from(letter), call);
+  };
   /** Another member's proposal for the leader of a term; 0: from an earlier version, which names none. */
   const forward = (letter: string, logTerm = 0n): void => {
     const entry = new Session(new SeededRandom(2)).propose('state-machine', 1, Buffer.from(letter));
     proposals.forward(createMessage({ type: MessageType.MsgProp, logTerm, entries: [entry] }));
   };
-  return { clock, given, proposals, propose, forward };
+  return { clock, given, failed, proposals, propose, forward };
 }
 
 test('a leader gathers what it and others propose while it commits what was before', async () => {
@@ -114,6 +121,42 @@ test('a proposal that is not there when a later term begins is repeated, once', 
   proposals.termBegun(5n, Infinity);
   await clock.settle();
   expect(given).toEqual(['a', 'a']);
+});
+
+test.each([false, true])('a repeated proposal stays ahead of later ones (leader: %s)', async (isLeader) => {
+  const member: Member = { isLeader: false, term: 4n };
+  const { clock, given, proposals, propose } = create(member);
+  propose('a');
+  await clock.settle();
+  Object.assign(member, { isLeader, term: 5n });
+  propose('b');
+  await clock.advance(100);
+  expect(given, 'the outcome of term 4 is not known yet').toEqual(['a']);
+  proposals.termBegun(5n, Infinity);
+  await clock.advance(100);
+  expect(given).toEqual(['a', 'ab']);
+});
+
+test('a lost proposal fails instead of being repeated after a later one was applied', async () => {
+  const member: Member = { isLeader: false, term: 4n };
+  const { clock, given, failed, proposals, propose } = create(member);
+  for (const letter of 'abc') propose(letter);
+  await clock.settle();
+  proposals.settle(2, undefined);
+  member.term = 5n;
+  proposals.termBegun(5n, Infinity);
+  await clock.settle();
+  expect(given).toEqual(['abc', 'c']);
+  expect(failed).toEqual(['a: timeout-leader-lost']);
+});
+
+test('a tiny proposal counts with its bookkeeping', async () => {
+  const { clock, proposals, propose } = create({ isLeader: false });
+  propose('a');
+  expect(proposals.bytes).toBeGreaterThan(500);
+  await clock.settle();
+  proposals.settle(1, undefined);
+  expect(proposals.bytes).toBe(0);
 });
 
 test('a proposal that a snapshot may stand for is not repeated', async () => {

@@ -1,6 +1,7 @@
 import type { Entry, Message } from '@tikv-client/raft';
 import type { Clock } from '@tikv-client/runtime';
 import { AnsweredCallers } from './answered-callers.js';
+import { proposalOverheadBytes } from './entry-memory.js';
 import { Gathering } from './gathering.js';
 import type { PendingCall } from './pending-calls.js';
 import { Session } from './proposal.js';
@@ -34,6 +35,8 @@ export interface ProposalsDeps {
   readonly random: { below(bound: number): number };
   /** Hands over all of the entries; undefined when nobody took any. */
   readonly propose: (entries: readonly Entry[]) => Taken | undefined;
+  /** The term for which `propose` would take entries. */
+  readonly term: () => bigint;
   /** Undefined while this member does not lead. */
   readonly leadership: () => Leadership | undefined;
   /** Whether this member leads and has given raft something that is not applied yet. */
@@ -56,6 +59,10 @@ const messageBytes = 1024 * 1024;
  *
  * Leaders change, and a proposal must count once. So it is for one term, and only the leader of that term may append it: whatever is not
  * applied when a later term begins never will be, and is proposed again.
+ *
+ * Proposals are applied in the order in which they were made. Two rules keep a repeated proposal from breaking that
+ * order. Nothing is sent in a new term until the outcome of earlier terms is known. And a lost proposal fails instead
+ * of being repeated if a later one was applied.
  */
 export class Proposals<Result> {
   readonly #deps: ProposalsDeps;
@@ -69,6 +76,10 @@ export class Proposals<Result> {
   readonly #answered = new AnsweredCallers();
   #next = 0;
   #bytes = 0;
+  /** The latest request that was applied, whether or not its caller still waited. */
+  #lastApplied = 0;
+  /** No proposal of a term before this one is waiting for `termBegun`. */
+  #resolvedTerm = 0n;
   #begun: { readonly term: bigint; readonly lostAt: number } | undefined;
 
   constructor(deps: ProposalsDeps) {
@@ -84,7 +95,7 @@ export class Proposals<Result> {
     });
   }
 
-  /** Bytes of all that is not applied yet. */
+  /** The memory that pending proposals take, in bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -104,7 +115,7 @@ export class Proposals<Result> {
     const entry = this.session.propose(kind, request, data);
     const proposal = { request, call, entry, taken: undefined };
     this.#pending.set(request, proposal);
-    this.#bytes += entry.data.length;
+    this.#bytes += entry.data.length + proposalOverheadBytes;
     this.#outbox.push(proposal);
     this.flushSoon();
   }
@@ -128,8 +139,10 @@ export class Proposals<Result> {
     const forwarded = entries.length;
     const own: Proposal<Result>[] = [];
     const calls: PendingCall<Result>[] = [];
+    const isHeld = this.hasUnsent && this.#awaitsEarlierTerm();
     for (const proposal of this.#outbox) {
       if (proposal.call.isOver) this.#forget(proposal);
+      else if (isHeld) own.push(proposal);
       else {
         own.push(proposal);
         calls.push(proposal.call);
@@ -151,6 +164,17 @@ export class Proposals<Result> {
     this.#outbox = own.slice(Math.max(sent - forwarded, 0));
   }
 
+  /** Whether a proposal of an earlier term may still have to be repeated. */
+  #awaitsEarlierTerm(): boolean {
+    const term = this.#deps.term();
+    if (term === this.#resolvedTerm) return false;
+    for (const { call, taken } of this.#pending.values()) {
+      if (taken?.isForTerm === true && taken.term < term && !call.isOver) return true;
+    }
+    this.#resolvedTerm = term;
+    return false;
+  }
+
   /** Without those that are for a term which this member does not lead, or not any more: who sent them knows when to repeat them. */
   #takeForwarded(leads: bigint | undefined): Entry[] {
     const taken: Entry[] = [];
@@ -162,6 +186,7 @@ export class Proposals<Result> {
   }
 
   settle(request: number, result: Result): void {
+    if (isBefore(this.#lastApplied, request)) this.#lastApplied = request;
     const proposal = this.#pending.get(request);
     if (proposal === undefined) return;
     this.#forget(proposal);
@@ -181,13 +206,20 @@ export class Proposals<Result> {
    */
   termBegun(term: bigint, lostAt: number): void {
     this.#begun = { term, lostAt };
+    const repeated: Proposal<Result>[] = [];
     for (const proposal of this.#pending.values()) {
-      const { call, taken } = proposal;
+      const { call, request, taken } = proposal;
       if (taken === undefined || !taken.isForTerm || taken.term >= term) continue;
+      if (isBefore(request, this.#lastApplied)) {
+        this.#forget(proposal);
+        call.reject(new ReplicationError('timeout-leader-lost', 'the proposal was lost, and a later one was applied'));
+        continue;
+      }
       proposal.taken = undefined;
       call.awaits = 'leader';
-      this.#outbox.push(proposal);
+      repeated.push(proposal);
     }
+    this.#outbox = [...repeated, ...this.#outbox];
     if (this.hasUnsent) this.flushSoon();
   }
 
@@ -215,8 +247,13 @@ export class Proposals<Result> {
   }
 
   #forget({ request, entry }: Proposal<Result>): void {
-    if (this.#pending.delete(request)) this.#bytes -= entry.data.length;
+    if (this.#pending.delete(request)) this.#bytes -= entry.data.length + proposalOverheadBytes;
   }
+}
+
+/** Compares request numbers, which wrap around at 2³². */
+function isBefore(request: number, other: number): boolean {
+  return ((request - other) | 0) < 0;
 }
 
 /** Where the message ends that begins with the entry at `start`. */

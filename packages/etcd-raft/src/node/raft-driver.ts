@@ -1,6 +1,8 @@
 import { createMessage, localAppendThread, localApplyThread, MessageType, RaftError, RawNode } from '@tikv-client/raft';
 import type { ConfState, Entry, MemoryStorage, Message, Snapshot } from '@tikv-client/raft';
+import { rateLimitedLogger } from '@tikv-client/runtime';
 import { Applier } from './applier.js';
+import { entryOverheadBytes } from './entry-memory.js';
 import type { Identity } from './identity-file.js';
 import type { RaftLog } from './log/raft-log.js';
 import type { MemberChange } from './membership/member-change.js';
@@ -61,6 +63,8 @@ export interface RaftDriverEvents<Result> {
 
 /** Of entries that stay in memory, whatever their number; more only while the state itself is larger. */
 const logBytes = 64 * 1024 * 1024;
+/** Unacknowledged entries per follower. This is below the size at which a link drops appends and Raft resends them. */
+const maxInflightBytes = 16 * 1024 * 1024;
 
 /**
  * Runs raft: carries out what it asks for (writing, sending, applying, reading) and tells it what came of it. Everything that happens
@@ -102,6 +106,7 @@ export class RaftDriver<Result> {
   ) {
     const { identity, storage, log, stateMachine, snapshots, membership } = opened;
     const { random, logger } = deps;
+    const limitedLogger = rateLimitedLogger(logger, deps.clock);
     const { hardState } = storage.initialState();
     const fail = (error: unknown): void => this.#fail(error);
     this.#self = identity.memberId;
@@ -123,8 +128,10 @@ export class RaftDriver<Result> {
       applied: opened.applied,
       asyncStorageWrites: true,
       maxInflightMsgs: 512,
+      maxInflightBytes,
       // Callers give up, their proposals stay: without a bound they would fill the memory while a majority's disks stand still.
       maxUncommittedEntriesSize: options.maxPendingBytes,
+      entryOverheadBytes,
       checkQuorum: true,
       followersConfirmOwnReads: true,
       preVote: options.preVote,
@@ -132,7 +139,7 @@ export class RaftDriver<Result> {
         debug: (line) => logger.debug(line),
         // One line for many a write, which overlap here.
         info: (line) => (line.startsWith('entry at index') ? logger.debug(line) : logger.info(line)),
-        warn: (line) => logger.warn(line),
+        warn: (line) => limitedLogger.warn(line),
         error: (line) => logger.error(line),
       },
     });
@@ -148,12 +155,13 @@ export class RaftDriver<Result> {
         catchUp: options.snapshotCatchUpEntries,
         bytes: logBytes,
         heldBytes: options.snapshotCatchUpBytes,
+        entryOverheadBytes,
       },
       { clusterId: identity.clusterId, stateMachine, store: snapshots, storage, log, logger, fail },
     );
     this.#snapshotSender = new SnapshotSender({
       snapshots: this.#snapshots,
-      logger,
+      logger: limitedLogger,
       snapshotFor: (member) => this.#snapshotFor(member),
       send: events.sendSnapshot,
       report: (member, status) => this.tell((raft) => raft.reportSnapshot(member, status)),
@@ -196,6 +204,11 @@ export class RaftDriver<Result> {
 
   get term(): bigint {
     return this.#term;
+  }
+
+  /** The term that `propose` would use. `term` follows it with the next `Ready`. */
+  get currentTerm(): bigint {
+    return this.#raft.basicStatus().term;
   }
 
   /** 0 when none is known. */
@@ -455,7 +468,7 @@ export class RaftDriver<Result> {
     this.#deliver(responses);
     this.#events.onApplied(index, entries);
     if (this.#candidacy !== undefined) this.campaign(this.#candidacy);
-    this.#snapshots.onApplied({ index, bytes }, this.#confState, this.membership);
+    this.#snapshots.onApplied({ index, bytes: bytes + entries * entryOverheadBytes }, this.#confState, this.membership);
   }
 
   #fail(error: unknown): void {

@@ -1,5 +1,6 @@
 import { MessageType, RaftInvariantError } from '@tikv-client/raft';
-import type { Timer } from '@tikv-client/runtime';
+import { rateLimitedLogger } from '@tikv-client/runtime';
+import type { Logger, Timer } from '@tikv-client/runtime';
 import type { Handlers } from '@tikv-client/transport';
 import { catchUpMs } from './batching/consent.js';
 import { toJson } from './bigint-json.js';
@@ -11,6 +12,7 @@ import type { MemberChange } from './membership/member-change.js';
 import type { RaftNodeDeps, ResolvedNodeOptions } from './node-options.js';
 import { noTallies } from './node-tallies.js';
 import type { NodeTallies } from './node-tallies.js';
+import { DataStreams } from './peers/data-streams.js';
 import { PeerQuestions } from './peers/peer-questions.js';
 import { encodeClusterDescription } from './peers/cluster-description.js';
 import { peerHandlers } from './peers/peer-service.js';
@@ -41,6 +43,9 @@ export class RaftNode<Result> implements Replicator<Result> {
   readonly #deps: RaftNodeDeps;
   readonly #driver: RaftDriver<Result>;
   readonly #peers: Peers;
+  readonly #dataStreams = new DataStreams();
+  /** For failures that repeat. */
+  readonly #limitedLogger: Logger;
   readonly #questions: PeerQuestions;
   readonly #calls: PendingCalls;
   readonly #proposals: Proposals<Result>;
@@ -69,6 +74,7 @@ export class RaftNode<Result> implements Replicator<Result> {
     this.#opened = opened;
     this.#options = options;
     this.#deps = deps;
+    this.#limitedLogger = rateLimitedLogger(deps.logger, clock);
     this.#stopped = new Promise((resolve) => (this.#onStopped = resolve));
     this.#leader = new KnownLeader(options.electionMs);
     this.#calls = new PendingCalls(clock, this.longestCallMs, (call) =>
@@ -76,6 +82,7 @@ export class RaftNode<Result> implements Replicator<Result> {
     );
     this.#peers = new Peers(clusterId, self, options.peerUrls, {
       ...deps,
+      logger: this.#limitedLogger,
       onReady: (id) => {
         if (id === this.#driver.lead && this.#proposals.hasUnsent) this.#proposals.flushSoon();
       },
@@ -110,6 +117,7 @@ export class RaftNode<Result> implements Replicator<Result> {
       clock,
       random,
       propose: (entries) => this.#driver.propose(entries),
+      term: () => this.#driver.currentTerm,
       leadership: () => this.#driver.leadership,
       hasUnapplied: () => this.#driver.lead === self && this.#driver.hasUnapplied,
       writeMs: () => this.#driver.writeMs,
@@ -149,11 +157,14 @@ export class RaftNode<Result> implements Replicator<Result> {
     return peerHandlers({
       clusterId,
       memberId: self,
+      logger: this.#limitedLogger,
+      dataStreams: this.#dataStreams,
       wasRemoved: (id) => this.#driver.membership.wasRemoved(id),
       welcome: (id, peerUrls) => this.#peers.welcome(id, peerUrls),
       // One by one: raft may refuse any of them, and the others count.
       receive: (messages) => {
         for (const message of messages) {
+          if (message.type === MessageType.MsgAppResp) this.#peers.link(message.from)?.onAppendResponse();
           this.#driver.outbox.heard(message);
           if (message.type === MessageType.MsgReadIndex && this.#isRemoved) continue;
           if (message.type === MessageType.MsgProp && (message.logTerm !== 0n || this.#driver.lead === self)) {
@@ -311,6 +322,7 @@ export class RaftNode<Result> implements Replicator<Result> {
         return;
       } catch (error) {
         if (!(error instanceof ReplicationError && error.code.startsWith('timeout'))) throw error;
+        this.#limitedLogger.warn('failed to publish local member to cluster through raft', { error });
       }
     }
   }
@@ -399,10 +411,15 @@ export class RaftNode<Result> implements Replicator<Result> {
     const now = this.#deps.clock.monotonic();
     if (now - this.#tickedAt > 2 * this.#options.heartbeatMs && this.#driver.lead === this.#self) {
       this.#tallies.lateHeartbeats += 1;
+      this.#limitedLogger.warn('leader failed to send out heartbeat on time', {
+        'heartbeat-interval-ms': this.#options.heartbeatMs,
+        'took-ms': Math.round(now - this.#tickedAt),
+      });
     }
     this.#tickedAt = now;
     this.#ticking = this.#deps.clock.setTimer(this.#options.heartbeatMs, () => this.#tick());
     this.#peers.tick();
+    this.#dataStreams.tick(now);
     this.#driver.tick(() => this.members.some(({ id }) => this.#peers.isConnected(id)));
     this.#calls.tick();
     this.#proposals.tick(now);

@@ -83,6 +83,13 @@ test.each([
   },
 );
 
+test('tiny entries count with their overhead', async () => {
+  const { storage, snapshots } = await prepare({ count: 10, catchUp: 30, bytes: 500, entryOverheadBytes: 99 }, 1);
+  snapshots.take(30n, confState, new Membership());
+  await snapshots.settle();
+  expect(storage.firstIndex()).toBe(26n);
+});
+
 test('large entries count by their bytes, and a large state is not written for a few of them', async () => {
   const { storage, snapshots } = await prepare({ count: 1_000, catchUp: 1_000, bytes: 500 }, 100, 1_000);
   const taken: number[] = [];

@@ -29,6 +29,8 @@ export interface SnapshotLimits {
   readonly bytes: number;
   /** What stays for members that install a snapshot may have so many bytes, or as many as the snapshot. */
   readonly heldBytes: number;
+  /** What each entry counts for besides its data. @default 0 */
+  readonly entryOverheadBytes?: number | undefined;
 }
 
 /** A state is small while this share of `bytes` holds it. A larger one is not written before as many bytes of entries have come: that would be most of the work. */
@@ -44,6 +46,7 @@ export class Snapshots {
   readonly #catchUp: bigint;
   readonly #maxBytes: number;
   readonly #maxHeldBytes: number;
+  readonly #entryOverheadBytes: number;
   /** Of the entries that were applied since the last snapshot. */
   #bytes = 0;
   #snapshotBytes = 0;
@@ -57,9 +60,10 @@ export class Snapshots {
     this.#catchUp = BigInt(limits.catchUp);
     this.#maxBytes = limits.bytes;
     this.#maxHeldBytes = limits.heldBytes;
+    this.#entryOverheadBytes = limits.entryOverheadBytes ?? 0;
   }
 
-  /** To be called between two calls of `apply`. */
+  /** To be called between two calls of `apply`. `bytes` includes the overhead of the entries. */
   onApplied(
     { index, bytes }: { readonly index: bigint; readonly bytes: number },
     confState: ConfState,
@@ -121,7 +125,7 @@ export class Snapshots {
     let cut = index;
     let bytes = 0;
     while (cut >= first && index - cut < count) {
-      bytes += storage.entries(cut, cut + 1n, Infinity)[0]!.data.length;
+      bytes += storage.entries(cut, cut + 1n, Infinity)[0]!.data.length + this.#entryOverheadBytes;
       if (bytes > maxBytes) break;
       cut -= 1n;
     }

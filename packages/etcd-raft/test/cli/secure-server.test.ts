@@ -6,6 +6,7 @@ import type { Channel, ChannelTls } from '@tikv-client/transport';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { generate } from 'selfsigned';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { runServer } from '../../src/cli/run-server.js';
 import { runSnapshot } from '../../src/cli/run-snapshot.js';
@@ -31,7 +32,11 @@ async function write({ ca, server }: Certificates): Promise<void> {
 }
 
 /** A member whose clients need certificates. Resolves with its address. */
-async function serve(...flags: string[]): Promise<string> {
+function serve(...flags: string[]): Promise<string> {
+  return endpointOf(run(...flags));
+}
+
+function run(...flags: string[]): Command {
   const server = new Command(
     runServer,
     `--data-dir=${path('data')}`,
@@ -48,7 +53,7 @@ async function serve(...flags: string[]): Promise<string> {
     server.stop();
     await server.exitCode;
   });
-  return endpointOf(server);
+  return server;
 }
 
 function connect(endpoint: string, tls: ChannelTls): Channel {
@@ -100,6 +105,35 @@ test('certificates, authorities and lists of revoked ones are read for each conn
   // Without a list nobody can say who is on it.
   await rm(path('revoked.crl'));
   await expect(put({ ca: renewed.ca, ...renewed.client })).rejects.toThrow(StatusError);
+});
+
+test('a rejected certificate is logged with its cause, in the words of etcd', async () => {
+  const server = run();
+  const endpoint = await endpointOf(server);
+  const { client } = await makeCertificates();
+  const stranger = connect(endpoint, { ca: certificates.ca, ...client });
+  await expect(call(stranger, kvMethods.Put, { key: Buffer.from('a') })).rejects.toThrow(StatusError);
+  expect(JSON.parse(await server.line('rejected connection on client endpoint'))).toMatchObject({
+    'remote-addr': expect.stringMatching(/^127\.0\.0\.1:\d+$/),
+    error: expect.stringMatching(/x509: certificate signed by unknown authority.*subject "CN=a client"/),
+  });
+});
+
+test('a member warns at its start about a certificate that others will reject', async () => {
+  const { cert, private: key } = await generate([{ name: 'commonName', value: 'old' }], {
+    keyType: 'ec',
+    algorithm: 'sha256',
+    notBeforeDate: new Date(0),
+    notAfterDate: new Date(86_400_000),
+    extensions: [{ name: 'extKeyUsage', clientAuth: true }],
+  });
+  await write({ ...certificates, server: { cert, key } });
+  const server = run();
+  await endpointOf(server);
+  expect(server.lines.filter((line) => line.includes('may be rejected'))).toEqual([
+    expect.stringContaining('it expired on Jan  2 00:00:00 1970'),
+    expect.stringContaining('lacks serverAuth'),
+  ]);
 });
 
 test('members make certificates for each other, and take no plain text where they do', async () => {

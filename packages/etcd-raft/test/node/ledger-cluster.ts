@@ -2,6 +2,7 @@ import { MemoryDisk, SeededRandom, silentLogger, SimulatedClock } from '@tikv-cl
 import type { MemoryDiskOptions } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
 import type { Handlers, Server } from '@tikv-client/transport';
+import { inspect } from 'node:util';
 import type { Beginning } from '../../src/node/begin-member.js';
 import type { Member } from '../../src/node/member.js';
 import { clusterId, memberId } from '../../src/node/membership/member-id.js';
@@ -26,9 +27,13 @@ export class LedgerCluster {
   readonly cutOff = new Set<string>();
   /** How long a packet is on its way. */
   linkMs = 1;
+  /** The bandwidth of each connection. */
+  bytesPerSecond = Infinity;
   readonly network: MemoryNetwork;
   /** What members have warned of, and how often. */
   readonly warnings = new Map<string, number>();
+  /** The same warnings with their fields, as `member: message {fields}`. */
+  readonly log: string[] = [];
   /** What members serve to each other, if it is to be something else. */
   peerPort: (handlers: Handlers) => Handlers = (handlers) => handlers;
   readonly members: LedgerMember[];
@@ -47,7 +52,9 @@ export class LedgerCluster {
     this.network = new MemoryNetwork({
       clock: this.clock,
       link: (from, to) =>
-        this.cutOff.has(nameOf(from)) || this.cutOff.has(nameOf(to)) ? 'stall' : { delayMs: this.linkMs },
+        this.cutOff.has(nameOf(from)) || this.cutOff.has(nameOf(to))
+          ? 'stall'
+          : { delayMs: this.linkMs, bytesPerSecond: this.bytesPerSecond },
     });
     this.members = Array.from({ length: count }, (_, at) => this.#member(`m${at + 1}`));
   }
@@ -97,7 +104,10 @@ export class LedgerCluster {
         random: this.random,
         logger: {
           ...silentLogger,
-          warn: (message) => void this.warnings.set(message, (this.warnings.get(message) ?? 0) + 1),
+          warn: (message, fields) => {
+            this.warnings.set(message, (this.warnings.get(message) ?? 0) + 1);
+            this.log.push(`${name}: ${message} ${inspect(fields, { breakLength: Infinity })}`);
+          },
         },
       },
     );

@@ -5,7 +5,7 @@ import { Counter, Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { TalliedCounter } from '../../member/tallied-counter.js';
 import type { Tally } from '../../member/tallied-counter.js';
-import { decodeAddressing, peerPaths } from '../../node/peers/peer-protocol.js';
+import { decodeAddressing, isDataStream, peerPaths } from '../../node/peers/peer-protocol.js';
 import type { Ways } from '../tls/secure-ways.js';
 import { SnapshotMetrics } from './snapshot-metrics.js';
 
@@ -88,7 +88,11 @@ class PeerMetrics {
       },
       unary: (path, request, options, done) => inner.unary(path, request, options, done),
       stream: (path, options, handlers) => {
-        if (path === peerPaths.messages) return this.#messages(inner, options, handlers);
+        if (path === peerPaths.messages) {
+          const isData = isDataStream(options.metadata ?? []);
+          const stream = isData ? inner.stream(path, options, handlers) : this.#control(inner, options, handlers);
+          return this.#counted(stream, idIn(options.metadata, 'to'));
+        }
         return inner.stream(path, options, path === peerPaths.snapshot ? this.#sending(options, handlers) : handlers);
       },
       close: () => inner.close(),
@@ -152,10 +156,10 @@ class PeerMetrics {
     };
   }
 
-  #messages(channel: Channel, options: RpcOptions, handlers: StreamHandlers): ClientStream {
+  /** The control stream decides whether a member counts as connected. */
+  #control(channel: Channel, options: RpcOptions, handlers: StreamHandlers): ClientStream {
     const To = idIn(options.metadata, 'to');
     const peers = { Local: idIn(options.metadata, 'from'), Remote: To };
-    const sent = this.#tally(this.#sent, 'To', To);
     let timer: Timer | undefined;
     let isOver = false;
     let isConnected = false;
@@ -175,7 +179,7 @@ class PeerMetrics {
         timer = this.#clock.setTimer(probeMs, probe);
       });
     };
-    const stream = channel.stream(
+    return channel.stream(
       peerPaths.messages,
       {
         ...options,
@@ -201,6 +205,10 @@ class PeerMetrics {
         },
       },
     );
+  }
+
+  #counted(stream: ClientStream, to: string): ClientStream {
+    const sent = this.#tally(this.#sent, 'To', to);
     return {
       send: (message) => {
         sent.add(message.length);

@@ -11,18 +11,20 @@ import { decodeMessages } from './peer-protocol.js';
 function openLink(takesMore = true) {
   const left: Message[] = [];
   const events: string[] = [];
-  let call: Parameters<Channel['stream']> | undefined;
+  /** The control stream, then the data stream. */
+  const calls: Parameters<Channel['stream']>[] = [];
   const channel = {
     stream(...given: Parameters<Channel['stream']>) {
-      call = given;
-      const send = (batch: Uint8Array): boolean => left.push(...decodeMessages(batch)) > 0 && takesMore;
+      calls.push(given);
+      const isControl = calls.length === 1;
+      const send = (batch: Uint8Array): boolean => left.push(...decodeMessages(batch)) > 0 && (isControl || takesMore);
       return { send, end: () => undefined, cancel: () => undefined };
     },
     close: () => undefined,
   };
   const link = new PeerLink({ clusterId: 1n, from: 1n, to: 2n }, ['http://m2:2380'], {
     clock: new SimulatedClock(),
-    logger: silentLogger,
+    logger: { ...silentLogger, warn: (message) => void (message.startsWith('dropped') && events.push('dropped')) },
     transport: { open: () => channel } as unknown as Transport,
     onReady: () => events.push('ready'),
     onUnreachable: () => events.push('unreachable'),
@@ -32,12 +34,14 @@ function openLink(takesMore = true) {
     link,
     left,
     events,
-    answer: () => call![1].onMetadata?.([]),
+    answer: () => {
+      for (const [, options] of calls) options.onMetadata?.([]);
+    },
     drain: () => {
       takesMore = true;
-      call![2].onDrain?.();
+      calls[1]![2].onDrain?.();
     },
-    breakOff: () => call![2].onEnd({ code: StatusCode.UNAVAILABLE, message: 'lost' }),
+    breakOff: () => calls[0]![2].onEnd({ code: StatusCode.UNAVAILABLE, message: 'lost' }),
   };
 }
 
@@ -69,4 +73,24 @@ test('what waits for a connection that has enough to do has a bound', () => {
   drain();
   expect(events).toEqual(['ready', 'ready']);
   expect(link.send([proposal])).toBe(true);
+});
+
+const append = createMessage({ type: MessageType.MsgApp, to: 2n, from: 1n, term: 3n, index: 5n, entries });
+
+test('the queue counts the memory of tiny messages, and logs when it drops them', () => {
+  const { link, events, answer } = openLink(false);
+  answer();
+  let queued = 0;
+  while (link.send([append])) queued += 1;
+  expect(queued).toBeLessThan((32 * 1024 * 1024) / 256);
+  expect(events).toEqual(['ready', 'dropped']);
+});
+
+test('an append is repeated without its entries until the follower responds', () => {
+  const { link, left, answer } = openLink();
+  answer();
+  link.send([append, append]);
+  link.onAppendResponse();
+  link.send([append, { ...append, term: 4n }]);
+  expect(left.map((message) => message.entries.length)).toEqual([1, 0, 1, 1]);
 });

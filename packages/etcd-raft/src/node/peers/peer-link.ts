@@ -2,60 +2,72 @@ import { MessageType } from '@tikv-client/raft';
 import type { Message } from '@tikv-client/raft';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
-import type { Channel, ClientStream, Status, Transport } from '@tikv-client/transport';
+import type { Channel, Status, Transport } from '@tikv-client/transport';
 import { placeOfUrl } from '../membership/peer-urls.js';
-import { encodeAddressing, encodeMessages, peerPaths, saysToKeepToTerms } from './peer-protocol.js';
+import { MessageStream } from './message-stream.js';
+import { encodeAddressing, encodeDataAddressing, saysToKeepToTerms } from './peer-protocol.js';
 import type { PeerAddressing } from './peer-protocol.js';
+import { RepeatedAppends } from './repeated-appends.js';
 
 export interface PeerLinkDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly transport: Transport;
-  /** The other side takes proposals: it has answered, or taken what waited. */
+  /** The peer can take proposals: it accepted the data stream, or that stream's queue has emptied. */
   readonly onReady: () => void;
-  /** The connection broke, or never came about. What was sent may not have arrived. */
+  /** A connection broke, or was never established. Messages may have been lost. */
   readonly onUnreachable: () => void;
-  /** The other side says that this member was removed. */
+  /** The peer reports that this member was removed. */
   readonly onRemoved: () => void;
 }
 
-/** Beyond this, messages are dropped; raft repeats them. */
-const maxWaitingBytes = 32 * 1024 * 1024;
-/** A batch takes no more messages when it has so many bytes: a member that missed a whole log must not get it in one that no port takes. */
-const maxBatchBytes = 1024 * 1024;
-/** Proposals leave room for others: a leader steps down that hears of nobody for long. */
+/** Messages are dropped while a stream's queue is larger than this. Raft repeats them. */
+const maxQueuedBytes = { control: 4 * 1024 * 1024, data: 32 * 1024 * 1024 };
+/** Proposals wait with their callers while the queue is larger than this. */
 const maxBytesBeforeProposals = 2 * 1024 * 1024;
 
-/** Who is served at several places is looked for at the next one after as long without an answer. */
-const patienceMs = 3_000;
+/**
+ * How long a ping may stay unacknowledged. On a connection with bulk data the ping waits behind that data. Those
+ * connections are also closed when the control connection breaks.
+ */
+const pingTimeoutMs = { control: 2_000, data: 5_000, snapshot: 30_000 };
+const pingIntervalMs = 2_000;
 
-/** What peers say to a member that is none any more. */
+/** A peer with several URLs is tried at the next one after this long without a response. */
+const nextUrlAfterMs = 3_000;
+/** A failure that persists is logged again after this long. */
+const logAgainMs = 60_000;
+
+/** The status message that peers send to a removed member. */
 export const removedMessage = 'the member has been permanently removed from the cluster';
 
 /**
- * This member's side of the way to another one: a stream that carries raft messages. It is opened again when it breaks, with the
- * next `tick`.
+ * This member's connections to one peer. Each kind of traffic has its own, so that heartbeats and votes never wait
+ * behind bulk data:
+ *
+ * - control: all messages without log entries, and calls beside the log
+ * - data: appends and forwarded proposals, which need to stay in order among themselves
+ * - snapshot: one connection per transfer
+ *
+ * Raft allows any reordering between these. A heartbeat that overtakes an append commits only entries that the
+ * follower has acknowledged. The data connection exists only while the control connection does. `tick` reopens both.
  */
 export class PeerLink {
   readonly #addressing: PeerAddressing;
   readonly #deps: PeerLinkDeps;
   readonly #urls: readonly string[];
-  /** With those that the other side has told of itself. */
+  /** `#urls` and the URLs that the peer has announced itself. */
   #places: readonly string[];
-  /** Which of them is tried. */
   #place = 0;
   #channel: Channel;
-  #stream: ClientStream | undefined;
+  #control: MessageStream | undefined;
+  #data: { readonly channel: Channel; readonly stream: MessageStream } | undefined;
+  readonly #snapshotChannels = new Set<Channel>();
+  readonly #appends = new RepeatedAppends();
   #openedAt = 0;
-  /** Since when the other side has been answering; undefined while it is not. */
   #connectedAt: number | undefined;
   #keepsToTerms = false;
-  /** Why the other side refuses this member, as was told: it is asked several times a second, and may go on for days. */
-  #refusal: string | undefined;
-  /** Batches that wait because the stream has enough to do. */
-  #waiting: Uint8Array[] = [];
-  #waitingBytes = 0;
-  #blocked = false;
+  #logged: { readonly reason: string; readonly at: number } | undefined;
   #closed = false;
 
   constructor(addressing: PeerAddressing, peerUrls: readonly string[], deps: PeerLinkDeps) {
@@ -63,170 +75,192 @@ export class PeerLink {
     this.#deps = deps;
     this.#urls = peerUrls;
     this.#places = peerUrls;
-    this.#channel = this.#openChannel();
-    this.#openStream();
+    this.#channel = this.#openChannel('control');
+    this.#openControl();
   }
 
+  /** When the peer accepted the control stream. Undefined while it is not connected. */
   get connectedAt(): number | undefined {
     return this.#connectedAt;
   }
 
-  /** While connected: the other side appends proposals that are for a term in that term alone. Members of earlier versions do not. */
+  /** Whether the peer is connected and appends a proposal only in the term that it names. Earlier versions do not. */
   get keepsToTerms(): boolean {
-    return this.#connectedAt !== undefined && this.#keepsToTerms;
+    return this.#data?.stream.isAccepted === true && this.#keepsToTerms;
   }
 
   get peerUrls(): readonly string[] {
     return this.#urls;
   }
 
-  /** For calls beside the stream. */
+  /** The control connection, for small calls beside the log. */
   get channel(): Channel {
     return this.#channel;
   }
 
-  /**
-   * Sends messages, as one batch where they are not long. False when any were dropped instead. Proposals are while much waits, and until the other side has answered:
-   * once they have left, nobody can tell whether they count, and whether it leads or has just been started is not known before.
-   */
-  send(messages: readonly Message[]): boolean {
-    if (this.#stream === undefined || this.#waitingBytes > maxWaitingBytes) return false;
-    const takesProposals = this.#connectedAt !== undefined && this.#waitingBytes <= maxBytesBeforeProposals;
-    const sent = takesProposals ? messages : messages.filter(({ type }) => type !== MessageType.MsgProp);
-    for (let start = 0, end = 0; start < sent.length; start = end) {
-      if (this.#waitingBytes > maxWaitingBytes) return false;
-      end = endOfBatch(sent, start);
-      this.#sendNow(start === 0 && end === sent.length ? sent : sent.slice(start, end));
+  /** Runs `transfer` on a separate connection, and closes that connection afterwards. */
+  async withSnapshotChannel(transfer: (channel: Channel) => Promise<void>): Promise<void> {
+    const channel = this.#openChannel('snapshot');
+    this.#snapshotChannels.add(channel);
+    try {
+      await transfer(channel);
+    } finally {
+      this.#snapshotChannels.delete(channel);
+      channel.close();
     }
-    return sent.length === messages.length;
   }
 
-  /** The other side says that it is served there. */
+  /** Sends each message on its connection. Returns false if any was dropped. */
+  send(messages: readonly Message[]): boolean {
+    if (messages.every(isData)) return this.#sendData(messages);
+    const control = messages.filter((message) => !isData(message));
+    const isControlSent = this.#sendOn(this.#control, control);
+    return (control.length === messages.length || this.#sendData(messages.filter(isData))) && isControlSent;
+  }
+
+  /** The peer has responded to an append. */
+  onAppendResponse(): void {
+    this.#appends.reset();
+  }
+
+  /** Adds the URLs at which the peer says that it listens. */
   isAlsoAt(urls: readonly string[]): void {
     this.#places = Array.from(new Set([...this.#urls, ...urls]));
   }
 
-  /** Opens the stream again if it broke, and elsewhere if nobody answers and there is another place. */
+  /** Reopens broken streams. Tries the next URL if the peer does not respond at this one. */
   tick(): void {
     if (this.#closed) return;
-    const stream = this.#stream;
-    if (stream !== undefined) {
-      const isLate = this.#connectedAt === undefined && this.#deps.clock.monotonic() - this.#openedAt > patienceMs;
-      if (!isLate || this.#places.length === 1) return;
-      this.#forgetStream();
-      stream.cancel();
+    if (this.#connectedAt !== undefined) {
+      if (this.#data === undefined) this.#openData();
+      return;
+    }
+    if (this.#control !== undefined) {
+      if (this.#places.length === 1 || this.#deps.clock.monotonic() - this.#openedAt <= nextUrlAfterMs) return;
+      this.#logFailure('cannot connect to a peer', `no response within ${nextUrlAfterMs} ms`);
+      this.#control.cancel();
       this.#goToNext();
     }
-    this.#openStream();
+    this.#openControl();
   }
 
   close(): void {
     this.#closed = true;
-    this.#connectedAt = undefined;
-    this.#stream?.cancel();
+    this.#disconnect();
     this.#channel.close();
   }
 
-  #sendNow(messages: readonly Message[]): void {
-    const batch = encodeMessages(messages);
-    if (this.#blocked) {
-      this.#waiting.push(batch);
-      this.#waitingBytes += batch.length;
-    } else {
-      this.#blocked = !this.#stream!.send(batch);
-    }
+  /**
+   * Proposals are held back until the peer accepts the stream. Once they are sent their outcome is unknown, and before
+   * that it is not known whether the peer checks their term.
+   */
+  #sendData(messages: readonly Message[]): boolean {
+    const stream = this.#data?.stream;
+    if (stream === undefined) return false;
+    const takesProposals = stream.isAccepted && stream.queuedBytes <= maxBytesBeforeProposals;
+    const taken = takesProposals ? messages : messages.filter(({ type }) => type !== MessageType.MsgProp);
+    const filtered = taken.map((message) => this.#appends.filter(message));
+    if (this.#sendOn(stream, filtered)) return taken.length === messages.length;
+    this.#appends.reset();
+    return false;
   }
 
-  #drain(): void {
-    this.#blocked = false;
-    while (!this.#blocked && this.#waiting.length > 0) {
-      const batch = this.#waiting.shift()!;
-      this.#waitingBytes -= batch.length;
-      this.#blocked = !this.#stream!.send(batch);
-    }
-    if (!this.#blocked && this.#connectedAt !== undefined) this.#deps.onReady();
+  #sendOn(stream: MessageStream | undefined, messages: readonly Message[]): boolean {
+    if (stream === undefined) return false;
+    if (stream.send(messages)) return true;
+    const message = 'dropped internal Raft message since sending buffer is full (overloaded network)';
+    this.#deps.logger.warn(message, { peer: this.#peer });
+    return false;
   }
 
-  #openChannel(): Channel {
+  get #peer(): string {
+    return this.#addressing.to.toString(16);
+  }
+
+  #openChannel(kind: keyof typeof pingTimeoutMs): Channel {
     const { address, isSecure } = placeOfUrl(this.#places[this.#place]!);
-    // Pings find a connection that died without a word well before the other side is missed for long.
-    const pings = { keepaliveTimeMs: 2_000, keepaliveTimeoutMs: 2_000 };
+    const pings = { keepaliveTimeMs: pingIntervalMs, keepaliveTimeoutMs: pingTimeoutMs[kind] };
     return this.#deps.transport.open(address, isSecure ? { ...pings, tls: {} } : pings);
   }
 
-  #openStream(): void {
+  #openControl(): void {
     this.#openedAt = this.#deps.clock.monotonic();
-    const stream = this.#channel.stream(
-      peerPaths.messages,
-      {
-        deadline: Infinity,
-        metadata: encodeAddressing(this.#addressing),
-        onMetadata: (metadata) => {
-          if (this.#stream !== stream) return;
-          this.#keepsToTerms = saysToKeepToTerms(metadata);
-          this.#connectedAt = this.#deps.clock.monotonic();
-          this.#refusal = undefined;
-          this.#deps.onReady();
-        },
+    this.#control = new MessageStream(this.#channel, encodeAddressing(this.#addressing), maxQueuedBytes.control, {
+      onAccepted: () => {
+        this.#connectedAt = this.#deps.clock.monotonic();
+        this.#openData();
       },
-      {
-        onMessage: () => undefined,
-        onDrain: () => {
-          if (this.#stream === stream) this.#drain();
-        },
-        onEnd: (status) => {
-          if (this.#stream === stream) this.#ended(status);
-        },
-      },
-    );
-    this.#stream = stream;
+      onDrain: () => undefined,
+      onEnd: (status) => this.#onControlEnd(status),
+    });
   }
 
-  #ended(status: Status): void {
+  #openData(): void {
+    const { logger, onReady, onUnreachable } = this.#deps;
+    const channel = this.#openChannel('data');
+    const stream = new MessageStream(channel, encodeDataAddressing(this.#addressing), maxQueuedBytes.data, {
+      onAccepted: (metadata) => {
+        this.#keepsToTerms = saysToKeepToTerms(metadata);
+        this.#logged = undefined;
+        logger.info('peer became active', { peer: this.#peer });
+        onReady();
+      },
+      onDrain: onReady,
+      onEnd: (status) => {
+        this.#closeData();
+        this.#logFailure('the data connection to a peer failed', status.message);
+        onUnreachable();
+      },
+    });
+    this.#data = { channel, stream };
+  }
+
+  #closeData(): void {
+    this.#data?.stream.cancel();
+    this.#data?.channel.close();
+    this.#data = undefined;
+    this.#appends.reset();
+  }
+
+  #disconnect(): void {
+    this.#control?.cancel();
+    this.#control = undefined;
+    this.#connectedAt = undefined;
+    this.#closeData();
+    for (const channel of this.#snapshotChannels) channel.close();
+  }
+
+  #onControlEnd({ code, message: reason }: Status): void {
     const { clock, logger, onRemoved, onUnreachable } = this.#deps;
-    const to = this.#addressing.to.toString(16);
+    const isRejected = code === StatusCode.FAILED_PRECONDITION;
     if (this.#connectedAt !== undefined) {
       const seconds = (clock.monotonic() - this.#connectedAt) / 1_000;
-      logger.warn('lost the connection to a peer', {
-        peer: to,
-        after: `${seconds.toFixed(3)}s`,
-        reason: status.message,
-      });
+      logger.warn('lost the connection to a peer', { peer: this.#peer, after: `${seconds.toFixed(3)}s`, reason });
+    } else if (!isRejected) {
+      this.#logFailure('cannot connect to a peer', reason);
     }
-    this.#forgetStream();
-    if (this.#closed) return;
+    this.#disconnect();
     onUnreachable();
-    if (status.code === StatusCode.FAILED_PRECONDITION) {
-      if (status.message === removedMessage) onRemoved();
-      else if (status.message !== this.#refusal) {
-        this.#refusal = status.message;
-        logger.warn('a peer refuses this member', { peer: to, reason: status.message });
-      }
-    } else if (this.#places.length > 1) {
-      this.#goToNext();
-    }
+    if (isRejected && reason === removedMessage) onRemoved();
+    else if (isRejected) this.#logFailure('a peer refuses this member', reason);
+    else if (this.#places.length > 1) this.#goToNext();
   }
 
-  #forgetStream(): void {
-    this.#stream = undefined;
-    this.#connectedAt = undefined;
-    this.#waiting = [];
-    this.#waitingBytes = 0;
-    this.#blocked = false;
+  /** Connecting is retried on every tick, possibly for days. */
+  #logFailure(message: string, reason: string): void {
+    const now = this.#deps.clock.monotonic();
+    if (this.#logged?.reason === reason && now - this.#logged.at < logAgainMs) return;
+    this.#logged = { reason, at: now };
+    this.#deps.logger.warn(message, { peer: this.#peer, url: this.#places[this.#place], reason });
   }
 
   #goToNext(): void {
     this.#place = (this.#place + 1) % this.#places.length;
     this.#channel.close();
-    this.#channel = this.#openChannel();
+    this.#channel = this.#openChannel('control');
   }
 }
 
-/** Where the batch ends that begins with the message at `start`. */
-function endOfBatch(messages: readonly Message[], start: number): number {
-  let end = start;
-  for (let bytes = 0; end < messages.length && bytes < maxBatchBytes; end += 1) {
-    for (const { data } of messages[end]!.entries) bytes += data.length;
-  }
-  return end;
+function isData({ type }: Message): boolean {
+  return type === MessageType.MsgApp || type === MessageType.MsgProp;
 }

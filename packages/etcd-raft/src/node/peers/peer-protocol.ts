@@ -3,8 +3,10 @@ import type { Message } from '@tikv-client/raft';
 import type { Metadata } from '@tikv-client/transport';
 
 /*
- * What members say to each other, over gRPC on their peer ports. Each member opens one stream to every other and sends its messages on
- * it; answers come on the other's stream. Every call says which cluster it means, from whom it comes and for whom it is.
+ * The protocol between members: gRPC on their peer ports. Each member opens a control stream and a data stream to every
+ * other member, and sends its messages on them. Responses come on the other member's streams. A receiver takes any
+ * message on any stream, so a member that opens only one stream is a valid peer. Every call names its cluster, its
+ * sender and its receiver.
  */
 
 export const peerPaths = {
@@ -47,6 +49,15 @@ export function encodeAddressing({ clusterId, from, to, peerUrls = [] }: PeerAdd
     ['x-member-from', from.toString(16)],
     ['x-member-to', to.toString(16)],
   ];
+}
+
+/** The metadata of a data stream. It omits the sender's URLs, which the control stream announces. */
+export function encodeDataAddressing({ clusterId, from, to }: PeerAddressing): Metadata {
+  return [...encodeAddressing({ clusterId, from, to }), ['x-peer-stream', 'data']];
+}
+
+export function isDataStream(metadata: Metadata): boolean {
+  return valueOf(metadata, 'x-peer-stream') === 'data';
 }
 
 /** Gives a sentence when the caller cannot be understood. */

@@ -1,8 +1,10 @@
 import type { Message } from '@tikv-client/raft';
+import type { Logger } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Handlers, ServerCall } from '@tikv-client/transport';
+import type { DataStreams } from './data-streams.js';
 import { removedMessage } from './peer-link.js';
-import { decodeAddressing, decodeMessages, peerPaths, receiverMetadata } from './peer-protocol.js';
+import { decodeAddressing, decodeMessages, isDataStream, peerPaths, receiverMetadata } from './peer-protocol.js';
 import type { PeerAddressing } from './peer-protocol.js';
 import { receiveSnapshot } from './snapshot-transfer.js';
 import type { SnapshotReceiver } from './snapshot-transfer.js';
@@ -11,6 +13,8 @@ import type { SnapshotReceiver } from './snapshot-transfer.js';
 export interface PeerHost {
   readonly clusterId: bigint;
   readonly memberId: bigint;
+  readonly logger: Logger;
+  readonly dataStreams: DataStreams;
   wasRemoved(member: bigint): boolean;
   /** A member has connected, which is served at these URLs. Returns what to call when the connection is over. */
   welcome(member: bigint, peerUrls: readonly string[]): () => void;
@@ -29,10 +33,12 @@ export function peerHandlers(host: PeerHost): Handlers {
       [peerPaths.cluster]: () => host.describeCluster(),
     },
     stream: {
-      [peerPaths.messages]: (_stream, call) => {
+      [peerPaths.messages]: (stream, call) => {
         const { from, peerUrls = [] } = admit(call, host);
         call.sendMetadata(receiverMetadata);
-        const leave = peerUrls.length > 0 ? host.welcome(from, peerUrls) : undefined;
+        let leave: (() => void) | undefined;
+        if (isDataStream(call.metadata)) leave = host.dataStreams.add(from, stream);
+        else if (peerUrls.length > 0) leave = host.welcome(from, peerUrls);
         return {
           onClose: () => leave?.(),
           onMessage(batch) {
@@ -42,8 +48,10 @@ export function peerHandlers(host: PeerHost): Handlers {
         };
       },
       [peerPaths.snapshot]: (stream, call) => {
-        admit(call, host);
-        return receiveSnapshot(stream, host.receiveSnapshot);
+        const { from } = admit(call, host);
+        return receiveSnapshot(stream, host.receiveSnapshot, (reason) =>
+          host.logger.warn('could not receive a snapshot', { peer: from.toString(16), reason }),
+        );
       },
     },
   };
@@ -52,6 +60,11 @@ export function peerHandlers(host: PeerHost): Handlers {
 /** Members of other clusters are turned away, and so are messages for a member that used to be here. */
 function admit(call: ServerCall, host: PeerHost): PeerAddressing {
   const addressing = decodeAddressing(call.metadata);
+  const refuse = (reason: string): StatusError => {
+    const sender = typeof addressing === 'string' ? {} : { peer: addressing.from.toString(16) };
+    host.logger.warn('rejected a request from a peer', { ...sender, 'remote-addr': call.peer, reason });
+    return new StatusError(StatusCode.FAILED_PRECONDITION, reason);
+  };
   if (typeof addressing === 'string') throw refuse(addressing);
   const { clusterId, from, to } = addressing;
   if (clusterId !== host.clusterId) {
@@ -62,8 +75,4 @@ function admit(call: ServerCall, host: PeerHost): PeerAddressing {
   }
   if (host.wasRemoved(from)) throw refuse(removedMessage);
   return addressing;
-}
-
-function refuse(reason: string): StatusError {
-  return new StatusError(StatusCode.FAILED_PRECONDITION, reason);
 }

@@ -94,6 +94,10 @@ export class Peers implements Connections {
     };
   }
 
+  link(id: bigint): PeerLink | undefined {
+    return this.#links.get(id);
+  }
+
   channel(id: bigint): Channel | undefined {
     return this.#links.get(id)?.channel;
   }

@@ -1,7 +1,7 @@
 import { messageCodec } from '@tikv-client/raft';
 import type { Message } from '@tikv-client/raft';
 import { StatusCode, StatusError } from '@tikv-client/transport';
-import type { ServerStream, ServerStreamHandlers } from '@tikv-client/transport';
+import type { Channel, Metadata, ServerStream, ServerStreamHandlers } from '@tikv-client/transport';
 import { decodeSnapshotHead, encodeSnapshotHead } from '../snapshot/snapshot-head.js';
 import type { SnapshotHead } from '../snapshot/snapshot-head.js';
 import type { StoredSnapshot } from '../snapshot/snapshot-store.js';
@@ -10,7 +10,7 @@ import type { Peers } from './peers.js';
 import { SnapshotInbox } from './snapshot-inbox.js';
 
 /*
- * A snapshot goes over a stream of its own: the raft message, the head, then the state in chunks. The receiver says how much it has
+ * A snapshot goes over a separate connection: the raft message, the head, then the state in chunks. The receiver says how much it has
  * stored, and the sender stays at most a window ahead of that, so that a slow disk there fills no memory anywhere.
  */
 
@@ -25,15 +25,28 @@ export async function sendSnapshot(
   message: Message,
   snapshot: Pick<StoredSnapshot, 'head' | 'chunks' | 'close'>,
 ): Promise<void> {
-  const channel = peers.channel(message.to);
-  if (channel === undefined) return snapshot.close();
+  const link = peers.link(message.to);
+  const metadata = encodeAddressing(peers.addressing(message.to));
+  try {
+    await link?.withSnapshotChannel((channel) => transfer(channel, metadata, message, snapshot));
+  } finally {
+    await snapshot.close();
+  }
+}
+
+async function transfer(
+  channel: Channel,
+  metadata: Metadata,
+  message: Message,
+  snapshot: Pick<StoredSnapshot, 'head' | 'chunks'>,
+): Promise<void> {
   let stored = 0;
   let failure: Error | undefined;
   let over = false;
   let wake: (() => void) | undefined;
   const stream = channel.stream(
     peerPaths.snapshot,
-    { deadline: Infinity, metadata: encodeAddressing(peers.addressing(message.to)) },
+    { deadline: Infinity, metadata },
     {
       onMessage(bytes) {
         stored = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getFloat64(0);
@@ -62,8 +75,6 @@ export async function sendSnapshot(
   } catch (error) {
     stream.cancel();
     throw error;
-  } finally {
-    await snapshot.close();
   }
   if (failure !== undefined) throw failure;
 }
@@ -77,7 +88,11 @@ export type SnapshotReceiver = (
 ) => Promise<void>;
 
 /** The receiving side, as the handler of its stream. */
-export function receiveSnapshot(stream: ServerStream, receive: SnapshotReceiver): ServerStreamHandlers {
+export function receiveSnapshot(
+  stream: ServerStream,
+  receive: SnapshotReceiver,
+  onFailure: (reason: string) => void,
+): ServerStreamHandlers {
   const inbox = new SnapshotInbox();
   let message: Message | undefined;
   let head: SnapshotHead | undefined;
@@ -91,6 +106,7 @@ export function receiveSnapshot(stream: ServerStream, receive: SnapshotReceiver)
       () => stream.end(),
       (error: unknown) => {
         const reason = error instanceof Error ? error.message : String(error);
+        onFailure(reason);
         stream.end({ code: StatusCode.ABORTED, message: `the snapshot was not stored: ${reason}` });
       },
     );
@@ -103,6 +119,7 @@ export function receiveSnapshot(stream: ServerStream, receive: SnapshotReceiver)
         const decoded = decodeSnapshotHead(bytes);
         if ('laterFormat' in decoded) {
           const reason = `snapshot format ${decoded.laterFormat} of a later version is not understood here`;
+          onFailure(reason);
           throw new StatusError(StatusCode.FAILED_PRECONDITION, reason);
         }
         head = decoded;
