@@ -1,5 +1,6 @@
-import { createHash, generateKeyPairSync, randomBytes, sign } from 'node:crypto';
+import { createHash, generateKeyPairSync, sign } from 'node:crypto';
 import type { KeyPairKeyObjectResult } from 'node:crypto';
+import { systemClock, systemRandom } from '@tikv-client/runtime';
 
 export interface Issued {
   readonly name: string;
@@ -53,14 +54,14 @@ export function issue(name: string, spec: CertificateSpec): Issued {
   const publicKeyOf = ({ publicKey }: typeof keys) => publicKey.export({ type: 'spki', format: 'der' });
   const idOf = (pair: typeof keys) => createHash('sha1').update(publicKeyOf(pair)).digest();
   const timeOf = (days: number) => {
-    const digits = new Date(Date.now() + days * 86_400_000).toISOString().replaceAll(/\D/g, '');
+    const digits = new Date(systemClock.now() + days * 86_400_000).toISOString().replaceAll(/\D/g, '');
     return der(0x17, Buffer.from(`${digits.slice(2, 14)}Z`));
   };
   const keyIds = [extension('551d0e', der(4, idOf(keys))), extension('551d23', sequence(der(0x80, idOf(issuer.keys))))];
   const algorithm = sequence(der(6, hash === 'sha1' ? '2a8648ce3d0401' : '2a8648ce3d040302'));
   const body = sequence(
     'a003020102',
-    der(2, '01', randomBytes(8)),
+    der(2, '01', systemRandom.below(2 ** 32).toString(16).padStart(8, '0')),
     algorithm,
     nameOf(issuer.name),
     sequence(...validDays.map(timeOf)),
