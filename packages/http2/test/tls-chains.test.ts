@@ -81,7 +81,7 @@ describe('a server logs why it rejects a connection', () => {
     [
       'an untrusted certificate',
       { ca: own.cert, cert: other.cert, key: other.key },
-      /self.signed certificate \(subject "CN=other", issuer/,
+      /self.signed certificate.* \(subject "CN=other", issuer/,
     ],
     ['no certificate', { ca: own.cert }, /did not return a certificate/],
     [
