@@ -347,7 +347,7 @@ test('while the disks of a majority stand still, what waits in the log has a bou
   const still = new Set<string>();
   let goOn!: () => void;
   const later = new Promise<void>((resolve) => (goOn = resolve));
-  const cluster = new LedgerCluster(3, { maxPendingBytes: 8_000 }, (name) => ({
+  const cluster = new LedgerCluster(3, { maxPendingBytes: 7_500 }, (name) => ({
     before: (step) => (step === 'append' && still.has(name) ? later : undefined),
   }));
   await cluster.start();
