@@ -61,7 +61,14 @@ export function issue(name: string, spec: CertificateSpec): Issued {
   const algorithm = sequence(der(6, hash === 'sha1' ? '2a8648ce3d0401' : '2a8648ce3d040302'));
   const body = sequence(
     'a003020102',
-    der(2, '01', systemRandom.below(2 ** 32).toString(16).padStart(8, '0')),
+    der(
+      2,
+      '01',
+      systemRandom
+        .below(2 ** 32)
+        .toString(16)
+        .padStart(8, '0'),
+    ),
     algorithm,
     nameOf(issuer.name),
     sequence(...validDays.map(timeOf)),

@@ -1,13 +1,15 @@
 import { isIP } from 'node:net';
 import type { Socket } from 'node:net';
 import { checkServerIdentity, connect } from 'node:tls';
-import type { TLSSocket } from 'node:tls';
+import type { SecureContext, TLSSocket } from 'node:tls';
 import { RenewedTls } from '../protocol/renewed-tls.js';
-import { TlsContext } from '../tls/tls-context.js';
+import { TlsContext, verifyWithOpenSsl } from '../tls/tls-context.js';
 import type { ChannelTls } from './channel.js';
 
 export interface TlsTarget extends Pick<ChannelTls, 'serverName' | 'checkServer' | 'rejectUnauthorized'> {
-  readonly context: TlsContext;
+  readonly context: SecureContext;
+  /** Verifies the server's chain. @default OpenSSL's verdict alone */
+  readonly verifier?: Pick<TlsContext, 'verifyPeer'> | undefined;
   readonly host: string;
 }
 
@@ -27,7 +29,8 @@ export class TlsSource {
   /** For the next connection. */
   target(): TlsTarget {
     const { serverName, checkServer, rejectUnauthorized } = this.#tls;
-    return { context: this.#context.current(), host: this.#host, serverName, checkServer, rejectUnauthorized };
+    const verifier = this.#context.current();
+    return { context: verifier.secureContext, verifier, host: this.#host, serverName, checkServer, rejectUnauthorized };
   }
 }
 
@@ -41,7 +44,7 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
   return new Promise((resolve, reject) => {
     const secured = connect({
       socket,
-      secureContext: context.secureContext,
+      secureContext: context,
       ALPNProtocols: [protocol],
       host: name,
       // `verifyServer` takes the place of both of Node's checks, before any application data is sent.
@@ -70,8 +73,8 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
   });
 }
 
-function verifyServer(socket: TLSSocket, name: string, { context, checkServer }: TlsTarget): Error | undefined {
-  const { presented, error } = context.verifyPeer(socket, 'server');
+function verifyServer(socket: TLSSocket, name: string, { verifier, checkServer }: TlsTarget): Error | undefined {
+  const { presented, error } = verifier?.verifyPeer(socket, 'server') ?? verifyWithOpenSsl(socket);
   if (error !== undefined) return error;
   const certificate = presented[0]!;
   return checkServerIdentity(name, certificate.toLegacyObject()) ?? checkServer?.(certificate);

@@ -38,15 +38,20 @@ export class TlsContext {
 
   /** Verifies the peer's chain after the handshake. OpenSSL goes first, and `findChain` tries the chains it skipped. */
   verifyPeer(socket: TLSSocket, role: TlsRole): PeerVerification {
-    const error = (socket as TLSSocket & VerifiedSocket).ssl.verifyError() ?? undefined;
-    const presented = presentedChain(socket);
-    if (presented.length === 0) return { presented, error: error ?? new Error('the peer sent no certificate') };
+    const { presented, error } = verifyWithOpenSsl(socket);
     if (error === undefined) return { presented, error };
     this.#anchors ??= readAnchors(this.#ca ?? '');
     // OpenSSL reads the system's time too, so an injected clock would make the two disagree.
     const chain = findChain(presented, this.#anchors, role, systemClock.now());
     return { presented, error: chain === undefined ? error : undefined };
   }
+}
+
+/** OpenSSL's verdict on the peer's chain, after the handshake. */
+export function verifyWithOpenSsl(socket: TLSSocket): PeerVerification {
+  const error = (socket as TLSSocket & VerifiedSocket).ssl.verifyError() ?? undefined;
+  const presented = presentedChain(socket);
+  return { presented, error: presented.length === 0 ? (error ?? new Error('the peer sent no certificate')) : error };
 }
 
 /** `getPeerX509Certificate` would return every certificate that the peer sent, but it leaks their memory. */
