@@ -3,6 +3,10 @@ import { mkdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+export function hasGo(): boolean {
+  return spawnSync('go', ['version']).status === 0;
+}
+
 /** Builds a program in Go, from a folder named from that of `src`; undefined where there is no tool chain. */
 export function buildGo(folder: string): string | undefined {
   return buildGoTool(folder, '.');
@@ -10,7 +14,7 @@ export function buildGo(folder: string): string | undefined {
 
 /** Builds a program that the `go.mod` of a folder names as its tool. */
 export function buildGoTool(folder: string, tool: string): string | undefined {
-  if (spawnSync('go', ['version']).status !== 0) return undefined;
+  if (!hasGo()) return undefined;
   const cache = fileURLToPath(new URL('../../cache', import.meta.url));
   mkdirSync(cache, { recursive: true });
   const binary = `${cache}/${basename(folder)}`;

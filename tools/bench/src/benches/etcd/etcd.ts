@@ -2,7 +2,7 @@ import { EtcdServers } from '../../../../peers/src/etcd/etcd-servers.js';
 import type { EtcdProgram } from '../../../../peers/src/etcd/etcd-servers.js';
 import { engineNames, ourProgram } from '../../../../peers/src/etcd/our-program.js';
 import { buildEtcd } from '../../../../peers/src/runner/toolchains.js';
-import { buildGoTool } from '../../measure/go-build.js';
+import { buildGoTool, hasGo } from '../../measure/go-build.js';
 import { pinned } from '../../measure/processes.js';
 import { inRotation } from '../../measure/rounds.js';
 import type { Contender } from '../../measure/rounds.js';
@@ -35,14 +35,15 @@ const keysToRead = 1_000;
 export const etcd = {
   operations: [...loads, ...probes].map(({ operation }) => operation),
   async run({ operations, inFlights, connections = [8], ...settings }: Settings): Promise<void> {
-    const tool = buildGoTool('go-etcd', 'go.etcd.io/etcd/v3/tools/benchmark');
-    if (tool === undefined) {
+    if (!hasGo()) {
       say('etcd: skipped, no Go tool chain here');
       return;
     }
     const isChosen = ({ operation }: { readonly operation: string }): boolean => operations?.has(operation) !== false;
     const compared: Compared[] = [];
+    let tool: string | undefined;
     for (const load of loads.filter(isChosen)) {
+      tool ??= buildGoTool('go-etcd', 'go.etcd.io/etcd/v3/tools/benchmark')!;
       compared.push(...(await compare(tool, load, widths(inFlights, connections), settings)));
     }
     if (compared.length > 1) summarize(compared);
