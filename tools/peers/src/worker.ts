@@ -12,7 +12,7 @@ for (const job of jobs.filter(({ name }) => names.includes(name))) {
   const begin = performance.now();
   const result = await attempt(job);
   const message = { ...result, name: job.name, about: job.about, seconds: (performance.now() - begin) / 1000 };
-  await new Promise((resolve) => process.send?.(message, resolve));
+  await new Promise((resolve) => process.send?.(message, undefined, undefined, resolve));
 }
 process.stdout.write('', () => process.exit(0));
 
