@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installedProgram, node, pnpm, root } from './commands.mjs';
-import { defaultSelection, packCommands } from './install/pack.mjs';
+import { packCommands } from './install/pack.mjs';
 
 const [job = 'help', ...rawArgs] = process.argv.slice(2);
 const args = rawArgs[0] === '--' ? rawArgs.slice(1) : rawArgs;
@@ -49,7 +49,7 @@ const jobs = {
     await types();
     const folder = join(root, 'packed');
     rmSync(folder, { recursive: true, force: true });
-    const commands = packCommands(folder, args.length > 0 ? args : defaultSelection);
+    const commands = packCommands(folder, args);
     for (const [name, command] of Object.entries(commands)) await step(name, command);
     process.stdout.write(
       `In your project, run this with npm, pnpm or yarn:\n  node "${join(folder, 'install.mjs')}" npm\n`,

@@ -9,7 +9,7 @@ import { node, npm, npx, readManifest, root } from '../commands.mjs';
 import { createProject, run, runDemo, shortDemo, userProgram } from './user-project.mjs';
 import { entryPoints, publishedPackages } from './workspace.mjs';
 
-/** `packed` has the default selection, which leaves RocksDB out. */
+/** `packed` was packed with `--no-rocksdb`. */
 export async function checkNpm(folder, packed) {
   createProject(folder);
   await withScopeRegistry(async (registry) => {

@@ -7,14 +7,14 @@ import { node, root } from '../commands.mjs';
 import { checkGitInstall, checkNpx, snapshotRepository } from './check-git.mjs';
 import { checkDocumentedCommands, checkRootManifest } from './check-sources.mjs';
 import { checkCount, checkNpm, checkPnpm, checkYarn } from './check-tarballs.mjs';
-import { defaultSelection, packCommands } from './pack.mjs';
+import { packCommands } from './pack.mjs';
 import { run } from './user-project.mjs';
 import { publishedPackages } from './workspace.mjs';
 
 const concurrency = 2;
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'installations-')));
 const repository = shared(() => snapshotRepository(scratch));
-const defaultTarballs = shared(() => pack('default', defaultSelection));
+const defaultTarballs = shared(() => pack('default', ['--no-rocksdb']));
 const allTarballs = shared(async () => {
   const packed = await pack(
     'all',

@@ -3,13 +3,15 @@ import { node, pnpm } from '../commands.mjs';
 const rocksDb = '@tikv-client/engine-rocksdb';
 
 /** The harness depends on both clients and both servers. */
-export const defaultSelection = ['@tikv-client/test-harness'];
+const defaultSelection = ['@tikv-client/test-harness'];
 
-/** The commands that write tarballs of the selected packages and their dependencies to `folder`, by step name. */
-export function packCommands(folder, selection) {
+/** The commands that write tarballs to `folder`, by step name. `args` are package names and, optionally, `--no-rocksdb`. */
+export function packCommands(folder, args) {
+  const named = args.filter((argument) => argument !== '--no-rocksdb');
+  const selection = named.length > 0 ? named : defaultSelection;
   const filters = selection.map((name) => `--filter-prod=${name}...`);
   // pnpm selects optional peer dependencies too, and RocksDB's binaries are larger than everything else together.
-  if (!selection.includes(rocksDb)) filters.push(`--filter-prod=!${rocksDb}`);
+  if (args.includes('--no-rocksdb')) filters.push(`--filter-prod=!${rocksDb}`);
   return {
     pack: pnpm(
       '--reporter=silent',
