@@ -34,6 +34,12 @@ const cases: [name: string, before: string, after: string, removed: string[]][] 
     ['A.kind = b'],
   ],
   [
+    'only what the closest overload lacks, when one is added in front',
+    'export function f(o: { a: 1; b: 1; c: 1 }): void',
+    'export function f(o: number): void; export function f(o: { a: 1; b: 1 }): void',
+    ['f(argument 1).c'],
+  ],
+  [
     'nothing by additions',
     "export type A = 'a'; export function f(a: A): void",
     "export type A = 'a' | 'b'; export function f(a: string, b?: 1): void; export const c: 1;",

@@ -174,7 +174,9 @@ class Comparison {
     const checker = this.#checker;
     for (const [index, signature] of before.entries()) {
       const text = checker.signatureToString(signature);
-      const kept = after.find((other) => checker.signatureToString(other) === text) ?? after[index];
+      const kept =
+        after.find((other) => checker.signatureToString(other) === text) ??
+        (after.length > before.length ? this.#closestOverload(signature, after) : after[index]);
       if (kept === undefined) {
         this.#removed.add(index === 0 ? path : `${path} overload ${index + 1}`);
         continue;
@@ -187,6 +189,19 @@ class Comparison {
       }
       this.#enqueue(path, signature.getReturnType(), kept.getReturnType());
     }
+  }
+
+  /** An overload may be added in any position. The old signature lives on in the one whose parameters share the most members with it. */
+  #closestOverload(signature: ts.Signature, overloads: readonly ts.Signature[]): ts.Signature | undefined {
+    const membersOf = ({ parameters }: ts.Signature): string[] =>
+      parameters.flatMap((parameter, position) =>
+        unionMembers(this.#checker.getTypeOfSymbol(parameter))
+          .flatMap((type) => (isObject(type) ? type.getProperties().map(propertyName) : this.#checker.typeToString(type)))
+          .map((name) => `${position} ${name}`),
+      );
+    const wanted = new Set(membersOf(signature));
+    const score = (overload: ts.Signature): number => membersOf(overload).filter((name) => wanted.has(name)).length;
+    return overloads.toSorted((a, b) => score(b) - score(a))[0];
   }
 }
 

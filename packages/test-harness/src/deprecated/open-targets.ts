@@ -11,6 +11,8 @@ import type { DemoTarget } from './demo-target.js';
 import { completeClient } from './minimal-client.js';
 import type { MinimalClient } from './minimal-client.js';
 
+type OpenArgs = Parameters<typeof openClient>;
+
 /**
  * Opens a real cluster as a target. It uses one random prefix in each of `modes`, injects no faults, and deletes its
  * keys on `close`. `timeoutMs` bounds connecting and each call of the clean-up.
@@ -20,7 +22,7 @@ export async function openClusterTarget(
       | { readonly modes: readonly KeyMode[] }
       | { /** @deprecated Use `modes`. */ readonly mode: KeyMode | 'both' }
     ),
-  connect?: (...args: Parameters<typeof openClient>) => Promise<MinimalClient>,
+  connect?: (address: ClusterAddress, options: OpenArgs[1], deps?: OpenArgs[2]) => Promise<MinimalClient>,
   random?: Random,
 ): Promise<DemoTarget> {
   const modes: readonly KeyMode[] =
