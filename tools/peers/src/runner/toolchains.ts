@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const peersFolder = fileURLToPath(new URL('../..', import.meta.url));
@@ -146,7 +146,7 @@ function onceFor(folder: string, toolVersion: string, build: () => void, name = 
   const out = join(cacheFolder, name);
   const stamp = join(out, '.built');
   const hash = createHash('sha256').update(toolVersion);
-  for (const file of filesUnder(join(peersFolder, folder))) hash.update(file).update(readFileSync(file));
+  for (const file of filesUnder(join(peersFolder, folder))) hash.update(relative(peersFolder, file)).update(readFileSync(file));
   const want = hash.digest('hex');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === want) return;
   rmSync(out, { recursive: true, force: true });
