@@ -196,7 +196,9 @@ class Comparison {
     const membersOf = ({ parameters }: ts.Signature): string[] =>
       parameters.flatMap((parameter, position) =>
         unionMembers(this.#checker.getTypeOfSymbol(parameter))
-          .flatMap((type) => (isObject(type) ? type.getProperties().map(propertyName) : this.#checker.typeToString(type)))
+          .flatMap((type) =>
+            isObject(type) ? type.getProperties().map(propertyName) : this.#checker.typeToString(type),
+          )
           .map((name) => `${position} ${name}`),
       );
     const wanted = new Set(membersOf(signature));

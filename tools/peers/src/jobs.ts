@@ -99,8 +99,18 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-check-perf', about: 'etcdctl check perf, beside etcd', long: true, run: runCheckPerf },
   { name: 'etcd-kill', about: 'members killed 25 times under load, on each engine', run: runKills },
   { name: 'etcd-restart', about: 'members restarted one after the other under load, beside etcd', run: runRestarts },
-  { name: 'etcd-mixed-versions', about: 'members of 6db4c0f5 and of this checkout in one cluster', lane: 'other', run: runMixedVersions },
-  { name: 'released-programs', about: 'examples and README programs of released commits', lane: 'other', run: runReleasedPrograms },
+  {
+    name: 'etcd-mixed-versions',
+    about: 'members of 6db4c0f5 and of this checkout in one cluster',
+    lane: 'other',
+    run: runMixedVersions,
+  },
+  {
+    name: 'released-programs',
+    about: 'examples and README programs of released commits',
+    lane: 'other',
+    run: runReleasedPrograms,
+  },
   { name: 'etcd-large', about: 'more values than memory holds, and a million keys', run: runLarge },
   {
     name: 'porcupine',
@@ -125,7 +135,11 @@ export const jobs: readonly Job[] = [
   { name: 'browser', about: 'our HTML reports in chromium', lane: 'other', run: runBrowser },
   { name: 'grpc', about: 'grpc-go and our HTTP/2 at both ends', lane: 'other', run: runGrpc },
   { name: 'h2spec', about: 'our HTTP/2 against the RFCs, case by case', lane: 'other', run: runH2spec },
-  { name: 'node-versions', about: 'transport tests and a user program on Node 22 and 24, Bun and Deno', run: runNodeVersions },
+  {
+    name: 'node-versions',
+    about: 'transport tests and a user program on Node 22 and 24, Bun and Deno',
+    run: runNodeVersions,
+  },
   { name: 'raft', about: "etcd's own raft scripts on our raft", lane: 'other', run: runRaft },
   {
     name: 'raft-random',

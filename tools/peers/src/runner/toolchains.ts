@@ -146,7 +146,8 @@ function onceFor(folder: string, toolVersion: string, build: () => void, name = 
   const out = join(cacheFolder, name);
   const stamp = join(out, '.built');
   const hash = createHash('sha256').update(toolVersion);
-  for (const file of filesUnder(join(peersFolder, folder))) hash.update(relative(peersFolder, file)).update(readFileSync(file));
+  for (const file of filesUnder(join(peersFolder, folder)))
+    hash.update(relative(peersFolder, file)).update(readFileSync(file));
   const want = hash.digest('hex');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === want) return;
   rmSync(out, { recursive: true, force: true });
