@@ -12,7 +12,7 @@ export interface ChainCase {
 export const hostName = 'node.example.test';
 
 type Spec = Partial<CertificateSpec>;
-const { ca, extendedKeyUsage, host, keyUsage, notCa, permittedDomain, unknownCritical } = extensions;
+const { ca, extendedKeyUsage, host, keyUsage, malformed, notCa, permittedDomain, unknownCritical } = extensions;
 const authority = (name: string, spec: Spec = {}) =>
   issue(name, { extensions: [ca(), keyUsage('keyCertSign')], ...spec });
 const leafOf = (issuer: Issued, spec: Spec = {}) =>
@@ -112,6 +112,14 @@ export const chainCases: readonly ChainCase[] = [
   leafWith('for any usage', 'both', extendedKeyUsage('any')),
   leafWith('whose key usage is only keyEncipherment', 'both', keyUsage('keyEncipherment')),
   leafWith('with an unknown critical extension', 'neither', unknownCritical),
+  leafWith('with a malformed key usage', 'neither', malformed('551d0f')),
+  row(
+    'a leaf with malformed names',
+    'neither',
+    [root],
+    issue(hostName, { issuer: root, extensions: [malformed('551d11')] }),
+  ),
+  ...anchored('without basic constraints', 'neither', keyUsage('keyCertSign')),
   ...anchored('for servers', 'server', ca(), extendedKeyUsage('server')),
   ...anchored('for any usage', 'both', ca(), extendedKeyUsage('any')),
   ...anchored('that is not a CA', 'neither', notCa),

@@ -39,7 +39,9 @@ export class TlsSource {
  * is verified as such, and is never sent as the server name, which RFC 6066 forbids.
  */
 export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http/1.1' = 'h2'): Promise<TLSSocket> {
-  const { context, host, serverName, rejectUnauthorized = true } = target;
+  const { context, host, serverName } = target;
+  // As in Node, only `false` turns verification off.
+  const verifies = target.rejectUnauthorized !== false;
   const name = serverName ?? host;
   return new Promise((resolve, reject) => {
     const secured = connect({
@@ -59,8 +61,8 @@ export function secure(socket: Socket, target: TlsTarget, protocol: 'h2' | 'http
     };
     const onClose = () => fail(new Error('the connection was closed during the TLS handshake'));
     secured.once('secureConnect', () => {
-      const error = rejectUnauthorized ? verifyServer(secured, name, target) : undefined;
-      if (error !== undefined) return fail(error);
+      const error = verifies ? verifyServer(secured, name, target) : undefined;
+      if (error) return fail(error);
       if (protocol === 'h2' && secured.alpnProtocol !== 'h2') {
         return fail(new Error('the server does not speak HTTP/2 over TLS (no ALPN agreement)'));
       }

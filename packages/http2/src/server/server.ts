@@ -116,8 +116,8 @@ export interface ServerTls extends TlsLimits {
   /** PEM of the trust anchors for client certificates: roots or intermediates. If set, clients need a certificate. */
   readonly clientCa?: string | Uint8Array | undefined;
   /**
-   * Has a say about clients with a good certificate. Gets it with those that it was signed by, and the client's address; a connection
-   * is closed when it rejects.
+   * Checks a client whose certificate is trusted. `chain` is that certificate, followed by at least the intermediates
+   * that lead to a trust anchor. The connection is closed if the promise rejects.
    */
   readonly checkClient?: ((chain: readonly X509Certificate[], address: string) => Promise<void>) | undefined;
   /**

@@ -21,6 +21,16 @@ const supportedExtensions = new Set([basicConstraints, extendedKeyUsage, '551d0f
 /** Name constraints, policy mappings, policy constraints and inhibit anyPolicy restrict a chain even if not critical. */
 const constraintExtensions = new Set(['551d1e', '551d21', '551d24', '551d36']);
 
+/** The tag of the value of key usage, subject alternative name, both key identifiers, CRL locations and policies. */
+const valueTags = new Map([
+  ['551d0f', 0x03],
+  ['551d11', 0x30],
+  ['551d0e', 0x04],
+  ['551d23', 0x30],
+  ['551d1f', 0x30],
+  ['551d20', 0x30],
+]);
+
 /** RSA and ECDSA with SHA-256, SHA-384 or SHA-512, and Ed25519. */
 const strongSignature = /^(?:2a864886f70d01010[bcd]|2a8648ce3d04030[234]|2b6570)$/;
 const strongCurves = new Set(['prime256v1', 'secp384r1', 'secp521r1']);
@@ -51,7 +61,9 @@ function parse(certificate: X509Certificate): CertificateFacts | undefined {
     const isCritical = parts.length === 3 && hex(parts[1]!) !== '00';
     if (extensions.has(id) || constraintExtensions.has(id)) return undefined;
     if (isCritical && !supportedExtensions.has(id)) return undefined;
-    extensions.set(id, parts.at(-1)!.content);
+    const value = parts.at(-1)!.content;
+    if (valueTags.has(id) && readElements(value)[0]?.tag !== valueTags.get(id)) return undefined;
+    extensions.set(id, value);
   }
   const sequenceOf = (id: string): DerElement[] | undefined => {
     const value = extensions.get(id);

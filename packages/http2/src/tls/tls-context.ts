@@ -32,7 +32,7 @@ export class TlsContext {
   constructor(options: SecureContextOptions & { readonly ca?: string | undefined }) {
     const { ca } = options;
     this.#ca = ca;
-    const trust = ca === undefined ? {} : { ca: withoutCycles(ca), allowPartialTrustChain: true };
+    const trust = ca === undefined ? {} : { ca: withoutCycles(ca), allowPartialTrustChain: holdsOnlyCas(ca) };
     this.secureContext = createSecureContext({ ...options, ...trust });
   }
 
@@ -40,10 +40,21 @@ export class TlsContext {
   verifyPeer(socket: TLSSocket, role: TlsRole): PeerVerification {
     const { presented, error } = verifyWithOpenSsl(socket);
     if (error === undefined) return { presented, error };
+    return { presented, error: this.#findChain(presented, role) === undefined ? error : undefined };
+  }
+
+  /**
+   * Returns the certificate of a trusted client, followed by issuers that include a whole valid chain. `presented` can
+   * lack some: Node links issuers without verifying them, so a client could hide a revoked one from it.
+   */
+  clientChain(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
+    return this.#findChain(presented, 'client') ?? sentCertificates(socket);
+  }
+
+  #findChain(presented: readonly X509Certificate[], role: TlsRole): X509Certificate[] | undefined {
     this.#anchors ??= readAnchors(this.#ca ?? '');
     // OpenSSL reads the system's time too, so an injected clock would make the two disagree.
-    const chain = findChain(presented, this.#anchors, role, systemClock.now());
-    return { presented, error: chain === undefined ? error : undefined };
+    return findChain(presented, this.#anchors, role, systemClock.now());
   }
 }
 
@@ -54,7 +65,7 @@ export function verifyWithOpenSsl(socket: TLSSocket): PeerVerification {
   return { presented, error: presented.length === 0 ? (error ?? new Error('the peer sent no certificate')) : error };
 }
 
-/** `getPeerX509Certificate` would return every certificate that the peer sent, but it leaks their memory. */
+/** The peer's certificate and the issuers that Node links to it. */
 function presentedChain(socket: TLSSocket): X509Certificate[] {
   const seen = new Set<object>();
   const chain: X509Certificate[] = [];
@@ -64,6 +75,18 @@ function presentedChain(socket: TLSSocket): X509Certificate[] {
     chain.push(new X509Certificate(link.raw));
   }
   return chain;
+}
+
+/** Every certificate that the peer sent. This is a last resort, because Node leaks the memory of the intermediates. */
+function sentCertificates(socket: TLSSocket): X509Certificate[] {
+  const sent: X509Certificate[] = [];
+  for (let link = socket.getPeerX509Certificate(); link !== undefined; link = link.issuerCertificate) sent.push(link);
+  return sent;
+}
+
+/** With partial chains, OpenSSL lets an anchor without basic constraints issue certificates. `findChain` does not. */
+function holdsOnlyCas(pem: string): boolean {
+  return readBundle(pem).every((certificate) => certificate.ca || certificate.checkIssued(certificate));
 }
 
 function readAnchors(pem: string): CertificateFacts[] {

@@ -1,4 +1,4 @@
-import { X509Crl } from '@peculiar/x509';
+import { X509Certificate as ParsedCertificate, X509Crl } from '@peculiar/x509';
 import type { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 
@@ -6,21 +6,31 @@ import { readFile } from 'node:fs/promises';
 export class RevocationFile {
   readonly #path: string;
   #bytes: Buffer | undefined;
+  #issuer = '';
   #revoked: ReadonlySet<bigint> = new Set();
 
   constructor(path: string) {
     this.#path = path;
   }
 
-  /** Rejects when one of the certificates is on the list, and when there is no list to be read. */
+  /** Rejects if the client's certificate, which comes first, or an issuer is revoked, or the list cannot be read. */
   async check(certificates: readonly X509Certificate[]): Promise<void> {
     const bytes = await readFile(this.#path);
     if (this.#bytes?.equals(bytes) !== true) {
-      this.#revoked = serialsIn(new X509Crl(bytes));
+      const list = new X509Crl(bytes);
+      this.#revoked = serialsIn(list);
+      this.#issuer = list.issuer;
       this.#bytes = bytes;
     }
-    const found = certificates.find(({ serialNumber }) => this.#revoked.has(serial(serialNumber)));
+    const found = certificates.find(
+      (one, at) => this.#revoked.has(serial(one.serialNumber)) && (at === 0 || this.#covers(one)),
+    );
     if (found !== undefined) throw new Error(`certificate serial ${found.serialNumber.toLowerCase()} revoked`);
+  }
+
+  /** Serial numbers are unique only per issuer, so a CA can share its own with a certificate that it has revoked. */
+  #covers(ca: X509Certificate): boolean {
+    return new ParsedCertificate(ca.raw).issuer === this.#issuer && !ca.verify(ca.publicKey);
   }
 }
 

@@ -101,8 +101,7 @@ function clientCheck({ clients, revoked }: TlsFiles, hostNames: HostNames): Serv
     const certificate = chain[0]!;
     if (!isAllowed(certificate, clients)) throw new Error(refusal);
     if (checksOrigin) await requireOrigin(certificate, address, hostNames);
-    // The chain includes the root from the CA file. Its serial number can equal one that it issued and revoked.
-    await list?.check(chain.filter((one) => one === certificate || one.subject !== one.issuer));
+    await list?.check(chain);
   };
 }
 

@@ -33,7 +33,9 @@ export class TlsPort {
     this.#deps = deps;
     this.#requiresCertificate = tls.clientCa !== undefined;
     // Resuming a session would skip the verification of a client certificate that has expired since.
-    const secureOptions = this.#requiresCertificate ? constants.SSL_OP_NO_TICKET : undefined;
+    // Renegotiating would let a client replace its verified certificate, and so its name, with any other.
+    const { SSL_OP_NO_TICKET, SSL_OP_NO_RENEGOTIATION } = constants;
+    const secureOptions = this.#requiresCertificate ? SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION : undefined;
     this.#context = new RenewedTls(
       tls,
       'clientCa',
@@ -92,7 +94,10 @@ export class TlsPort {
       socket.authorized = true;
       const { checkClient } = this.#tls;
       if (checkClient === undefined) return admit();
-      new Promise<void>((resolve) => resolve(checkClient(presented, host))).then(admit, reject);
+      new Promise<void>((resolve) => resolve(checkClient(context.clientChain(socket, presented), host))).then(
+        admit,
+        reject,
+      );
     });
   }
 }
