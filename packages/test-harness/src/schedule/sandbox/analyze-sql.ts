@@ -5,7 +5,7 @@ import { isInstanceScoped, isRestorable } from './global-variables.js';
 import { findSchemaUses, isIdentifier, qualifiedNameAt } from './schema-uses.js';
 import type { ScanOptions } from './schema-uses.js';
 import { externalEngines, kindOf, schemaObjects, serverFunctions } from './statement-kinds.js';
-import { bodyStart, flowControlOf } from './stored-programs.js';
+import { bodyStart, flowControlOf, rowVariablesOf } from './stored-programs.js';
 import { findKey, keyAt, keywords, readingsOf, splitAt, tokenize } from './tokenize.js';
 import type { Token } from './tokenize.js';
 
@@ -44,6 +44,7 @@ class Analyzer {
   readonly #options: AnalyzeOptions;
   /** Variable tokens that are assigned a literal, or are executed. */
   readonly #understood = new Set<Token>();
+  #rowVariables: ReadonlySet<string> = new Set();
   #isInBody = false;
   #nesting = 0;
 
@@ -53,6 +54,7 @@ class Analyzer {
   }
 
   run(tokens: readonly Token[]): void {
+    this.#rowVariables = rowVariablesOf(tokens);
     for (const statement of splitAt(tokens, ';')) {
       this.#nesting = 0;
       this.#statement(statement);
@@ -115,7 +117,8 @@ class Analyzer {
 
   #scan(tokens: readonly Token[], options: ScanOptions): void {
     this.#effects.writes ||= options.access !== 'read';
-    for (const use of findSchemaUses(tokens, options)) this.#effects.schemas.push(use);
+    for (const use of findSchemaUses(tokens, { ...options, rowVariables: this.#rowVariables }))
+      this.#effects.schemas.push(use);
   }
 
   #expression(tokens: readonly Token[]): void {

@@ -69,6 +69,7 @@ describe('schema names', () => {
       BEGIN NOT ATOMIC WHILE 1 DO DELETE FROM BOX.shop; END WHILE; END
       USE BOX; SHOW TABLES FROM BOX; SHOW INDEX FROM shop IN BOX; SHOW CREATE DATABASE BOX; SHOW DATABASES LIKE 'BOX'
       USE BOX; SELECT 'shop' FROM information_schema.tables WHERE table_schema IN ('BOX') AND table_name = 'shop'
+      USE BOX; INSERT INTO t VALUES (DATABASE(), 'shop'), (DATABASE() = 'BOX', 'shop')
       USE BOX; SELECT shop.*, EXTRACT(YEAR FROM shop.d) FROM BOX.jar AS shop ORDER BY a, shop.id FOR UPDATE`),
   )('are mapped in %s', (expected) => {
     const text = expected.replaceAll('BOX', 'shop');
@@ -116,6 +117,11 @@ describe('statements', () => {
       INSERT INTO t VALUES ('DROP DATABASE shop; GRANT') /* SET GLOBAL a = 1 */
       ALTER DATABASE CHARACTER SET utf8mb4
       EXPLAIN FORMAT=JSON DELETE FROM shop.jar
+      CREATE PROCEDURE p() FOR rec IN (SELECT id FROM t) DO INSERT INTO u VALUES (rec.id); END FOR
+      BEGIN NOT ATOMIC DECLARE r, s ROW TYPE OF t; UPDATE t SET n = r.n WHERE id = s.id; END
+      CREATE PROCEDURE p(r ROW(n INT)) DELETE FROM t WHERE n = r.n
+      /*M!999999\\- enable the sandbox mode */ SET NAMES utf8
+      FLUSH NO_WRITE_TO_BINLOG TABLES
       SHOW GRANTS
       SHOW GLOBAL VARIABLES LIKE 'a'
       (SELECT 1) UNION (SELECT 2)
@@ -165,14 +171,13 @@ describe('statements', () => {
       KILL TIDB QUERY @id
       KILL USER ann
       KILL $id`,
-    schemas: `
+    server: `
       DELETE FROM mysql.user
       UPDATE performance_schema.setup_consumers SET enabled = 'NO'
       DROP DATABASE \`MySQL\`
       CALL sys.ps_truncate_all_tables(0)
       CREATE VIEW v AS SELECT * FROM mysql.db
-      USE mysql; DROP TABLE db`,
-    server: `
+      USE mysql; DROP TABLE db
       SHUTDOWN
       SET CONFIG tikv a = 1
       SET PERSIST autocommit = 1
@@ -205,6 +210,13 @@ describe('statements', () => {
     const text = `A: SELECT 1\nA: ${sql}`;
     expect(plan(text).rejections).toMatchObject([{ line: 2, permission }]);
     expect(plan(text, { allow: [permission] }).rejections).toEqual([]);
+  });
+
+  test('that write to a system schema are allowed without exposing a real schema', () => {
+    const text = "A: UPDATE performance_schema.setup_instruments SET enabled = 'YES'\nA: DROP TABLE shop.jar";
+    const allow = plan(text).rejections.map(({ permission }) => permission);
+    expect(plan(text, { allow })).toMatchObject({ rejections: [], schemas: [{ name: 'shop' }] });
+    expect(plan(text, { allow: ['schemas'] })).toMatchObject({ rejections: [], schemas: [] });
   });
 
   test('that nest without end are rejected', () => {

@@ -63,7 +63,7 @@ export function planSandbox(schedule: Schedule, options: SandboxOptions = {}): S
   const allow = parsePermissions(options.allow);
   const lines = analyzeLines(schedule);
   const all = lines.flatMap(({ effects }) => effects);
-  const needs = findNeeds(lines);
+  const needs = findNeeds(lines, allow);
   const rejections = new Map(
     needs.filter(({ permission }) => !isAllowed(allow, permission)).map((one) => [`${one.line} ${one.message}`, one]),
   );
@@ -91,7 +91,9 @@ export function planSandbox(schedule: Schedule, options: SandboxOptions = {}): S
   };
 }
 
-function findNeeds(lines: readonly AnalyzedLine[]): Rejection[] {
+function findNeeds(lines: readonly AnalyzedLine[], allow: readonly Permission[]): Rejection[] {
+  // Either permission allows writes to a system schema. A rejection names `server`, because `schemas` also exposes real schemas.
+  const system = allow.includes('schemas') ? 'schemas' : 'server';
   const all = lines.flatMap(({ effects }) => effects);
   const computed = new Set(all.flatMap(({ computedVariables }) => computedVariables));
   const ownXids = new Set(
@@ -110,11 +112,11 @@ function findNeeds(lines: readonly AnalyzedLine[]): Rejection[] {
         if (!isSystemSchema(token.value) || isReadOnlySchema(token.value)) continue;
         if (access === 'use') inSystemSchema.set(line.session, token.value);
         else if (access !== 'read' && access !== 'mention')
-          need('schemas', `the statement can change the system schema ${token.value}`);
+          need(system, `the statement can change the system schema ${token.value}`);
       }
       const current = inSystemSchema.get(line.session);
       if (effects.writes && current !== undefined)
-        need('schemas', `after USE ${current}, the statement can change that system schema`);
+        need(system, `after USE ${current}, the statement can change that system schema`);
       for (const name of effects.executedVariables)
         if (computed.has(name)) need('server', `the SQL in ${name} is computed at run time and cannot be checked`);
       for (const name of effects.killed)

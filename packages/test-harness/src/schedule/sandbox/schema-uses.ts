@@ -19,6 +19,8 @@ export interface ScanOptions {
   readonly access: 'read' | 'write' | 'mixed';
   /** Whether the tokens are an expression rather than a statement. */
   readonly isExpression?: boolean;
+  /** Variables of a stored program that qualify a field, as a table qualifies a column. */
+  readonly rowVariables?: ReadonlySet<string>;
 }
 
 const beforeExpressions = keywords('SELECT WHERE SET HAVING BY LIMIT');
@@ -30,10 +32,11 @@ const dataVerbs = keywords('INSERT REPLACE DELETE');
 const schemaColumn = /^(?:\w*schema|\w*schema_name|db|db_name|database_name|database)$/i;
 
 /** Finds the schema qualifiers of one statement, and tells them from table names and aliases that qualify a column. */
-export function findSchemaUses(tokens: readonly Token[], { access, isExpression = false }: ScanOptions): SchemaUse[] {
+export function findSchemaUses(tokens: readonly Token[], options: ScanOptions): SchemaUse[] {
+  const { access, isExpression = false, rowVariables = [] } = options;
   const uses: SchemaUse[] = [];
   const verb = keyAt(tokens, 0);
-  const tableNames = possibleTableNames(tokens);
+  const tableNames = new Set([...possibleTableNames(tokens), ...rowVariables]);
   const outer: Scope[] = [];
   let scope: Scope = { expectsTables: !isExpression, isQuery: !isExpression, isTableList: false, isRead: false };
   let deletesFrom = false;
@@ -124,16 +127,24 @@ function isSequenceAt(tokens: readonly Token[], at: number): boolean {
 function findMentions(tokens: readonly Token[], uses: readonly SchemaUse[]): SchemaUse[] {
   const readsCatalog = keyAt(tokens, 0) === 'SHOW' || uses.some(({ token }) => isSystemSchema(token.value));
   const mentions: SchemaUse[] = [];
-  let isCompared = false;
+  /** How much of `column IN ('a', 'b')` or `DATABASE() = 'a'` has been read. */
+  let state: 'none' | 'subject' | 'operator' | 'list' = 'none';
   for (const [at, token] of tokens.entries()) {
     if (token.kind === 'string') {
-      if (isCompared) mentions.push({ token, access: 'mention' });
-    } else if (!comparisonKeys.has(token.key))
-      isCompared =
+      if (state === 'operator' || state === 'list') mentions.push({ token, access: 'mention' });
+      if (state !== 'list') state = 'none';
+    } else if (comparisonKeys.has(token.key)) {
+      if (state !== 'none') state = token.key === 'IN' ? 'list' : 'operator';
+    } else if (token.key === ')' || token.key === ',') {
+      if (state !== (token.key === ')' ? 'subject' : 'list')) state = 'none';
+    } else if (token.key !== '(') {
+      const isSubject =
         (schemaColumn.test(token.value) && (readsCatalog || keyAt(tokens, at + 1) === '(')) ||
         (readsCatalog && (token.key === 'DATABASES' || token.key === 'SCHEMAS'));
+      state = isSubject ? 'subject' : 'none';
+    }
   }
   return mentions;
 }
 
-const comparisonKeys = keywords('= ! < > ( ) , IN NOT LIKE');
+const comparisonKeys = keywords('= ! < > IN NOT LIKE');

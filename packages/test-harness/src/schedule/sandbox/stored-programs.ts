@@ -80,3 +80,17 @@ function handlerBodyStart(tokens: readonly Token[]): number {
   } while (keyAt(tokens, at) === ',');
   return at;
 }
+
+/** The variables that hold a row, in lower case: `FOR r IN …`, `DECLARE r, s ROW TYPE OF t` and the parameter `r ROW(…)`. */
+export function rowVariablesOf(tokens: readonly Token[]): ReadonlySet<string> {
+  const names = new Set<string>();
+  const add = (at: number): unknown => names.add(tokens[at]?.value.toLowerCase() ?? '');
+  for (const [at, { key }] of tokens.entries()) {
+    if (key === 'FOR' && keyAt(tokens, at + 2) === 'IN') add(at + 1);
+    if (key !== 'ROW' || !/^(?:TYPE|\()$/.test(keyAt(tokens, at + 1))) continue;
+    let name = at - 1;
+    add(name);
+    for (; keyAt(tokens, name - 1) === ','; name -= 2) add(name - 2);
+  }
+  return names;
+}

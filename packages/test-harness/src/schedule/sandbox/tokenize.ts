@@ -13,7 +13,8 @@ export interface Token {
 }
 
 const ignored = /[\t-\r ]+|(?:#|--(?![!-~\u0080-\uffff]))[^\n]*|\/\*.*?(?:\*\/|$)/sy;
-const executableComment = /\/\*(?:M?!(?:\d{5,6})?|T!(?:\[[^\]]*\])?)/y;
+/** No server executes a comment for version 999999. Every dump of MariaDB starts with one. */
+const executableComment = /\/\*(?:M?!(?!999999)(?:\d{5,6})?|T!(?:\[[^\]]*\])?)/y;
 const number = /(?:\d+\.\d*|\.\d+)(?:e[+-]?\d+)?|\d+(?![\w$\u0080-\uffff])/iy;
 const word = /[\w$\u0080-\uffff]+/y;
 const variable = /@@?[\w$.\u0080-\uffff]*/y;
