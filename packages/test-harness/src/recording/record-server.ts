@@ -3,11 +3,11 @@ import type { SqlResult, SqlServer } from '../sql/connection.js';
 import { interceptServer } from '../sql/intercept-server.js';
 import type { QueryInterceptor } from '../sql/intercept-server.js';
 import type { LockWait } from '../sql/lock-wait.js';
-import { masked, maskSecrets } from '../sql/secret-patterns.js';
+import { maskSecrets } from '../sql/secret-patterns.js';
 import { Secrets } from '../sql/secrets.js';
 import { SqlError } from '../sql/sql-error.js';
 import { InfileDigest } from './infile-digest.js';
-import { recordStatement } from './recorded-statement.js';
+import { hiddenTexts, numberedMask, recordStatement } from './recorded-statement.js';
 import { recordValue } from './recorded-value.js';
 import type { RecordedAnswer, Recording } from './recording.js';
 import { SchemaNames } from './schema-names.js';
@@ -45,10 +45,11 @@ export function recordServer(
   const neutralize = (value: string): string => schemas.toNeutral(value);
   const secrets = new Secrets(options.secrets).distinctive();
   // A test may check that a password hash changed, so different secrets in results get different masks.
-  const hashes = new Map<string, string>();
-  const maskOf = (secret: string): string =>
-    hashes.get(secret) ?? hashes.set(secret, `${masked}${hashes.size + 1}`).get(secret)!;
-  const resultText = (value: string): string => secrets.maskValues(maskSecrets(neutralize(value), maskOf));
+  const numbers = new Map<string, number>();
+  const numberOf = (secret: string): number =>
+    numbers.get(secret) ?? numbers.set(secret, numbers.size + 1).get(secret)!;
+  const maskOf = (secret: string): string => numberedMask(numberOf(secret));
+  const resultText = (value: string): string => secrets.maskValues(maskSecrets(neutralize(value), maskOf), maskOf);
   const names = new SessionNames();
   const sessions: Listened[] = [];
   /** The newest answer of each test, as `after` tells it, with how many there were. */
@@ -60,6 +61,8 @@ export function recordServer(
       const before = newest.get(group)?.answered ?? 0;
       const infile = call.options.infile === undefined ? undefined : new InfileDigest(call.options.infile);
       const answer: Growing = recordStatement(call.statement, call.options.parameters, neutralize, secrets);
+      const hidden = hiddenTexts(answer, call.statement, call.options.parameters, neutralize) ?? [];
+      if (hidden.length > 0) answer.masks = hidden.map(numberOf);
       session.pending = answer;
       try {
         const result = await next(infile === undefined ? call : { ...call, options: { ...call.options, infile } });

@@ -25,34 +25,51 @@ export function recordStatement(
   };
 }
 
-/** Whether a statement is the recorded one. A masked secret matches any text. */
-export function matchesRecorded(
+/**
+ * Matches a statement with the recorded one, in which a mask matches any text. Returns the text behind each mask, or
+ * undefined if it is another statement.
+ */
+export function hiddenTexts(
   recorded: RecordedStatement,
   statement: string,
   parameters: readonly SqlValue[] | undefined,
   neutralize: Neutralize,
-): boolean {
-  if (!matchesMasked(recorded.ask, neutralize(statement))) return false;
-  if (recorded.parameters?.length !== parameters?.length) return false;
-  return (parameters ?? []).every((value, at) => {
-    const [wanted, given] = [recorded.parameters![at], recordValue(value, neutralize)];
-    if (wanted === masked) return true;
-    return typeof wanted === 'string' && typeof given === 'string'
-      ? matchesMasked(wanted, given)
-      : JSON.stringify(wanted) === JSON.stringify(given);
-  });
+): string[] | undefined {
+  if (recorded.parameters?.length !== parameters?.length) return undefined;
+  const matches = [
+    matchMasked(recorded.ask, neutralize(statement)),
+    ...(parameters ?? []).map((value, at) => {
+      const [wanted, given] = [recorded.parameters![at], recordValue(value, neutralize)];
+      if (typeof wanted === 'string' && typeof given === 'string') return matchMasked(wanted, given);
+      return wanted === masked || JSON.stringify(wanted) === JSON.stringify(given) ? [] : undefined;
+    }),
+  ];
+  return matches.every((texts) => texts !== undefined) ? matches.flat() : undefined;
 }
 
-function matchesMasked(recorded: string, text: string): boolean {
+function matchMasked(recorded: string, text: string): string[] | undefined {
   const [first = '', ...parts] = recorded.split(masked);
   const last = parts.pop();
-  if (last === undefined) return recorded === text;
-  if (!text.startsWith(first)) return false;
+  if (last === undefined) return recorded === text ? [] : undefined;
+  if (!text.startsWith(first)) return undefined;
+  const hidden: string[] = [];
   let from = first.length;
   for (const part of parts) {
     const at = text.indexOf(part, from);
-    if (at < 0) return false;
+    if (at < 0) return undefined;
+    hidden.push(text.slice(from, at));
     from = at + part.length;
   }
-  return text.length - last.length >= from && text.endsWith(last);
+  const end = text.length - last.length;
+  return end >= from && text.endsWith(last) ? [...hidden, text.slice(from, end)] : undefined;
+}
+
+/** What replaces a secret in a recorded result. Equal secrets have equal numbers. */
+export function numberedMask(number: number): string {
+  return `${masked}(${number})`;
+}
+
+/** Restores the secrets in a recorded result. A mask whose secret is not known stays. */
+export function unmask(text: string, secrets: ReadonlyMap<number, string>): string {
+  return text.replaceAll(/\*{3}\((\d+)\)/g, (mask, number: string) => secrets.get(Number(number)) ?? mask);
 }

@@ -12,6 +12,8 @@ const value: z.ZodType<RecordedValue> = z.union([
 const answerSchema = z.strictObject({
   ask: z.string(),
   parameters: z.array(value).optional(),
+  /** For each mask in `ask` and `parameters`, the number that the same secret has in results. */
+  masks: z.array(z.number()).optional(),
   /** SHA-256 of the bytes that LOAD DATA read, in hex. */
   infile: z.string().optional(),
   columns: z.array(z.string()).optional(),

@@ -6,11 +6,11 @@ import type { ConnectOptions, QueryOptions, SqlConnection, SqlResult, SqlServer 
 import type { LockWait } from '../sql/lock-wait.js';
 import { SqlError } from '../sql/sql-error.js';
 import { InfileDigest } from './infile-digest.js';
-import { matchesRecorded } from './recorded-statement.js';
+import { hiddenTexts, unmask } from './recorded-statement.js';
 import { replayValue } from './recorded-value.js';
 import type { RecordedAnswer, RecordedSession, Recording } from './recording.js';
 import { SchemaNames } from './schema-names.js';
-import { SessionNames } from './session-names.js';
+import { connectionNameOf, SessionNames } from './session-names.js';
 
 /** Something was asked that the recording does not know: the run has gone another way, or the tests have changed since. */
 export class NotRecordedError extends Error {
@@ -59,6 +59,8 @@ class ReplayServer implements SqlServer {
   readonly #sessions: ReadonlyMap<string, RecordedSession>;
   readonly #names = new SessionNames();
   readonly #schemas = new SchemaNames();
+  /** The secrets that statements have supplied, by the number of their mask. */
+  readonly #secrets = new Map<number, string>();
   readonly #answered = new Map<string, number>();
   readonly #pending = new Set<Pending>();
   #pollsSinceAnswer = 0;
@@ -76,13 +78,24 @@ class ReplayServer implements SqlServer {
     return capabilityOf(this.version, capability);
   }
 
+  readonly hasRecorded = (statement: string, connectionName: string): boolean => {
+    const ask = this.#schemas.toNeutral(statement);
+    return [...this.#sessions.values()].some(
+      ({ session, answers }) =>
+        connectionNameOf(session) === connectionName &&
+        answers.some((answer) => hiddenTexts(answer, ask, undefined, (text) => text) !== undefined),
+    );
+  };
+
   async connect(options: ConnectOptions = {}): Promise<SqlConnection> {
     options.signal?.throwIfAborted();
     if (options.database !== undefined) this.#schemas.toNeutral(options.database);
     const name = this.#names.next(options.name);
     const session = this.#sessions.get(name);
     if (session === undefined) throw new NotRecordedError(name, 'a connection', 'no session of this name was left');
-    return new ReplayConnection(session, this.#schemas, (answer, signal) => this.#turnOf(session, answer, signal));
+    return new ReplayConnection(session, this.#schemas, this.#secrets, (answer, signal) =>
+      this.#turnOf(session, answer, signal),
+    );
   }
 
   async lockWaits(): Promise<readonly LockWait[]> {
@@ -145,17 +158,20 @@ class ReplayConnection implements SqlConnection {
   readonly serverId: number;
   readonly #session: RecordedSession;
   readonly #schemas: SchemaNames;
+  readonly #secrets: Map<number, string>;
   readonly #turnOf: (answer: RecordedAnswer, signal: AbortSignal | undefined) => Promise<void>;
   #next = 0;
 
   constructor(
     session: RecordedSession,
     schemas: SchemaNames,
+    secrets: Map<number, string>,
     turnOf: (answer: RecordedAnswer, signal: AbortSignal | undefined) => Promise<void>,
   ) {
     this.serverId = session.serverId;
     this.#session = session;
     this.#schemas = schemas;
+    this.#secrets = secrets;
     this.#turnOf = turnOf;
   }
 
@@ -183,8 +199,12 @@ class ReplayConnection implements SqlConnection {
     const answer = this.#session.answers[this.#next];
     const place = `statement ${this.#next + 1}`;
     if (answer === undefined) throw new NotRecordedError(this.#session.session, statement, `${place} is after its end`);
-    if (!matchesRecorded(answer, statement, parameters, text))
-      throw new NotRecordedError(this.#session.session, statement, `${place} is ${answer.ask}`);
+    const hidden = hiddenTexts(answer, statement, parameters, text);
+    if (hidden === undefined) throw new NotRecordedError(this.#session.session, statement, `${place} is ${answer.ask}`);
+    for (const [at, secret] of hidden.entries()) {
+      const number = answer.masks?.[at];
+      if (number !== undefined) this.#secrets.set(number, secret);
+    }
     this.#next += 1;
     return answer;
   }
@@ -198,7 +218,7 @@ class ReplayConnection implements SqlConnection {
   }
 
   #result(answer: RecordedAnswer): SqlResult {
-    const text = (value: string): string => this.#schemas.toOwn(value);
+    const text = (value: string): string => this.#schemas.toOwn(unmask(value, this.#secrets));
     const columns = (answer.columns ?? []).map(text);
     return {
       columns,

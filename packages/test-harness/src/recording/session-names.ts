@@ -9,6 +9,11 @@ export class SessionNames {
   }
 }
 
+/** The name that a connection was opened with, without its number. */
+export function connectionNameOf(session: string): string {
+  return session.replace(/#\d+$/, '');
+}
+
 /** The test that a session belongs to: what stands before the last slash. Only sessions of one test wait for each other. */
 export function groupOf(session: string): string {
   return session.slice(0, Math.max(0, session.lastIndexOf('/')));

@@ -207,7 +207,8 @@ export class Player {
         expected,
         `${describeWait(wait, this.#nameOf)} until a line of ${blockerCheck.active.join(' or ')}`,
       );
-    if (verdict === 'unverified')
+    // A recording does not store blockers. They were checked when it was made.
+    if (verdict === 'unverified' && this.#server.hasRecorded === undefined)
       this.#warn(
         line,
         `the blocker in "${expected}" cannot be checked: the server does not report who holds this lock`,

@@ -6,6 +6,7 @@ import { parseSchedule } from './parse-schedule.js';
 import type { QueryLine, Schedule, ScheduleLine, Variant } from './parse-schedule.js';
 import { Player } from './player.js';
 import { splitComment } from './quoted-text.js';
+import { replayPermissions } from './sandbox/permissions.js';
 import { assertAllowed, planSandbox } from './sandbox/plan-sandbox.js';
 import { dropSchema, Sandbox } from './sandbox/sandbox.js';
 import { ScheduleError } from './schedule-run.js';
@@ -28,7 +29,10 @@ export async function runSchedule(
   const parsed = typeof schedule === 'object' ? schedule : parseSchedule(schedule);
   const missing = parsed.needs.find((capability) => !server.has(capability));
   if (missing !== undefined) throw new CapabilityMissingError(missing, server.version);
-  const plan = planSandbox(parsed, options);
+  const plan = planSandbox(
+    parsed,
+    server.hasRecorded === undefined ? options : { database: options.database, allow: replayPermissions },
+  );
   assertAllowed(plan);
   const { clock = systemClock, signal, onUndo } = options;
   await using connection = await server.connect({ name: 'observer', signal });

@@ -75,6 +75,11 @@ export interface SqlServer extends AsyncDisposable {
   kill(serverId: number, what: 'query' | 'connection'): Promise<void>;
   /** Who waits for a lock right now, by the server's own views. Undefined where there are none: then only silence tells. */
   lockWaits(): Promise<readonly LockWait[] | undefined>;
+  /**
+   * Whether the recording contains this statement on a connection with this name. Only a replayed server has this
+   * member. Nothing that is sent to it has an effect.
+   */
+  readonly hasRecorded?: ((statement: string, connectionName: string) => boolean) | undefined;
   /** Ends every connection that is still open. */
   close(): Promise<void>;
 }

@@ -20,6 +20,7 @@ export interface ServerInterceptor {
 
 /** The same server, with every statement seen on its way: for logs, recordings and answers that are wrong on purpose. */
 export function interceptServer(server: SqlServer, interceptor: ServerInterceptor): SqlServer {
+  const { hasRecorded } = server;
   return {
     product: server.product,
     version: server.version,
@@ -27,6 +28,8 @@ export function interceptServer(server: SqlServer, interceptor: ServerIntercepto
     has: (capability) => server.has(capability),
     kill: (serverId, what) => server.kill(serverId, what),
     lockWaits: () => server.lockWaits(),
+    hasRecorded:
+      hasRecorded && ((statement, name) => hasRecorded(statement, interceptor.connecting?.({ name }).name ?? name)),
     close: () => server.close(),
     [Symbol.asyncDispose]: () => server.close(),
     async connect(asked = {}) {

@@ -45,10 +45,10 @@ export class Secrets implements Iterable<string> {
   }
 
   /** Masks known values only, also where they are escaped for JSON, SQL, Python or a URL. */
-  maskValues(text: string): string {
+  maskValues(text: string, replace: (secret: string) => string = () => masked): string {
     if (this.#values.size === 0) return text;
     this.#pattern ??= patternOf(this.#values);
-    return text.replaceAll(this.#pattern, masked);
+    return text.replaceAll(this.#pattern, (secret) => replace(secret));
   }
 
   /**

@@ -81,6 +81,24 @@ test('a URL in place of the host is rejected without its password', async () => 
   });
 });
 
+test('replay returns the secrets that its own statements supply, and the recording has none', async () => {
+  const stored = ['mysql://app:hunter@db/x', 'Ledger-9', 'Ledger-97'];
+  const scripted = new ScriptedServer((statement) =>
+    statement === 'TABLE t' ? { columns: ['c'], rows: stored.map((c) => ({ c })) } : undefined,
+  );
+  const use = async (server: SqlServer): Promise<unknown[]> => {
+    const connection = await server.connect({ name: 'A' });
+    await connection.query("CREATE USER clerk IDENTIFIED BY 'Ledger-9'");
+    await connection.query('INSERT INTO t VALUES (?)', { parameters: [stored[0]!] });
+    return (await connection.query('TABLE t')).rows.map(({ c }) => c);
+  };
+  const recorded = recordServer(scripted);
+  await use(recorded.server);
+  const text = formatRecording(recorded.recording());
+  expect(text).not.toMatch(/hunter|Ledger/);
+  expect(await use(replayServer(parseRecording(text)))).toEqual(stored);
+});
+
 test('a recording masks parameters and hashes, and keeps different hashes different', async () => {
   const hashes = ['*AAAA', '*AAAA', '*BBBB'];
   const scripted = new ScriptedServer((statement) =>

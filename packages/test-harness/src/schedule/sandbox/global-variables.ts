@@ -30,3 +30,15 @@ export function isRestorable(name: string): boolean {
 export function isInstanceScoped(name: string): boolean {
   return instanceScoped.has(name);
 }
+
+/**
+ * The variables to save when these are set, to be restored in reverse order. Setting a character set also resets its
+ * collation to the default, so the collation is restored after it.
+ */
+export function savedWith(names: readonly string[]): string[] {
+  const collations = names.flatMap((name) => {
+    const [, scope] = /^character_set_(server|database|connection)$/.exec(name) ?? [];
+    return scope === undefined ? [] : [`collation_${scope}`];
+  });
+  return [...new Set([...collations, ...names])];
+}

@@ -6,6 +6,12 @@ export const permissions = ['schemas', 'globals', 'accounts', 'files', 'kill', '
 /** A kind of change outside its own schemas that a schedule may be allowed to make. */
 export type Permission = (typeof permissions)[number];
 
+/**
+ * A recording has no state to protect, so replay rejects nothing. Schemas are still mapped, because the recording may
+ * contain their stand-ins.
+ */
+export const replayPermissions: readonly Permission[] = ['globals', 'accounts', 'files', 'kill', 'server'];
+
 /** Checks a list of permissions, or a comma-separated text. Throws InvalidArgumentError. */
 export function parsePermissions(given: unknown): readonly Permission[] {
   if (given === undefined) return [];

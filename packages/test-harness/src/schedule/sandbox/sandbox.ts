@@ -4,6 +4,7 @@ import { SqlError } from '../../sql/sql-error.js';
 import { describeValue, fillIn } from '../literal.js';
 import type { QueryLine } from '../parse-schedule.js';
 import { renameSchemas } from './analyze-lines.js';
+import { savedWith } from './global-variables.js';
 import { rejectionOf, SandboxError } from './plan-sandbox.js';
 import type { SandboxPlan } from './plan-sandbox.js';
 
@@ -52,36 +53,49 @@ export class Sandbox {
   /** Creates the schemas that the schedule expects to exist, and saves the global variables that it sets. */
   async open(signal: AbortSignal | undefined): Promise<void> {
     const { server, plan } = this.#parts;
-    const schemas = plan.schemas.filter(({ role }) => role !== 'home');
-    // A recording has no state to protect.
-    if (schemas.length + plan.globals.length + plan.preparedXids.length === 0 || server.address.startsWith('replay:'))
-      return;
+    // A recording that was made without the sandbox, or with real schemas, lacks some of these steps.
+    const isAvailable = (statement: string): boolean => server.hasRecorded?.(statement, 'sandbox') ?? true;
+    const schemas = plan.schemas
+      .map(({ name, role }) => ({ real: this.#realNames.get(name.toLowerCase()) ?? '', role }))
+      .filter(({ real, role }) => role !== 'home' && isAvailable(`DROP DATABASE IF EXISTS ${real}`));
+    const globals = savedWith(plan.globals.map(({ name }) => name)).filter((name) =>
+      isAvailable(`SELECT @@GLOBAL.${name}`),
+    );
+    const xids = plan.preparedXids.filter((xid) => isAvailable(`XA START ${xid}`));
+    if (schemas.length + globals.length + xids.length === 0) return;
     await using connection = await server.connect({ name: 'sandbox', signal });
-    for (const { name, role } of schemas) {
-      const real = this.#realNames.get(name.toLowerCase()) ?? '';
+    for (const { real, role } of schemas) {
       this.#undoWith(`DROP DATABASE IF EXISTS ${real}`);
       if (role === 'existing')
         await connection.query(`CREATE DATABASE ${real} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`, { signal });
     }
-    for (const { name } of plan.globals) {
+    for (const name of globals) {
       const value = await readGlobal(connection, name, signal);
       if (value !== undefined) this.#undoWith(`SET GLOBAL ${name} = ${value}`);
     }
     // This fails with 1440 if another client has the id, whose transaction the schedule could otherwise end.
-    for (const xid of plan.preparedXids)
+    for (const xid of xids)
       for (const verb of ['START', 'END', 'ROLLBACK']) await connection.query(`XA ${verb} ${xid}`, { signal });
-    this.#undo.push(...plan.preparedXids.map((xid) => `XA ROLLBACK ${xid}`));
+    this.#undo.push(...xids.map((xid) => `XA ROLLBACK ${xid}`));
   }
 
   /** The SQL to send for a line. Throws SandboxError if it would kill a connection that `isOwn` does not know. */
-  statementOf(line: QueryLine, values: ReadonlyMap<string, SqlValue>, isOwn: (serverId: number) => boolean): string {
+  statementOf(
+    line: QueryLine & { readonly session?: string },
+    values: ReadonlyMap<string, SqlValue>,
+    isOwn: (serverId: number) => boolean,
+  ): string {
     const { analyses, uncheckedIds } = this.#parts.plan;
     for (const [, name = ''] of /\bkill\b/i.test(line.sql) ? line.sql.matchAll(/\$(\w+)/g) : [])
       if (uncheckedIds.has(name) && !isOwn(Number(values.get(name))))
         throw new SandboxError(rejectionOf(line, 'kill', `$${name} is not the id of a session of this schedule`));
     const analysis = analyses.get(line.sql);
     if (analysis === undefined) throw new RangeError(`line ${line.number} is not part of the sandbox plan`);
-    return fillIn(renameSchemas(analysis, this.#realNames), values);
+    const mapped = fillIn(renameSchemas(analysis, this.#realNames), values);
+    const written = fillIn(line.sql, values);
+    // A recording that was made with real schemas contains the statement as it is written.
+    const isUnmapped = mapped !== written && this.#parts.server.hasRecorded?.(written, line.session ?? 'observer');
+    return isUnmapped === true ? written : mapped;
   }
 
   /** A text from the server, with temporary schemas under the names that the schedule uses for them. */

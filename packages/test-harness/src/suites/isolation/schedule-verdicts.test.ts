@@ -1,9 +1,11 @@
 import { SimulatedClock } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
 import { failure, ScriptedServer } from '../../../test/sql/scripted-server.js';
+import { recordServer } from '../../recording/record-server.js';
 import { replayServer } from '../../recording/replay-server.js';
 import { runSchedule } from '../../schedule/run-schedule.js';
 import { openSessions } from '../../session/open-sessions.js';
+import type { SqlServer } from '../../sql/connection.js';
 import type { LockWait } from '../../sql/lock-wait.js';
 import type { TestResult } from '../../suite/result.js';
 import { runTest } from '../../suite/run-test.js';
@@ -19,7 +21,7 @@ const sent = (server: ScriptedServer): string[] =>
 
 async function run(
   text: string | Test,
-  server: ScriptedServer,
+  server: SqlServer,
   options: Partial<ScheduleTestOptions> = {},
   clock = new SimulatedClock(),
 ): Promise<TestResult> {
@@ -52,6 +54,25 @@ describe('the sandbox', () => {
     });
     expect(await run(orders, server)).toMatchObject({ outcome: 'passed', assertions: 2 });
     expect(sent(server).join('\n')).not.toMatch(/shop|depot/);
+  });
+
+  test.each([[[]], [['schemas']]] as const)(
+    'replays a recording made with allow %j, with either setting',
+    async (allow) => {
+      const text = `${foreign}\nA: SET GLOBAL autocommit = 0\nA: XA START 'x'; XA END 'x'; XA PREPARE 'x'`;
+      const recorded = recordServer(new ScriptedServer(() => value(1)));
+      await run(text, recorded.server, { allow });
+      for (const options of [{}, { allow: ['schemas'] }] as const) {
+        const { outcome, cleanupFailures, warnings } = await run(text, replayServer(recorded.recording()), options);
+        expect([outcome, cleanupFailures, warnings]).toEqual(['passed', undefined, undefined]);
+      }
+    },
+  );
+
+  test('restores the collation that setting the character set resets', async () => {
+    const server = new ScriptedServer((sql) => value(sql.includes('collation') ? 'utf8mb4_bin' : 'utf8mb4'));
+    await run('A: SET GLOBAL character_set_server = latin1', server);
+    expect(sent(server).findLast((sql) => sql.startsWith('SET'))).toBe("SET GLOBAL collation_server = 'utf8mb4_bin'");
   });
 
   test('rejects before it connects, unless the statement is allowed', async () => {
