@@ -20,7 +20,7 @@ import { walDirOf } from './wal-dir.js';
 
 const usage = `Usage:
   etcd-raft snapshot save FILE [--endpoints URL] [--user NAME:PASSWORD]
-      [--cacert FILE] [--cert FILE --key FILE], for https URLs
+      [--cacert FILE] [--cert FILE --key FILE], for TLS
   etcd-raft snapshot restore FILE [--data-dir DIR] [--wal-dir DIR] [--name NAME]
       [--initial-cluster NAME=URL,...]
       [--initial-cluster-token TOKEN] [--initial-advertise-peer-urls URL,...]
@@ -97,7 +97,10 @@ async function save({ file, options }: SnapshotFlags, io: CommandProcess): Promi
 async function connect({ endpoints, cacert, cert, key }: SnapshotOptions): Promise<Channel> {
   const [url = ''] = endpoints.split(',', 1);
   const address = parseEndpoint(url, 'endpoints');
-  if (!/^(?:https|unixs):/.test(url)) return createGrpcTransport().open(address);
+  // As in etcdctl, certificate flags select TLS for an endpoint without a scheme. The login must not be sent in plain text then.
+  const hasScheme = /^(?:https?|unixs?):/.test(url);
+  const isSecure = hasScheme ? /^(?:https|unixs):/.test(url) : [cacert, cert, key].some((path) => path !== '');
+  if (!isSecure) return createGrpcTransport().open(address);
   const read = async (path: string) => (path === '' ? undefined : readFile(path));
   const [ca, ownCert, ownKey] = await Promise.all([cacert, cert, key].map(read));
   return createGrpcTransport().open(address, { tls: { ca, cert: ownCert, key: ownKey } });

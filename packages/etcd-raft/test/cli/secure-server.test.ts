@@ -119,6 +119,16 @@ test('a rejected certificate is logged with its cause, in the words of etcd', as
   });
 });
 
+test('a certificate without an allowed name is logged with its subject and the allowed names', async () => {
+  const server = run('--client-cert-allowed-hostname=a.example,b.example');
+  const channel = connect(await endpointOf(server), { ca: certificates.ca, ...certificates.client });
+  await expect(call(channel, kvMethods.Put, { key: Buffer.from('a') })).rejects.toThrow(StatusError);
+  expect(JSON.parse(await server.line('rejected connection on client endpoint'))).toMatchObject({
+    error:
+      'client certificate authentication failed: subject "CN=a client" has none of the allowed host names (a.example, b.example)',
+  });
+});
+
 test('a member warns at its start about a certificate that others will reject', async () => {
   const { cert, private: key } = await generate([{ name: 'commonName', value: 'old' }], {
     keyType: 'ec',
@@ -196,5 +206,9 @@ test('`snapshot save` shows a certificate, and logs in', async () => {
     return [await command.exitCode, command.out + command.lines.join()];
   };
   expect(await save()).toEqual([1, 'Error: etcdserver: user name is empty']);
-  expect(await save('--user=root:secret')).toEqual([0, `Snapshot saved at ${path('snapshot.db')}\n`]);
+  const saved = [0, `Snapshot saved at ${path('snapshot.db')}\n`];
+  expect(await save('--user=root:secret')).toEqual(saved);
+  // Certificate flags select TLS for an endpoint without a scheme, but do not override `http://`.
+  expect(await save('--user=root:secret', `--endpoints=${endpoint}`)).toEqual(saved);
+  expect(await save(`--endpoints=http://${endpoint}`)).toEqual([1, expect.stringContaining('not plain text')]);
 });

@@ -19,7 +19,13 @@ export interface HostNames {
   readonly addressesOf: (name: string) => Promise<readonly string[]>;
 }
 
-export const refusal = 'client certificate authentication failed';
+/** The error for a certificate that `isAllowed` rejects. It starts with etcd's message, which operators search for. */
+export function notAllowedError(certificate: X509Certificate, { names, hosts }: ClientRules): Error {
+  const allowed = names.length > 0 ? `common names (${names.join(', ')})` : `host names (${hosts.join(', ')})`;
+  // Node has no subject for a certificate that has only alternative names.
+  const quoted = JSON.stringify((certificate.subject ?? '').replaceAll('\n', ', '));
+  return new Error(`client certificate authentication failed: subject ${quoted} has none of the allowed ${allowed}`);
+}
 
 export function isAllowed(certificate: X509Certificate, { names, hosts }: ClientRules): boolean {
   if (names.length > 0) return names.includes(commonName(certificate.toLegacyObject()));

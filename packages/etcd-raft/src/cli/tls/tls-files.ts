@@ -1,7 +1,7 @@
 import type { ChannelOptions, ChannelTls, Listener, ServerTls, TlsLimits, Transport } from '@tikv-client/transport';
 import { readFileSync } from 'node:fs';
 import { rootCertificates } from 'node:tls';
-import { isAllowed, refusal, requireOrigin } from './client-rules.js';
+import { isAllowed, notAllowedError, requireOrigin } from './client-rules.js';
 import type { ClientRules, HostNames } from './client-rules.js';
 import { RevocationFile } from './revocation-file.js';
 
@@ -58,7 +58,7 @@ export function channelTls({ cert, key, clientCert, clientKey, ...files }: TlsFi
       return contentOf(trustedCa);
     },
     // Members are each other's clients and servers, and the same names are allowed for both.
-    checkServer: (certificate) => (isAllowed(certificate, clients) ? undefined : new Error(refusal)),
+    checkServer: (certificate) => (isAllowed(certificate, clients) ? undefined : notAllowedError(certificate, clients)),
     rejectUnauthorized: !isOwn,
     serverName,
     ...limits,
@@ -99,7 +99,7 @@ function clientCheck({ clients, revoked }: TlsFiles, hostNames: HostNames): Serv
   const list = revoked === '' ? undefined : new RevocationFile(revoked);
   return async (chain, address) => {
     const certificate = chain[0]!;
-    if (!isAllowed(certificate, clients)) throw new Error(refusal);
+    if (!isAllowed(certificate, clients)) throw notAllowedError(certificate, clients);
     if (checksOrigin) await requireOrigin(certificate, address, hostNames);
     await list?.check(chain);
   };
