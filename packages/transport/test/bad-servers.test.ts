@@ -273,7 +273,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       ],
       [
         'wrong authority',
-        /^nobody vouches for the certificate of the server: tls\.ca .*: TLS: /,
+        /^the certificate of the server is not trusted: tls\.ca .*: TLS: /,
         (c) => ({ tls: c.server }),
         (c) => ({ tls: { ca: c.client.cert } }),
       ],

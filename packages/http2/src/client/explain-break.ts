@@ -6,7 +6,7 @@ const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
   [/alert certificate required/i, 'the server demands a client certificate (tls.cert and tls.key)'],
   [
     /self[- ]signed certificate|unable to (?:verify the first|get (?:local )?issuer) certificate/i,
-    'nobody vouches for the certificate of the server: tls.ca has to be the authority that signed it',
+    'the certificate of the server is not trusted: tls.ca must contain the CA that issued it',
   ],
   [/does not match certificate's altnames/i, 'the certificate of the server has another name: tls.serverName sets it'],
   [/alert unknown ca/i, 'the server does not know who signed the client certificate (tls.cert)'],
