@@ -121,9 +121,9 @@ function adviceOn(
   if (errno === 2026)
     return `TLS with ${place} failed (${serverMessage.trim()}): check --ca, --cert, --key and --tls-server-name`;
   if (errno === 1045 && password !== password.trim())
-    return `${place} refuses the user ${user} (${serverMessage}): the password starts or ends with whitespace, which counts as part of it`;
+    return `${place} denied the login of ${user} (${serverMessage}): the password starts or ends with whitespace, which counts as part of it`;
   if (errno === 1045)
-    return `${place} refuses the user ${user} (${serverMessage}): check --user, and --password, --password-file or TIDB_PASSWORD`;
+    return `${place} denied the login of ${user} (${serverMessage}): check --user, and --password, --password-file or TIDB_PASSWORD`;
   if (errno === 1049) return `${place} has no schema ${database}: create it, or name another with --database`;
   if (errno === 2013 || errno === 2006)
     return `${place} hung up before it let us in: is that a MySQL port? TiDB's is 4000, not 10080 or 2379`;

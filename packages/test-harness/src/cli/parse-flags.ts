@@ -32,7 +32,15 @@ const examples = [
 ];
 
 const exitCodes =
-  'Exit codes: 0 all is well, 1 something failed or could not be shown, 2 the call is wrong or nobody answers, 130 interrupted.';
+  'Exit codes: 0 success, 1 a check failed or could not be completed, 2 usage error or unreachable server, 130 interrupted.';
+
+/** Users of the `mysql` client write `-pPASSWORD`, which commander quotes in full as an unknown option. */
+function withoutShortPassword(text: string): string {
+  return text.replace(
+    /^(error: unknown option '-p)[^]*'/,
+    "$1'. Pass a password with --password-file or TIDB_PASSWORD",
+  );
+}
 
 /** Reads the command line without touching the process: what to print and the exit code come back. */
 export async function parseFlags(args: readonly string[], version = ''): Promise<CliRequest> {
@@ -40,7 +48,7 @@ export async function parseFlags(args: readonly string[], version = ''): Promise
   let given: Record<string, string> | undefined;
   let begin: Begin | undefined;
   const program = new Command('tikv-harness')
-    .description('Runs workloads on TiKV, and tests on TiDB and MySQL, and judges what they saw.')
+    .description('Runs workloads and tests on TiKV, etcd, TiDB, MySQL and MariaDB, and checks the results.')
     .version(version, '--version', 'print the version')
     .addHelpText(
       'after',
@@ -72,7 +80,7 @@ export async function parseFlags(args: readonly string[], version = ''): Promise
     program.parse([...args], { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
-    return { kind: 'exit', code: error.exitCode === 0 ? 0 : 2, text: forTerminal(text) };
+    return { kind: 'exit', code: error.exitCode === 0 ? 0 : 2, text: forTerminal(withoutShortPassword(text)) };
   }
   if (begin !== undefined) return { kind: 'command', begin };
   if (given === undefined) return { kind: 'exit', code: 2, text: program.helpInformation() };

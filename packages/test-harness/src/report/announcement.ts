@@ -26,6 +26,6 @@ export function announcement(options: DemoOptions): string {
   if (wantsEtcd(options)) lines.push(`  ${'etcd'.padEnd(13)} registers, a lock and watches on three etcd members`);
   const faults = faultsOf(options);
   if (faults.length > 0) lines.push(`Meanwhile things go wrong: ${faults.join(', ')}.`);
-  lines.push('Then everything is read back, and what the clients were told is compared with what is there.');
+  lines.push('Then the data is read back and checked against the responses that the clients received.');
   return lines.join('\n');
 }

@@ -15,13 +15,13 @@ export function headlineOf(result: DemoResult): Headline {
   const { workloads } = result;
   const calls = workloads.reduce((sum, { operations }) => sum + operations, 0);
   const failed = workloads.reduce((sum, { failedCalls }) => sum + failedCalls, 0);
-  const promises = workloads.flatMap(({ invariants }) => invariants);
-  const held = promises.filter((invariant) => invariant.result === 'held').length;
+  const invariants = workloads.flatMap((workload) => workload.invariants);
+  const held = invariants.filter((invariant) => invariant.result === 'held').length;
   const faults = workloads.reduce((sum, row) => sum + row.faults.filter(({ error }) => error === undefined).length, 0);
   return {
-    verdict: verdictOf(result, promises),
+    verdict: verdictOf(result, invariants),
     figures: [
-      [`${held} of ${promises.length}`, 'promises held'],
+      [`${held} of ${invariants.length}`, 'invariants held'],
       [counted(calls), `calls, ${counted(failed)} failed`],
       [counted(faults), faults === 1 ? 'fault' : 'faults'],
     ],
@@ -29,17 +29,15 @@ export function headlineOf(result: DemoResult): Headline {
   };
 }
 
-function verdictOf({ ok, interrupted, workloads, failure }: DemoResult, promises: readonly Invariant[]): string {
-  const count = (of: Invariant['result']): number => promises.filter(({ result }) => result === of).length;
-  const were = (number: number): string => `${number} ${number === 1 ? 'promise was' : 'promises were'}`;
-  if (count('violated') > 0) return `NOT OK: ${were(count('violated'))} not kept`;
-  // What nobody could look into may well have been kept.
-  if (count('unknown') > 0) return `NOT OK: ${were(count('unknown'))} not shown`;
+function verdictOf({ ok, interrupted, workloads, failure }: DemoResult, invariants: readonly Invariant[]): string {
+  const count = (of: Invariant['result']): number => invariants.filter(({ result }) => result === of).length;
+  if (count('violated') > 0) return `NOT OK: ${several(count('violated'), 'invariant')} violated`;
+  if (count('unknown') > 0) return `NOT OK: ${several(count('unknown'), 'invariant')} could not be checked`;
   if (failure !== undefined) return `NOT OK: ${failure}`;
   if (interrupted && workloads.length === 0) return 'interrupted before a workload was through';
   if (interrupted)
-    return `interrupted in or after ${counted(workloads.length)} ${workloads.length === 1 ? 'workload' : 'workloads'}, with every promise kept`;
-  return ok ? 'OK: every promise was kept' : 'NOT OK';
+    return `interrupted in or after ${counted(workloads.length)} ${workloads.length === 1 ? 'workload' : 'workloads'}, with no invariant violated`;
+  return ok ? 'OK: every invariant held' : 'NOT OK';
 }
 
 function worstStall(workloads: readonly WorkloadResult[]): string | undefined {

@@ -9,7 +9,7 @@ export function progressLine(
 ): string {
   const part = name(label, title);
   if (phase !== 'run' || statistics === undefined)
-    return `${part}  ${phase === 'load' ? note : 'reading everything back and judging'}`;
+    return `${part}  ${phase === 'load' ? note : 'reading back and checking'}`;
   const elapsed = Math.max(0, now - statistics.startedAt) / 1000;
   const time =
     limits.durationMs === undefined

@@ -16,15 +16,15 @@ describe('summary', () => {
         ],
       }),
     );
-    expect(text).toMatch(/workload +calls +calls\/s +p50 ms +p99 ms +stall ms +retries +failed +promises/);
+    expect(text).toMatch(/workload +calls +calls\/s +p50 ms +p99 ms +stall ms +retries +failed +invariants/);
     expect(text).toMatch(/raw A: update heavy +300 +150 +1\.5 +9\.3 +320 +10 +2 +1 of 1/);
     expect(text).toMatch(/raw B: read mostly +1,234,567/);
     expect(text).toContain('retries: notLeader 18, epochNotMatch 9, rpc unavailable 3');
     expect(text).toContain('failed calls: UNDETERMINED 6');
     expect(text).toContain('faults: store 2 stops 3, the leader of a region moves (refused) 3');
     expect(text.split('\n').slice(-4)).toEqual([
-      'OK: every promise was kept',
-      '3 of 3 promises held · 1,235,167 calls, 6 failed · 3 faults',
+      'OK: every invariant held',
+      '3 of 3 invariants held · 1,235,167 calls, 6 failed · 3 faults',
       'worst stall: 1.9 s without a successful call, in txn bank after 0.40 s: store 2 stops',
       'again: tikv-harness demo --seed 1',
     ]);
@@ -35,9 +35,9 @@ describe('summary', () => {
     const result = sampleResult({ ok: false, workloads: [sampleWorkload({ invariants: broken })] });
     const text = formatSummary(result);
     expect(text).toContain('VIOLATED  raw A: order: d\n      key "k"\n      line two');
-    expect(text).toContain('NOT OK: 1 promise was not kept');
+    expect(text).toContain('NOT OK: 1 invariant violated');
     const unseen = sampleWorkload({ invariants: [{ ...broken[0]!, result: 'unknown' }] });
-    expect(headlineOf({ ...result, workloads: [unseen] }).verdict).toBe('NOT OK: 1 promise was not shown');
+    expect(headlineOf({ ...result, workloads: [unseen] }).verdict).toBe('NOT OK: 1 invariant could not be checked');
   });
 
   test('a failure and an interruption are named', () => {
@@ -47,7 +47,7 @@ describe('summary', () => {
     expect(text).toContain('stopped: PdError: nobody answers');
     expect(text).toContain('interrupted: this is a partial summary');
     expect(headlineOf(sampleResult({ interrupted: true })).verdict).toContain(
-      'interrupted in or after 1 workload, with every promise kept',
+      'interrupted in or after 1 workload, with no invariant violated',
     );
   });
 });

@@ -21,12 +21,12 @@ const plainBorders = {
   middle: '  ',
 };
 
-/** The closing table, what was not kept, and the verdict, as plain text. The last lines are the ones that are read first. */
+/** The closing table, the failed invariants, and the verdict, as plain text. The last lines are the ones that are read first. */
 export function formatSummary(result: DemoResult): string {
   const { workloads } = result;
   const lines = [`${result.target}, ${result.seconds.toFixed(1)} s`, ''];
   if (workloads.length > 0) lines.push(tableOf(workloads), '');
-  lines.push(...brokenPromises(workloads));
+  lines.push(...failedInvariants(workloads));
   const faults = byKind(faultCounts(workloads));
   if (faults !== '') lines.push(`faults: ${faults}`);
   const retries = byKind(retriesByKind(workloads));
@@ -50,7 +50,7 @@ export function retriesByKind(rows: readonly WorkloadResult[]): Record<string, n
 }
 
 function tableOf(workloads: readonly WorkloadResult[]): string {
-  const head = ['workload', 'calls', 'calls/s', 'p50 ms', 'p99 ms', 'stall ms', 'retries', 'failed', 'promises'];
+  const head = ['workload', 'calls', 'calls/s', 'p50 ms', 'p99 ms', 'stall ms', 'retries', 'failed', 'invariants'];
   const table = new Table({
     head,
     colAligns: head.map((_, at) => (at === 0 ? 'left' : 'right')),
@@ -74,7 +74,7 @@ function tableOf(workloads: readonly WorkloadResult[]): string {
   return table.toString();
 }
 
-function brokenPromises(workloads: readonly WorkloadResult[]): string[] {
+function failedInvariants(workloads: readonly WorkloadResult[]): string[] {
   const lines: string[] = [];
   for (const row of workloads) {
     for (const { name, result, detail, findings } of row.invariants) {

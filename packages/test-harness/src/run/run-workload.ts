@@ -140,7 +140,7 @@ export function resultOf(
 const idle: Invariant = {
   name: 'something was done',
   result: 'unknown',
-  detail: 'no call succeeded, so the other promises were not tried',
+  detail: 'no call succeeded, so the other invariants were not tested',
   findings: [],
 };
 

@@ -44,6 +44,8 @@ export interface RunTestDeps {
 }
 
 const teardownMs = 30_000;
+/** ER_DBACCESS_DENIED_ERROR */
+const schemaAccessDenied = 1044;
 
 /**
  * Runs one test on a server, in a schema of its own. What goes wrong is in the result; it rejects with InvalidArgumentError alone, for what
@@ -105,6 +107,7 @@ class TestRun {
   /** A session's name without the test's id, which tells connections apart in logs. */
   readonly #nameOf = (name: string): string => name.slice(this.#test.id.length + 1);
   #size: TestResult['belowNominalSize'];
+  #isSchemaDenied = false;
 
   constructor(test: Test, server: SqlServer, options: RunTestOptions, clock: Clock, runTag: string) {
     this.#test = test;
@@ -149,7 +152,7 @@ class TestRun {
     let ending: Ending;
     try {
       keeper = await this.#server.connect({ name: 'schema', signal: this.#options.signal });
-      await keeper.query(`CREATE DATABASE ${this.#schema} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
+      await this.#createSchema(keeper);
       await this.#runWithinTime();
       ending =
         this.#expect.held === 0
@@ -167,6 +170,18 @@ class TestRun {
       this.#cleanupFailures.push(describe(error).message);
     }
     return ending;
+  }
+
+  async #createSchema(keeper: SqlConnection): Promise<void> {
+    try {
+      await keeper.query(`CREATE DATABASE ${this.#schema} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
+    } catch (error) {
+      if (error instanceof SqlError && error.errno === schemaAccessDenied) {
+        this.#isSchemaDenied = true;
+        this.#warnings.add('each test creates a temporary schema, so the user needs GRANT ALL ON `th\\_%`.*');
+      }
+      throw error;
+    }
   }
 
   async #runWithinTime(): Promise<void> {
@@ -207,7 +222,7 @@ class TestRun {
     await attempt('removing data files', () => this.#files.remove());
     if (keeper === undefined) return;
     const kept = outcome === 'failed' && this.#options.keepFailedSchemas === true;
-    const drop = kept ? [] : [`DROP DATABASE IF EXISTS ${this.#schema}`];
+    const drop = kept || this.#isSchemaDenied ? [] : [`DROP DATABASE IF EXISTS ${this.#schema}`];
     let connection = keeper;
     for (const statement of [...this.#afterwards.toReversed(), ...drop])
       await attempt(statement, async () => {

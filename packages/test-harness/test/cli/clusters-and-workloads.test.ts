@@ -17,7 +17,7 @@ describe('workloads', () => {
       'workload set --duration 1s --faults reset-connections --json @w.json --report @w.html',
       { TIDB_URL: jobs.url },
     );
-    expect([code, lines.join('\n').match(/OK: .*/)?.[0]]).toEqual([0, 'OK: every promise was kept']);
+    expect([code, lines.join('\n').match(/OK: .*/)?.[0]]).toEqual([0, 'OK: every invariant held']);
     expect(resultOf()).toMatchObject({
       ok: true,
       workloads: [{ mode: 'sql', name: 'set', faults: [{ what: 'every connection breaks' }] }],

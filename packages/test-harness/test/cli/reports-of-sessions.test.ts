@@ -29,7 +29,7 @@ describe('a report of two sessions', () => {
       [expect.stringContaining('nowait.txt: no line says what is to come')],
     ]);
     const played = await call(`run @nowait.txt ${server} --write-answers`);
-    expect([played.code, played.lines[0]]).toEqual([0, expect.stringContaining('has what this server answered')]);
+    expect([played.code, played.lines[0]]).toEqual([0, expect.stringContaining("saved this server's results")]);
     const written = readFileSync(join(folder, 'nowait.txt'), 'utf8');
     expect(written.split('\n').filter((line) => line.includes('=>'))).toEqual([
       'Client1: SELECT * FROM t WHERE id = 1 FOR UPDATE => (1, 1)',

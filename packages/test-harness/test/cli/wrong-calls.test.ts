@@ -116,7 +116,7 @@ describe('bad input is one clear line and exit code 2', () => {
   });
 
   test.each([
-    ['1045', 'Access denied', 'refuses the user root (Access denied): check --user, and --password'],
+    ['1045', 'Access denied', 'denied the login of root (Access denied): check --user, and --password'],
     ['1049', 'Unknown database', 'has no schema shop: create it, or name another with --database'],
   ])('a server that answers %s %s', async (code, message, line) => {
     const { createServer: createSqlServer } = await import('mysql2');
@@ -132,6 +132,15 @@ describe('bad input is one clear line and exit code 2', () => {
     await new Promise((resolve) => socket.close(resolve));
     expect([ended.code, ended.lines.length]).toEqual([2, 1]);
     expect(ended.lines[0]).toContain(line);
+  });
+
+  test.each(['run', 'demo', 'workload bank'])('%s does not echo a password given as -pPASSWORD', async (command) => {
+    const { code, lines } = await call(`${command} -pS3cret'x`);
+    expect([code, lines[0]]).toEqual([
+      2,
+      "error: unknown option '-p'. Pass a password with --password-file or TIDB_PASSWORD",
+    ]);
+    expect(lines.join()).not.toContain('S3cret');
   });
 
   test('no empty file is left where a result was asked for', async () => {

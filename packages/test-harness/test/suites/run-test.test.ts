@@ -149,6 +149,13 @@ test('a failed clean-up is reported beside the verdict, and the remaining steps 
   ]);
 });
 
+test('a user that may not create the schema is shown the grant, and nothing is dropped', async () => {
+  const server = new ScriptedServer((statement) => (statement.includes('DATABASE') ? refusal(1044) : undefined));
+  const result = await run(async (t) => t.expect.equal(1, 1, 'one'), { server });
+  expect([result.outcome, result.cleanupFailures]).toEqual(['failed', undefined]);
+  expect(result.warnings).toEqual([expect.stringContaining('GRANT ALL ON `th\\_%`.*')]);
+});
+
 test('what the server cannot do is skipped with its name, and so is what the test itself gives up', async () => {
   class PlainServer extends ScriptedServer {
     override has(): boolean {

@@ -206,7 +206,7 @@ function textsOf(files: readonly string[]): ReadonlyMap<string, string> {
 function describeWritten(before: ReadonlyMap<string, string> = new Map(), replay: string): string {
   const files = [...before].filter(([file, text]) => readFileSync(file, 'utf8') !== text).map(([file]) => file);
   if (files.length === 0) return '';
-  return `${files.join(', ')}: has what this server answered. Where that is wrong, write what should have come; then it is a test:
+  return `${files.join(', ')}: saved this server's results. Correct any that are wrong, then run the test:
   ${replay.replace(' --write-answers', '')}
 `;
 }
