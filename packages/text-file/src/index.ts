@@ -1,7 +1,7 @@
 // Reads the text files that users write, whichever editor or shell saved them.
 export { decodeText } from './decode-text.js';
 export { checkNesting } from './nesting.js';
-export { readPasswordFile, readTextFile } from './read-text-file.js';
+export { readBytes, readPasswordFile, readTextFile } from './read-text-file.js';
 export type { TextFileOptions } from './read-text-file.js';
 export { normalizeSpaces } from './spaces.js';
 export type { Syntax } from './syntax.js';

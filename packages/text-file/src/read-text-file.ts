@@ -36,7 +36,12 @@ export function readPasswordFile(path: string): string {
   return readTextFile(path, { maxBytes: 64 * 2 ** 10 }).split('\n', 1)[0]!;
 }
 
-function readBytes(path: string, maxBytes: number): Uint8Array {
+/**
+ * Reads a file or pipe of at most `maxBytes`, synchronously and without decoding it.
+ *
+ * @throws TextFileError if the file is unreadable or too large
+ */
+export function readBytes(path: string, maxBytes: number): Uint8Array {
   let bytes: Uint8Array | undefined;
   try {
     const descriptor = openSync(path, 'r');

@@ -1,4 +1,4 @@
-import { readTextFile, TextFileError } from '@tikv-client/text-file';
+import { checkNesting, decodeText, normalizeSpaces, readBytes, TextFileError } from '@tikv-client/text-file';
 import { isSection, parseConfigYaml, Unquoted } from './config-yaml.js';
 import type { FlagKind } from './flags.js';
 import { FlagError, kindOf } from './parse-flags.js';
@@ -9,7 +9,17 @@ export interface FileFlags {
   readonly warnings: readonly string[];
 }
 
-type KeyCase = 'any case' | 'lower case only';
+/** The ways to read one file. Each throws `FlagError` if the file is invalid when read that way. */
+export interface FileReadings {
+  /** With the file's own spaces, as etcd reads it. */
+  readonly exact: () => FileFlags;
+  /** With plain spaces for the Unicode ones that copying from a web page leaves. */
+  readonly repaired: () => FileFlags;
+  /** As release 6db4c0f5 read it: UTF-8 with invalid bytes replaced, only lower-case keys, and no `socket-options`. */
+  readonly earlier: () => FileFlags;
+}
+
+type KeySet = 'all keys' | 'earlier keys';
 
 /** Each section of the file, with the flag that one of its keys stands for. */
 const sections = new Map<string, (key: string) => string>([
@@ -38,12 +48,27 @@ const olderBooleans = new Map([
 ]);
 
 /**
- * Reads a configuration file of at most 1 MiB and returns the flags that it represents.
+ * Reads a configuration file of at most 1 MiB. It is read once, because it may be a pipe.
  * @throws FlagError
  */
-export function readConfigFile(path: string, keyCase?: KeyCase): FileFlags {
+export function readConfigFile(path: string): FileReadings {
+  const bytes = withFlagErrors(() => readBytes(path, 2 ** 20));
+  const reading = (decode: () => string, keys?: KeySet) => (): FileFlags =>
+    withFlagErrors(() => {
+      const text = decode();
+      checkNesting(text, path, 'yaml', 64);
+      return flagsOfFile(text, keys);
+    });
+  return {
+    exact: reading(() => decodeText(bytes, path)),
+    repaired: reading(() => normalizeSpaces(decodeText(bytes, path), 'yaml')),
+    earlier: reading(() => Buffer.from(bytes).toString(), 'earlier keys'),
+  };
+}
+
+function withFlagErrors<T>(read: () => T): T {
   try {
-    return flagsOfFile(readTextFile(path, { maxBytes: 2 ** 20, syntax: 'yaml' }), keyCase);
+    return read();
   } catch (error) {
     throw error instanceof TextFileError ? new FlagError(`configuration file: ${error.message}`) : error;
   }
@@ -54,7 +79,7 @@ export function readConfigFile(path: string, keyCase?: KeyCase): FileFlags {
  * duration is in nanoseconds. An empty value counts as unset, because templates leave unused settings empty.
  * @throws FlagError if it is not such a file
  */
-export function flagsOfFile(text: string, keyCase: KeyCase = 'any case'): FileFlags {
+export function flagsOfFile(text: string, keys: KeySet = 'all keys'): FileFlags {
   const args: string[] = [];
   const warnings: string[] = [];
   const warn = (warning: string): void => void warnings.push(`the configuration file ${warning}`);
@@ -63,9 +88,10 @@ export function flagsOfFile(text: string, keyCase: KeyCase = 'any case'): FileFl
     // Where a key is also given in lower case, that one wins, as in etcd.
     const isLower = (key: string): number => Number(key === key.toLowerCase());
     for (const [written, value] of Object.entries(section).toSorted(([a], [b]) => isLower(a) - isLower(b))) {
-      const key = keyCase === 'any case' ? written.toLowerCase() : written;
+      const key = keys === 'all keys' ? written.toLowerCase() : written;
       const name = sections.get(sectionName ?? '')?.(key) ?? key;
       if (value === null || value === undefined || (Array.isArray(value) && value.length === 0)) continue;
+      if (keys === 'earlier keys' && key === 'socket-options') continue;
       if (sectionName === undefined && sections.has(key)) {
         if (isSection(value)) takeAll(value, key);
         else warn(`has a single value for the section ${key}: it is ignored`);

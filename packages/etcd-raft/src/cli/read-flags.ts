@@ -15,7 +15,9 @@ export async function readFlags({
   environment,
 }: Pick<CommandProcess, 'args' | 'environment'>): Promise<GivenFlags> {
   const commandLine = parseFlags(args, {});
-  const file = commandLine.values['config-file'] || (environment['ETCD_CONFIG_FILE'] ?? '');
+  const file = commandLine.given.has('config-file')
+    ? commandLine.values['config-file']
+    : (environment['ETCD_CONFIG_FILE'] ?? '');
   if (file === '') return parseFlags(args, environment);
   const flags = await flagsInFile(file);
   const ignored = [
@@ -28,24 +30,29 @@ export async function readFlags({
 }
 
 /**
- * etcd matches keys in any case. Release 6db4c0f5 ignored keys that were not in lower case, so a member may be running without them.
- * Applying them must neither keep it from starting nor separate it from its data.
+ * Release 6db4c0f5 ignored some keys that take effect here, so a member may be running without them. Applying them must neither keep
+ * it from starting nor separate it from its data.
  */
 async function flagsInFile(file: string): Promise<GivenFlags> {
   const { readConfigFile } = await import('./config-file.js');
-  const anyCase = readConfigFile(file);
-  const lowerCase = readConfigFile(file, 'lower case only');
-  if (anyCase.args.join('\0') === lowerCase.args.join('\0')) return parseFile(anyCase);
-  const [all, earlier] = [checked(anyCase), checked(lowerCase)];
+  const readings = readConfigFile(file);
+  const all = preferExact(checked(readings.exact), checked(readings.repaired));
+  const earlier = checked(readings.earlier);
   if (all instanceof FlagError) {
     if (earlier instanceof FlagError) throw all;
     return withWarning(
       earlier,
-      `keys of ${file} that are not in lower case are ignored, because with them: ${all.message}`,
+      `${all.message}. The member starts anyway: socket-options and keys of ${file} that are not in lower case are ignored`,
     );
   }
   if (!(earlier instanceof FlagError)) await rejectAbandonedData(file, earlier.values, all.values);
   return all;
+}
+
+/** A Unicode space can be part of a path, name or password. It is replaced only if it makes the file invalid or hides a key. */
+function preferExact(exact: GivenFlags | FlagError, repaired: GivenFlags | FlagError): GivenFlags | FlagError {
+  if (exact instanceof FlagError) return repaired;
+  return repaired instanceof FlagError || exact.warnings.length <= repaired.warnings.length ? exact : repaired;
 }
 
 async function rejectAbandonedData(
@@ -58,15 +65,15 @@ async function rejectAbandonedData(
     const [from, to] = [resolve(directoryOf(earlier)), resolve(directoryOf(now))];
     if (from === to || (await readdir(from).catch(() => [])).length === 0) continue;
     throw new FlagError(
-      `${file} selects ${to} through a key that is not in lower case, but ${from} has data from a run that ignored that key. ` +
-        'To keep that data, move the directory or remove the key. To leave it behind, write the key in lower case',
+      `${file} selects ${to} through a key that is not in lower case or has an invisible character, but ${from} has data from a run ` +
+        'that ignored that key. To keep that data, move the directory or remove the key. To leave it behind, retype the key in lower case',
     );
   }
 }
 
-function checked(written: FileFlags): GivenFlags | FlagError {
+function checked(read: () => FileFlags): GivenFlags | FlagError {
   try {
-    const flags = parseFile(written);
+    const flags = parseFile(read());
     serverConfig(flags);
     return flags;
   } catch (error) {

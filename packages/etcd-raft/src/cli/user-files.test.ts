@@ -19,7 +19,7 @@ describe('the configuration file', () => {
     'may be %s with a byte order mark, CRLF and non-breaking spaces',
     (encoding) => {
       const file = fileWith('\ufeffname:\u00a0m1\r\ndata-dir: "größe\u00a01"\r\n', encoding);
-      expect(readConfigFile(file)).toEqual({ args: ['--name=m1', '--data-dir=größe\u00a01'], warnings: [] });
+      expect(readConfigFile(file).repaired()).toEqual({ args: ['--name=m1', '--data-dir=größe\u00a01'], warnings: [] });
     },
   );
 
@@ -28,7 +28,7 @@ describe('the configuration file', () => {
     ['nested more than 64 levels deep', `name: ${'['.repeat(10_000)}`],
     ['is larger than the limit of 1 MiB', '#'.repeat(2 ** 20 + 1)],
   ])('is rejected: %s', (message, text) => {
-    const read = (): unknown => readConfigFile(fileWith(text, 'latin1'));
+    const read = (): unknown => readConfigFile(fileWith(text, 'latin1')).exact();
     expect(read).toThrow(FlagError);
     expect(read).toThrow(message);
   });
