@@ -40,14 +40,26 @@ describe('a slow read with three endpoints', () => {
     expect(asked).toEqual([...new Set(asked)]);
   });
 
-  test('is not sent to other members once its response has begun', async () => {
-    const { client, run, asked } = await slowMembers(async (_, call, clock) => {
+  test('is not sent to other members once its response has begun, while bytes keep arriving', async () => {
+    const durations = [5_000];
+    const { client, clock, run, asked } = await slowMembers(async (_, call, time) => {
       call.sendMetadata([]);
-      await clock.sleep(5_000);
+      await time.sleep(durations.shift() ?? 0);
       return rangeAt(5n);
     });
-    await run(client.range('a'));
-    expect(asked).toEqual([0]);
+    // This network delivers a message in one piece, so the bytes in between are those of other reads.
+    const reads = [0, 1, 2, 3, 4].map((second) => clock.sleep(second * 1_000).then(() => client.range('a')));
+    await run(Promise.all(reads));
+    expect(new Set(asked)).toEqual(new Set([0]));
+  });
+
+  test('is sent to the next member when its response stops halfway', async () => {
+    const { client, run } = await slowMembers(async (place, call, clock) => {
+      call.sendMetadata([]);
+      if (place === 0) await clock.sleep(60_000);
+      return rangeAt(BigInt(place));
+    });
+    expect((await run(client.range('a', { timeoutMs: 3_000 }))).revision).toBe(1n);
   });
 
   test('takes the response of a faster member, and cancels the slow attempt', async () => {
@@ -109,7 +121,7 @@ describe.each([StatusCode.UNAVAILABLE, StatusCode.FAILED_PRECONDITION])(
 describe('a cluster that is replaced by another one', () => {
   /** Its member sends one event to each new watch, or reports a compaction 100 ms later. */
   async function replaceable() {
-    const state = { header: { clusterId: 1n, revision: 10n }, compacted: 0n, reads: 0 };
+    const state = { header: { clusterId: 1n, revision: 10n }, compacted: 0n, reads: 0, isProxied: false };
     const { Watch } = watchMethods;
     const { LeaseGrant, LeaseKeepAlive } = leaseMethods;
     const cluster = await setUp(1, (_, clock) => ({
@@ -142,7 +154,8 @@ describe('a cluster that is replaced by another one', () => {
                 stream.send(
                   Watch.response.encode(Watch.response.fromPartial({ header: state.header, watchId, ...fields })),
                 );
-              send({ created: true });
+              // etcd's gRPC proxy omits the cluster id when it adds a watch to one that it already has.
+              send({ created: true, ...(state.isProxied && { header: { revision: state.header.revision } }) });
               if (state.compacted > 0n)
                 clock.setTimer(100, () => send({ canceled: true, compactRevision: state.compacted }));
               else send({ events: [{ kv: { modRevision: state.header.revision } }] });
@@ -156,6 +169,7 @@ describe('a cluster that is replaced by another one', () => {
 
   test.each([
     ['clusterChanged', { header: { clusterId: 2n, revision: 50n } }],
+    ['clusterChanged', { header: { clusterId: 2n, revision: 50n }, isProxied: true }],
     ['futureRevision', { header: { clusterId: 2n, revision: 3n } }],
     ['compacted', { header: { clusterId: 2n, revision: 50n }, compacted: 50n }],
   ])('ends a watch with %s, before any of its events', async (kind, restored) => {
@@ -174,6 +188,22 @@ describe('a cluster that is replaced by another one', () => {
     );
     expect((await run(same!.next())).value?.revision).toBe(10n);
     await expect(run(other!.next())).rejects.toMatchObject({ kind: 'clusterChanged' });
+  });
+
+  test('is not assumed when a proxy omits the cluster id', async () => {
+    const { client, run, reconnect, state } = await replaceable();
+    const watch = await run(client.watch('a'));
+    Object.assign(state, { header: { clusterId: 1n, revision: 50n }, isProxied: true });
+    reconnect();
+    expect((await run(watch.next())).value?.revision).toBe(50n);
+  });
+
+  test.each([undefined, 0n])('is known to a proxied watch from its first event, given the id %s', async (clusterId) => {
+    const { client, run, state } = await replaceable();
+    state.isProxied = true;
+    const watch = await run(client.watch('a', { from: 4n, clusterId }));
+    await run(watch.next());
+    expect(watch.clusterId).toBe(1n);
   });
 
   test('is detected for a thousand watches with a few reads', async () => {

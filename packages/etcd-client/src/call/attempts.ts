@@ -1,6 +1,6 @@
 import type { Method } from '@tikv-client/etcd-proto';
 import { followSignals } from '@tikv-client/runtime';
-import type { CallLimits, Clock } from '@tikv-client/runtime';
+import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, Endpoints, Metadata, Status } from '@tikv-client/transport';
 import { EtcdError } from './etcd-error.js';
@@ -25,7 +25,7 @@ export interface CallManner {
 export interface Patience {
   /** Until there is a connection, in which time nothing is sent. */
   readonly connectMs: number;
-  /** Until the response begins. */
+  /** Until the response begins, and then for each pause in it. */
   readonly answerMs: number;
 }
 
@@ -99,9 +99,15 @@ export class Attempts<Req, Res> {
         this.#keepRunning(endpoint, attempt);
         resolve(this.#slow(endpoint, `no response within ${Math.round(waitMs)} ms`, hasty));
       };
-      const silence = this.hasOthers && Number.isFinite(waitMs) ? clock.setTimer(waitMs, onSilence) : undefined;
-      // The headers show that the response is on its way. Asking another member would only compete with it for bandwidth.
-      const attempt = this.#attempt(endpoint, patience.connectMs, () => silence?.cancel());
+      let silence: Pick<Timer, 'cancel'> | undefined =
+        this.hasOthers && Number.isFinite(waitMs) ? clock.setTimer(waitMs, onSilence) : undefined;
+      // While the response keeps arriving, asking another member would only compete with it for bandwidth.
+      const onHeaders = (channel: Channel): void => {
+        if (silence === undefined || this.#overdue.has(endpoint)) return;
+        silence.cancel();
+        silence = whenStalled(clock, channel, waitMs, onSilence);
+      };
+      const attempt = this.#attempt(endpoint, patience.connectMs, onHeaders);
       attempt.finally(() => silence?.cancel()).then(resolve, reject);
     });
     this.limits.signal?.throwIfAborted();
@@ -135,12 +141,13 @@ export class Attempts<Req, Res> {
     return { verdict: { kind: 'unknown', reason }, hasty };
   }
 
-  async #attempt(endpoint: string, connectMs: number, onMetadata: () => void): Promise<Outcome<Res>> {
+  async #attempt(endpoint: string, connectMs: number, onHeaders: (channel: Channel) => void): Promise<Outcome<Res>> {
     const { caller, endpoints, clock, settings } = this.#deps;
     const { method, request, manner } = this.#call;
     const startedAt = clock.monotonic();
-    const options = { ...this.limits, metadata: caller.metadata(manner.leaderless), onMetadata };
     const channel = endpoints.channel(endpoint);
+    const onMetadata = (): void => onHeaders(channel);
+    const options = { ...this.limits, metadata: caller.metadata(manner.leaderless), onMetadata };
     let isTooSlow = false;
     const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
       // What waits for a connection was not sent, so it may still go elsewhere.
@@ -185,4 +192,20 @@ export class Attempts<Req, Res> {
       return { verdict: { kind: 'fault', reason } };
     }
   }
+}
+
+const checksPerStall = 4;
+
+/** Calls `onStall` once the channel has received nothing for `stallMs`. */
+function whenStalled(clock: Clock, channel: Channel, stallMs: number, onStall: () => void): Pick<Timer, 'cancel'> {
+  let received = channel.bytesReceived;
+  let quietChecks = 0;
+  const check = (): void => {
+    quietChecks = channel.bytesReceived === received ? quietChecks + 1 : 0;
+    received = channel.bytesReceived;
+    if (quietChecks === checksPerStall) onStall();
+    else timer = clock.setTimer(stallMs / checksPerStall, check);
+  };
+  let timer = clock.setTimer(stallMs / checksPerStall, check);
+  return { cancel: () => timer.cancel() };
 }

@@ -13,8 +13,8 @@ export interface EtcdClientOptions {
   /** Time for a call that brings no `timeoutMs` of its own, in milliseconds. @default 10,000 */
   readonly timeoutMs?: number | undefined;
   /**
-   * A read whose response has not begun after so many milliseconds, or after half of its remaining time, is also sent to the next
-   * member. The first response counts. Writes are never sent twice. @default 2,000
+   * A read whose response has not begun, or has stalled, for this many milliseconds or for half of its remaining time is also sent
+   * to the next member. The first response counts. Writes are never sent twice. @default 2,000
    */
   readonly attemptTimeoutMs?: number | undefined;
   /**

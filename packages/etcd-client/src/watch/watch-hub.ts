@@ -8,6 +8,7 @@ import { EtcdError, kindOfText } from '../call/etcd-error.js';
 import { connectPatienceMs } from '../call/options.js';
 import { Fifo } from './fifo.js';
 import { HistoryCheck } from './history-check.js';
+import type { Suspect } from './history-check.js';
 import { WatchPosition } from './watch-position.js';
 import { WatchQueue } from './watch.js';
 
@@ -27,7 +28,7 @@ export interface WatchSubject {
   readonly prevKv: boolean;
   /** The reader wants to hear how far the watch is while nothing happens. */
   readonly progress: boolean;
-  /** The cluster that the first revision belongs to; undefined: whichever answers first. */
+  /** The cluster that the first revision belongs to; undefined or 0: whichever answers first. */
   readonly clusterId: bigint | undefined;
   readonly filters: etcdserverpb.WatchCreateRequest_FilterType[];
 }
@@ -107,6 +108,7 @@ export class WatchHub {
       onDrained: () => this.#ask(watched),
       onClosed: () => this.#drop(watched),
     });
+    queue.noteCluster(subject.clusterId ?? 0n);
     const watched: Watched = {
       subject,
       position: new WatchPosition(from),
@@ -213,7 +215,7 @@ export class WatchHub {
       stream.live.delete(answer.watchId);
       return this.#refused(stream, watched, answer);
     }
-    if (watched.standing.kind === 'live' && watched.standing.isForeign) return;
+    if (this.#isForeign(watched, answer)) return;
     const batch = watched.position.take(answer);
     if (batch === undefined || (batch.events.length === 0 && !watched.subject.progress)) return;
     watched.queue.push(batch);
@@ -230,20 +232,35 @@ export class WatchHub {
     this.#failures = 0;
     this.#trouble = undefined;
     stream.patience?.cancel();
-    const { position, queue, subject } = watched;
-    const { revision = 0n, clusterId: found = 0n } = answer.header ?? {};
-    const expected = subject.clusterId ?? (queue.clusterId || found);
-    const isForeign = found !== expected;
-    watched.standing = { kind: 'live', id: answer.watchId, isForeign };
+    const { position, queue } = watched;
+    const revision = answer.header?.revision ?? 0n;
+    watched.standing = { kind: 'live', id: answer.watchId, isForeign: false };
     stream.live.set(answer.watchId, watched);
     position.created(revision);
-    if (isForeign || revision + 1n < position.next) {
-      const clusters = isForeign ? { expected, found } : undefined;
-      const fail = (error: EtcdError): void => this.#fail(watched, error);
-      this.#history.add({ key: subject.range.key, next: position.next, clusters, fail });
-    }
-    queue.begin(position.next, expected);
+    if (!this.#isForeign(watched, answer) && revision + 1n < position.next) this.#checkHistory(watched, undefined);
+    queue.begin(position.next);
     watched.onCreated();
+  }
+
+  /**
+   * Whether a live watch has reached another cluster than the one it began in. The first such response starts the check that fails it.
+   * An id of 0 proves nothing: etcd's gRPC proxy omits the id when it coalesces watches.
+   */
+  #isForeign(watched: Watched, { header }: etcdserverpb.WatchResponse): boolean {
+    const { standing, queue } = watched;
+    if (standing.kind !== 'live') return false;
+    if (standing.isForeign) return true;
+    const found = header?.clusterId ?? 0n;
+    queue.noteCluster(found);
+    if (found === 0n || found === queue.clusterId) return false;
+    watched.standing = { ...standing, isForeign: true };
+    this.#checkHistory(watched, { expected: queue.clusterId, found });
+    return true;
+  }
+
+  #checkHistory(watched: Watched, clusters: Suspect['clusters']): void {
+    const fail = (error: EtcdError): void => this.#fail(watched, error);
+    this.#history.add({ key: watched.subject.range.key, next: watched.position.next, clusters, fail });
   }
 
   /** The server has ended this one watch. */

@@ -6,7 +6,7 @@ import { WatchQueue } from './watch.js';
 
 function queueFrom(revision: bigint): WatchQueue {
   const queue = new WatchQueue({ onDrained() {}, onClosed() {} });
-  queue.begin(revision, 1n);
+  queue.begin(revision);
   return queue;
 }
 

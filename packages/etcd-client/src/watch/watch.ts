@@ -16,7 +16,7 @@ export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposabl
    * `from` here repeats the batch that was being handled when the loop threw or was left.
    */
   readonly resumeFrom: bigint;
-  /** The cluster that the revisions belong to. Pass it with `from` when you resume. */
+  /** The cluster that the revisions belong to, or 0 until a response has named it. Pass it with `from` when you resume. */
   readonly clusterId: bigint;
   /** Ends it. Idempotent. */
   close(): void;
@@ -64,11 +64,15 @@ export class WatchQueue implements Watch {
   }
 
   /** A member watches from here on; only the first time counts. */
-  begin(position: bigint, clusterId: bigint): void {
+  begin(position: bigint): void {
     if (this.#position !== 0n) return;
     this.#position = position;
     this.#resumeFrom = position;
-    this.#clusterId = clusterId;
+  }
+
+  /** Keeps the first id that is not 0. */
+  noteCluster(clusterId: bigint): void {
+    if (this.#clusterId === 0n) this.#clusterId = clusterId;
   }
 
   /** Memory of the batches that wait. */
