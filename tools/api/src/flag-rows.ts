@@ -9,6 +9,7 @@ import { parseFaults } from '../../../packages/test-harness/src/cli/fault-names.
 import { parseFlags as parseHarnessFlags } from '../../../packages/test-harness/src/cli/parse-flags.js';
 import type { Setting } from '../../../packages/test-harness/src/config/setting.js';
 import { allSettings } from '../../../packages/test-harness/src/config/settings.js';
+import { faultNames as deprecatedFaults } from '../../../packages/test-harness/src/deprecated/faults.js';
 import { demoOptionsSchema } from '../../../packages/test-harness/src/run/options.js';
 import { workloadNames } from '../../../packages/test-harness/src/run/registry.js';
 import { sqlWorkloads } from '../../../packages/test-harness/src/workload/sql/sql-workloads.js';
@@ -39,7 +40,8 @@ async function commandOf(parse: () => unknown): Promise<Command> {
   return captured[0];
 }
 
-function commandRows(command: Command, parent: string): Row[] {
+/** A command with its aliases, flags and subcommands. `parent` is the text before its name. */
+export function commandRows(command: Command, parent: string): Row[] {
   const name = parent + command.name();
   const options = command.options.flatMap((option) => {
     const values =
@@ -62,7 +64,11 @@ async function harnessRows(): Promise<Row[]> {
     ['etcd', false],
     ['sql', true],
   ] as const) {
-    const names = await parseFaults('all', { system, real, started: true });
+    const place = { system, real, started: true };
+    const names = [...(await parseFaults('all', place))];
+    // Neither `all` nor the help lists a deprecated name.
+    for (const name of deprecatedFaults)
+      if ((await parseFaults(name, place).catch(() => undefined)) !== undefined) names.push(name);
     rows.push([`tikv-harness --faults on ${real ? 'a real server' : `embedded ${system}`}`, names]);
   }
   return [

@@ -1,6 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { createAdminApi } from '../../../packages/embedded-tikv/src/cli/admin-api.js';
+import { statusHandler } from '../../../packages/embedded-tikv/src/cluster/front/status-port.js';
 import type { Route } from '../../../packages/embedded-tikv/src/pd/http/route-table.js';
+import type { Store } from '../../../packages/embedded-tikv/src/store/store.js';
 import { createEtcdCluster } from '../../../packages/etcd-raft/src/cluster/create-etcd-cluster.js';
 import { gatewayRoutes } from '../../../packages/etcd-raft/src/gateway/gateway-routes.js';
 import type { Row } from './name-list.js';
@@ -11,7 +13,7 @@ export async function routeRows(): Promise<Row[]> {
   return [
     ...(await pdRows()),
     ...(await adminRows()),
-    ...pathsIn('embedded-tikv/src/cluster/front/status-port.ts').map((path): Row => [`embedded-tikv store ${path}`]),
+    ...(await storeRows()),
     ...Object.keys(gatewayRoutes).map((path): Row => [`etcd-raft client ${path}`, ['POST']]),
     ...(await etcdStatusRows()),
     ...pathsIn('etcd-raft/src/member/member-list-page.ts').map((path): Row => [`etcd-raft peer ${path}`]),
@@ -19,6 +21,8 @@ export async function routeRows(): Promise<Row[]> {
     ...pathsIn('etcd-raft/src/gateway/key-api.ts').map((path): Row => [`etcd-raft kv ${path}`]),
   ];
 }
+
+const emptyRequest = { headers: {}, body: new Uint8Array(), signal: new AbortController().signal };
 
 function pathsIn(file: string): string[] {
   return wordsIn(file).filter((word) => /^\/[a-z][\w/-]*$/.test(word));
@@ -39,12 +43,31 @@ async function pdRows(): Promise<Row[]> {
 /** Without a cluster, the handler responds with 503 to the routes that it has, and runs none of them. */
 async function adminRows(): Promise<Row[]> {
   const handle = createAdminApi(() => undefined);
-  const rest = { headers: {}, body: new Uint8Array(), signal: new AbortController().signal };
   const rows: Row[] = [];
   for (const word of wordsIn('embedded-tikv/src/cli/admin-api.ts').filter((one) => /^[a-z-]+$/.test(one))) {
     const url = `/embedded/v1/${word}`;
     for (const method of ['GET', 'POST']) {
-      if ((await handle({ ...rest, method, url })).status === 503) rows.push([`embedded-tikv pd ${url}`, [method]]);
+      if ((await handle({ ...emptyRequest, method, url })).status === 503)
+        rows.push([`embedded-tikv pd ${url}`, [method]]);
+    }
+  }
+  return rows;
+}
+
+/** The handler gets an empty store, so a route that it has may throw. Only other paths get "path not found". */
+async function storeRows(): Promise<Row[]> {
+  const handle = statusHandler({} as Store, 1, false);
+  const isServed = async (method: string, url: string): Promise<boolean> => {
+    try {
+      return (await handle({ ...emptyRequest, method, url })).body !== 'path not found';
+    } catch {
+      return true;
+    }
+  };
+  const rows: Row[] = [];
+  for (const path of [...pathsIn('embedded-tikv/src/cluster/front/status-port.ts'), '/region/{id}']) {
+    for (const method of ['GET', 'POST']) {
+      if (await isServed(method, path.replace('{id}', '1'))) rows.push([`embedded-tikv store ${path}`, [method]]);
     }
   }
   return rows;
@@ -66,5 +89,8 @@ async function etcdStatusRows(): Promise<Row[]> {
   };
   const pages = await served(names.map((name) => name.replace(/^\/?/, '/')));
   const checks = names.filter((name) => name.includes('_')).flatMap((name) => [`/livez/${name}`, `/readyz/${name}`]);
-  return [...pages, ...(await served(checks))].map((path): Row => [`etcd-raft client ${path}`, ['GET']]);
+  const rows = [...pages, ...(await served(checks))].map((path): Row => [`etcd-raft client ${path}`, ['GET']]);
+  const beta = await fetch(`http://${cluster.endpoints[0]}/v3beta/maintenance/status`, { method: 'POST', body: '{}' });
+  await beta.arrayBuffer();
+  return beta.ok ? [...rows, ['etcd-raft client /v3beta/*', ['POST']]] : rows;
 }
