@@ -45,6 +45,7 @@ interface AttemptDeps {
     metadata(leaderless?: boolean): Metadata;
     judge(status: Status, endpoint: string): Verdict;
     noteFailure(endpoint: string, verdict: Verdict, channel: Channel): void;
+    probe(channel: Channel): void;
   };
 }
 
@@ -148,6 +149,7 @@ export class Attempts<Req, Res> {
     const channel = endpoints.channel(endpoint);
     const onMetadata = (): void => onHeaders(channel);
     const options = { ...this.limits, metadata: caller.metadata(manner.leaderless), onMetadata };
+    const receivedBefore = channel.bytesReceived;
     let isTooSlow = false;
     const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
       // What waits for a connection was not sent, so it may still go elsewhere.
@@ -164,6 +166,9 @@ export class Attempts<Req, Res> {
         resolve(outcome);
       });
     });
+    // The transport checks a silent connection when a call on it times out, which a cancelled attempt never does.
+    const isOutrun = this.#ended.signal.aborted && this.#overdue.has(endpoint);
+    if (isOutrun && channel.state === 'ready' && channel.bytesReceived === receivedBefore) caller.probe(channel);
     this.limits.signal?.throwIfAborted();
     if (bytes === undefined) {
       const waitedMs = Math.round(clock.monotonic() - startedAt);

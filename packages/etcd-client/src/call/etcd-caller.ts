@@ -1,7 +1,7 @@
 import { Backoffer } from '@tikv-client/backoff';
 import type { BackoffKind } from '@tikv-client/backoff';
 import { ClosedError, DeadlineExceededError, InvalidArgumentError, UndeterminedError } from '@tikv-client/errors';
-import { authMethods } from '@tikv-client/etcd-proto';
+import { authMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
 import { resolveCall, shareSignal, waitWithin } from '@tikv-client/runtime';
 import type { CallLimits, CallOptions, Clock, Random } from '@tikv-client/runtime';
@@ -41,6 +41,7 @@ export class EtcdCaller {
   readonly #closing = new AbortController();
   /** Not listeners of `#closing`: adding or removing one of those takes time in proportion to their number. */
   readonly #running = new Set<AbortController>();
+  readonly #probed = new Set<Channel>();
   readonly tokens: Tokens;
 
   constructor(deps: CallerDeps) {
@@ -192,6 +193,16 @@ export class EtcdCaller {
     const { endpoints } = this.#deps;
     if (reason.text.startsWith('etcdserver: ')) endpoints.noteUnable(endpoint);
     else endpoints.noteFailure(endpoint, channel);
+  }
+
+  /** Sends a cheap request whose response is ignored. If it times out in silence, the transport pings and replaces the connection. */
+  probe(channel: Channel): void {
+    if (this.#probed.has(channel)) return;
+    this.#probed.add(channel);
+    const { clock, settings } = this.#deps;
+    const { path, request } = maintenanceMethods.Status;
+    const options = { deadline: clock.monotonic() + settings.attemptTimeoutMs, metadata: this.metadata(true) };
+    channel.unary(path, request.encode({}), options, () => void this.#probed.delete(channel));
   }
 
   close(): void {
