@@ -1,13 +1,22 @@
 import { ScheduleSyntaxError } from '../parse-schedule.js';
 import { isShortName, saysItWaits, stepIn, suggestsSwitch, trailingLabelIn } from './labels.js';
 import { isResult, isSession } from './model.js';
-import type { Candidate, Ignored, Reported, Section, Statement, Token } from './model.js';
-import { createdTable, endsTransaction, isPreamble } from './sql-shape.js';
+import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
+import {
+  changesConnection,
+  createdTable,
+  endsTransaction,
+  fingerprint,
+  isPreamble,
+  opensTransaction,
+  readsOnlyTables,
+} from './sql-shape.js';
 import { resultIn } from './terminal-output.js';
 
 export interface Assigned {
   readonly candidates: readonly Candidate[];
   readonly ignored: readonly Ignored[];
+  readonly warnings: readonly Note[];
 }
 
 /** Gives each statement its session, its step number and the reporter's output. */
@@ -18,6 +27,9 @@ export function assignSessions(tokens: readonly Token[]): Assigned {
 }
 
 const howToName = 'name its session, as in /* t1 */ BEGIN; or with -- session 1 above it';
+/** "The final state is:", "Finally, check the table". A further word, such as "expected" or a product, may change the meaning. */
+const finalResult =
+  /^\W*(?:(?:the|check) )*(?:final(?:ly)?|afterwards|(?:in|at) the end)(?:[ ,]+(?:check|the|result|state|table|rows|data|is|are|has))*\W*$/i;
 
 /** What an unlabelled statement belongs to. */
 type Scope =
@@ -32,6 +44,7 @@ type Owner = Pick<Candidate, 'session' | 'remark' | 'isNamed' | 'doubt'>;
 class Assigner {
   readonly candidates: (Candidate & { readonly reported: Reported[] })[] = [];
   readonly ignored: Ignored[] = [];
+  readonly warnings: Note[] = [];
   /** Names such as `t1` that are tables in this report, and never start a transaction as a heading. */
   readonly #tableNames: ReadonlySet<string>;
   /** The first spelling of each name, by its lower case. */
@@ -47,6 +60,13 @@ class Assigner {
   #step: number | undefined;
   /** Whether output without a session's name would directly follow the last statement. */
   #canTakeOutput = false;
+  /** The comments and prose since the last statement. */
+  #introduction: string[] = [];
+  /** The sessions that are in a transaction. */
+  readonly #inTransaction = new Set<string>();
+  /** Whether a statement may have made one connection behave differently from another. */
+  #hasConnectionState = false;
+  readonly #fingerprints = new Set<string>();
 
   constructor(tokens: readonly Token[]) {
     const names = new Set(
@@ -119,6 +139,7 @@ class Assigner {
   }
 
   #text({ line, kind, text }: Token & { readonly type: 'text' }): void {
+    this.#introduction.push(text);
     this.ignored.push({
       line,
       until: line,
@@ -147,7 +168,8 @@ class Assigner {
     this.#spellings.set(key, session);
     const ownStep = statement.step ?? stepIn(statement.remark);
     if (ownStep !== undefined) this.#step = undefined;
-    const result = saysItWaits(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
+    const remarked = saysItWaits(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
+    const result = this.#section === 'expected' ? undefined : remarked;
     // The remark at the end of a line describes the line's last statement.
     const previous = this.candidates.at(-1);
     if (result !== undefined && previous?.until === line && previous.session === session) previous.reported.pop();
@@ -169,6 +191,30 @@ class Assigner {
     });
     this.#isBelowHeading = false;
     this.#canTakeOutput = true;
+    this.#introduction = [];
+    this.#fingerprints.add(fingerprint(sql));
+    if (opensTransaction(sql)) this.#inTransaction.add(session);
+    else if (endsTransaction(sql) && !/\bchain\b/i.test(sql)) this.#inTransaction.delete(session);
+    this.#hasConnectionState ||= changesConnection(sql) || /^(?:set|use)\b/i.test(sql);
+  }
+
+  /**
+   * The session for a query without one, if every session would get the same rows and the report leaves no doubt
+   * about when the query runs: it directly follows the steps, or is introduced as their final result.
+   */
+  #anySessionFor({ line, sql }: Statement): string | undefined {
+    const last = this.candidates.at(-1);
+    if (last === undefined || last.doubt !== undefined || !isSession(last.session)) return undefined;
+    const isInPlace =
+      this.#introduction.length === 0
+        ? last.block === this.#block
+        : this.#introduction.every((text) => finalResult.test(text));
+    const isSameEverywhere = this.#inTransaction.size === 0 && !this.#hasConnectionState && readsOnlyTables(sql);
+    // A query that equals an earlier step may only quote it.
+    if (this.#section !== 'steps' || !isInPlace || !isSameEverywhere || this.#fingerprints.has(fingerprint(sql)))
+      return undefined;
+    this.warnings.push({ line, text: `names no session; no transaction is open, so it runs in ${last.session}` });
+    return last.session;
   }
 
   #sessionOf(statement: Statement): Owner {
@@ -203,7 +249,10 @@ class Assigner {
       isNamed: false,
       doubt: `this statement has no session, because ${why}; ${howToName}`,
     });
-    if (scope.type === 'unknown') return unknown(scope.why);
+    if (scope.type === 'unknown') {
+      const session = this.#anySessionFor(statement);
+      return session === undefined ? unknown(scope.why) : { session, remark, isNamed: false, doubt: undefined };
+    }
     if (
       scope.type === 'setup' &&
       scope.mention !== undefined &&

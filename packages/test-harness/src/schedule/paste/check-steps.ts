@@ -79,8 +79,8 @@ function rejectAliases(steps: readonly Step[]): void {
   for (const one of steps) {
     const key = one.session
       .toLowerCase()
-      .replace(/^(?:s|sess|session)_?(?=\d+$)|^(?:session|client|connection|terminal|transaction)(?=[a-z]$)/, '')
-      .replace(/^(?:t|tx|txn|trx|transaction)_?(?=\d+$)/, 't')
+      .replace(/^(?:s|sess|session)_?(?=\d+$)|^(?:session|client|connection|terminal|trans?|transaction)(?=[a-z]$)/, '')
+      .replace(/^(?:t|tx|txn|trx|trans?|transaction)_?(?=\d+$)/, 't')
       .replace(/^(?:c|con|conn|connection)_?(?=\d+$)/, 'c');
     const first = seen.get(key) ?? one;
     seen.set(key, first);

@@ -22,6 +22,8 @@ const sections: readonly (readonly [Section, RegExp])[] = [
 ];
 const shell =
   /^(?:\$ |[\w.-]+@[\w.-]+:\S*[$#] |(?:mysql|mariadb|mycli) +-|(?:tiup|docker|sudo|curl|cd|export) |\.\/\w)/;
+/** The title of a scenario: `autocommit test case`, `scenario 2`. */
+const caption = /^(?:(?:[a-z-]+ ){0,3}(?:test ?case|scenario|example)(?: \d+)?|case \d+)$/i;
 
 /**
  * Classifies a trimmed line that is not a client's output and does not continue a statement.
@@ -56,7 +58,7 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
   if (isComment) return { type: 'comment' };
   if (shell.test(text)) return { type: 'shell' };
   if (isProse) return { type: isMistypedSql(prefix) ? 'unknown' : 'prose' };
-  return { type: isSentence(prefix.rest) ? 'prose' : 'unknown' };
+  return { type: isSentence(prefix.rest) || caption.test(text) ? 'prose' : 'unknown' };
 }
 
 function isStatement({ label, hasPrompt, rest }: Prefix): boolean {

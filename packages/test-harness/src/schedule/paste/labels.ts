@@ -1,7 +1,7 @@
 // The ways in which reports name a session or number a step.
 import { hasTerminator, startsSql } from './sql-shape.js';
 
-const noun = '(?:session|sess|client|conn(?:ection)?|terminal|window|thread|tx|txn|trx|transaction|会话|事务)';
+const noun = '(?:session|sess|client|conn(?:ection)?|terminal|window|thread|tx|txn|trx|trans?|transaction|会话|事务)';
 /** `Session 1`, `txn2`, `client B`. A letter needs a separator, or `sessions` would be a name. */
 const longName = String.raw`${noun}(?:[ _#-]*\d+|[ _-]+[a-z])(?![\w'])`;
 /** `T1`, `s2`, `con1`. A table can have such a name too. */
@@ -203,7 +203,9 @@ export function trailingLabelIn(comment: string): TrailingLabel | undefined {
 
 /** Whether a remark states that its statement waited. "Should block" is a wish, and does not count. */
 export function saysItWaits(remark: string): boolean {
-  return /^\(?(?:is |it )?(?:block(?:s|ed|ing)?|wait(?:s|ing)?|hangs?|stuck)(?: here)?[.!]*\)?$/i.test(remark);
+  return /^(?:[([] ?)?(?:is |it )?(?:block(?:s|ed|ing)?|wait(?:s|ing)?|hangs?|stuck)(?: here)?[.!]*(?: ?[)\]])?$/i.test(
+    remark,
+  );
 }
 
 const prerequisite = new RegExp(String.raw`\b(?:after|once|when) (${longName})`, 'i');

@@ -1,7 +1,9 @@
 import { ScheduleSyntaxError } from '../parse-schedule.js';
+import { hideQuoted, splitComment } from '../quoted-text.js';
 import { findFrom } from './blocks.js';
 import { classifyLine, isSentence } from './classify-line.js';
 import type { LineClass } from './classify-line.js';
+import { deadlockLogAt } from './deadlock-log.js';
 import { isSessionName, saysItWaits, splitPrefix } from './labels.js';
 import type { Prefix } from './labels.js';
 import type { SourceLine, Token } from './model.js';
@@ -10,6 +12,7 @@ import type { Directive } from './mysqltest.js';
 import {
   continuesStatement,
   hasTerminator,
+  isPlainEnglish,
   isSelfContained,
   readsLikeEnglish,
   sqlShape,
@@ -52,6 +55,11 @@ class LineReader {
   readonly #lines: readonly SourceLine[];
   readonly #options: LineOptions;
   readonly #tokens: Token[] = [];
+  /** The index of a title such as "How to repeat:" that no statement precedes, or -1. */
+  readonly #startOfSteps: number;
+  /** The index of the statement that `#mayNameSession` found last, which keeps long prose linear. */
+  #nextStatement = 0;
+  #hasStatement = false;
   #delimiter = ';';
   /** The statement that has no delimiter yet. */
   #open: Open | undefined;
@@ -62,6 +70,7 @@ class LineReader {
     this.#raw = lines;
     this.#lines = lines.map(({ line, text }) => ({ line, text: withPlainSpaces(text).trim() }));
     this.#options = options;
+    this.#startOfSteps = options.isProse ? -1 : startOfSteps(this.#lines);
   }
 
   read(): Token[] {
@@ -79,6 +88,12 @@ class LineReader {
     }
     const directive = this.#options.isMysqltest ? this.#directiveAt(text, line) : undefined;
     if (directive !== undefined) return this.#obey(directive, at);
+    const logLength = deadlockLogAt(this.#lines, at);
+    if (logLength > 0) {
+      this.#close();
+      this.#ignore(at, logLength, 'a server log');
+      return logLength;
+    }
     const found = classifyLine(text, this.#options.isProse);
     const output = found.type === 'columns' ? undefined : outputAt(this.#lines, at);
     if (output !== undefined) {
@@ -145,6 +160,8 @@ class LineReader {
     }
     if (found.type === 'prose')
       return !isSentence(text) || /^(?:from|where|and|or|order|group|values|limit)\b.*[^.:]$/i.test(text);
+    // Outside quotes and routines, SQL has no colon before a space.
+    if (/: /.test(hideQuoted(splitComment(text)[0]).replaceAll(/\/\*.*?\*\//g, ''))) return false;
     return (
       found.type === 'unknown' && !saysItWaits(text) && !readsLikeEnglish(text) && splitPrefix(text).label === undefined
     );
@@ -183,9 +200,31 @@ class LineReader {
       case 'columns':
         throw new ScheduleSyntaxError(line, sideBySide);
       case 'unknown':
-        if (!saysItWaits(text)) throw notSql(line, text);
-        this.#tokens.push({ type: 'output', line, result: { type: 'waits' } });
+        if (saysItWaits(text)) this.#tokens.push({ type: 'output', line, result: { type: 'waits' } });
+        else if (this.#isLooseProse(at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
+        else throw notSql(line, text);
     }
+  }
+
+  /** Whether a line that is not a well-formed sentence is prose all the same. */
+  #isLooseProse(at: number): boolean {
+    const { line, text } = this.#lines[at] as SourceLine;
+    if (splitPrefix(text).label !== undefined) return false;
+    if (at < this.#startOfSteps && !text.endsWith(';')) return true;
+    if (isPlainEnglish(text)) return !/^[a-z].*:$/.test(text) && !this.#mayNameSession(at);
+    // The last words of a sentence that is wrapped.
+    const above = this.#tokens.at(-1);
+    const isUnfinished = above?.type === 'text' && above.kind === 'prose' && /[a-z,]$/.test(above.text);
+    return isUnfinished && above.line === line - 1 && /^[a-z ]+\.$/.test(text) && sqlShape(text) === 'none';
+  }
+
+  /** Whether a line is between statements, and the one below it has no label: "now bob does this". */
+  #mayNameSession(at: number): boolean {
+    if (!this.#hasStatement) return false;
+    if (this.#nextStatement <= at)
+      this.#nextStatement = findFrom(this.#lines, at + 1, (next) => classifyLine(next, false).type === 'sql');
+    const next = this.#lines[this.#nextStatement];
+    return next !== undefined && splitPrefix(next.text).label === undefined;
   }
 
   /** "Create table" between code blocks is a title, unless its paragraph goes on to a semicolon. */
@@ -199,6 +238,7 @@ class LineReader {
   }
 
   #begin(prefix: Prefix, line: number): void {
+    this.#hasStatement = true;
     this.#open = { scanner: new StatementScanner(line, this.#delimiter), prefix, line, until: line, remark: '' };
     this.#scan(prefix.rest, line);
   }
@@ -292,6 +332,16 @@ class LineReader {
     const line = this.#lines[at]?.line ?? 0;
     this.#tokens.push({ type: 'ignored', line, until: this.#lines[at + length - 1]?.line ?? line, reason });
   }
+}
+
+/** A page of a bug tracker has fields and a description above its steps, and few of those lines are sentences. */
+function startOfSteps(lines: readonly SourceLine[]): number {
+  for (const [at, { text }] of lines.entries()) {
+    const found = classifyLine(text, false);
+    if (found.type === 'section' && found.section === 'steps') return at;
+    if (found.type === 'sql') break;
+  }
+  return -1;
 }
 
 const sideBySide =

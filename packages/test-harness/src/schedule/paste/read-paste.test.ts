@@ -88,6 +88,44 @@ describe('sessions', () => {
     ]);
   });
 
+  test('a heading can abbreviate "transaction", and a wait can be in brackets', () => {
+    expect(
+      read(
+        'Tran 1:',
+        'begin;',
+        'Trans 2:',
+        'delete from acct;',
+        '[ waiting ]',
+        'Tran 1:',
+        'commit;',
+        '1205 - Lock wait timeout',
+      ),
+    ).toEqual(['2 Tran1: begin', '4 Trans2: delete from acct >> waits', '7 Tran1: commit >> error 1205']);
+  });
+
+  test('a query needs no session if no transaction is open', () => {
+    const steps = ['begin; -- T1', 'delete from acct; -- T2', 'commit; -- T1'];
+    const query = 'select cash from acct;';
+    expect(read(...steps, query).at(-1)).toBe('4 T1: select cash from acct');
+    expect(read(fenced(steps.join('\n')), 'Finally, check the table:', fenced(query)).at(-1)).toBe(
+      '8 T1: select cash from acct',
+    );
+    expect(readScheduleFile([...steps, query].join('\n')).paste?.warnings).toEqual([
+      { line: 4, text: 'names no session; no transaction is open, so it runs in T1' },
+    ]);
+  });
+
+  test.each([
+    ['a transaction is open', 'begin; -- T1', 'select cash from acct;'],
+    ['a session has a setting', "set time_zone = '+01:00'; -- T1", 'select cash from acct;'],
+    ['it reads the state of a connection', 'do 1; -- T1', 'select last_insert_id() from acct;'],
+    ['it may quote a step', 'select cash from acct; -- T1', 'select cash from acct;'],
+    ['it may run earlier', 'do 1; -- T1', 'Before the delete:\nselect cash from acct;'],
+    ['it may run on another server', 'do 1; -- T1', 'The final result in MySQL is:\nselect cash from acct;'],
+  ])('a query needs a session if %s', (_, first, query) => {
+    expect(() => read(first, 'delete from acct; -- T2', query)).toThrow('this statement has no session');
+  });
+
   test('leaving the client closes the connection', () => {
     expect(read('s1> begin;', 's1> exit', 'Bye')).toEqual(['1 s1: begin', '2 s1: [reconnect]']);
   });
@@ -146,6 +184,14 @@ describe('order', () => {
     ]);
   });
 
+  test('a remark among the expected results is not output that the reporter saw', () => {
+    const expected = fenced('b> delete from acct; -- blocked');
+    expect(read(fenced('a> begin;\nb> delete from acct;'), '## Expected', expected)).toEqual([
+      '2 a: begin',
+      '3 b: delete from acct',
+    ]);
+  });
+
   test('results can come before the steps', () => {
     const actual = fenced('b> delete from acct;\n-- ERROR 1205 (HY000)');
     expect(read('## Actual', actual, '## To reproduce', fenced('a> begin;\nb> delete from acct;'))).toEqual([
@@ -194,6 +240,48 @@ describe('text that is not a step', () => {
   ])('"%s" is prose, with fences and without', (prose) => {
     expect(read(prose, 's1> begin;', prose, 's1> commit;')).toEqual(['2 s1: begin', '4 s1: commit']);
     expect(read(prose, fenced('s1> begin;'), prose)).toEqual(['3 s1: begin']);
+  });
+
+  test('English without capitals is prose, unless it may be a step', () => {
+    const prose = ['v8.0, the engine is InnoDB;', 'i wonder why the lock covers a', 'whole range.'];
+    expect(read('s1> begin;', ...prose, 's1> commit;')).toEqual(['1 s1: begin', '5 s1: commit']);
+    expect(() => read('s1> begin;', 'and now it commits the work')).toThrow('line 2');
+    expect(() => read('s1> begin;', 'now bob does this', 'delete from acct;')).toThrow('line 2');
+  });
+
+  test('the fields of a bug tracker above the title of the steps are prose', () => {
+    const fields = ['Priority:P2 Component:Locks', 'unassigned', '[3 May 2020] reporter'];
+    expect(read(...fields, 'How to repeat:', table, 's1> begin;')).toEqual([created.replace('1', '5'), '6 s1: begin']);
+    expect(() => read('creat table acct (id int);', 'How to repeat:', 's1> begin;')).toThrow('line 1');
+    expect(() => read('How to repeat:', 's1> begin;', 'unassigned')).toThrow('line 3');
+  });
+
+  test.each([
+    [
+      'whole',
+      [
+        '*** WAITING FOR THIS LOCK TO BE GRANTED:',
+        ' 0: len 4; hex 80000007; asc     ;;',
+        '*** WE ROLL BACK TRANSACTION (1)',
+      ],
+    ],
+    ['shortened', []],
+  ])('a %s deadlock log is skipped with the statement that it quotes', (_, end) => {
+    const log = [
+      'LATEST DETECTED DEADLOCK',
+      '------------------------',
+      '*** (1) TRANSACTION:',
+      'TRANSACTION 77, ACTIVE 2 sec',
+      'MariaDB thread id 9, query id 40 localhost root Updating',
+      '/* s1 */ update acct',
+      'set cash = 0',
+      ...end,
+    ];
+    for (const last of ['s2> commit', '/* s2 */ commit']) {
+      const report = ['s1> begin;', ...log, last];
+      expect(read(...report)).toEqual(['1 s1: begin', `${report.length} s2: commit`]);
+      expect(ignored(...report)).toEqual([`2-${log.length + 1} a server log`]);
+    }
   });
 
   test('non-breaking spaces count as spaces outside quotes, even after an apostrophe in prose', () => {
@@ -323,6 +411,7 @@ test.each([
   ['a step in words', `${fenced('s1> begin;')}\nCommit the transaction.`, 4, 'contain a step'],
   ['a line that is SQL or prose', 's1> begin;\n\nDelete one row from acct', 3, 'SQL or prose'],
   ['a mistyped verb', `Intro\n${fenced('-- session 1\nupdat acct set cash = 1;')}`, 4, 'is not a statement'],
+  ['a log line below a statement without a delimiter', "s1> set @a = 1\njob 1 sent: 'do 1'", 2, 'is not a statement'],
   ['a typographic quote', 's1> begin;\ns1> select ‘a’;', 2, 'plain quote'],
   ['a heading that may be a name', '-- session 1\nbegin;\n-- session fred\ncommit;', 4, 'line 3 mentions'],
   ['an open quote', "s1> begin;\ns1> select 'a;\ns2> begin;", 2, "closing '"],
@@ -333,6 +422,12 @@ test.each([
     'a second scenario',
     `/* init */ ${table}\n/* a */ do 1;\n/* init */ ${table}\n/* a */ do 2;`,
     3,
+    'one scenario per file',
+  ],
+  [
+    'a second scenario below a caption',
+    `first scenario\n/* init */ ${table}\n/* a */ do 1;\nlocking test case\n/* init */ ${table}\n/* a */ do 2;`,
+    5,
     'one scenario per file',
   ],
   [

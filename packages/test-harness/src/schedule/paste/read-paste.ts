@@ -29,7 +29,7 @@ export function readPaste(paste: string): Reading {
       prompted.line,
       'this prompt names a program and no session; write -- session 1 above the first statement of each session',
     );
-  const warnings = [...ordered.warnings, ...checkSteps(ordered.steps, tokens)];
+  const warnings = [...assigned.warnings, ...ordered.warnings, ...checkSteps(ordered.steps, tokens)];
   return {
     steps: ordered.steps.flatMap(withExitAsEvent),
     comments: tokens.flatMap((token) => (token.type === 'text' ? [{ line: token.line, text: token.text }] : [])),

@@ -116,6 +116,13 @@ export function readsLikeEnglish(text: string): boolean {
   return !isTerminated && english.test(outline) && !/[=(,]/.test(outline);
 }
 
+/** Whether a text has English words, and no word or sign that a statement or an instruction to run one would have. */
+export function isPlainEnglish(text: string): boolean {
+  const sqlWord =
+    /[=*(]|\b(?:select|insert|update|delete|replace|commit|roll|abort|begin|start|create|alter|drop|truncate|kill|(?:set|from|into|where)\b)/i;
+  return english.test(text) && text.split(' ').length > 3 && sqlShape(text) === 'none' && !sqlWord.test(text);
+}
+
 export function hasTerminator(text: string): boolean {
   return outlineOf(text).isTerminated;
 }
@@ -174,6 +181,16 @@ export function isPlainRead(sql: string): boolean {
   return (
     /^(?:select|show|desc|describe|table|explain(?!\s+analyze)|admin\s+(?:check|show))\b/i.test(sql) &&
     !/\bfor\s+(?:update|share)\b|\block\s+in\b|_lock\b|\binto\b|:=/i.test(hideQuoted(sql))
+  );
+}
+
+/** Whether a query reads tables, and nothing that belongs to its connection. */
+export function readsOnlyTables(sql: string): boolean {
+  const code = hideQuoted(sql);
+  return (
+    isPlainRead(sql) &&
+    /^select\b.*\bfrom\b/i.test(code) &&
+    !/@|\b(?:last_insert_id|row_count|found_rows|connection_id|lastval|\w+_schema)\b/i.test(code)
   );
 }
 

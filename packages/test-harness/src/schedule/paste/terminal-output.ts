@@ -24,7 +24,7 @@ const echoed = /^-- (\w+) (?:>> ?(.*)|\s*([+|].*|\d+ rows? affected|is blocked|r
 export function resultIn(text: string): ReportedResult | undefined {
   const changed = /^(?:Query OK, )?(\d+) rows? affected/i.exec(text)?.[1];
   if (changed !== undefined) return { type: 'changed', rows: Number(changed) };
-  const code = /^(?:ERROR:? |E(?=\d{4}:))(\d+)\b/i.exec(text)?.[1];
+  const code = /^(?:ERROR:? |E(?=\d{4}:)|(?=1\d{3} - [a-z]+ [a-z]))(\d+)\b/i.exec(text)?.[1];
   if (code !== undefined) return { type: 'error', code: Number(code) };
   return /^Empty set/i.test(text) ? { type: 'rows', rows: [] } : undefined;
 }
