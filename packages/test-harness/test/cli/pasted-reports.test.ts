@@ -1,4 +1,7 @@
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startImportServer } from '../../src/index.js';
@@ -96,10 +99,18 @@ test('a failure names the line of the paste', async () => {
 
 test('the sandbox names the line of the paste, before any server is contacted', async () => {
   write('users.md', report(1).replace('INSERT INTO t VALUES (1), (2)', 'DROP USER ann'));
-  expect(await call('run @users.md --write-answers --target replay:@missing.jsonl')).toEqual({
+  let connections = 0;
+  await using server = createServer((socket) => {
+    connections++;
+    socket.destroy();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
+  expect(await call(`run @users.md --write-answers --target mysql://root@127.0.0.1:${port}`)).toEqual({
     code: 2,
     lines: [expect.stringMatching(/users\.md: line 6: .*--allow accounts/)],
   });
+  expect(connections).toBe(0);
   const dry = await call('run @users.md --dry-run');
   expect([dry.code, dry.lines.at(-1)]).toEqual([2, expect.stringMatching(/^ {2}line 6: rejected: /)]);
   expect(await call('run @users.md --dry-run --allow accounts')).toMatchObject({ code: 0 });
