@@ -4,14 +4,22 @@
  */
 const own = /(?<![a-z0-9])th_([a-z0-9]+)_([a-z0-9]{8})(?![a-z0-9])/g;
 const neutral = /(?<![a-z0-9])th_([a-z0-9]+)_~/g;
+/** The sandbox's stand-ins beside a schema that the caller named, such as `schedule_7_1700000000000_1`, without their number. */
+const standIn = /\bschedule_\d+_\d+(?=_\d+\b)/g;
+const neutralStandIn = 'schedule_~';
 
 /** Translates between the names of one run and those of recordings. */
 export class SchemaNames {
   readonly #tags = new Map<string, string>();
+  #standIn = neutralStandIn;
 
   /** As a recording has it; what stood there is remembered. */
   toNeutral(text: string): string {
-    return text.replaceAll(own, (_, test: string, tag: string) => {
+    const neutralized = text.replaceAll(standIn, (name) => {
+      this.#standIn = name;
+      return neutralStandIn;
+    });
+    return neutralized.replaceAll(own, (_, test: string, tag: string) => {
       this.#tags.set(test, tag);
       return `th_${test}_~`;
     });
@@ -19,7 +27,7 @@ export class SchemaNames {
 
   /** As this run has it. */
   toOwn(text: string): string {
-    return text.replaceAll(neutral, (name, test: string) => {
+    return text.replaceAll(neutralStandIn, this.#standIn).replaceAll(neutral, (name, test: string) => {
       const tag = this.#tags.get(test);
       return tag === undefined ? name : `th_${test}_${tag}`;
     });

@@ -69,6 +69,16 @@ describe('the sandbox', () => {
     },
   );
 
+  test('replays stand-ins beside a schema of the caller, although their names contain the time', async () => {
+    const text = "A: CREATE DATABASE depot\nA: SHOW CREATE DATABASE depot => 'depot'";
+    const recorded = recordServer(new ScriptedServer((sql) => value(sql.split(' ').at(-1) ?? '')));
+    const clock = new SimulatedClock();
+    await clock.runUntil(runSchedule(recorded.server, text, { database: 'mine', clock }));
+    await clock.runUntil(clock.sleep(1000));
+    const replayed = runSchedule(replayServer(recorded.recording()), text, { database: 'mine', clock });
+    expect(await clock.runUntil(replayed)).toMatchObject({ answers: 2, cleanupFailures: [] });
+  });
+
   test('restores the collation that setting the character set resets', async () => {
     const server = new ScriptedServer((sql) => value(sql.includes('collation') ? 'utf8mb4_bin' : 'utf8mb4'));
     await run('A: SET GLOBAL character_set_server = latin1', server);
