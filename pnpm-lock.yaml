@@ -351,6 +351,9 @@ importers:
       '@tikv-client/test-harness':
         specifier: workspace:^
         version: link:../packages/test-harness
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../packages/text-file
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../packages/transport

@@ -42,7 +42,13 @@ describe('connecting', () => {
     await expect(connect({ timeoutMs: 2000 })).rejects.toThrow(/pd-0:2379.*no placement driver is served there/);
   });
 
-  test.each(['', 'pd-0', 'pd-0:', 'pd-0:0', 'pd-0:70000', 'ftp://pd-0:1', 'user@pd-0:1', 'pd-0:1/path'])(
+  test('rejects an endpoint with credentials without printing it', async () => {
+    await expect(createPdClient({ endpoints: ['pd-0:2379', 'user@pd-0:1'] })).rejects.toThrow(
+      /^pd.endpoints\[1\]: must not contain a user name or password$/,
+    );
+  });
+
+  test.each(['', 'pd-0', 'pd-0:', 'pd-0:0', 'pd-0:70000', 'ftp://pd-0:1', 'pd-0:1/path'])(
     'refuses the endpoint %j by name',
     async (endpoint) => {
       const failure = createPdClient({ endpoints: ['pd-0:2379', endpoint] });

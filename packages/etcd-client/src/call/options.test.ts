@@ -21,6 +21,7 @@ test.each([
   ['http://root:hunter2@a:2379'],
   ['a:2379,root:hunter2,hunter3@b:2379'],
   ['https://root:hunter2/x@a'],
+  ['unix:///a.sock,http://root:hunter2@a:1'],
   [[new URL('https://root:hunter2@a:2379')]],
 ])('a password in the endpoints %s is rejected without being printed', (endpoints) => {
   let error: unknown;

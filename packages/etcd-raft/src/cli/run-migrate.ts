@@ -20,7 +20,7 @@ or to take over what has changed.
   --from-user, --to-user       NAME:PASSWORD, where authentication is on
   --passwords FILE             NAME:PASSWORD, a line each, for users that are made: no API tells passwords
   --delete                     Remove keys that only the new place has
-  --cacert, --cert, --key      Files for https
+  --cacert, --cert, --key      Files for the members that are given as https://. All others are reached in plain text.
 
 Exit code: 0 when the new place has the same keys, and all leases, roles and users of the old one. 1 when it has not: it has keys of its own
 and --delete was not given, the old place was written to all the time, or something failed. 2 for a command line that cannot be read.

@@ -6,8 +6,8 @@ export function endpointsOf(option: unknown): readonly unknown[] {
   if (option instanceof URL) return [option];
   if (typeof option !== 'string') return [];
   const endpoints = option.split(',').map((endpoint) => endpoint.trim());
-  // A password can contain commas, and an error would print its parts.
-  return endpoints.some(hasCredentials) ? [option] : endpoints.filter((endpoint) => endpoint !== '');
+  // A password can contain commas, and an error would print its parts. Only the part that `parseEndpoint` rejects unprinted is kept.
+  return endpoints.filter(endpoints.some(hasCredentials) ? hasCredentials : (endpoint) => endpoint !== '');
 }
 
 /**

@@ -10,7 +10,7 @@ import { compile } from './compile.js';
 import { checkOut, hasCommit, root } from './history.js';
 import { testOf, writePrograms } from './readme-programs.js';
 import type { ReadmeSetup } from './readme-programs.js';
-import * as setupOf4affdec from './surroundings-4affdec.js';
+import { pagesOfSeparateBlocks, surroundings, withStore } from './surroundings-4affdec.js';
 
 const job = { name: 'released-programs', about: 'examples and README programs of released commits' };
 
@@ -23,12 +23,12 @@ interface Release {
 }
 
 const releases: readonly Release[] = [
-  { commit: '4affdec', setup: async () => setupOf4affdec, otherRunners: {} },
+  { commit: '4affdec', setup: async () => ({ pagesOfSeparateBlocks, surroundings }), otherRunners: {} },
   {
     commit: '6db4c0f5',
     async setup(folder) {
       const own = (await import(pathToFileURL(join(folder, 'e2e/readme/surroundings.ts')).href)) as ReadmeSetup;
-      return { surroundings: { ...own.surroundings, 'packages/rpc/README.md 1': setupOf4affdec.withStore } };
+      return { surroundings: { ...own.surroundings, 'packages/rpc/README.md 1': withStore } };
     },
     otherRunners: {
       'node:test': ['--test', 'test-runners/node/deadlock.test.mjs'],
