@@ -90,6 +90,15 @@ describe('a configuration file', () => {
     expect([values.name, warnings]).toEqual(['a', [expect.stringContaining('line 1, column 4: invalid UTF-8')]]);
   });
 
+  test('with a value in a legacy encoding is rejected, unless the member already has data', async () => {
+    const file = Buffer.from(`name: a\ndata-dir: ${join(folder, 'größe')}`, 'latin1');
+    await expect(fromFile(file)).rejects.toThrow(/line 2, column \d+: invalid UTF-8/);
+    const used = join(folder, 'gr\ufffd\ufffde');
+    mkdirSync(join(used, 'log'), { recursive: true });
+    const { values, warnings } = await fromFile(file);
+    expect([values['data-dir'], warnings]).toEqual([used, [expect.stringContaining('invalid UTF-8')]]);
+  });
+
   test('may be a pipe, which can be read only once', async () => {
     const pipe = join(folder, 'pipe');
     execFileSync('mkfifo', [pipe]);

@@ -40,6 +40,9 @@ async function flagsInFile(file: string): Promise<GivenFlags> {
   const earlier = checked(readings.earlier);
   if (all instanceof FlagError) {
     if (earlier instanceof FlagError) throw all;
+    // An undecodable value is kept only for a member that already runs with it.
+    const isGarbled = Object.values(earlier.values).some((value) => value.includes('\ufffd'));
+    if (isGarbled && !(await hasData(dataDirOf(earlier.values)))) throw all;
     return withWarning(
       earlier,
       `${all.message}. The member starts anyway: socket-options and keys of ${file} that are not in lower case are ignored`,
@@ -63,12 +66,16 @@ async function rejectAbandonedData(
   const logDirOf = (values: GivenFlags['values']): string => join(values['wal-dir'] || dataDirOf(values), 'log');
   for (const directoryOf of [dataDirOf, logDirOf]) {
     const [from, to] = [resolve(directoryOf(earlier)), resolve(directoryOf(now))];
-    if (from === to || (await readdir(from).catch(() => [])).length === 0) continue;
+    if (from === to || !(await hasData(from))) continue;
     throw new FlagError(
       `${file} selects ${to} through a key that is not in lower case or has an invisible character, but ${from} has data from a run ` +
         'that ignored that key. To keep that data, move the directory or remove the key. To leave it behind, retype the key in lower case',
     );
   }
+}
+
+async function hasData(directory: string): Promise<boolean> {
+  return (await readdir(directory).catch(() => [])).length > 0;
 }
 
 function checked(read: () => FileFlags): GivenFlags | FlagError {
