@@ -12,7 +12,8 @@ export function checkGo(root: string, files: readonly string[], exempt: Readonly
     if (ok) return [];
     const lines = stderr.split(/\r?\n/).filter((line) => !/^($|#|\s|go: downloading)/.test(line));
     return lines.flatMap((line) => {
-      const [, name, finding] = /^(?:\.[/\\])?([^:\s]+\.go)(:\d+:.*)$/.exec(line) ?? [];
+      // Go replays cached findings with the path of the checkout that first produced them.
+      const [, name, finding] = /^(?:\S*[/\\])?([^:\s/\\]+\.go)(:\d+:.*)$/.exec(line) ?? [];
       if (name === undefined) return [`${folder}: ${line}`];
       const file = posix.join(folder, name);
       return exempt.has(file) ? [] : [`${file}${finding}`];

@@ -12,7 +12,9 @@ export class ToolUnavailable extends Error {
 
 /** @throws ToolUnavailable if the program cannot be started. */
 export function runTool(command: string, args: readonly string[], cwd: string, variables: object = {}): ToolResult {
-  const options = { cwd, env: { ...process.env, ...variables }, encoding: 'utf8', maxBuffer: 2 ** 26 } as const;
+  // ruff takes any FORCE_COLOR, even 0, as a request for colour.
+  const env = { ...process.env, FORCE_COLOR: undefined, ...variables };
+  const options = { cwd, env, encoding: 'utf8', maxBuffer: 2 ** 26 } as const;
   const { error, status, stdout, stderr } = spawnSync(command, args, options);
   if (error !== undefined)
     throw new ToolUnavailable(`${command} cannot be started: ${error.message}`, { cause: error });
