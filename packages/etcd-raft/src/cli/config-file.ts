@@ -70,7 +70,12 @@ function withFlagErrors<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {
-    throw error instanceof TextFileError ? new FlagError(`configuration file: ${error.message}`) : error;
+    if (!(error instanceof TextFileError)) throw error;
+    const { code, path } = (error.cause ?? {}) as NodeJS.ErrnoException;
+    // etcd's text for a missing file.
+    throw new FlagError(
+      code === 'ENOENT' ? `open ${path}: no such file or directory` : `configuration file: ${error.message}`,
+    );
   }
 }
 

@@ -99,6 +99,13 @@ describe('a configuration file', () => {
     expect([values['data-dir'], warnings]).toEqual([used, [expect.stringContaining('invalid UTF-8')]]);
   });
 
+  test('that is missing is reported as etcd reports it', async () => {
+    const file = join(folder, 'none.yml');
+    await expect(readFlags({ args: ['--config-file', file], environment: {} })).rejects.toMatchObject({
+      message: `open ${file}: no such file or directory`,
+    });
+  });
+
   test('may be a pipe, which can be read only once', async () => {
     const pipe = join(folder, 'pipe');
     execFileSync('mkfifo', [pipe]);
