@@ -10,7 +10,7 @@ export type ReadPage = (request: Request) => Promise<Page>;
 const firstPage = 100;
 const pageBytes = 2 ** 20;
 const longestPage = 10_000;
-/** A descending scan lists the remaining keys only after so many pages, so that one that ends early does not pay for that. */
+/** Pages that a descending scan reads before it lists the remaining keys. A scan that ends earlier avoids the listing. */
 const pagesBeforeListing = 4;
 
 /**

@@ -51,7 +51,7 @@ export class Leases {
   /** A new lease, kept alive until it is revoked, lost, or the client is closed. */
   async grant(ttlSeconds: number, options: GrantOptions = {}): Promise<Lease> {
     const { answer, grantedAt } = await this.#grant(ttlSeconds, options);
-    // A lease of a closed client would be renewed for ever.
+    // Nothing would stop the renewals of a lease that is created after close.
     this.#caller.closing.throwIfAborted();
     const grant = { id: answer.ID, ttlSeconds: Number(answer.TTL), grantedAt, clusterId: answer.header?.clusterId };
     const lease = new KeptLease(grant, {

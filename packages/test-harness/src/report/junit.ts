@@ -68,7 +68,7 @@ function addCase(suite: XMLElement, { test, mark }: Case): void {
     ...(test.outcome === 'skipped' ? [`skipped: ${test.reason ?? ''}`] : []),
     ...test.notes,
     ...warnings.map((warning) => `warning: ${warning}`),
-    // Whoever reads it in CI has no terminal to look at.
+    // In CI this report may be the only output available.
     ...sourceLines(failure),
     ...(test.outcome === 'failed' ? wayToFailure(test) : []),
     ...(test.output === undefined ? [] : [test.output]),
