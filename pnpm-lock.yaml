@@ -327,6 +327,9 @@ importers:
       '@tikv-client/raft':
         specifier: workspace:^
         version: link:../packages/raft
+      '@tikv-client/raft-node':
+        specifier: workspace:^
+        version: link:../packages/raft-node
       '@tikv-client/rawkv':
         specifier: workspace:^
         version: link:../packages/rawkv
@@ -519,9 +522,9 @@ importers:
       '@tikv-client/etcd-proto':
         specifier: workspace:^
         version: link:../etcd-proto
-      '@tikv-client/raft':
+      '@tikv-client/raft-node':
         specifier: workspace:^
-        version: link:../raft
+        version: link:../raft-node
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
@@ -645,6 +648,28 @@ importers:
       '@tikv-client/wire':
         specifier: workspace:^
         version: link:../wire
+    devDependencies:
+      '@tikv-client/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+
+  packages/raft-node:
+    dependencies:
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/transport':
+        specifier: workspace:^
+        version: link:../transport
     devDependencies:
       '@tikv-client/simulator':
         specifier: workspace:^

@@ -7,21 +7,33 @@ export { createEtcdCluster } from './cluster/create-etcd-cluster.js';
 export type { EtcdClusterDeps } from './cluster/create-etcd-cluster.js';
 export { EtcdMember } from './member/etcd-member.js';
 export type { EtcdMemberDeps, EtcdMemberOptions, EtcdMemberSeams } from './member/etcd-member.js';
-export type { Beginning } from './node/begin-member.js';
-export type { Identity } from './node/identity-file.js';
-export { InitialClusterError } from './node/initial-cluster.js';
-export type { InitialCluster } from './node/initial-cluster.js';
-export type { Member } from './node/member.js';
-export { clusterId, memberId } from './node/membership/member-id.js';
-export type { RaftNodeDeps, RaftNodeOptions } from './node/node-options.js';
-export { openRaftNode } from './node/open-raft-node.js';
-export type { RaftNode, StopReason } from './node/raft-node.js';
-export { ReplicationError } from './node/replication-error.js';
-export type { ReplicationErrorCode } from './node/replication-error.js';
-export type { QuestionHandler, Replicator, ReplicatorCall, ReplicatorStatus } from './node/replicator.js';
-export { StorageError } from './node/storage-error.js';
-export type { StorageErrorCode } from './node/storage-error.js';
-export type { CommittedEntry, StateMachine, StateMachineSnapshot } from './node/state-machine.js';
+export {
+  clusterId,
+  InitialClusterError,
+  memberId,
+  openRaftNode,
+  ReplicationError,
+  StorageError,
+} from '@tikv-client/raft-node';
+export type {
+  Beginning,
+  CommittedEntry,
+  Identity,
+  InitialCluster,
+  Member,
+  QuestionHandler,
+  RaftNode,
+  RaftNodeDeps,
+  RaftNodeOptions,
+  ReplicationErrorCode,
+  Replicator,
+  ReplicatorCall,
+  ReplicatorStatus,
+  StateMachine,
+  StateMachineSnapshot,
+  StopReason,
+  StorageErrorCode,
+} from '@tikv-client/raft-node';
 export { createEtcdServices } from './server/etcd-services.js';
 export type { EtcdServices, EtcdServicesDeps } from './server/etcd-services.js';
 export type { Passwords } from './server/passwords.js';

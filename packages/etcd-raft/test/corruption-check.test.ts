@@ -1,8 +1,8 @@
+import type { Member } from '@tikv-client/raft-node';
 import { SimulatedClock, silentLogger } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { CorruptionCheck, hashHandlers } from '../src/member/corruption-check.js';
-import type { Member } from '../src/node/member.js';
 import { decodeCommand } from '../src/store/command.js';
 import { nobody, StoreDriver } from './store-driver.js';
 

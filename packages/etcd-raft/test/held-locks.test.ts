@@ -1,7 +1,7 @@
 import { electionMethods, kvMethods, leaseMethods, lockMethods } from '@tikv-client/etcd-proto';
+import { ReplicationError } from '@tikv-client/raft-node';
 import { StatusCode } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
-import { ReplicationError } from '../src/node/replication-error.js';
 import { ServedStore } from './served-store.js';
 
 const name = Buffer.from('lock');

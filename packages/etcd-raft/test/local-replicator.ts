@@ -1,7 +1,5 @@
-import type { Member } from '../src/node/member.js';
-import { ReplicationError } from '../src/node/replication-error.js';
-import type { QuestionHandler, Replicator, ReplicatorStatus } from '../src/node/replicator.js';
-import type { StateMachine } from '../src/node/state-machine.js';
+import { ReplicationError } from '@tikv-client/raft-node';
+import type { Member, QuestionHandler, Replicator, ReplicatorStatus, StateMachine } from '@tikv-client/raft-node';
 
 /** A cluster of one that keeps no log: proposals are applied at once, in order. */
 export class LocalReplicator<Result> implements Replicator<Result> {

@@ -1,6 +1,6 @@
 import { leaseMethods } from '@tikv-client/etcd-proto';
+import { ReplicationError } from '@tikv-client/raft-node';
 import { expect, test } from 'vitest';
-import { ReplicationError } from '../src/node/replication-error.js';
 import { ServedStore } from './served-store.js';
 
 test('a leader that stood still since a majority confirmed it renews nothing: there may be another one', async () => {

@@ -60,9 +60,10 @@ export const layers: Readonly<Record<string, Layer>> = {
     testsMayImport: testing,
   },
   raft: { layer: 'server', mayImport: ['wire'], testsMayImport: testing },
+  'raft-node': { layer: 'server', mayImport: ['runtime', 'errors', 'raft', 'transport'], testsMayImport: testing },
   'etcd-raft': {
     layer: 'server',
-    mayImport: [...base, 'text-file', 'wire', 'raft', 'engine', 'transport', 'etcd-proto'],
+    mayImport: [...base, 'text-file', 'wire', 'raft', 'raft-node', 'engine', 'transport', 'etcd-proto'],
     testsMayImport: [...testing, 'engine-rocksdb'],
     mayLoad: ['engine-rocksdb'],
   },

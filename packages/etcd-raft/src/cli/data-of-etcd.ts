@@ -1,4 +1,4 @@
-import { StorageError } from '../node/storage-error.js';
+import { StorageError } from '@tikv-client/raft-node';
 
 /** What to do with a data directory of etcd itself. */
 const wayFromEtcd =

@@ -1,5 +1,5 @@
-import type { InitialCluster } from '../node/initial-cluster.js';
-import { sameUrls } from '../node/membership/same-places.js';
+import type { InitialCluster } from '@tikv-client/raft-node';
+import { sameUrls } from '@tikv-client/raft-node/internal';
 import { FlagError } from './parse-flags.js';
 import { urlProblem } from './url-problem.js';
 import { listOf } from './urls.js';

@@ -1,9 +1,9 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import { callMethod, createGrpcTransport, parseEndpoint, StatusCode } from '@tikv-client/transport';
 import type { Channel } from '@tikv-client/transport';
 import { open, readFile, rename, rm } from 'node:fs/promises';
-import { restoreMember } from '../node/restore-member.js';
 import { bumpRevision } from '../store/bump-revision.js';
 import { EtcdStore } from '../store/etcd-store.js';
 import type { CommandProcess } from './command-process.js';

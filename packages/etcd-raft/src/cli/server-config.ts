@@ -1,3 +1,4 @@
+import { placeOfUrl } from '@tikv-client/raft-node/internal';
 import { isIP } from 'node:net';
 import type { CorruptionChecks } from '../member/corruption-check.js';
 import type { EtcdMemberOptions } from '../member/etcd-member.js';
@@ -6,7 +7,6 @@ import { engineNames, isEngineName } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
 import type { LogFields } from '@tikv-client/runtime';
 import type { ServerOptions } from '@tikv-client/transport';
-import { placeOfUrl } from '../node/membership/peer-urls.js';
 import { discoveryOf } from './discovery/discovery-flags.js';
 import type { Discovery } from './discovery/discovery-flags.js';
 import { featureGates, idleGates } from './feature-gates.js';

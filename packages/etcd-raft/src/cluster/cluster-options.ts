@@ -1,11 +1,11 @@
 import type { OrderedEngine } from '@tikv-client/engine';
 import { ConfigError, describeValue } from '@tikv-client/errors';
+import type { RaftNodeOptions } from '@tikv-client/raft-node';
+import { resolveNodeOptions } from '@tikv-client/raft-node/internal';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import type { Listener, ServerTls } from '@tikv-client/transport';
 import { engineNames, isEngineName } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
-import { resolveNodeOptions } from '../node/node-options.js';
-import type { RaftNodeOptions } from '../node/node-options.js';
 import { settleServiceOptions } from '../server/server-options.js';
 import type { EtcdServiceOptions } from '../server/server-options.js';
 import type { ClusterTls } from './cluster-tls.js';

@@ -1,8 +1,8 @@
 import { ClosedError, ConfigError, describeValue } from '@tikv-client/errors';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Disk } from '@tikv-client/runtime';
 import type { Listener } from '@tikv-client/transport';
 import { EtcdMember } from '../member/etcd-member.js';
-import type { InitialCluster } from '../node/initial-cluster.js';
 import type { ClusterWorld, ResolvedClusterOptions } from './cluster-options.js';
 import type { ClusterClientTls } from './cluster-tls.js';
 import { KeptAddresses } from './kept-addresses.js';

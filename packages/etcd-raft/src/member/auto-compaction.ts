@@ -1,5 +1,5 @@
+import type { Replicator } from '@tikv-client/raft-node';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
-import type { Replicator } from '../node/replicator.js';
 import { encodeCommand } from '../store/command.js';
 import type { EtcdStore } from '../store/etcd-store.js';
 

@@ -1,10 +1,9 @@
 import { etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
+import type { Member, Replicator } from '@tikv-client/raft-node';
+import { placeOfUrl } from '@tikv-client/raft-node/internal';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { callMethod, methodHandler } from '@tikv-client/transport';
 import type { Handlers, Transport } from '@tikv-client/transport';
-import type { Member } from '../node/member.js';
-import { placeOfUrl } from '../node/membership/peer-urls.js';
-import type { Replicator } from '../node/replicator.js';
 import { encodeCommand } from '../store/command.js';
 import type { EtcdStore } from '../store/etcd-store.js';
 import { corruptMembers, everyMember } from './compare-hashes.js';

@@ -1,5 +1,5 @@
+import type { Replicator } from '@tikv-client/raft-node';
 import type { HttpHandler } from '@tikv-client/transport';
-import type { Replicator } from '../node/replicator.js';
 
 /** Adds what etcd serves on the port for members: `/members`, who they are, as a client without gRPC can read it. */
 export function withMemberList(

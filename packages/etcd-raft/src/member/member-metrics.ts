@@ -1,8 +1,8 @@
+import type { Replicator } from '@tikv-client/raft-node';
+import type { NodeTallies } from '@tikv-client/raft-node/internal';
 import type { Clock } from '@tikv-client/runtime';
 import { Counter, exponentialBuckets, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
-import type { NodeTallies } from '../node/node-tallies.js';
-import type { Replicator } from '../node/replicator.js';
 import { clusterVersion, withoutPatch } from '../server/cluster-version.js';
 import type { ServiceTallies } from '../server/etcd-services.js';
 import { etcdVersion } from '../server/server-options.js';

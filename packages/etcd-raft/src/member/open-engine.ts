@@ -1,8 +1,8 @@
 import { createMemoryEngine } from '@tikv-client/engine';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { ConfigError } from '@tikv-client/errors';
+import { StorageError } from '@tikv-client/raft-node';
 import { stat } from 'node:fs/promises';
-import { StorageError } from '../node/storage-error.js';
 import { engineFamilies } from '../store/store-space.js';
 
 /** Where a member can keep its keys. */

@@ -1,5 +1,5 @@
+import type { Replicator } from '@tikv-client/raft-node';
 import type { HttpHandler, HttpRequest, HttpResponse } from '@tikv-client/transport';
-import type { Replicator } from '../node/replicator.js';
 import { clusterVersion } from '../server/cluster-version.js';
 import { etcdVersion } from '../server/server-options.js';
 import type { EtcdStore } from '../store/etcd-store.js';

@@ -1,7 +1,7 @@
 import { clusterMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
+import type { Member } from '@tikv-client/raft-node';
 import type { Handlers, ServerCall } from '@tikv-client/transport';
-import type { Member } from '../node/member.js';
 import type { Gate } from './gate.js';
 import { bounds } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';

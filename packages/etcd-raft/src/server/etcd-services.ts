@@ -1,9 +1,9 @@
 import { watchMethods } from '@tikv-client/etcd-proto';
+import type { Replicator } from '@tikv-client/raft-node';
 import { systemClock, silentLogger, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import { healthHandlers, HealthStatuses } from '@tikv-client/transport';
 import type { Handlers } from '@tikv-client/transport';
-import type { Replicator } from '../node/replicator.js';
 import { SimpleTokens } from '../store/auth/simple-tokens.js';
 import { Refusal } from '../store/refusal.js';
 import type { EtcdStore, StoreResult } from '../store/etcd-store.js';

@@ -1,3 +1,4 @@
+import { ReplicationError } from '@tikv-client/raft-node';
 import type { Timer } from '@tikv-client/runtime';
 import { decodeRequest } from '@tikv-client/transport';
 import type {
@@ -7,7 +8,6 @@ import type {
   StreamHandler,
   UnaryHandler,
 } from '@tikv-client/transport';
-import { ReplicationError } from '../node/replication-error.js';
 import { Answers } from './answers.js';
 import { Refusal } from '../store/refusal.js';
 import { refusalFor } from './refuse-replication.js';

@@ -1,5 +1,5 @@
+import { ReplicationError } from '@tikv-client/raft-node';
 import { StatusCode, StatusError } from '@tikv-client/transport';
-import { ReplicationError } from '../node/replication-error.js';
 import { Refusal } from '../store/refusal.js';
 
 /** What a caller is told when a member could not do what its services asked of it. */

@@ -1,7 +1,7 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
+import type { Replicator, ReplicatorCall } from '@tikv-client/raft-node';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import type { ServerCall } from '@tikv-client/transport';
-import type { Replicator, ReplicatorCall } from '../node/replicator.js';
 import { tokenIndex } from '../store/auth/simple-tokens.js';
 import type { SimpleTokens } from '../store/auth/simple-tokens.js';
 import { nobody } from '../store/auth/auth-table.js';

@@ -1,5 +1,5 @@
+import { packChunks } from '@tikv-client/raft-node/internal';
 import { createHash } from 'node:crypto';
-import { packChunks } from '../node/snapshot/pack-chunks.js';
 import type { EtcdSnapshot } from './database/etcd-snapshot.js';
 
 const blobBytes = 32 * 1024;

@@ -1,8 +1,8 @@
 import { createMemoryEngine, WriteBehindEngine } from '@tikv-client/engine';
 import type { Awaitable, OrderedEngine } from '@tikv-client/engine';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
+import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/raft-node';
 import type { Clock } from '@tikv-client/runtime';
-import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '../node/state-machine.js';
 import { applyCommand } from './apply/apply-command.js';
 import type { ApplyEvents } from './apply/apply-command.js';
 import { runTxn } from './apply/txn.js';

@@ -1,3 +1,4 @@
+import { decodeSegmentHead, frameHeaderBytes } from '@tikv-client/raft-node/internal';
 import { cp, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -5,8 +6,6 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { runServer } from '../../src/cli/run-server.js';
 import { runSnapshot } from '../../src/cli/run-snapshot.js';
-import { frameHeaderBytes } from '../../src/node/log/frame.js';
-import { decodeSegmentHead } from '../../src/node/log/log-record.js';
 import { Command, endpointOf } from '../cli/command.js';
 import { everyEngine, needEngine } from '../engines.js';
 import { dataDirectories, memberFlags, passwords } from './fixture-settings.js';

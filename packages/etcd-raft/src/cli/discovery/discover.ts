@@ -1,10 +1,10 @@
+import { InitialClusterError } from '@tikv-client/raft-node';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { createGrpcTransport, parseEndpoint } from '@tikv-client/transport';
 import type { Channel, ChannelOptions } from '@tikv-client/transport';
 import { readFile } from 'node:fs/promises';
 import { EtcdEnd } from '../../migrate/etcd-end.js';
-import { InitialClusterError } from '../../node/initial-cluster.js';
-import type { InitialCluster } from '../../node/initial-cluster.js';
 import type { Discovery, RegistryDiscovery } from './discovery-flags.js';
 import { joinRegistry } from './join-registry.js';
 import { findSrvMembers } from './srv-records.js';

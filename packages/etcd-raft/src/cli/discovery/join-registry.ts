@@ -1,9 +1,9 @@
 import { kvMethods } from '@tikv-client/etcd-proto';
+import { memberId } from '@tikv-client/raft-node';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { EtcdEnd } from '../../migrate/etcd-end.js';
-import type { InitialCluster } from '../../node/initial-cluster.js';
-import { memberId } from '../../node/membership/member-id.js';
 import { membersOf, ownMember } from '../initial-cluster-flags.js';
 import { DiscoveryError } from './discovery-error.js';
 import { gather, registryKeys, sizeOf } from './registry.js';

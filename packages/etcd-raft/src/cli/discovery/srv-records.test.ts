@@ -1,6 +1,6 @@
+import type { InitialCluster } from '@tikv-client/raft-node';
 import { silentLogger } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
-import type { InitialCluster } from '../../node/initial-cluster.js';
 import { findSrvMembers } from './srv-records.js';
 import type { Resolver } from './srv-records.js';
 

@@ -1,6 +1,6 @@
+import { InitialClusterError } from '@tikv-client/raft-node';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Logger } from '@tikv-client/runtime';
-import type { InitialCluster } from '../../node/initial-cluster.js';
-import { InitialClusterError } from '../../node/initial-cluster.js';
 import { membersOf } from '../initial-cluster-flags.js';
 import type { SrvDiscovery } from './discovery-flags.js';
 

@@ -1,9 +1,9 @@
+import { encodeAddressing, peerPaths } from '@tikv-client/raft-node/internal';
 import { SimulatedClock } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, RpcOptions, StreamHandlers } from '@tikv-client/transport';
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
-import { encodeAddressing, peerPaths } from '../../node/peers/peer-protocol.js';
 import { measuredPeers } from './measured-peers.js';
 
 /** The ways to members, whose calls the test answers. */

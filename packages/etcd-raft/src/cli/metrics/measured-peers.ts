@@ -1,3 +1,4 @@
+import { decodeAddressing, isDataStream, peerPaths } from '@tikv-client/raft-node/internal';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, ClientStream, Handlers, RpcOptions, StreamHandlers } from '@tikv-client/transport';
@@ -5,7 +6,6 @@ import { Counter, Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { TalliedCounter } from '../../member/tallied-counter.js';
 import type { Tally } from '../../member/tallied-counter.js';
-import { decodeAddressing, isDataStream, peerPaths } from '../../node/peers/peer-protocol.js';
 import type { Ways } from '../tls/secure-ways.js';
 import { SnapshotMetrics } from './snapshot-metrics.js';
 

@@ -1,5 +1,5 @@
+import { placeOfUrl } from '@tikv-client/raft-node/internal';
 import type { TlsLimits } from '@tikv-client/transport';
-import { placeOfUrl } from '../../node/membership/peer-urls.js';
 import type { FlagName } from '../flags.js';
 import { FlagError, isTrue } from '../parse-flags.js';
 import type { GivenFlags } from '../parse-flags.js';

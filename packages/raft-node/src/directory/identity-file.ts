@@ -1,0 +1,69 @@
+import type { Disk } from '@tikv-client/runtime';
+import { crc32 } from 'node:zlib';
+import { fromJson, toJson } from '../model/bigint-json.js';
+import type { Member } from '../model/member.js';
+import { StorageError } from '../model/storage-error.js';
+
+/** Whose data a directory holds. */
+export interface Identity {
+  readonly clusterId: bigint;
+  readonly memberId: bigint;
+  /** Through whom the cluster is reached as long as the log has not told who its members are. */
+  readonly introducedBy: readonly Member[];
+}
+
+interface WrittenIdentity extends Identity {
+  readonly format: number;
+  readonly crc?: number;
+}
+
+export const identityFile = 'member.json';
+/** Of the whole directory: raised when a later version could not be read by this one. */
+const format = 1;
+
+/** @throws StorageError `newer-format`, `corrupt` */
+export async function readIdentity(disk: Disk, folder = ''): Promise<Identity> {
+  const path = within(folder, identityFile);
+  const file = await disk.open(path);
+  let fields;
+  try {
+    const bytes = await file.read(0, await file.size());
+    fields = fromJson(Buffer.from(bytes).toString()) as WrittenIdentity;
+    // A later version may do without.
+    const isSealed = fields.crc !== undefined || !(fields.format > format);
+    if (isSealed && fields.crc !== checksumOf(fields)) throw new Error('a checksum does not fit');
+  } catch (cause) {
+    throw new StorageError('corrupt', `${path} cannot be read`, { file: path, offset: 0, cause });
+  } finally {
+    await file.close();
+  }
+  if (fields.format > format) {
+    const message = `the data directory is in format ${fields.format} of a later version; this one reads up to format ${format}`;
+    throw new StorageError('newer-format', message, { file: path });
+  }
+  const { clusterId, memberId, introducedBy } = fields;
+  return { clusterId, memberId, introducedBy };
+}
+
+/** Writes it in one step, durably. */
+export async function writeIdentity(disk: Disk, identity: Identity, folder = ''): Promise<void> {
+  const path = within(folder, identityFile);
+  const unfinished = `${path}.unfinished`;
+  await disk.remove(unfinished);
+  const file = await disk.open(unfinished);
+  const fields = { format, ...identity };
+  await file.append(Buffer.from(toJson({ ...fields, crc: checksumOf(fields) })));
+  await file.sync();
+  await file.close();
+  await disk.rename(unfinished, path);
+  await disk.syncFolder(folder);
+}
+
+/** An id with one digit changed is another member's. */
+function checksumOf({ format: written, clusterId, memberId, introducedBy }: WrittenIdentity): number {
+  return crc32(toJson({ format: written, clusterId, memberId, introducedBy }));
+}
+
+function within(folder: string, name: string): string {
+  return folder === '' ? name : `${folder}/${name}`;
+}

@@ -1,0 +1,12 @@
+import type { Disk, DiskLock } from '@tikv-client/runtime';
+import { StorageError } from '../model/storage-error.js';
+
+/** @throws StorageError `in-use`, which calls the disk `what` */
+export async function lockDisk(disk: Disk, what: string): Promise<DiskLock> {
+  try {
+    return await disk.lock();
+  } catch (cause) {
+    if (!(cause instanceof Error && 'code' in cause && cause.code === 'ELOCKED')) throw cause;
+    throw new StorageError('in-use', `another process uses ${what}`, { cause });
+  }
+}

@@ -1,0 +1,269 @@
+import type { HardState } from '@tikv-client/raft';
+import type { Disk, DiskFile, Logger, OpenOptions, Random } from '@tikv-client/runtime';
+import { StorageError } from '../model/storage-error.js';
+import { frameHeaderBytes, frameOverheadBytes, scanFrames, sealFrame } from './frame.js';
+import { decodeBatches, decodeSegmentHead, encodeBatches, encodeSegmentHead } from './log-record.js';
+import type { LogBatch, SegmentHead } from './log-record.js';
+import { RecoveredLog } from './recovered-log.js';
+
+export interface RaftLogOptions {
+  /** A new file is begun when one is longer. @default 64 MiB */
+  readonly segmentBytes?: number | undefined;
+  /** Off: nothing survives a power failure for certain. @default true */
+  readonly fsync?: boolean | undefined;
+}
+
+export interface RaftLogDeps {
+  readonly disk: Disk;
+  readonly random: Random;
+  readonly logger: Logger;
+}
+
+interface Segment {
+  readonly path: string;
+  readonly sequence: bigint;
+  /** The index after the last entry of the files before. */
+  readonly firstIndex: bigint;
+}
+
+/** Where it is on its disk. */
+export const logFolder = 'log';
+const folder = logFolder;
+/** Else the write for each put of a lone caller would change the file's length. */
+const zerosAhead = 256 * 1024;
+/**
+ * A file ends with its last frame, or with zeros behind it. These make the loss of several frames look like that of the last one, which alone
+ * is harmless; so there are none where the disk is not waited for, and losing more is to be expected.
+ */
+const formats = { plain: 1, padded: 2 } as const;
+const namePattern = /^([0-9a-f]{16})-([0-9a-f]{16})\.log$/;
+
+/**
+ * The log on disk: files that only grow, removed from the front when a snapshot holds what they say. What is appended at once is one
+ * frame and costs one sync. It is read once, when it is opened; afterwards raft has its entries in memory.
+ */
+export class RaftLog {
+  readonly #deps: RaftLogDeps;
+  readonly #segmentBytes: number;
+  readonly #isDurable: boolean;
+  #segments: Segment[];
+  #file: DiskFile;
+  #salt: number;
+  #size: number;
+  #nextIndex: bigint;
+  #hardState: HardState | undefined;
+  #failure: StorageError | undefined;
+
+  private constructor(
+    deps: RaftLogDeps,
+    options: RaftLogOptions,
+    at: { segments: Segment[]; file: DiskFile; salt: number; size: number; nextIndex: bigint; hardState?: HardState },
+  ) {
+    this.#deps = deps;
+    this.#segmentBytes = options.segmentBytes ?? 64 * 1024 * 1024;
+    this.#isDurable = isDurable(options);
+    this.#segments = at.segments;
+    this.#file = at.file;
+    this.#salt = at.salt;
+    this.#size = at.size;
+    this.#nextIndex = at.nextIndex;
+    this.#hardState = at.hardState;
+  }
+
+  /** Begins a log on an empty folder. `first` is its first batch. */
+  static async create(first: LogBatch, deps: RaftLogDeps, options: RaftLogOptions = {}): Promise<RaftLog> {
+    await deps.disk.makeFolder(folder);
+    const nextIndex = (first.installed?.index ?? 0n) + 1n;
+    const begun = await beginSegment(deps, isDurable(options), 0n, nextIndex);
+    const log = new RaftLog(deps, options, { ...begun, segments: [begun.segment], nextIndex });
+    await log.append([first]);
+    return log;
+  }
+
+  /**
+   * Reads the log. An incomplete last write, which nobody was told of, is cut off.
+   * @throws StorageError `corrupt`, `newer-format`
+   */
+  static async open(
+    deps: RaftLogDeps,
+    options: RaftLogOptions = {},
+  ): Promise<{ readonly log: RaftLog; readonly recovered: RecoveredLog }> {
+    const recovered = new RecoveredLog();
+    if (!(await deps.disk.list('')).includes(folder)) {
+      const message = `there is no ${folder}/: it is where the member was started with (--wal-dir) before, and can be moved from there`;
+      throw new StorageError('corrupt', message, { file: folder });
+    }
+    const segments = segmentsOf(await deps.disk.list(folder));
+    let sequence = segments[0]?.sequence ?? 0n;
+    let end: { readonly size: number; readonly salt: number; readonly format: number } | undefined;
+    for (const segment of Array.from(segments)) {
+      if (segment.sequence !== sequence++) {
+        throw new StorageError('corrupt', `${segment.path}: the file before it is missing`, { file: segment.path });
+      }
+      const read = await readSegment(deps, segment, segment === segments.at(-1));
+      if (read === undefined) {
+        // The power went before its first frame was there, and so before anything else.
+        await deps.disk.remove(segment.path);
+        await deps.disk.syncFolder(folder);
+        segments.pop();
+        break;
+      }
+      for (const { batches, offset } of read.batches) {
+        if (batches === undefined || !batches.every((batch) => recovered.replay(batch))) {
+          throw corrupt(segment.path, offset, 'what is written there makes no sense');
+        }
+      }
+      end = read;
+    }
+    if (end === undefined) throw new StorageError('corrupt', `${folder}: there is no log`, { file: folder });
+    const file = await deps.disk.open(segments.at(-1)!.path, openOptions(isDurable(options), end.format));
+    const last = recovered.entries.at(-1)?.index ?? recovered.base?.index ?? segments.at(-1)!.firstIndex - 1n;
+    const { hardState } = recovered;
+    const at = { segments, file, salt: end.salt, size: end.size, nextIndex: last + 1n, hardState };
+    const log = new RaftLog(deps, options, at);
+    if (!isDurable(options) && end.format === formats.padded) await log.#rotate();
+    return { log, recovered };
+  }
+
+  /**
+   * Writes batches and resolves when they are durable. Calls must not overlap. After a failure nothing can be appended any more.
+   * @throws StorageError `failed`
+   */
+  async append(batches: readonly LogBatch[]): Promise<void> {
+    if (this.#failure !== undefined) throw this.#failure;
+    try {
+      if (this.#size >= this.#segmentBytes) await this.#rotate();
+      // The files before may be removed, and the vote in them must not be.
+      const isFirst = this.#size === headBytes && this.#hardState !== undefined;
+      const frame = encodeBatches(isFirst ? [{ entries: [], hardState: this.#hardState }, ...batches] : batches);
+      sealFrame(frame, this.#size, this.#salt);
+      await this.#file.append(frame);
+      this.#size += frame.length;
+    } catch (cause) {
+      const { path } = this.#segments.at(-1)!;
+      const reason = cause instanceof Error ? cause.message : String(cause);
+      this.#failure = new StorageError('failed', `${path}: ${reason}`, { file: path, cause });
+      throw this.#failure;
+    }
+    for (const { installed, entries, hardState } of batches) {
+      if (hardState !== undefined) this.#hardState = hardState;
+      if (installed !== undefined) this.#nextIndex = installed.index + 1n;
+      const last = entries.at(-1);
+      if (last !== undefined) this.#nextIndex = last.index + 1n;
+    }
+  }
+
+  /** Removes the files that a snapshot of `index` makes superfluous. The entry at `index` stays: it tells which log the snapshot is of. */
+  async release(index: bigint): Promise<void> {
+    let removed = false;
+    while (this.#segments.length > 1 && this.#segments[1]!.firstIndex <= index) {
+      await this.#deps.disk.remove(this.#segments.shift()!.path);
+      removed = true;
+    }
+    if (removed) await this.#deps.disk.syncFolder(folder);
+  }
+
+  async close(): Promise<void> {
+    await this.#file.close();
+  }
+
+  async #rotate(): Promise<void> {
+    const sequence = this.#segments.at(-1)!.sequence + 1n;
+    const begun = await beginSegment(this.#deps, this.#isDurable, sequence, this.#nextIndex);
+    await this.#file.close();
+    this.#segments.push(begun.segment);
+    this.#file = begun.file;
+    this.#salt = begun.salt;
+    this.#size = begun.size;
+  }
+}
+
+function isDurable({ fsync = true }: RaftLogOptions): boolean {
+  return fsync;
+}
+
+function openOptions(durable: boolean, format: number): OpenOptions {
+  return { durable, zerosAhead: format === formats.padded ? zerosAhead : 0 };
+}
+
+async function beginSegment(deps: RaftLogDeps, durable: boolean, sequence: bigint, firstIndex: bigint) {
+  const path = `${folder}/${hex(sequence)}-${hex(firstIndex)}.log`;
+  const salt = deps.random.below(2 ** 32);
+  const format = durable ? formats.padded : formats.plain;
+  const head = encodeSegmentHead({ format, sequence, salt });
+  const file = await deps.disk.open(path, openOptions(durable, format));
+  await file.append(head);
+  await deps.disk.syncFolder(folder);
+  return { segment: { path, sequence, firstIndex }, file, salt, size: head.length };
+}
+
+/** Undefined when the file ends within its first frame. */
+async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean) {
+  const { path } = segment;
+  const file = await deps.disk.open(path);
+  try {
+    const length = await file.size();
+    const all = await file.read(0, length);
+    const trimmed = withoutZeros(all);
+    const first = scanFrames(trimmed.subarray(0, headBytes), 0, 0);
+    const head = first.payloads[0] === undefined ? undefined : decodeSegmentHead(first.payloads[0]);
+    if (head === undefined) {
+      if (isLast && trimmed.length <= headBytes && first.how !== 'damaged') return undefined;
+      throw corrupt(path, 0, 'the head of the file is damaged');
+    }
+    checkHead(head, segment);
+    const bytes = head.format === formats.padded ? trimmed : all;
+    const { payloads, end, how } = scanFrames(bytes, headBytes, head.salt);
+    if (how === 'damaged' || (how === 'torn' && !isLast)) throw corrupt(path, end, 'a checksum does not fit');
+    if (how === 'torn') {
+      const cut = bytes.length - end;
+      deps.logger.warn('cut an incomplete write off the end of the log', { file: path, offset: end, bytes: cut });
+    }
+    if (isLast && end < length) await file.truncate(end);
+    // All that is read counts as confirmed from now on, and later writes make nothing durable but themselves.
+    await file.sync();
+    let offset = headBytes;
+    const batches = payloads.map((payload) => {
+      const read = { offset, batches: decodeBatches(payload) };
+      offset += payload.length + frameOverheadBytes;
+      return read;
+    });
+    return { batches, size: end, salt: head.salt, format: head.format };
+  } finally {
+    await file.close();
+  }
+}
+
+const headBytes = encodeSegmentHead({ format: formats.plain, sequence: 0n, salt: 0 }).length;
+
+/** Those behind the end of a log that was not closed. No frame ends with one. */
+function withoutZeros(bytes: Uint8Array): Uint8Array {
+  let end = bytes.length;
+  while (end > 0 && bytes[end - 1] === 0) end--;
+  return bytes.subarray(0, end);
+}
+
+function checkHead(head: SegmentHead, segment: Segment): void {
+  if (head.format > formats.padded) {
+    const message = `${segment.path} is in format ${head.format} of a later version; this one reads up to format ${formats.padded}`;
+    throw new StorageError('newer-format', message, { file: segment.path });
+  }
+  if (head.sequence !== segment.sequence) throw corrupt(segment.path, frameHeaderBytes, 'it was renamed');
+}
+
+function segmentsOf(names: readonly string[]): Segment[] {
+  return names.flatMap((name) => {
+    const found = namePattern.exec(name);
+    if (found === null) return [];
+    const [sequence, firstIndex] = [BigInt(`0x${found[1]}`), BigInt(`0x${found[2]}`)];
+    return [{ path: `${folder}/${name}`, sequence, firstIndex }];
+  });
+}
+
+function corrupt(file: string, offset: number, reason: string): StorageError {
+  return new StorageError('corrupt', `${file} is damaged at offset ${offset}: ${reason}`, { file, offset });
+}
+
+function hex(value: bigint): string {
+  return value.toString(16).padStart(16, '0');
+}

@@ -1,0 +1,41 @@
+import { ConfChangeType } from '@tikv-client/raft';
+import type { ConfChange } from '@tikv-client/raft';
+import { fromJson, toJson } from '../model/bigint-json.js';
+import type { Member } from '../model/member.js';
+
+/** One change of the members, as it stands in the log. */
+export type MemberChange =
+  /** `maxLearners` travels along, so that all members decide alike. */
+  | { readonly kind: 'add'; readonly member: Member; readonly maxLearners: number }
+  | { readonly kind: 'promote'; readonly id: bigint }
+  | { readonly kind: 'remove'; readonly id: bigint }
+  | { readonly kind: 'update'; readonly id: bigint; readonly peerUrls: readonly string[] };
+
+/** `request` names the proposal, or is empty. */
+export function encodeMemberChange(change: MemberChange, request: string): ConfChange {
+  const nodeId = change.kind === 'add' ? change.member.id : change.id;
+  return { type: raftType(change), nodeId, context: Buffer.from(toJson({ ...change, request })) };
+}
+
+export function decodeMemberChange({ context }: ConfChange): {
+  readonly change: MemberChange;
+  readonly request: string;
+} {
+  const { request, ...change } = fromJson(Buffer.from(context ?? []).toString()) as MemberChange & {
+    readonly request: string;
+  };
+  return { change, request };
+}
+
+function raftType(change: MemberChange): ConfChangeType {
+  switch (change.kind) {
+    case 'add':
+      return change.member.isLearner ? ConfChangeType.ConfChangeAddLearnerNode : ConfChangeType.ConfChangeAddNode;
+    case 'promote':
+      return ConfChangeType.ConfChangeAddNode;
+    case 'remove':
+      return ConfChangeType.ConfChangeRemoveNode;
+    case 'update':
+      return ConfChangeType.ConfChangeUpdateNode;
+  }
+}

@@ -1,0 +1,16 @@
+import { fromJson, toJson } from '../model/bigint-json.js';
+import type { Member } from '../model/member.js';
+
+/** What a member tells one that wants to join. */
+export interface ClusterDescription {
+  readonly clusterId: bigint;
+  readonly members: readonly Member[];
+}
+
+export function encodeClusterDescription(description: ClusterDescription): Uint8Array {
+  return Buffer.from(toJson(description));
+}
+
+export function decodeClusterDescription(bytes: Uint8Array): ClusterDescription {
+  return fromJson(Buffer.from(bytes).toString()) as ClusterDescription;
+}

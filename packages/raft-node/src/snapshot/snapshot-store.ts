@@ -1,0 +1,187 @@
+import type { Disk, DiskFile } from '@tikv-client/runtime';
+import { frameHeaderBytes, frameOverheadBytes, openFrame, payloadLengthOf, sealFrame } from '../log/frame.js';
+import { StorageError } from '../model/storage-error.js';
+import { packChunks } from './pack-chunks.js';
+import { decodeSnapshotHead, encodeSnapshotHead, snapshotFormat } from './snapshot-head.js';
+import type { SnapshotHead } from './snapshot-head.js';
+
+const folder = 'snapshots';
+const namePattern = /^([0-9a-f]{16})-([0-9a-f]{16})\.snapshot$/;
+const chunkBytes = 256 * 1024;
+
+/** A snapshot that is being read. */
+export interface StoredSnapshot {
+  readonly head: SnapshotHead;
+  /** Bytes of its file. */
+  readonly size: number;
+  /** The state machine's bytes. Read them once; the file is closed when the loop ends. */
+  readonly chunks: AsyncIterable<Uint8Array>;
+  /** For who does not read them. Idempotent. */
+  close(): Promise<void>;
+}
+
+/**
+ * Snapshots as files: the head, the state in chunks and an empty chunk at the end, each in a frame with its checksum. A file gets its
+ * name when all of it is on disk.
+ */
+export class SnapshotStore {
+  readonly #disk: Disk;
+  #incoming = 0;
+
+  constructor(disk: Disk) {
+    this.#disk = disk;
+  }
+
+  /** Makes the folder, and clears away what was never finished. */
+  async prepare(): Promise<void> {
+    await this.#disk.makeFolder(folder);
+    for (const name of await this.#disk.list(folder)) {
+      if (!namePattern.test(name)) await this.#disk.remove(`${folder}/${name}`);
+    }
+  }
+
+  /** Resolves when the snapshot survives a power failure. `onStored` is told how many of the state's bytes are written. */
+  async write(
+    head: SnapshotHead,
+    chunks: AsyncIterable<Uint8Array>,
+    onStored?: (bytes: number) => void,
+  ): Promise<void> {
+    const path = `${folder}/unfinished-${this.#incoming++}`;
+    await this.#disk.remove(path);
+    const file = await this.#disk.open(path);
+    let place = 0;
+    let stored = 0;
+    const append = async (payload: Uint8Array): Promise<void> => {
+      const frame = new Uint8Array(payload.length + frameOverheadBytes);
+      frame.set(payload, frameHeaderBytes);
+      sealFrame(frame, place++, 0);
+      await file.append(frame);
+    };
+    try {
+      await append(encodeSnapshotHead(head));
+      for await (const chunk of packChunks(chunks, chunkBytes)) {
+        await append(chunk);
+        stored += chunk.length;
+        onStored?.(stored);
+      }
+      await append(new Uint8Array());
+      await file.sync();
+      await file.close();
+      await this.#disk.rename(path, pathOf(head));
+      await this.#disk.syncFolder(folder);
+    } catch (error) {
+      await file.close();
+      await this.#disk.remove(path).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** Writes a snapshot of a state that the state machine keeps itself, over the whole one of this position if there is one. */
+  writeHead(head: SnapshotHead): Promise<void> {
+    return this.write({ ...head, isHeadAlone: true }, nothing());
+  }
+
+  /**
+   * Opens the newest snapshot.
+   * @throws StorageError `corrupt`, `newer-format`
+   */
+  async newest(): Promise<StoredSnapshot | undefined> {
+    const newest = (await this.#positions()).at(-1);
+    return newest === undefined ? undefined : this.#read(newest.path);
+  }
+
+  /** Opens the snapshot of one position. */
+  at(position: { readonly index: bigint; readonly term: bigint }): Promise<StoredSnapshot> {
+    return this.#read(pathOf(position));
+  }
+
+  /** Removes all snapshots before the one at `index`. Who reads one of them reads on. */
+  async removeBefore(index: bigint): Promise<void> {
+    for (const snapshot of await this.#positions()) {
+      if (snapshot.index < index) await this.#disk.remove(snapshot.path);
+    }
+  }
+
+  async #positions(): Promise<{ readonly index: bigint; readonly path: string }[]> {
+    return (await this.#disk.list(folder)).flatMap((name) => {
+      const index = namePattern.exec(name)?.[1];
+      return index === undefined ? [] : [{ index: BigInt(`0x${index}`), path: `${folder}/${name}` }];
+    });
+  }
+
+  async #read(path: string): Promise<StoredSnapshot> {
+    const reader = new FrameReader(path, await this.#disk.open(path));
+    try {
+      const head = headOf(path, await reader.next());
+      return { head, size: await reader.size(), chunks: chunksOf(reader), close: () => reader.close() };
+    } catch (error) {
+      await reader.close();
+      throw error;
+    }
+  }
+}
+
+async function* nothing(): AsyncGenerator<Uint8Array> {
+  // No chunk at all.
+}
+
+async function* chunksOf(reader: FrameReader): AsyncGenerator<Uint8Array> {
+  try {
+    for (let chunk = await reader.next(); chunk.length > 0; chunk = await reader.next()) yield chunk;
+  } finally {
+    await reader.close();
+  }
+}
+
+class FrameReader {
+  readonly #path: string;
+  readonly #file: DiskFile;
+  #offset = 0;
+  #place = 0;
+
+  constructor(path: string, file: DiskFile) {
+    this.#path = path;
+    this.#file = file;
+  }
+
+  size(): Promise<number> {
+    return this.#file.size();
+  }
+
+  async next(): Promise<Uint8Array> {
+    const head = await this.#file.read(this.#offset, frameHeaderBytes);
+    const length = payloadLengthOf(head, this.#place, 0);
+    const frame = length === undefined ? undefined : await this.#file.read(this.#offset, length + frameOverheadBytes);
+    const payload = frame === undefined ? undefined : openFrame(frame, this.#place, 0);
+    if (payload === undefined || frame === undefined) throw corrupt(this.#path, this.#offset);
+    this.#offset += frame.length;
+    this.#place += 1;
+    return payload;
+  }
+
+  close(): Promise<void> {
+    return this.#file.close();
+  }
+}
+
+function headOf(path: string, payload: Uint8Array): SnapshotHead {
+  const head = decodeSnapshotHead(payload);
+  if (!('laterFormat' in head)) return head;
+  const message = `${path} is in format ${head.laterFormat} of a later version; this one reads up to format ${snapshotFormat}`;
+  throw new StorageError('newer-format', message, { file: path });
+}
+
+function corrupt(file: string, offset: number): StorageError {
+  return new StorageError('corrupt', `${file} is damaged at offset ${offset}: a checksum does not fit`, {
+    file,
+    offset,
+  });
+}
+
+function pathOf({ index, term }: { readonly index: bigint; readonly term: bigint }): string {
+  return `${folder}/${hex(index)}-${hex(term)}.snapshot`;
+}
+
+function hex(value: bigint): string {
+  return value.toString(16).padStart(16, '0');
+}

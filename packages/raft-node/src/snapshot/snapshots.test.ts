@@ -1,0 +1,124 @@
+import { EntryType, MemoryStorage } from '@tikv-client/raft';
+import type { ConfState } from '@tikv-client/raft';
+import { MemoryDisk, silentLogger } from '@tikv-client/runtime';
+import { expect, test } from 'vitest';
+import type { RaftLog } from '../log/raft-log.js';
+import { Membership } from '../membership/membership.js';
+import { SnapshotStore } from './snapshot-store.js';
+import { Snapshots } from './snapshots.js';
+import type { SnapshotLimits } from './snapshots.js';
+
+const confState: ConfState = { voters: [1n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
+
+/** Snapshots of a log with 30 entries. */
+async function prepare(
+  limits: Omit<SnapshotLimits, 'heldBytes'>,
+  entryBytes = 0,
+  stateBytes = 0,
+  heldBytes = Infinity,
+) {
+  const storage = new MemoryStorage();
+  const entry = (_: unknown, at: number) => ({
+    type: EntryType.EntryNormal,
+    term: 1n,
+    index: BigInt(at + 1),
+    data: new Uint8Array(entryBytes),
+  });
+  storage.append(Array.from({ length: 30 }, entry));
+  const store = new SnapshotStore(new MemoryDisk());
+  await store.prepare();
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    if (stateBytes > 0) yield new Uint8Array(stateBytes);
+  }
+  const snapshots = new Snapshots(
+    { ...limits, heldBytes },
+    {
+      clusterId: 1n,
+      stateMachine: {
+        appliedIndex: 0n,
+        apply: () => [],
+        snapshot: () => ({ index: 0n, chunks: chunks() }),
+        restore: () => Promise.resolve(),
+      },
+      store,
+      storage,
+      log: { release: () => Promise.resolve() } as unknown as RaftLog,
+      logger: silentLogger,
+      fail: (error) => expect.unreachable(String(error)),
+    },
+  );
+  return { storage, snapshots };
+}
+
+test('what follows a snapshot stays until the last member has it', async () => {
+  const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: Infinity });
+  const save = async (index: bigint): Promise<void> => {
+    snapshots.take(index, confState, new Membership());
+    await snapshots.settle();
+  };
+  snapshots.hold(2n, 8n);
+  await save(10n);
+  snapshots.hold(3n, 10n);
+  await save(20n);
+  expect(storage.firstIndex()).toBe(9n);
+  snapshots.letGo(2n);
+  await save(25n);
+  expect(storage.firstIndex()).toBe(11n);
+  snapshots.letGo(3n);
+  await save(30n);
+  expect(storage.firstIndex()).toBe(31n);
+});
+
+test.each([
+  ['so many bytes', 0, 2_000, 11n],
+  ['as many bytes as the snapshot has', 2_500, 2_000, 6n],
+])(
+  'a member that never comes to an end with its snapshot holds %s of the log at most',
+  async (_most, stateBytes, heldBytes, first) => {
+    const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 500 }, 100, stateBytes, heldBytes);
+    snapshots.hold(2n, 1n);
+    snapshots.take(30n, confState, new Membership());
+    await snapshots.settle();
+    expect(storage.firstIndex()).toBe(first);
+  },
+);
+
+test('tiny entries count with their overhead', async () => {
+  const { storage, snapshots } = await prepare({ count: 10, catchUp: 30, bytes: 500, entryOverheadBytes: 99 }, 1);
+  snapshots.take(30n, confState, new Membership());
+  await snapshots.settle();
+  expect(storage.firstIndex()).toBe(26n);
+});
+
+test('large entries count by their bytes, and a large state is not written for a few of them', async () => {
+  const { storage, snapshots } = await prepare({ count: 1_000, catchUp: 1_000, bytes: 500 }, 100, 1_000);
+  const taken: number[] = [];
+  for (let index = 1; index <= 30; index += 1) {
+    const before = storage.snapshot().metadata.index;
+    snapshots.onApplied({ index: BigInt(index), bytes: 100 }, confState, new Membership());
+    await snapshots.settle();
+    if (storage.snapshot().metadata.index > before) taken.push(index);
+    // Of those before a snapshot as many stay as the limit allows.
+    if (taken.at(-1) === index) expect(storage.firstIndex()).toBe(BigInt(Math.max(1, index - 4)));
+  }
+  // At first nobody knows how large the state is.
+  expect(taken).toEqual([5, 15, 25]);
+});
+
+test.each([
+  ['small', 100, [10, 20, 30]],
+  ['large', 1_500, [10, 25]],
+])(
+  'a %s state is written after so many entries, and as many bytes if it is large',
+  async (_size, stateBytes, expected) => {
+    const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 16_000 }, 100, stateBytes);
+    const taken: number[] = [];
+    for (let index = 1; index <= 30; index += 1) {
+      const before = storage.snapshot().metadata.index;
+      snapshots.onApplied({ index: BigInt(index), bytes: 100 }, confState, new Membership());
+      await snapshots.settle();
+      if (storage.snapshot().metadata.index > before) taken.push(index);
+    }
+    expect(taken).toEqual(expected);
+  },
+);

@@ -1,0 +1,44 @@
+import { StatusCode, StatusError } from '@tikv-client/transport';
+import { expect, test } from 'vitest';
+import { peerPaths } from '../src/peers/peer-protocol.js';
+import { LedgerCluster } from './ledger-cluster.js';
+
+/** Ports take 256 MiB, which would take long here. */
+const longestTaken = 4 * 1024 * 1024;
+
+test('a member that missed more than fits into a message gets it in several', async () => {
+  const cluster = new LedgerCluster(3);
+  let refused = 0;
+  cluster.peerPort = (handlers) => {
+    const serve = handlers.stream![peerPaths.messages]!;
+    return {
+      ...handlers,
+      stream: {
+        ...handlers.stream,
+        [peerPaths.messages]: (stream, call) => {
+          const taker = serve(stream, call);
+          return {
+            ...taker,
+            onMessage(batch) {
+              if (batch.length <= longestTaken) return taker.onMessage(batch);
+              refused += 1;
+              throw new StatusError(StatusCode.RESOURCE_EXHAUSTED, 'grpc: received message larger than max');
+            },
+          };
+        },
+      },
+    };
+  };
+  await cluster.start();
+  await cluster.until(() => cluster.leader() !== undefined);
+  const leader = cluster.leader()!;
+  const away = cluster.members.find((member) => member !== leader)!;
+  await cluster.kill(away);
+  const line = new Uint8Array(500_000);
+  for (let count = 0; count < 40; count += 1) await cluster.run(leader.node!.propose(line));
+  await cluster.run(cluster.startMember(away));
+  await cluster.run(away.node!.linearize());
+  expect(away.ledger.lines).toHaveLength(40);
+  expect(refused).toBe(0);
+  await cluster.close();
+});

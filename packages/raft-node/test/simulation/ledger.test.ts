@@ -1,0 +1,67 @@
+import { describeSeed, runSeed } from '@tikv-client/simulator';
+import { expect, test, vi } from 'vitest';
+import { FollowerWay } from '../../src/write/batching/follower-way.js';
+import { LedgerBroken } from './judge-ledgers.js';
+import { ledgerScenario } from './ledger-scenario.js';
+
+const seeds = 6;
+
+test.each(['memory', 'disk'] as const)(
+  'members of a ledger (%s) agree and lose nothing, whatever happens to them',
+  { timeout: 600_000 },
+  async (place) => {
+    let [operations, faults] = [0, 0];
+    for (let seed = 0; seed < seeds; seed += 1) {
+      const result = await runSeed(seed, ledgerScenario(place));
+      if (!result.ok) expect.fail(describeSeed(result));
+      expect(result.operations).toBeGreaterThanOrEqual(300);
+      expect(result.faults).toBeGreaterThanOrEqual(5);
+      operations += result.operations;
+      faults += result.faults;
+    }
+    console.log(`ledger (${place}): ${operations} operations, ${faults} faults in ${seeds} seeds`);
+  },
+);
+
+test('they do so too when it happens while followers get batches', { timeout: 600_000 }, async () => {
+  const hold = vi.spyOn(FollowerWay.prototype, 'hold');
+  for (let seed = 0; seed < seeds / 2; seed += 1) {
+    const result = await runSeed(seed, ledgerScenario('memory', undefined, 'bursts'));
+    if (!result.ok) expect.fail(describeSeed(result));
+  }
+  expect(hold.mock.calls.length).toBeGreaterThan(100 * seeds);
+  hold.mockRestore();
+});
+
+test('a member that reads without asking the leader is found out', { timeout: 600_000 }, async () => {
+  const { error } = await runSeed(0, ledgerScenario('memory', 'read-without-asking'));
+  expect(error).toBeInstanceOf(LedgerBroken);
+});
+
+test('a log that is cut behind what the state machine has not synced is found out', { timeout: 600_000 }, async () => {
+  for (let seed = 0; seed < seeds; seed += 1) {
+    if (!(await runSeed(seed, ledgerScenario('disk', 'state-not-synced'))).ok) return;
+  }
+  expect.fail('no seed finds it');
+});
+
+test(
+  'a leader that appends what was for an earlier one, and is repeated, is found out',
+  { timeout: 600_000 },
+  async () => {
+    for (let seed = 0; seed < seeds; seed += 1) {
+      const { error } = await runSeed(seed, ledgerScenario('memory', 'repeated-though-appended'));
+      if (error === undefined) continue;
+      expect(error).toMatchObject({ name: 'LedgerBroken', message: 'a line is there twice' });
+      return;
+    }
+    expect.fail('no seed finds it');
+  },
+);
+
+test('a log that does not wait for the disk is found out', { timeout: 600_000 }, async () => {
+  // By one seed in four.
+  for (let seed = 0; seed < 5 * seeds; seed += 1)
+    if (!(await runSeed(seed, ledgerScenario('memory', 'sync-forgotten'))).ok) return;
+  expect.fail('no seed finds it');
+});
