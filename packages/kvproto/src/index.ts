@@ -16,6 +16,7 @@ export {
   type BatchVisitor,
 } from './batch/envelope.js';
 export {
+  cdcMethods,
   keyspaceMethods,
   metaStorageMethods,
   pdMethods,
@@ -24,6 +25,7 @@ export {
   tsoMethods,
 } from './methods.js';
 export * as apipb from './gen/apipb.js';
+export * as cdcpb from './gen/cdcpb.js';
 export * as coprocessor from './gen/coprocessor.js';
 export * as deadlock from './gen/deadlock.js';
 export * as debugpb from './gen/debugpb.js';

@@ -1,4 +1,5 @@
 import { method } from '@tikv-client/wire';
+import * as cdcpb from './gen/cdcpb.js';
 import * as keyspacepb from './gen/keyspacepb.js';
 import * as meta_storagepb from './gen/meta_storagepb.js';
 import * as pdpb from './gen/pdpb.js';
@@ -298,4 +299,10 @@ export const routerMethods = {
   ),
   GetStore: method('unary', '/routerpb.Router/GetStore', pdpb.GetStoreRequest, pdpb.GetStoreResponse),
   GetAllStores: method('unary', '/routerpb.Router/GetAllStores', pdpb.GetAllStoresRequest, pdpb.GetAllStoresResponse),
+} as const;
+
+/** RPCs of `cdcpb.ChangeData`, which every store serves on its gRPC port. `EventFeedV2` needs TiKV 7.3 or later. */
+export const cdcMethods = {
+  EventFeed: method('bidi', '/cdcpb.ChangeData/EventFeed', cdcpb.ChangeDataRequest, cdcpb.ChangeDataEvent),
+  EventFeedV2: method('bidi', '/cdcpb.ChangeData/EventFeedV2', cdcpb.ChangeDataRequest, cdcpb.ChangeDataEvent),
 } as const;

@@ -23,6 +23,10 @@ export const PessimisticLockKeyResultType = {
 export type PessimisticLockKeyResultType =
   typeof PessimisticLockKeyResultType[keyof typeof PessimisticLockKeyResultType];
 
+export const ExtraOp = { Noop: 0, ReadOldValue: 1 } as const;
+
+export type ExtraOp = typeof ExtraOp[keyof typeof ExtraOp];
+
 export const CommitRole = { Unknown: 0, Primary: 1, Secondary: 2 } as const;
 
 export type CommitRole = typeof CommitRole[keyof typeof CommitRole];
