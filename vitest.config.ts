@@ -8,7 +8,7 @@ import { defineConfig } from 'vitest/config';
 const built = process.env.TEST_BUILT_PACKAGES === '1';
 
 /** Files that need a process of their own: they count its handles or watch its memory. */
-const alone = ['e2e/test/component/closing.test.ts', 'packages/transport/test/robustness.test.ts'];
+const alone = ['e2e/tikv/component/closing.test.ts', 'packages/transport/test/robustness.test.ts'];
 
 export default defineConfig({
   resolve: built ? {} : { conditions: ['source'] },
@@ -30,8 +30,8 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'together',
-          include: ['{packages,tools}/*/{src,test}/**/*.test.ts', 'e2e/test/**/*.test.ts'],
-          exclude: alone,
+          include: ['{packages,tools}/*/{src,test}/**/*.test.ts', 'e2e/**/*.test.ts'],
+          exclude: [...alone, '**/node_modules/**'],
           // Files share the modules of their worker: loading them takes longer than most tests. No package has module state.
           isolate: false,
         },

@@ -1,4 +1,4 @@
-// coverage-map --results FILE [--adopt]: checks docs/coverage against a run of our tests and prints the counts.
+// coverage-map --results FILE [--adopt]: checks tools/coverage-map/maps against a run of our tests and prints the counts.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,7 +15,7 @@ const { values } = parseArgs({
 });
 
 const results = readResults(JSON.parse(readFileSync(values.results, 'utf8')), root);
-const folder = join(root, 'docs/coverage');
+const folder = join(root, 'tools/coverage-map/maps');
 for (const name of readdirSync(folder)
   .filter((each) => each.endsWith('.json'))
   .toSorted()) {

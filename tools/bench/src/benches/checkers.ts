@@ -144,7 +144,7 @@ function registerHistory(): { recorder: HistoryRecorder; operations: Operation<C
 async function porcupine(
   operations: readonly Operation<Call, Answer>[],
 ): Promise<{ readonly result: string; readonly seconds: string } | undefined> {
-  const program = buildGo('../peers/porcupine');
+  const program = buildGo('../../peers/programs/checkers/porcupine');
   if (program === undefined) return undefined;
   const all = operations.map(({ input, output, invoked, completed }) => ({
     input,

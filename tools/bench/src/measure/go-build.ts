@@ -7,7 +7,7 @@ export function hasGo(): boolean {
   return spawnSync('go', ['version']).status === 0;
 }
 
-/** Builds a program in Go, from a folder named from that of `src`; undefined where there is no tool chain. */
+/** Builds the Go program in `programs/FOLDER`. Returns `undefined` if Go is not installed. */
 export function buildGo(folder: string): string | undefined {
   return buildGoTool(folder, '.');
 }
@@ -19,7 +19,7 @@ export function buildGoTool(folder: string, tool: string): string | undefined {
   mkdirSync(cache, { recursive: true });
   const binary = `${cache}/${basename(folder)}`;
   const { status, stderr } = spawnSync('go', ['build', '-mod=readonly', '-o', binary, tool], {
-    cwd: fileURLToPath(new URL(`../../${folder}`, import.meta.url)),
+    cwd: fileURLToPath(new URL(`../../programs/${folder}`, import.meta.url)),
     encoding: 'utf8',
     env: { ...process.env, CGO_ENABLED: '0' },
   });

@@ -17,7 +17,11 @@ const seed = 13;
 const count = 30;
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url)).replace(/\/$/, '');
-const rows = draw(JSON.parse(readFileSync(join(root, 'docs/coverage/client-go.json'), 'utf8')) as Row[], seed, count);
+const rows = draw(
+  JSON.parse(readFileSync(join(root, 'tools/coverage-map/maps/client-go.json'), 'utf8')) as Row[],
+  seed,
+  count,
+);
 const drawn = rows.map((row) => ({ row, removal: removals.findIndex(({ of }) => of === caseOf(row)) }));
 const missing = drawn.filter(({ removal }) => removal < 0).map(({ row }) => caseOf(row));
 if (missing.length > 0) throw new Error(`removals.ts does not say what to take out for ${missing.join(', ')}`);

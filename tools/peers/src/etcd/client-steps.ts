@@ -25,7 +25,7 @@ export async function compareClient(
   version: string,
   open: (endpoints: readonly string[]) => Promise<ClientUser>,
 ): Promise<PeerResult> {
-  const { etcd, etcdctl } = buildEtcd('etcd');
+  const { etcd, etcdctl } = buildEtcd();
   const verdicts: Verdict[] = [];
   for (const size of [1, 3]) {
     const answersOf = (program: EtcdProgram): Promise<Answers> => takeSteps(program, size, etcdctl, open);

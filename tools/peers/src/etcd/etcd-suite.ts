@@ -45,7 +45,7 @@ interface SuiteTest {
  * begin so.
  */
 export async function runEtcdSuite(part: SuitePackage): Promise<PeerResult> {
-  const { etcdctl, etcdutl } = buildEtcd('etcd');
+  const { etcdctl, etcdutl } = buildEtcd();
   const suite = buildSuite();
   const binaries = join(cacheFolder, 'etcd-suite-bin');
   mkdirSync(binaries, { recursive: true });
@@ -57,7 +57,7 @@ export async function runEtcdSuite(part: SuitePackage): Promise<PeerResult> {
   writeFileSync(join(binaries, 'etcd'), `#!/bin/sh\nexec ${command} "$@"\n`);
   chmodSync(join(binaries, 'etcd'), 0o755);
 
-  const exclusions = JSON.parse(readFileSync(join(peersFolder, `cases/etcd-suite-${part}.json`), 'utf8')) as Exclusions;
+  const exclusions = JSON.parse(readFileSync(join(peersFolder, `cases/etcd/suite-${part}.json`), 'utf8')) as Exclusions;
   const only = process.env['PEERS_CASES'] ?? 'Test';
   const names = namesOf(suite, part).filter((name) => only.split(',').some((beginning) => name.startsWith(beginning)));
   const skipped = new Map<string, number>();

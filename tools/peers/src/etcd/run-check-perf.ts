@@ -22,7 +22,7 @@ export async function runCheckPerf(length: 'short' | 'long'): Promise<PeerResult
     .map((load) => ({ load, engines: engineNames.filter((engine) => `${load}/${engine}`.startsWith(only ?? load)) }))
     .filter(({ load, engines }) => engines.length > 0 && (load !== 'xl' || length === 'long' || only !== undefined));
   if (chosen.length === 0) throw new Error(`PEERS_CASES=${only} is no load; loads: ${loads.join(', ')}`);
-  const { etcd, etcdctl } = buildEtcd('etcd');
+  const { etcd, etcdctl } = buildEtcd();
   const verdicts: Verdict[] = [];
   const notes: string[] = [];
   for (const { load, engines } of chosen) {

@@ -7,7 +7,7 @@ import { runVitest } from '../runner/vitest.js';
 import type { EtcdProgram } from './etcd-servers.js';
 import { ourProgram } from './our-program.js';
 
-const tests = 'e2e/test/etcd-client';
+const tests = 'e2e/etcd/client';
 /** They decide about single packets, or use what only the embedded cluster can do. */
 const embeddedOnly = `${tests}/embedded/**`;
 /** The tests wait for leases and elections much more than they work. */
@@ -19,7 +19,7 @@ const workers = 3;
  */
 export async function runEtcdClient(): Promise<PeerResult> {
   const other = process.env['ETCD_BIN'];
-  const etcd = other === undefined ? buildEtcd('etcd').etcd : join(other, 'etcd');
+  const etcd = other === undefined ? buildEtcd().etcd : join(other, 'etcd');
   const version = /etcd Version: (\S+)/.exec(execFileSync(etcd, ['--version'], { encoding: 'utf8' }))?.[1] ?? '-';
   const args = [tests, `--exclude=${embeddedOnly}`, `--maxWorkers=${workers}`];
   // Their own limits are for a simulated clock; here members are processes that have to start.

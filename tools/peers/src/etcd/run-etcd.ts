@@ -12,12 +12,12 @@ import { engineNames, ourProgram } from './our-program.js';
 import { firstDifference, scriptsIn, splitScenarios, uncitedRules } from './scenarios.js';
 import type { Transcript } from './scenarios.js';
 
-const commandList = join(peersFolder, 'cases/etcd-ctl.txt');
-const httpList = join(peersFolder, 'cases/etcd-http.txt');
-const hashList = join(peersFolder, 'cases/etcd-hash.txt');
-const scriptFolder = join(peersFolder, 'cases/etcd');
+const commandList = join(peersFolder, 'cases/etcd/ctl.txt');
+const httpList = join(peersFolder, 'cases/etcd/http.txt');
+const hashList = join(peersFolder, 'cases/etcd/hash.txt');
+const scriptFolder = join(peersFolder, 'cases/etcd/scenarios');
 /** What is there before and after a member was killed, and what a member answers when no other is left. */
-const interruptedFolder = join(peersFolder, 'cases/etcd-interrupted');
+const interruptedFolder = join(peersFolder, 'cases/etcd/interrupted');
 /** etcd refuses changes of members until its peers have been connected for so long. */
 const settledMs = 5_200;
 
@@ -27,7 +27,7 @@ const settledMs = 5_200;
  * between the two halves of the scripts, and in the end a second one.
  */
 export async function runEtcd(size: 1 | 3): Promise<PeerResult> {
-  const binaries = buildEtcd('etcd');
+  const binaries = buildEtcd();
   const [theirs, ...ours] = await Promise.all([
     answersOf({ name: 'etcd', command: [binaries.etcd] }, size, binaries),
     ...engineNames.map((engine) => answersOf(ourProgram(engine), size, binaries)),

@@ -10,14 +10,14 @@ import { firstDifference, splitScenarios } from './scenarios.js';
 import type { Transcript } from './scenarios.js';
 import { ServerScene } from './server-scene.js';
 
-const list = join(peersFolder, 'cases/etcd-flags.txt');
+const list = join(peersFolder, 'cases/etcd/flags.txt');
 
 /**
  * Servers are started with flags, right and wrong ones, and asked with etcdctl and curl: what they say has to be what etcd says. A line of
  * the list is one of a shell, in a folder with certificates, or `serve FLAGS`, which takes the place of the server before.
  */
 export async function runFlags(): Promise<PeerResult> {
-  const { etcd, etcdctl } = buildEtcd('etcd');
+  const { etcd, etcdctl } = buildEtcd();
   const folder = mkdtempSync(join(tmpdir(), 'peers-flags-'));
   try {
     await writeCertificates(folder);

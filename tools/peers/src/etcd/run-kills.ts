@@ -6,7 +6,7 @@ import type { JudgedHistory } from '../porcupine/porcupine.js';
 import { engineNames, ourProgram } from './our-program.js';
 
 const kills = 25;
-const program = fileURLToPath(new URL('../../../../e2e/kill/main.ts', import.meta.url));
+const program = fileURLToPath(new URL('../../../../e2e/etcd/kill/main.ts', import.meta.url));
 
 interface KillRun {
   readonly ok: boolean;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { PeerResult } from '../runner/peer-result.js';
 import { ourProgram } from './our-program.js';
 
-const program = fileURLToPath(new URL('../../../../e2e/large/main.ts', import.meta.url));
+const program = fileURLToPath(new URL('../../../../e2e/etcd/large/main.ts', import.meta.url));
 const sizes = { short: { mebibytes: 512, keys: 100_000 }, long: { mebibytes: 2_048, keys: 1_000_000 } };
 
 /**

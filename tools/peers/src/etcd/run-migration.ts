@@ -12,7 +12,7 @@ import { takeOver } from './programs/take-over.js';
 import { firstDifference } from './scenarios.js';
 
 const run = promisify(execFile);
-const list = join(peersFolder, 'cases/etcd-migrate.txt');
+const list = join(peersFolder, 'cases/etcd/migrate.txt');
 /** What both places have to print alike. Revisions are not among it where each place has its own. */
 const questions = [
   ['get', '', '--prefix', '-w', 'fields'],
@@ -31,7 +31,7 @@ const questions = [
  * comes back, with a backup of ours.
  */
 export async function runMigration(): Promise<PeerResult> {
-  const { etcd, etcdctl, etcdutl, driver } = buildEtcd('etcd');
+  const { etcd, etcdctl, etcdutl, driver } = buildEtcd();
   const theirs = { name: 'etcd', command: [etcd] } as const;
   const folder = mkdtempSync(join(tmpdir(), 'peers-migrate-'));
   const places: EtcdServers[] = [];

@@ -11,7 +11,7 @@ const rounds = { short: 3, long: 10 };
  * watches and keeps a lease, and etcdctl writes once and again. On ours no call may fail; what etcd's clients meet is told beside it.
  */
 export async function runRestarts(length: 'short' | 'long'): Promise<PeerResult> {
-  const binaries = buildEtcd('etcd');
+  const binaries = buildEtcd();
   const failed: { id: string; detail: string }[] = [];
   const notes: string[] = [];
   const etcd: EtcdProgram = { name: 'etcd', command: [binaries.etcd] };

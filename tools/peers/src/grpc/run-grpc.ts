@@ -16,7 +16,7 @@ import { serveInterop } from './interop-server.js';
 
 /** Our HTTP/2 and grpc-go at both ends, over plain text and TLS. */
 export async function runGrpc(): Promise<PeerResult> {
-  const peer = buildGo('go-grpc');
+  const peer = buildGo('grpc/go');
   const certificates = await makeCertificates();
   const folder = mkdtempSync(join(tmpdir(), 'go-grpc-'));
   const file = (name: string, text: string): string => {
@@ -36,7 +36,7 @@ export async function runGrpc(): Promise<PeerResult> {
       ...(await ourClient(peer, certificates, [files.cert, files.key])),
       ...(await ourClient(peer, undefined, [], 'gzip')),
     ];
-    const { version } = goModule('go-grpc', 'google.golang.org/grpc');
+    const { version } = goModule('grpc/go', 'google.golang.org/grpc');
     return summary({ name: 'grpc', about: 'grpc-go and our HTTP/2 at both ends' }, version, verdicts);
   } finally {
     rmSync(folder, { recursive: true });

@@ -12,7 +12,7 @@ const toolModule = 'github.com/summerwind/h2spec';
 
 /** h2spec's conformance cases on a server of our HTTP/2. */
 export async function runH2spec(): Promise<PeerResult> {
-  const h2spec = buildGoTool('go-h2spec', `${toolModule}/cmd/h2spec`);
+  const h2spec = buildGoTool('grpc/h2spec', `${toolModule}/cmd/h2spec`);
   const folder = mkdtempSync(join(tmpdir(), 'h2spec-'));
   const report = join(folder, 'report.xml');
   const server = await serveInterop('http2', undefined);
@@ -21,7 +21,7 @@ export async function runH2spec(): Promise<PeerResult> {
     const child = spawn(h2spec, ['-h', host, '-p', port, '-j', report], { stdio: 'ignore' });
     await once(child, 'exit');
     const verdicts = verdictsOf(readFileSync(report, 'utf8'), knownDefects('h2spec'));
-    const { version } = goModule('go-h2spec', toolModule);
+    const { version } = goModule('grpc/h2spec', toolModule);
     return summary({ name: 'h2spec', about: 'RFC 9113 and 7541, case by case' }, version, verdicts);
   } finally {
     await server.close();

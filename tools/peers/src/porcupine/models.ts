@@ -58,7 +58,7 @@ const queue: Model<readonly string[], JudgedInput, JudgedOutput> = {
   },
 };
 
-/** The models of `checkers` that say what the program in `tools/peers/porcupine` says. */
+/** The models of `checkers` that say what the program in `tools/peers/programs/checkers/porcupine` says. */
 export const models: Readonly<Record<ModelName, Model<unknown, JudgedInput, JudgedOutput>>> = {
   kv: kv as Model<unknown, JudgedInput, JudgedOutput>,
   queue: queue as Model<unknown, JudgedInput, JudgedOutput>,

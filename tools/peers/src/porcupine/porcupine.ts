@@ -31,7 +31,7 @@ export class Porcupine {
   readonly #answers: AsyncIterator<string>;
 
   constructor() {
-    this.#child = spawn(buildGo('porcupine'), { stdio: ['pipe', 'pipe', 'inherit'] });
+    this.#child = spawn(buildGo('checkers/porcupine'), { stdio: ['pipe', 'pipe', 'inherit'] });
     this.#answers = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
   }
 

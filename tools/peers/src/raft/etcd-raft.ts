@@ -11,7 +11,7 @@ export interface ScriptLine {
 /** What a command printed, or why etcd's tests would have ended at it. */
 export type Outcome = { readonly output: string } | { readonly aborted: string };
 
-/** etcd's own Raft, in a process that performs scripts: `tools/peers/go-raft`. */
+/** etcd's own Raft, in a process that performs scripts: `tools/peers/programs/raft/go`. */
 export class EtcdRaft {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #answers: AsyncIterator<string>;

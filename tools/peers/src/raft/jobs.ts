@@ -24,7 +24,7 @@ export async function runRaft(): Promise<PeerResult> {
 
 /** Holds ours against etcd's raft where etcd's scripts do not go. */
 export async function runRaftRandom(): Promise<PeerResult> {
-  const etcd = new EtcdRaft(buildGo('go-raft'));
+  const etcd = new EtcdRaft(buildGo('raft/go'));
   const failed: Failure[] = [];
   const files = filesOf(fileURLToPath(new URL('../../../../packages/raft/test/scripts', import.meta.url)));
   let commands = 0;
@@ -62,5 +62,5 @@ function filesOf(folder: string): string[] {
 }
 
 function raftModule(): ReturnType<typeof goModule> {
-  return goModule('go-raft', 'go.etcd.io/raft/v3');
+  return goModule('raft/go', 'go.etcd.io/raft/v3');
 }

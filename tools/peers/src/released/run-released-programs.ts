@@ -39,13 +39,13 @@ const releases: readonly Release[] = [
 
 const pagePattern = /^(README|packages\/[^/]+\/README|docs\/guides\/[^/]+)\.md$/;
 /** The examples, the release's own test of their output, and what its README programs take for granted. */
-const examplePattern = /^(examples\/.*|e2e\/test\/examples\.test\.ts|e2e\/readme\/surroundings\.ts)$/;
+const examplePattern = /^(examples\/.*|e2e\/(test|readme)\/examples\.test\.ts|e2e\/readme\/surroundings\.ts)$/;
 
 // With SQL_URL, the examples would drop and create schemas on that server instead of replaying their recordings.
 const vitestConfig = `delete process.env.SQL_URL;
 export default {
   test: {
-    include: ['*/programs.test.js', '*/e2e/test/*.test.ts', '*/examples/test-runners/vitest/*.test.ts'],
+    include: ['*/programs.test.js', '*/e2e/{test,readme}/*.test.ts', '*/examples/test-runners/vitest/*.test.ts'],
     testTimeout: 60_000,
     isolate: false,
     maxWorkers: 2,

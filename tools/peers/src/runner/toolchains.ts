@@ -5,6 +5,8 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const peersFolder = fileURLToPath(new URL('../..', import.meta.url));
+/** Sources of the third-party programs, by product. The `folder` arguments below are relative to it. */
+export const programsFolder = join(peersFolder, 'programs');
 export const cacheFolder = join(peersFolder, 'cache');
 
 /** A peer cannot be built here; the reason stands in the table. */
@@ -52,8 +54,9 @@ export interface EtcdBinaries {
   readonly driver: string;
 }
 
-/** Builds a Go program that names etcd's servers among its modules, and those with it. */
-export function buildEtcd(folder: string): EtcdBinaries {
+/** Builds etcd, etcdctl, etcdutl and our clientv3 driver, whose `go.mod` pins their version. */
+export function buildEtcd(): EtcdBinaries {
+  const folder = 'etcd/clientv3';
   const out = join(cacheFolder, folder);
   const binaries = {
     etcd: join(out, 'etcd'),
@@ -146,8 +149,8 @@ function onceFor(folder: string, toolVersion: string, build: () => void, name = 
   const out = join(cacheFolder, name);
   const stamp = join(out, '.built');
   const hash = createHash('sha256').update(toolVersion);
-  for (const file of filesUnder(join(peersFolder, folder)))
-    hash.update(relative(peersFolder, file)).update(readFileSync(file));
+  for (const file of filesUnder(join(programsFolder, folder)))
+    hash.update(relative(programsFolder, file)).update(readFileSync(file));
   const want = hash.digest('hex');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === want) return;
   rmSync(out, { recursive: true, force: true });
@@ -181,7 +184,7 @@ function run(
   environment: Record<string, string> = {},
 ): string {
   const { status, stdout, stderr } = spawnSync(command, args, {
-    cwd: join(peersFolder, folder),
+    cwd: join(programsFolder, folder),
     encoding: 'utf8',
     env: { ...process.env, ...environment },
     maxBuffer: 64 << 20,

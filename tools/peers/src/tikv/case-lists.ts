@@ -6,8 +6,8 @@ import type { TxnCaseList } from './txn/txn-case-list.js';
 
 /** Loads the shared raw and transaction cases. Throws if a list is inconsistent. */
 export function loadCaseLists(): { readonly raw: ReturnType<typeof loadCases>; readonly txn: TxnCaseList } {
-  const raw = loadCases(join(peersFolder, 'cases/raw'));
-  const txn = loadTxnCases(join(peersFolder, 'cases/txn'));
+  const raw = loadCases(join(peersFolder, 'cases/tikv/raw'));
+  const txn = loadTxnCases(join(peersFolder, 'cases/tikv/txn'));
   const problems = [...listProblems(raw), ...txnListProblems(txn)];
   if (problems.length > 0) throw new Error(`the case lists are wrong:\n${problems.join('\n')}`);
   return { raw, txn };

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { DriverCommand } from '../runner/driver.js';
-import { buildGo, buildJava, buildPython, buildRust, peersFolder } from '../runner/toolchains.js';
+import { buildGo, buildJava, buildPython, buildRust, peersFolder, programsFolder } from '../runner/toolchains.js';
 
 export type ApiVersion = 'v1' | 'v1ttl' | 'v2';
 
@@ -32,7 +32,7 @@ function go(peer: PeerList, variant?: 'newest'): Peer {
   return {
     ...peer,
     prepare() {
-      const binary = buildGo('go', variant);
+      const binary = buildGo('tikv/go', variant);
       const mode = (api: ApiVersion): string => (peer.list === 'raw' ? api : api === 'v2' ? 'txn-v2' : 'txn');
       return (pd, api) => ({ command: binary, args: [mode(api), ...pd] });
     },
@@ -43,7 +43,7 @@ function java(peer: PeerList): Peer {
   return {
     ...peer,
     prepare() {
-      const classPath = buildJava('java');
+      const classPath = buildJava('tikv/java');
       const flags = ['-Xmx1g', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.defaultLogLevel=off'];
       const mode = (api: ApiVersion): string => (api === 'v2' ? `${peer.list}-v2` : peer.list);
       return (pd, api) => ({
@@ -58,8 +58,8 @@ function python(peer: PeerList): Peer {
   return {
     ...peer,
     prepare() {
-      const interpreter = buildPython('python');
-      return (pd) => ({ command: interpreter, args: [join(peersFolder, 'python/peer.py'), peer.list, ...pd] });
+      const interpreter = buildPython('tikv/python');
+      return (pd) => ({ command: interpreter, args: [join(programsFolder, 'tikv/python/peer.py'), peer.list, ...pd] });
     },
   };
 }
@@ -70,7 +70,7 @@ function rust(peer: PeerList): Peer {
     ...peer,
     long: true,
     prepare() {
-      const binary = buildRust('rust');
+      const binary = buildRust('tikv/rust');
       const mode = (api: ApiVersion): string => (api === 'v2' ? `${peer.list}-v2` : peer.list);
       return (pd, api) => ({ command: binary, args: [mode(api), ...pd] });
     },

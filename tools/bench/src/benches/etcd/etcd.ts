@@ -53,7 +53,7 @@ export const etcd = {
 
 function programs(): readonly EtcdProgram[] {
   return [
-    { name: 'etcd', command: [buildEtcd('etcd').etcd] },
+    { name: 'etcd', command: [buildEtcd().etcd] },
     ...engineNames.map((engine) => ({ name: `etcd-raft, ${engine}`, command: ourProgram(engine).command })),
   ];
 }

@@ -30,7 +30,7 @@ interface WatchEvent {
 export async function runKubernetes(): Promise<PeerResult> {
   const program = installFromConda(`kubernetes-${version}`, `kubernetes-server=${version}`, 'kube-apiserver');
   const folder = mkdtempSync(join(tmpdir(), 'peers-kubernetes-'));
-  const { etcd, etcdctl } = buildEtcd('etcd');
+  const { etcd, etcdctl } = buildEtcd();
   const servers = await EtcdServers.start({ name: 'etcd', command: [etcd] }, 3);
   let api: KubeApi | undefined;
   try {

@@ -15,7 +15,7 @@ const run = promisify(execFile);
 
 /** The name server CoreDNS, which reads a key for each question. */
 export function runCoreDns(): Promise<PeerResult> {
-  const program = buildGo('coredns');
+  const program = buildGo('etcd/coredns');
   return runProgram('1.15.0', (surroundings) => startCoreDns(program, surroundings));
 }
 

@@ -38,7 +38,7 @@ export async function runProgram(
   version: string,
   start: (surroundings: ProgramSurroundings) => Promise<RunningProgram>,
 ): Promise<PeerResult> {
-  const { etcd, etcdctl } = buildEtcd('etcd');
+  const { etcd, etcdctl } = buildEtcd();
   const folder = mkdtempSync(join(tmpdir(), 'peers-program-'));
   // Some programs refuse to run as root.
   chmodSync(folder, 0o755);

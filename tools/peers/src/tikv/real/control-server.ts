@@ -29,7 +29,7 @@ interface PooledCluster {
 
 /**
  * Lends real clusters to tests in another process, over HTTP on loopback. Its client is
- * `e2e/test/real-cluster/cluster-under-test.ts`. A cluster serves one test at a time and is healed between tests.
+ * `e2e/tikv/real-cluster/cluster-under-test.ts`. A cluster serves one test at a time and is healed between tests.
  */
 export class ControlServer {
   readonly #binaries: string;

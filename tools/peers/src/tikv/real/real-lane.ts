@@ -41,12 +41,12 @@ export function runRealCases(): Promise<PeerResult> {
   });
 }
 
-/** Runs the tests in `e2e/test/real-cluster`. `PEERS_CASES` selects files by the start of their names. */
+/** Runs the tests in `e2e/tikv/real-cluster`. `PEERS_CASES` selects files by the start of their names. */
 export function runRealScenarios(): Promise<PeerResult> {
   return withBinaries(async (binaries) => {
     const control = await ControlServer.start(binaries);
     try {
-      const files = `e2e/test/real-cluster/${process.env['PEERS_CASES'] ?? ''}`;
+      const files = `e2e/tikv/real-cluster/${process.env['PEERS_CASES'] ?? ''}`;
       const args = [files, '--maxWorkers=1', '--testTimeout=300000', '--hookTimeout=300000'];
       return { verdicts: await runVitest(args, { TIKV_CONTROL_URL: control.url }) };
     } finally {

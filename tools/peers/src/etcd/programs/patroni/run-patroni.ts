@@ -14,7 +14,7 @@ const postgresVersion = '18.6';
 export function runPatroni(): Promise<PeerResult> {
   const postgres = installFromConda(`postgresql-${postgresVersion}`, `postgresql=${postgresVersion}`, 'postgres');
   // Who may not run PostgreSQL, root, may have the only other one at home.
-  const python = buildPython('patroni', installFromConda('python-3.12', 'python=3.12', 'python3'));
+  const python = buildPython('etcd/patroni', installFromConda('python-3.12', 'python=3.12', 'python3'));
   const programs = { python, postgres: dirname(postgres) };
   return runProgram('4.1.5', (surroundings) => startPatroni(programs, surroundings));
 }

@@ -2,7 +2,7 @@ import { engineCompliance } from '@tikv-client/engine/compliance';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { MemoryDisk, SeededRandom } from '@tikv-client/runtime';
 import { describe, test } from 'vitest';
-import { DiskEngine } from '../../simulation/etcd/disk-engine.js';
+import { DiskEngine } from '../etcd/disk-engine.js';
 
 const families = ['default', 'other'];
 const disks = new Map<OrderedEngine, MemoryDisk>();

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { format, promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { writeReadmePrograms } from '../readme/programs.js';
+import { writeReadmePrograms } from './programs.js';
 
 const programs = writeReadmePrograms();
 const { log } = console;

@@ -1,5 +1,5 @@
 // A store that is larger than its memory, and all that walks over every key of a large one:
-// node --import tsx e2e/large/main.ts MEBIBYTES KEYS COMMAND…
+// node --import tsx e2e/etcd/large/main.ts MEBIBYTES KEYS COMMAND…
 // PEERS_CASES=keys/ runs those whose names begin so.
 import { largeValues } from './large-values.js';
 import { manyKeys } from './many-keys.js';

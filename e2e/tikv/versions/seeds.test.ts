@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { replayCommand } from '../../simulation/replay.js';
 import { scenarios } from '../../simulation/scenarios.js';
 import { Totals } from '../../simulation/totals.js';
-import { blockTimeoutMs, testedSeeds } from '../simulation/run-block.js';
+import { blockTimeoutMs, testedSeeds } from '../../simulation/test/run-block.js';
 
 /** The other simulation tests run on main. */
 const released = tikvVersions.filter((version) => version !== 'main');

@@ -1,11 +1,11 @@
 import { describeSeed, runSeed } from '@tikv-client/simulator';
 import { describe, expect, test } from 'vitest';
-import { BrokenHistory } from '../../simulation/broken-history.js';
-import { etcdBugNames } from '../../simulation/etcd/etcd-bugs.js';
-import type { EtcdBugName } from '../../simulation/etcd/etcd-bugs.js';
-import { etcdFaults, etcdScenario } from '../../simulation/etcd/etcd-scenario.js';
-import { replayCommand } from '../../simulation/replay.js';
-import { Totals } from '../../simulation/totals.js';
+import { BrokenHistory } from '../broken-history.js';
+import { etcdBugNames } from '../etcd/etcd-bugs.js';
+import type { EtcdBugName } from '../etcd/etcd-bugs.js';
+import { etcdFaults, etcdScenario } from '../etcd/etcd-scenario.js';
+import { replayCommand } from '../replay.js';
+import { Totals } from '../totals.js';
 import { blockTimeoutMs } from './run-block.js';
 
 const testedSeeds = 10;

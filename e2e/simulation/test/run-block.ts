@@ -1,8 +1,8 @@
 import { describeSeed, runSeed } from '@tikv-client/simulator';
-import { replayCommand } from '../../simulation/replay.js';
-import { scenarios } from '../../simulation/scenarios.js';
-import type { ScenarioRow } from '../../simulation/scenarios.js';
-import { Totals } from '../../simulation/totals.js';
+import { replayCommand } from '../replay.js';
+import { scenarios } from '../scenarios.js';
+import type { ScenarioRow } from '../scenarios.js';
+import { Totals } from '../totals.js';
 
 /** Seeds that `npm test` runs, in blocks of their own files so that they run side by side. */
 export const testedSeeds = 100;

@@ -2,10 +2,10 @@ import { runSeed } from '@tikv-client/simulator';
 import { createTikvClient } from 'tikv-client';
 import type { RpcInterceptor } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
-import { BrokenHistory } from '../../simulation/broken-history.js';
-import { replayCommand } from '../../simulation/replay.js';
-import type { ScenarioOptions } from '../../simulation/scenario-options.js';
-import { tikvScenario } from '../../simulation/tikv-scenario.js';
+import { BrokenHistory } from '../broken-history.js';
+import { replayCommand } from '../replay.js';
+import type { ScenarioOptions } from '../scenario-options.js';
+import { tikvScenario } from '../tikv-scenario.js';
 
 /** Moves the timestamp of every point read one second into the future. */
 const readAhead: RpcInterceptor = {

@@ -5,8 +5,8 @@ import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { systemClock } from '@tikv-client/runtime';
 import { demoOptionsSchema, runDemo } from '@tikv-client/test-harness';
 import { expect, test } from 'vitest';
-import { openTarget } from '../../../packages/test-harness/src/cli/open-target.js';
-import { makeCertificates } from '../../../packages/transport/test/certificates.js';
+import { openTarget } from '../../packages/test-harness/src/cli/open-target.js';
+import { makeCertificates } from '../../packages/transport/test/certificates.js';
 
 test('the harness works on a TiKV that speaks TLS alone, also through proxies', { timeout: 60_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'harness-tls-'));

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { runSeed } from '@tikv-client/simulator';
 import { describe, expect, test } from 'vitest';
-import { readArguments } from '../../simulation/arguments.js';
-import { rawScenario } from '../../simulation/tikv-raw/raw-scenario.js';
-import { txnScenario } from '../../simulation/tikv-txn/txn-scenario.js';
+import { readArguments } from '../arguments.js';
+import { rawScenario } from '../tikv-raw/raw-scenario.js';
+import { txnScenario } from '../tikv-txn/txn-scenario.js';
 import { blockTimeoutMs } from './run-block.js';
 
 describe(

@@ -1,7 +1,7 @@
 import { runSeed } from '@tikv-client/simulator';
-import { BrokenHistory } from '../../simulation/broken-history.js';
-import { replayCommand } from '../../simulation/replay.js';
-import { scenarios } from '../../simulation/scenarios.js';
+import { BrokenHistory } from '../broken-history.js';
+import { replayCommand } from '../replay.js';
+import { scenarios } from '../scenarios.js';
 import { testedSeeds } from './run-block.js';
 
 /**

@@ -5,7 +5,7 @@ import { createTcpProxy } from '@tikv-client/simulator';
 import type { TcpProxy } from '@tikv-client/simulator';
 import { createGrpcTransport } from '@tikv-client/transport';
 import type { Transport } from '@tikv-client/transport';
-import { MemberProcesses } from '../../kill/member-processes.js';
+import { MemberProcesses } from '../kill/member-processes.js';
 import type { Cut, EtcdSetup, EtcdUnderTest } from './etcd-under-test.js';
 
 /** So many hosts of clients a test may have. */

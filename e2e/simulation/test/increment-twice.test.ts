@@ -1,6 +1,6 @@
 import { runSeed } from '@tikv-client/simulator';
 import { expect, test } from 'vitest';
-import { scenarios } from '../../simulation/scenarios.js';
+import { scenarios } from '../scenarios.js';
 import { blockTimeoutMs, testedSeeds } from './run-block.js';
 
 test('the counter of the raw scenario finds an increment that counts twice', { timeout: blockTimeoutMs }, async () => {

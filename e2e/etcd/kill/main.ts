@@ -1,9 +1,9 @@
 // Kills members of an etcd cluster of real processes, again and again, under load, and judges all answers in the end:
-// node --import tsx e2e/kill/main.ts KILLS COMMAND…
+// node --import tsx e2e/etcd/kill/main.ts KILLS COMMAND…
 import { SeededRandom, systemClock } from '@tikv-client/runtime';
 import { createGrpcTransport } from '@tikv-client/transport';
-import { EtcdWorkload } from '../simulation/etcd/etcd-workload.js';
-import type { ClientPlace } from '../simulation/etcd/etcd-workload.js';
+import { EtcdWorkload } from '../../simulation/etcd/etcd-workload.js';
+import type { ClientPlace } from '../../simulation/etcd/etcd-workload.js';
 import { MemberProcesses } from './member-processes.js';
 
 const [kills = '25', ...command] = process.argv.slice(2);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../../simulation/scenarios.js';
+import { scenarios } from '../scenarios.js';
 import { findBug } from './find-bug.js';
 import { blockTimeoutMs } from './run-block.js';
 

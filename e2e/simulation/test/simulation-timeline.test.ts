@@ -2,8 +2,8 @@ import { runSeed } from '@tikv-client/simulator';
 import type { SeedResult } from '@tikv-client/simulator';
 import type { TimelineSection } from '@tikv-client/test-harness';
 import { expect, test } from 'vitest';
-import { etcdScenario } from '../../simulation/etcd/etcd-scenario.js';
-import { simulationTimeline } from '../../simulation/simulation-timeline.js';
+import { etcdScenario } from '../etcd/etcd-scenario.js';
+import { simulationTimeline } from '../simulation-timeline.js';
 import { testedSeeds } from './run-block.js';
 
 /** The first seed whose verdict names a call by its process and time, as a timeline. */
