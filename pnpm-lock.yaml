@@ -351,12 +351,24 @@ importers:
       '@tikv-client/simulator':
         specifier: workspace:^
         version: link:../packages/simulator
+      '@tikv-client/sql-schedule':
+        specifier: workspace:^
+        version: link:../packages/sql-schedule
+      '@tikv-client/sql-session':
+        specifier: workspace:^
+        version: link:../packages/sql-session
+      '@tikv-client/sql-test':
+        specifier: workspace:^
+        version: link:../packages/sql-test
       '@tikv-client/test-harness':
         specifier: workspace:^
         version: link:../packages/test-harness
       '@tikv-client/text-file':
         specifier: workspace:^
         version: link:../packages/text-file
+      '@tikv-client/tidb-import-mock':
+        specifier: workspace:^
+        version: link:../packages/tidb-import-mock
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../packages/transport
@@ -366,6 +378,12 @@ importers:
       '@tikv-client/wire':
         specifier: workspace:^
         version: link:../packages/wire
+      '@tikv-client/workflow':
+        specifier: workspace:^
+        version: link:../packages/workflow
+      '@tikv-client/workloads':
+        specifier: workspace:^
+        version: link:../packages/workloads
       tikv-client:
         specifier: workspace:^
         version: link:../packages/tikv-client
@@ -809,6 +827,74 @@ importers:
         specifier: workspace:^
         version: link:../transport
 
+  packages/sql-schedule:
+    dependencies:
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@tikv-client/sql-session':
+        specifier: workspace:^
+        version: link:../sql-session
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../text-file
+    devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+
+  packages/sql-session:
+    dependencies:
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.24.5(@types/node@20.19.25)
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+
+  packages/sql-test:
+    dependencies:
+      '@tikv-client/checkers':
+        specifier: workspace:^
+        version: link:../checkers
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@tikv-client/sql-schedule':
+        specifier: workspace:^
+        version: link:../sql-schedule
+      '@tikv-client/sql-session':
+        specifier: workspace:^
+        version: link:../sql-session
+      '@tikv-client/workflow':
+        specifier: workspace:^
+        version: link:../workflow
+      '@tikv-client/workloads':
+        specifier: workspace:^
+        version: link:../workloads
+    devDependencies:
+      '@tikv-client/tidb-import-mock':
+        specifier: workspace:^
+        version: link:../tidb-import-mock
+
   packages/test-harness:
     dependencies:
       '@inquirer/password':
@@ -835,9 +921,27 @@ importers:
       '@tikv-client/simulator':
         specifier: workspace:^
         version: link:../simulator
+      '@tikv-client/sql-schedule':
+        specifier: workspace:^
+        version: link:../sql-schedule
+      '@tikv-client/sql-session':
+        specifier: workspace:^
+        version: link:../sql-session
+      '@tikv-client/sql-test':
+        specifier: workspace:^
+        version: link:../sql-test
       '@tikv-client/text-file':
         specifier: workspace:^
         version: link:../text-file
+      '@tikv-client/tidb-import-mock':
+        specifier: workspace:^
+        version: link:../tidb-import-mock
+      '@tikv-client/workflow':
+        specifier: workspace:^
+        version: link:../workflow
+      '@tikv-client/workloads':
+        specifier: workspace:^
+        version: link:../workloads
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
@@ -850,15 +954,9 @@ importers:
       eta:
         specifier: 'catalog:'
         version: 4.6.0
-      hdr-histogram-js:
-        specifier: 'catalog:'
-        version: 3.0.1
       jsonc-parser:
         specifier: 'catalog:'
         version: 3.3.1
-      mysql2:
-        specifier: 'catalog:'
-        version: 3.24.5(@types/node@20.19.25)
       pino:
         specifier: 'catalog:'
         version: 10.4.0
@@ -887,6 +985,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.24.5(@types/node@20.19.25)
       saxes:
         specifier: 'catalog:'
         version: 6.0.0
@@ -896,6 +997,22 @@ importers:
 
   packages/text-file:
     devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+
+  packages/tidb-import-mock:
+    dependencies:
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.24.5(@types/node@20.19.25)
+    devDependencies:
+      '@tikv-client/sql-session':
+        specifier: workspace:^
+        version: link:../sql-session
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -1007,6 +1124,27 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+
+  packages/workflow:
+    dependencies:
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+
+  packages/workloads:
+    dependencies:
+      '@tikv-client/checkers':
+        specifier: workspace:^
+        version: link:../checkers
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      hdr-histogram-js:
+        specifier: 'catalog:'
+        version: 3.0.1
 
   tools/api:
     devDependencies:

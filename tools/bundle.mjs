@@ -1,6 +1,6 @@
 // Bundles packages to ESM and CommonJS, all of them in one process, which takes seconds. Types are a task of their own: emit-types.mjs.
 // `node tools/bundle.mjs` takes every package, `node ../../tools/bundle.mjs .` the one it is called in.
-import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'tsup';
@@ -30,7 +30,7 @@ async function bundle(folder) {
   const [shared, whole] = selfContained.has(name) ? [[], programs] : [programs, []];
   await Promise.all([
     bundleAs('esm', folder, [...modules, ...shared]),
-    bundleAs('cjs', folder, modules),
+    './internal' in exports ? bundleSharedCjs(folder, modules) : bundleAs('cjs', folder, modules),
     ...whole.map((program) => bundleWhole(folder, program, Object.keys(peerDependencies ?? {}))),
   ]);
 }
@@ -56,6 +56,24 @@ async function bundleAs(format, folder, files) {
       options.sourcesContent = false;
     },
   });
+}
+
+/**
+ * Bundles all entries into one CommonJS file, and makes each entry a view of it. esbuild does not split CommonJS into chunks, so
+ * separate bundles would each have a copy of every class, and `instanceof` would fail between `.` and `./internal`.
+ */
+async function bundleSharedCjs(folder, modules) {
+  const dist = join(folder, 'dist');
+  const all = join(dist, 'entries.ts');
+  mkdirSync(dist, { recursive: true });
+  writeFileSync(all, modules.map(([, source], index) => `export * as entry${index} from '.${source}';\n`).join(''));
+  await bundleAs('cjs', folder, [['./dist/entries.js', './dist/entries.ts']]);
+  rmSync(all);
+  for (const [index, [output]] of modules.entries())
+    writeFileSync(
+      join(folder, output.replace(/\.js$/, '.cjs')),
+      `module.exports = require('./entries.cjs').entry${index};\n`,
+    );
 }
 
 /** A program with everything that it imports, in a folder of its own. What it loads on demand stays a file for itself. */

@@ -1,12 +1,11 @@
 import { HistoryRecorder } from '@tikv-client/checkers';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
+import { MemoryTarget, MemoryTxnStore } from '@tikv-client/workloads/internal';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseFlags } from '../src/cli/parse-flags.js';
 import { completeClient } from '../src/deprecated/minimal-client.js';
 import * as harness from '../src/index.js';
 import type { FaultAction, Format1Result, MinimalClient, MinimalTarget } from '../src/index.js';
-import { MemoryTarget } from './memory-target.js';
-import { MemoryTxnStore } from './memory-txn-target.js';
 import { sampleResult, sampleWorkload } from './sample-result.js';
 
 const { bytesOf, textOf } = harness;

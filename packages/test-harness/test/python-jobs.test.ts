@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@tikv-client/runtime';
+import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
+import type { TestResult } from '@tikv-client/sql-test';
+import { KillSwitch } from '@tikv-client/workloads/internal';
 import { afterAll, expect, test } from 'vitest';
 import { pythonJob } from '../src/run/tests/python-job.js';
 import type { PythonJobOptions } from '../src/run/tests/python-job.js';
 import { runJobs } from '../src/run/tests/run-jobs.js';
-import type { TestResult } from '../src/suite/result.js';
-import { KillSwitch } from './sql/kill-switch.js';
-import { failure, ScriptedServer } from './sql/scripted-server.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-python-jobs-'));
 afterAll(() => rmSync(folder, { recursive: true }));

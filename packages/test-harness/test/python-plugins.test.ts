@@ -4,15 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { systemClock } from '@tikv-client/runtime';
+import { parseRecording, replayServer } from '@tikv-client/sql-session';
+import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
+import type { TestResult } from '@tikv-client/sql-test';
 import { afterAll, describe, expect, test } from 'vitest';
 import { findPythonFiles } from '../src/plugin/python/find-python-files.js';
 import { runPythonFile } from '../src/plugin/python/run-python-file.js';
 import type { PythonRunOptions } from '../src/plugin/python/run-python-file.js';
 import { wayToFailure } from '../src/report/way-to-failure.js';
-import { parseRecording } from '../src/recording/recording.js';
-import { replayServer } from '../src/recording/replay-server.js';
-import type { TestResult } from '../src/suite/result.js';
-import { failure, ScriptedServer } from './sql/scripted-server.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-python-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,6 @@
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
+import { MemoryTarget, MemoryTxnStore } from '@tikv-client/workloads/internal';
+import type { TxnBug } from '@tikv-client/workloads/internal';
 import { describe, expect, test } from 'vitest';
 import { demoOptionsSchema, formatSummary, openClusterTarget, runDemo } from '../src/index.js';
 import type {
@@ -10,9 +12,6 @@ import type {
   Target,
   TargetFaults,
 } from '../src/index.js';
-import { MemoryTarget } from './memory-target.js';
-import { MemoryTxnStore } from './memory-txn-target.js';
-import type { TxnBug } from './memory-txn-target.js';
 
 /** Ways in which a store can be wrong. */
 type Bug = 'none' | 'loses a write' | 'reads old values' | 'cannot read back A' | 'cannot clean up';

@@ -1,9 +1,9 @@
 import { SimulatedClock } from '@tikv-client/runtime';
+import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import { sqlWorkloads } from '../src/index.js';
 import { runSql } from '../src/run/run-sql.js';
 import type { WorkloadResult } from '../src/run/result.js';
-import { failure, ScriptedServer } from './sql/scripted-server.js';
 
 /** Runs a workload on a server that refuses every insert from the hundredth on. */
 async function run(errno: number): Promise<{ result: WorkloadResult; log: readonly string[]; again: number }> {

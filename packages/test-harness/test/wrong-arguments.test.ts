@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
+import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import * as harness from '../src/index.js';
-import { ScriptedServer } from './sql/scripted-server.js';
 
 /** As a program without types sees the package. */
 type Untyped = Readonly<Record<string, (...args: readonly unknown[]) => Promise<Record<string, never>>>>;

@@ -37,7 +37,8 @@ export function findEntryPoints(root: string): EntryPoint[] {
     const packageFolder = join(root, 'packages', folder);
     const { name, exports = {} } = readManifest(packageFolder);
     return Object.entries(exports).flatMap(([subpath, target]) => {
-      if (typeof target === 'string' || target.import === undefined) return [];
+      // Only sibling packages import `./internal`, so it carries no compatibility promise.
+      if (subpath === './internal' || typeof target === 'string' || target.import === undefined) return [];
       const declarations = join(packageFolder, target.import.types);
       if (!existsSync(declarations)) throw new Error(`${declarations} is missing: run npm run build`);
       return {

@@ -1,3 +1,4 @@
+import { sqlWorkloads } from '../../../packages/sql-test/src/workloads/sql-workloads.js';
 import { Command } from 'commander';
 import { parseCli } from '../../../packages/embedded-tikv/src/cli/cli-options.js';
 import { flags, idleFlags } from '../../../packages/etcd-raft/src/cli/flags.js';
@@ -12,7 +13,6 @@ import { allSettings } from '../../../packages/test-harness/src/config/settings.
 import { faultNames as deprecatedFaults } from '../../../packages/test-harness/src/deprecated/faults.js';
 import { demoOptionsSchema } from '../../../packages/test-harness/src/run/options.js';
 import { workloadNames } from '../../../packages/test-harness/src/run/registry.js';
-import { sqlWorkloads } from '../../../packages/test-harness/src/workload/sql/sql-workloads.js';
 import type { Row } from './name-list.js';
 import { keysOfTable, wordsIn } from './source-tables.js';
 

@@ -70,6 +70,16 @@ export const layers: Readonly<Record<string, Layer>> = {
 
   checkers: { layer: 'testing', mayImport: [] },
   simulator: { layer: 'testing', mayImport: ['runtime', 'transport'] },
+  workflow: { layer: 'testing', mayImport: ['runtime', 'errors'] },
+  'sql-session': { layer: 'testing', mayImport: ['runtime', 'errors', 'backoff'] },
+  'sql-schedule': { layer: 'testing', mayImport: ['runtime', 'errors', 'text-file', 'simulator', 'sql-session'] },
+  workloads: { layer: 'testing', mayImport: ['runtime', 'errors', 'backoff', 'checkers'] },
+  'tidb-import-mock': { layer: 'testing', mayImport: ['runtime'], testsMayImport: ['sql-session'] },
+  'sql-test': {
+    layer: 'testing',
+    mayImport: ['runtime', 'errors', ...testing, 'workflow', 'sql-session', 'sql-schedule', 'workloads'],
+    testsMayImport: ['tidb-import-mock'],
+  },
   'test-harness': {
     layer: 'testing',
     mayImport: [
@@ -79,6 +89,12 @@ export const layers: Readonly<Record<string, Layer>> = {
       'text-file',
       'checkers',
       'simulator',
+      'workflow',
+      'sql-session',
+      'sql-schedule',
+      'workloads',
+      'sql-test',
+      'tidb-import-mock',
       'tikv-client',
       'etcd-client',
       'embedded-tikv',

@@ -1,11 +1,11 @@
+import { compareRuns } from '@tikv-client/sql-test';
+import type { RunComparison, TestResult } from '@tikv-client/sql-test';
+import { isSteady } from '@tikv-client/sql-test/internal';
 import type { ResolvedConfig } from '../config/resolve-config.js';
 import type { runSettings } from '../config/settings.js';
-import { compareRuns, isSteady } from '../differential/compare-runs.js';
-import type { RunComparison } from '../differential/compare-runs.js';
 import type { Job } from '../run/tests/job.js';
 import { runJobs } from '../run/tests/run-jobs.js';
 import type { TestRunResult } from '../run/tests/run-result.js';
-import type { TestResult } from '../suite/result.js';
 import { UsageError } from './io.js';
 import { readTestRun } from './read-test-run.js';
 

@@ -1,7 +1,7 @@
+import { processFaultNames } from '@tikv-client/workloads/internal';
 import { currentFaultName } from '../deprecated/faults.js';
 import { etcdFaultNames } from '../target/etcd/etcd-faults.js';
 import { realFaultNames } from '../target/trouble/real-faults.js';
-import { processFaultNames } from '../target/trouble/started-server.js';
 
 /** Where faults are to happen. */
 export interface FaultPlace {

@@ -1,9 +1,9 @@
 import type { Logger } from '@tikv-client/runtime';
+import type { Secrets } from '@tikv-client/sql-session/internal';
 import { TextFileError } from '@tikv-client/text-file';
 import { ConfigError } from '../config/config-error.js';
 import { RecordError } from '../data/key-values/record-error.js';
 import { SelectionError } from '../run/tests/select-tests.js';
-import type { Secrets } from '../sql/secrets.js';
 import { ServerStartError } from '../target/trouble/started-server.js';
 import { UnreachableError } from '../target/unreachable-error.js';
 

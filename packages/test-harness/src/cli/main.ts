@@ -3,6 +3,7 @@
 import { createRequire } from 'node:module';
 import { systemClock } from '@tikv-client/runtime';
 import type { Logger } from '@tikv-client/runtime';
+import { Secrets } from '@tikv-client/sql-session/internal';
 import { logSettings } from '../config/settings.js';
 import { announcement } from '../report/announcement.js';
 import { modesOf } from '../run/options.js';
@@ -10,7 +11,6 @@ import { replayCommand } from '../run/replay.js';
 import { runDemo } from '../run/run-demo.js';
 import { formatSummary } from '../report/summary.js';
 import { forTerminal } from '../report/printable.js';
-import { Secrets } from '../sql/secrets.js';
 import { ConsoleProgress } from './console-progress.js';
 import { isWrongCall } from './io.js';
 import type { DemoRequest } from './demo-flags.js';

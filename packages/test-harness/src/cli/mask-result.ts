@@ -1,5 +1,5 @@
-import { Secrets } from '../sql/secrets.js';
-import type { TestResult } from '../suite/result.js';
+import { Secrets } from '@tikv-client/sql-session/internal';
+import type { TestResult } from '@tikv-client/sql-test';
 
 /** Fields of results and logs that programs read back. A password that equals a word in them must not change them. */
 export const identifiers: ReadonlySet<string> = new Set([

@@ -1,7 +1,6 @@
 import { createTcpProxy } from '@tikv-client/simulator';
-import type { SqlServer } from '../sql/connection.js';
-import type { SqlServerOptions } from '../sql/server-address.js';
-import type { TargetFaults } from '../target/target.js';
+import type { SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
+import type { TargetFaults } from '@tikv-client/workloads';
 import { networkFaults } from '../target/trouble/network-faults.js';
 import { joinFaults, needProxy } from '../target/trouble/real-faults.js';
 import { startServer } from '../target/trouble/started-server.js';

@@ -1,12 +1,12 @@
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { LogFields, Logger } from '@tikv-client/runtime';
+import type { Secrets } from '@tikv-client/sql-session/internal';
 import { resolveConfig } from '../config/resolve-config.js';
 import type { Given } from '../config/resolve-config.js';
 import type { Settings } from '../config/setting.js';
 import { logSettings } from '../config/settings.js';
 import type { logLevels } from '../config/settings.js';
-import type { Secrets } from '../sql/secrets.js';
 import { UsageError } from './io.js';
 import { identifiers } from './mask-result.js';
 

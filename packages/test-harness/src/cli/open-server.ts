@@ -1,14 +1,11 @@
 import { systemClock } from '@tikv-client/runtime';
+import { openSqlServer, ServerAddressError, SqlError } from '@tikv-client/sql-session';
+import type { SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
+import { loggedServer, resolveServerAddress } from '@tikv-client/sql-session/internal';
 import type { ResolvedConfig } from '../config/resolve-config.js';
 import { chooseServer } from '../config/server-choice.js';
 import type { ServerChoice } from '../config/server-choice.js';
 import type { serverSettings } from '../config/settings.js';
-import type { SqlServer } from '../sql/connection.js';
-import { loggedServer } from '../sql/logged-server.js';
-import { openSqlServer } from '../sql/open-sql-server.js';
-import { resolveServerAddress, ServerAddressError } from '../sql/server-address.js';
-import type { SqlServerOptions } from '../sql/server-address.js';
-import { SqlError } from '../sql/sql-error.js';
 import { UsageError } from './io.js';
 import type { CliIo } from './io.js';
 import { readPassword, readPem } from './read-files.js';

@@ -1,3 +1,4 @@
+import type { Target } from '@tikv-client/workloads';
 import type { ChannelTls } from 'tikv-client';
 import type { Logger } from '@tikv-client/runtime';
 import { createProxiedTransport } from '@tikv-client/simulator';
@@ -5,7 +6,6 @@ import type { ProxiedTransport } from '@tikv-client/simulator';
 import type { EtcdLogin } from '../config/cluster-target.js';
 import { apiVersionOf, isReal, modesOf } from '../run/options.js';
 import type { DemoOptions } from '../run/options.js';
-import type { Target } from '../target/target.js';
 import { networkFaults } from '../target/trouble/network-faults.js';
 import { joinFaults, needProxy } from '../target/trouble/real-faults.js';
 import { startServer } from '../target/trouble/started-server.js';

@@ -1,9 +1,8 @@
+import { labelOf, networkFaultNames } from '@tikv-client/workloads/internal';
 import { describe, expect, test } from 'vitest';
 import { apiVersionOf, modesOf } from '../run/options.js';
 import { replayCommand } from '../run/replay.js';
 import { selectWorkloads } from '../run/selection.js';
-import { networkFaultNames } from '../target/trouble/network-faults.js';
-import { labelOf } from '../workload/workload.js';
 import { parseFlags } from './parse-flags.js';
 
 describe('flags', () => {

@@ -1,5 +1,5 @@
-import { parseRecording, RecordingError } from '../recording/recording.js';
-import type { Recording } from '../recording/recording.js';
+import { parseRecording, RecordingError } from '@tikv-client/sql-session';
+import type { Recording } from '@tikv-client/sql-session';
 import { UsageError } from './io.js';
 import { readUserFile, resultLimits } from './read-files.js';
 

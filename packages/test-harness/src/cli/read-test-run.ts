@@ -1,6 +1,5 @@
+import { maskSecrets, Secrets } from '@tikv-client/sql-session/internal';
 import type { TestRunResult } from '../run/tests/run-result.js';
-import { maskSecrets } from '../sql/secret-patterns.js';
-import { Secrets } from '../sql/secrets.js';
 import { UsageError } from './io.js';
 import { maskResult } from './mask-result.js';
 import { readUserFile, resultLimits } from './read-files.js';

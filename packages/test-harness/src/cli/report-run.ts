@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
+import type { TestResult } from '@tikv-client/sql-test';
 import type { ResolvedConfig } from '../config/resolve-config.js';
 import type { outputSettings } from '../config/settings.js';
 import { formatComparison } from '../report/comparison.js';
 import { formatTestSummary, printedLines, statementLines, testLine } from '../report/test-summary.js';
 import type { TestRunResult } from '../run/tests/run-result.js';
-import type { TestResult } from '../suite/result.js';
 import type { CliIo } from './io.js';
 import { demandWritable } from './write-outputs.js';
 

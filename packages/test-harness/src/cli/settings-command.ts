@@ -1,3 +1,4 @@
+import { Secrets } from '@tikv-client/sql-session/internal';
 import { Command, Option } from 'commander';
 import { readConfigFile } from '../config/config-file.js';
 import { longFlag, resolveConfig } from '../config/resolve-config.js';
@@ -7,7 +8,6 @@ import { allSettings, logSettings } from '../config/settings.js';
 import { withPassword } from '../config/show-config.js';
 import { forTerminal } from '../report/printable.js';
 import { quoteWord } from '../run/replay.js';
-import { Secrets } from '../sql/secrets.js';
 import type { CliIo } from './io.js';
 import { withLog } from './open-log.js';
 

@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { systemClock } from '@tikv-client/runtime';
+import { ExpectationError } from '@tikv-client/sql-test';
+import type { TestResult } from '@tikv-client/sql-test';
 import type { Job } from '../run/tests/job.js';
-import { ExpectationError } from '../suite/expectations.js';
-import type { TestResult } from '../suite/result.js';
 
 interface Strays {
   readonly job: string;

@@ -1,8 +1,8 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
+import type { TestResult } from '@tikv-client/sql-test';
+import { shorten } from '@tikv-client/sql-test/internal';
 import { printable } from '../report/printable.js';
 import { testLine } from '../report/test-summary.js';
-import { shorten } from '../suite/show.js';
-import type { TestResult } from '../suite/result.js';
 
 /** Where progress goes. */
 export interface ProgressOutput {

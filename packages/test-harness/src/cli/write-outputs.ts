@@ -1,9 +1,9 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
+import { Secrets } from '@tikv-client/sql-session/internal';
 import type { DemoResult } from '../run/result.js';
 import { renderReport } from '../report/render-report.js';
-import { Secrets } from '../sql/secrets.js';
 import { UsageError } from './io.js';
 
 export interface OutputFiles {

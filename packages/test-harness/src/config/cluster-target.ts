@@ -1,4 +1,4 @@
-import { masked } from '../sql/secret-patterns.js';
+import { masked } from '@tikv-client/sql-session/internal';
 
 /** A cluster of keys and values. Without addresses it is one that the program starts in its own process, and may hurt. */
 export interface ClusterTarget {

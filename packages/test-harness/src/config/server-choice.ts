@@ -1,5 +1,6 @@
-import { resolveServerAddress, ServerAddressError } from '../sql/server-address.js';
-import type { SqlServerOptions } from '../sql/server-address.js';
+import { ServerAddressError } from '@tikv-client/sql-session';
+import type { SqlServerOptions } from '@tikv-client/sql-session';
+import { resolveServerAddress } from '@tikv-client/sql-session/internal';
 import { parseClusterTarget } from './cluster-target.js';
 import type { ClusterTarget } from './cluster-target.js';
 import { ConfigError } from './config-error.js';

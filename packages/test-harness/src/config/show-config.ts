@@ -1,5 +1,5 @@
+import { maskAddress, masked, maskSecrets } from '@tikv-client/sql-session/internal';
 import { stringify } from 'smol-toml';
-import { maskAddress, masked, maskSecrets } from '../sql/secret-patterns.js';
 import type { ResolvedConfig } from './resolve-config.js';
 import { longFlag } from './resolve-config.js';
 import type { Settings } from './setting.js';

@@ -1,5 +1,5 @@
 import type { Random } from '@tikv-client/runtime';
-import type { KeyMode, Target, TargetFault, TargetFaults } from '../target/target.js';
+import type { KeyMode, Target, TargetFault, TargetFaults } from '@tikv-client/workloads';
 import { currentFaultName, describeFault, faultNames } from './faults.js';
 import type { FaultAction } from './faults.js';
 import { completeClient } from './minimal-client.js';

@@ -1,6 +1,12 @@
-import type { Pair, RawTarget } from '../target/raw-target.js';
-import type { OpenedClient } from '../target/target.js';
-import type { TransactionBody, TransactionHandle, TransactionMode, TxnTarget } from '../target/txn-target.js';
+import type {
+  OpenedClient,
+  Pair,
+  RawTarget,
+  TransactionBody,
+  TransactionHandle,
+  TransactionMode,
+  TxnTarget,
+} from '@tikv-client/workloads';
 
 type WithOptional<T, Names extends keyof T> = Omit<T, Names> & Partial<Pick<T, Names>>;
 

@@ -2,7 +2,7 @@
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Random } from '@tikv-client/runtime';
-import type { KeyMode } from '../target/target.js';
+import type { KeyMode } from '@tikv-client/workloads';
 import type { ClusterAddress, openClient } from '../target/tikv/client-target.js';
 import { openClusterTarget as openCurrentClusterTarget } from '../target/tikv/cluster-target.js';
 import { startEmbeddedTarget } from '../target/tikv/embedded-target.js';

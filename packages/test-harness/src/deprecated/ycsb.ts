@@ -1,65 +1,57 @@
 // The building blocks of the YCSB workloads. They are internal to the workloads in `registry`.
-import type { TransactionMode } from '../target/txn-target.js';
-import * as core from '../workload/ycsb/core-workloads.js';
-import * as choosers from '../workload/ycsb/distribution/key-chooser.js';
-import * as zipfian from '../workload/ycsb/distribution/zipfian.js';
-import * as operations from '../workload/ycsb/operations.js';
-import * as transactions from '../workload/ycsb/perform-transaction.js';
-import * as run from '../workload/ycsb/run-operations.js';
-import * as journal from '../workload/ycsb/transaction-journal.js';
-import { verifyRaw } from '../workload/ycsb/verify-raw.js';
-import * as verification from '../workload/ycsb/verify-transactions.js';
+import type { TransactionMode } from '@tikv-client/workloads';
+import * as ycsb from '@tikv-client/workloads/internal';
 
 /** @deprecated Use `registry`. */
-export const workloads = core.coreWorkloads;
+export const workloads = ycsb.coreWorkloads;
 /** @deprecated Use `Workload.name`, a string. */
-export type WorkloadName = core.WorkloadName;
+export type WorkloadName = ycsb.WorkloadName;
 /** @deprecated Run the workloads A to F of `registry`. */
-export type OperationKind = core.OperationKind;
+export type OperationKind = ycsb.OperationKind;
 /** @deprecated Kinds of operation are strings. */
 export type MeasuredKind = OperationKind | 'transfer' | 'snapshot';
 /** @deprecated Use `TransactionMode`. */
 export type TxnMode = TransactionMode;
 
 /** @deprecated Run the workloads A to F of `registry`. */
-export const latest = choosers.latest;
+export const latest = ycsb.latest;
 /** @deprecated Run the workloads A to F of `registry`. */
-export const scrambledZipfian = choosers.scrambledZipfian;
+export const scrambledZipfian = ycsb.scrambledZipfian;
 /** @deprecated Run the workloads A to F of `registry`. */
-export const uniform = choosers.uniform;
+export const uniform = ycsb.uniform;
 /** @deprecated Run the workloads A to F of `registry`. */
-export type KeyChooser = choosers.KeyChooser;
+export type KeyChooser = ycsb.KeyChooser;
 /** @deprecated Run the workloads A to F of `registry`. */
-export const Zipfian = zipfian.Zipfian;
+export const Zipfian = ycsb.Zipfian;
 /** @deprecated Run the workloads A to F of `registry`. */
-export type Zipfian = zipfian.Zipfian;
+export type Zipfian = ycsb.Zipfian;
 /** @deprecated Run the workloads A to F of `registry`. */
-export const ycsbTheta = zipfian.ycsbTheta;
+export const ycsbTheta = ycsb.ycsbTheta;
 
 /** @deprecated Run the workloads A to F of `registry`. */
-export const OperationSource = operations.OperationSource;
+export const OperationSource = ycsb.OperationSource;
 /** @deprecated Run the workloads A to F of `registry`. */
-export type OperationSource = operations.OperationSource;
+export type OperationSource = ycsb.OperationSource;
 /** @deprecated Run the workloads A to F of `registry`. */
-export type Operation = operations.Operation;
+export type Operation = ycsb.Operation;
 /** @deprecated Run the workloads A to F of `registry`. */
-export const recordKey = operations.recordKey;
+export const recordKey = ycsb.recordKey;
 /** @deprecated Run the workloads A to F of `registry`. */
-export const uniqueValue = operations.uniqueValue;
+export const uniqueValue = ycsb.uniqueValue;
 /** @deprecated Use `WorkloadJob.load`. */
-export const loadRecords = run.loadRecords;
+export const loadRecords = ycsb.loadRecords;
 /** @deprecated Use `WorkloadJob.run`. */
-export const runWorkload = run.runOperations;
+export const runWorkload = ycsb.runOperations;
 /** @deprecated Use `WorkloadJob.run`. */
-export const performRaw = run.performRaw;
+export const performRaw = ycsb.performRaw;
 /** @deprecated Use `WorkloadJob.run`. */
-export const performTransaction = transactions.performTransaction;
+export const performTransaction = ycsb.performTransaction;
 
 /** @deprecated Use `TransactionSession`. */
-export const TransactionJournal = journal.TransactionJournal;
+export const TransactionJournal = ycsb.TransactionJournal;
 /** @deprecated Use `TransactionSession`. */
-export type TransactionJournal = journal.TransactionJournal;
-/** @deprecated Use `judgeRawHistory`. */
-export const verifyRun = verifyRaw;
-/** @deprecated Use `judgeTransactions`. */
-export const verifyTransactions = verification.verifyTransactions;
+export type TransactionJournal = ycsb.TransactionJournal;
+/** @deprecated Use `checkRawHistory`. */
+export const verifyRun = ycsb.verifyRaw;
+/** @deprecated Use `checkTransactions`. */
+export const verifyTransactions = ycsb.verifyTransactions;

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { Test } from '@tikv-client/sql-test';
 import type { Settings } from '../config/setting.js';
-import type { Test } from '../suite/test.js';
 
 /** A module that cannot serve as a plugin; one line that says why. */
 export class ModuleLoadError extends Error {

@@ -1,19 +1,20 @@
 import { writeFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { InvalidArgumentError } from '@tikv-client/errors';
+import { describeSandbox, parseSchedule, planSandbox, ScheduleSyntaxError } from '@tikv-client/sql-schedule';
+import type { Permission } from '@tikv-client/sql-schedule';
+import {
+  assertAllowed,
+  compareOutput,
+  describeReading,
+  inFile,
+  parsePermissions,
+  readScheduleFile,
+  withOriginal,
+} from '@tikv-client/sql-schedule/internal';
+import type { ScheduleFile } from '@tikv-client/sql-schedule/internal';
+import { interleavingTest, scheduleTests } from '@tikv-client/sql-test/internal';
 import { checkNesting, readTextFile, TextFileError } from '@tikv-client/text-file';
-import { parseSchedule, ScheduleSyntaxError } from '../schedule/parse-schedule.js';
-import { compareOutput } from '../schedule/paste/compare-output.js';
-import { describeReading } from '../schedule/paste/describe-reading.js';
-import { withOriginal } from '../schedule/paste/to-schedule.js';
-import { inFile, readScheduleFile } from '../schedule/read-report.js';
-import type { ScheduleFile } from '../schedule/read-report.js';
-import { describeSandbox } from '../schedule/sandbox/describe-sandbox.js';
-import { parsePermissions } from '../schedule/sandbox/permissions.js';
-import type { Permission } from '../schedule/sandbox/permissions.js';
-import { assertAllowed, planSandbox } from '../schedule/sandbox/plan-sandbox.js';
-import { interleavingTest } from '../suites/isolation/interleaving-test.js';
-import { scheduleTests } from '../suites/isolation/schedule-tests.js';
 import { ModuleLoadError } from './load-module.js';
 import type { TestModule } from './load-module.js';
 import { rewriteFile } from './rewrite-file.js';

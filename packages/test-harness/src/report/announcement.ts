@@ -1,4 +1,4 @@
-import type { KeyMode } from '../target/target.js';
+import type { KeyMode } from '@tikv-client/workloads';
 import type { DemoOptions } from '../run/options.js';
 import { isReal } from '../run/options.js';
 import { faultsOf } from '../run/schedule.js';

@@ -1,4 +1,4 @@
-import type { AnswerChange, RunComparison, TestChange } from '../differential/compare-runs.js';
+import type { ResultChange, RunComparison, TestChange } from '@tikv-client/sql-test';
 import { several } from './headline.js';
 import { onOneLine } from './way-to-failure.js';
 
@@ -50,7 +50,7 @@ export function changeLines({ verdicts, answers }: TestChange, all: boolean): st
   ];
 }
 
-function answerLines({ session, statement, before, now, share }: AnswerChange): string[] {
+function answerLines({ session, statement, before, now, share }: ResultChange): string[] {
   const often = share === undefined ? '' : ` (in ${share.runs} of ${share.of} runs)`;
   return [`  ${session}: ${onOneLine(statement)}`, `     before: ${before}`, `     now:    ${now}${often}`];
 }

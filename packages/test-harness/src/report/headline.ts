@@ -1,6 +1,6 @@
+import type { Invariant } from '@tikv-client/workloads';
+import { labelOf } from '@tikv-client/workloads/internal';
 import type { DemoResult, WorkloadResult } from '../run/result.js';
-import type { Invariant } from '../workload/invariant.js';
-import { labelOf } from '../workload/workload.js';
 
 /** What a person wants to know first, in words that every report uses. */
 export interface Headline {

@@ -1,4 +1,4 @@
-import type { Health } from '../resilience/watch-health.js';
+import type { Health } from '@tikv-client/sql-session/internal';
 
 /** A line where the server was away; none where it always answered. */
 export function describeHealth(health: Health | undefined): string[] {

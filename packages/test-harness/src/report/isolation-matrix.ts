@@ -1,6 +1,6 @@
-import { isolationLevels } from '../schedule/isolation/isolation-profiles.js';
-import { hermitage } from '../schedule/isolation/hermitage.js';
-import type { AnomalyFound } from '../suites/isolation/anomaly-matrix.js';
+import { hermitage } from '@tikv-client/sql-schedule';
+import { isolationLevels } from '@tikv-client/sql-schedule/internal';
+import type { AnomalyFound } from '@tikv-client/sql-test/internal';
 
 const meanings = [
   ['seen', 'it happened'],

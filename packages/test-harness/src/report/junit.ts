@@ -1,8 +1,7 @@
+import type { TestChange, TestResult } from '@tikv-client/sql-test';
 import xml from 'xmlbuilder';
 import type { XMLElement } from 'xmlbuilder';
-import type { TestChange } from '../differential/compare-runs.js';
 import type { TestRunResult } from '../run/tests/run-result.js';
-import type { TestResult } from '../suite/result.js';
 import { changeLines } from './comparison.js';
 import { printable } from './printable.js';
 import { sourceLines, wayToFailure } from './way-to-failure.js';

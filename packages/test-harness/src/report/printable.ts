@@ -1,4 +1,4 @@
-import { maskSecrets } from '../sql/secret-patterns.js';
+import { maskSecrets } from '@tikv-client/sql-session/internal';
 
 /**
  * Control characters other than tab and line feed, characters that reorder text, and what XML 1.0 forbids besides:

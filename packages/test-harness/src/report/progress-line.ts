@@ -1,6 +1,6 @@
+import { labelOf } from '@tikv-client/workloads/internal';
 import type { WorkloadProgress } from '../run/run-workload.js';
 import type { WorkloadResult } from '../run/result.js';
-import { labelOf } from '../workload/workload.js';
 
 /** Where a run stands, in one line: `raw A update heavy  3.2/8.0 s  12345 ops  4100/s  p99 12.3 ms  faults 3`. */
 export function progressLine(

@@ -1,6 +1,6 @@
+import { labelOf } from '@tikv-client/workloads/internal';
 import Table from 'cli-table3';
 import type { DemoResult, WorkloadResult } from '../run/result.js';
-import { labelOf } from '../workload/workload.js';
 import { counted, headlineOf } from './headline.js';
 
 const plainBorders = {

@@ -1,8 +1,8 @@
+import { buildFacts, changedSettings } from '@tikv-client/sql-session/internal';
+import type { StatementRecord, TestResult } from '@tikv-client/sql-test';
 import { SaxesParser } from 'saxes';
 import { expect, test } from 'vitest';
-import { buildFacts, changedSettings } from '../sql/describe-build.js';
 import type { TestRunResult } from '../run/tests/run-result.js';
-import type { StatementRecord, TestResult } from '../suite/result.js';
 import { renderJunit } from './junit.js';
 import { formatTestSummary } from './test-summary.js';
 import { testTimeline } from './timeline/test-timeline.js';

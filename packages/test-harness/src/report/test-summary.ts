@@ -1,6 +1,6 @@
+import type { TestResult } from '@tikv-client/sql-test';
+import { shorten } from '@tikv-client/sql-test/internal';
 import type { TestRunResult } from '../run/tests/run-result.js';
-import type { TestResult } from '../suite/result.js';
-import { shorten } from '../suite/show.js';
 import { counted, several } from './headline.js';
 import { answerOf, onOneLine, sourceLines, wayToFailure } from './way-to-failure.js';
 

@@ -1,6 +1,6 @@
-import type { StatementRecord, TestFailure, TestResult } from '../suite/result.js';
+import type { StatementRecord, TestFailure, TestResult } from '@tikv-client/sql-test';
+import { shorten } from '@tikv-client/sql-test/internal';
 import { several } from './headline.js';
-import { shorten } from '../suite/show.js';
 
 /** Statements of one test that are told where it fails. */
 const mostTold = 12;

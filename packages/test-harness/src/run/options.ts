@@ -1,7 +1,7 @@
+import type { KeyMode } from '@tikv-client/workloads';
+import { minValueBytes } from '@tikv-client/workloads/internal';
 import { z } from 'zod';
-import type { KeyMode } from '../target/target.js';
 import { mostOperations } from '../target/etcd/transaction-limit.js';
-import { minValueBytes } from '../workload/ycsb/operations.js';
 import { registry, workloadNames } from './registry.js';
 
 const address = z.string().regex(/^(\[[0-9a-fA-F:]+\]|[^\s:,/]+):\d{1,5}$/, 'must be host:port');

@@ -1,14 +1,17 @@
-import { rawRegisters } from '../workload/raw-registers/registers-on-target.js';
-import { bank } from '../workload/transactions/bank.js';
-import { counter, monotonic } from '../workload/transactions/counters.js';
-import { listAppend } from '../workload/transactions/list-append.js';
-import { registers } from '../workload/transactions/registers.js';
-import { readWriteRegister } from '../workload/transactions/rw-register.js';
-import { growOnlySet, longFork, sequential } from '../workload/transactions/single-writes.js';
-import { transactionsOnTarget } from '../workload/transactions/transactions-on-target.js';
-import type { Workload } from '../workload/workload.js';
-import { rawYcsb } from '../workload/ycsb/raw-ycsb.js';
-import { txnYcsb } from '../workload/ycsb/txn-ycsb.js';
+import { bank, listAppend, registers } from '@tikv-client/workloads';
+import type { Workload } from '@tikv-client/workloads';
+import {
+  counter,
+  growOnlySet,
+  longFork,
+  monotonic,
+  rawRegisters,
+  rawYcsb,
+  readWriteRegister,
+  sequential,
+  transactionsOnTarget,
+  txnYcsb,
+} from '@tikv-client/workloads/internal';
 
 const letters = ['A', 'B', 'C', 'D', 'E', 'F'] as const;
 

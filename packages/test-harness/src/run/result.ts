@@ -1,9 +1,4 @@
-import type { AttemptCounts } from '../target/attempts/attempt-statistics.js';
-import type { KeyMode } from '../target/target.js';
-import type { Invariant } from '../workload/invariant.js';
-import type { LatencySummary } from '../workload/measure/latency-recorder.js';
-import type { Stall } from '../workload/measure/run-statistics.js';
-import type { TimelinePoint } from '../workload/measure/timeline.js';
+import type { AttemptCounts, Invariant, KeyMode, LatencySummary, Stall, TimelinePoint } from '@tikv-client/workloads';
 
 /** A fault as it happened. */
 export interface FaultMark {

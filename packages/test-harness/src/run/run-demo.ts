@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@tikv-client/runtime';
+import type { RunLimits, Target } from '@tikv-client/workloads';
 import { RecordError } from '../data/key-values/record-error.js';
-import type { Target } from '../target/target.js';
 import { ServerStartError } from '../target/trouble/started-server.js';
 import { UnreachableError } from '../target/unreachable-error.js';
 import { apiVersionOf, isReal, modesOf } from './options.js';
@@ -13,7 +13,6 @@ import { runWorkload } from './run-workload.js';
 import type { WorkloadProgress } from './run-workload.js';
 import { faultsOf, limitsOf } from './schedule.js';
 import { selectWorkloads, wantsEtcd } from './selection.js';
-import type { RunLimits } from '../workload/run-workers.js';
 
 export interface DemoDeps {
   readonly clock: Clock;

@@ -1,11 +1,10 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
-import type { SqlServer } from '../sql/connection.js';
-import type { TargetFaults } from '../target/target.js';
-import { RunStatistics } from '../workload/measure/run-statistics.js';
-import type { RunLimits } from '../workload/run-workers.js';
-import { runSqlWorkload } from '../workload/sql/run-sql-workload.js';
-import type { SqlWorkload } from '../workload/sql/sql-workload.js';
+import type { SqlServer } from '@tikv-client/sql-session';
+import { runSqlWorkload } from '@tikv-client/sql-test/suites';
+import type { SqlWorkload } from '@tikv-client/sql-test/suites';
+import { RunStatistics } from '@tikv-client/workloads';
+import type { RunLimits, TargetFaults } from '@tikv-client/workloads';
 import type { FaultMark, WorkloadResult } from './result.js';
 import { resultOf } from './run-workload.js';
 import type { WorkloadProgress } from './run-workload.js';

@@ -1,13 +1,8 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
-import { AttemptStatistics } from '../target/attempts/attempt-statistics.js';
-import { undeterminedCode } from '../target/failure.js';
-import type { Target } from '../target/target.js';
-import { RunStatistics } from '../workload/measure/run-statistics.js';
-import type { Invariant } from '../workload/invariant.js';
-import type { RunLimits } from '../workload/run-workers.js';
-import { labelOf } from '../workload/workload.js';
-import type { Workload } from '../workload/workload.js';
+import { AttemptStatistics, RunStatistics } from '@tikv-client/workloads';
+import type { Invariant, RunLimits, Target, Workload } from '@tikv-client/workloads';
+import { labelOf, undeterminedCode } from '@tikv-client/workloads/internal';
 import type { DemoOptions } from './options.js';
 import type { FaultMark, WorkloadResult } from './result.js';
 import { logWorkload } from './log-workload.js';

@@ -1,6 +1,6 @@
 import { SeededRandom } from '@tikv-client/runtime';
+import type { TargetFaults } from '@tikv-client/workloads';
 import { describe, expect, test } from 'vitest';
-import type { TargetFaults } from '../target/target.js';
 import { limitsOf, planFaults, usualFaults } from './schedule.js';
 
 const faults: TargetFaults = {

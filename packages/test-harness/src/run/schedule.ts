@@ -1,9 +1,8 @@
 import type { Random } from '@tikv-client/runtime';
 import { randomSchedule } from '@tikv-client/simulator';
 import type { Schedule } from '@tikv-client/simulator';
+import type { KeyMode, RunLimits, TargetFault, TargetFaults } from '@tikv-client/workloads';
 import { etcdFaultNames } from '../target/etcd/etcd-faults.js';
-import type { KeyMode, TargetFault, TargetFaults } from '../target/target.js';
-import type { RunLimits } from '../workload/run-workers.js';
 import { isReal } from './options.js';
 import type { DemoOptions } from './options.js';
 

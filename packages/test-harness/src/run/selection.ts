@@ -1,5 +1,5 @@
+import type { Workload } from '@tikv-client/workloads';
 import { fileWorkload } from '../data/key-values/file-workload.js';
-import type { Workload } from '../workload/workload.js';
 import type { DemoOptions } from './options.js';
 import { modesOf } from './options.js';
 import { registry, usualNames } from './registry.js';

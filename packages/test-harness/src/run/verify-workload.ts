@@ -1,9 +1,7 @@
 import { deadlineAfter } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
-import { codeOf } from '../target/failure.js';
-import type { KeyMode, OpenedClient } from '../target/target.js';
-import type { Invariant } from '../workload/invariant.js';
-import type { WorkloadJob } from '../workload/workload.js';
+import { codeOf } from '@tikv-client/workloads';
+import type { Invariant, KeyMode, OpenedClient, WorkloadJob } from '@tikv-client/workloads';
 
 /** Twice as long as the fault puts PD's clock back. */
 const longestWaitMs = 10_000;

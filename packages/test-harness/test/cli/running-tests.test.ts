@@ -9,7 +9,7 @@ import { programInFolder } from './program.js';
 import { testModule } from './test-module.js';
 
 const { call, folder, write } = programInFolder();
-const recording = join(import.meta.dirname, '../recordings/mariadb-10.11.jsonl');
+const recording = join(import.meta.dirname, '../../../sql-test/test/recordings/mariadb-10.11.jsonl');
 /** What Node takes to run the program. */
 const ownProgram =
   process.env['TEST_BUILT_PACKAGES'] === '1'
@@ -111,7 +111,7 @@ describe('running tests', () => {
   });
 
   test('a run before and one after an upgrade say what changed', async () => {
-    const after = join(import.meta.dirname, '../recordings/mysql-9.6.jsonl');
+    const after = join(import.meta.dirname, '../../../sql-test/test/recordings/mysql-9.6.jsonl');
     const asked = '--tests deadlock,T25,T27 --scale 1';
     expect(await call(`run txn ${asked} --target replay:${recording} --json @before.json`)).toMatchObject({ code: 0 });
     // It knows which tests, and with what they drew.

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import { formatRecording, parseRecording, recordServer, replayServer, startImportServer } from '../../src/index.js';
 import type { SqlServer } from '../../src/index.js';
-import { ScriptedServer } from '../sql/scripted-server.js';
 import { programInFolder } from './program.js';
 
 const { call, folder, write, said } = programInFolder();

@@ -6,7 +6,7 @@ import { programInFolder } from './program.js';
 import { testModule } from './test-module.js';
 
 const { call, folder, write, said } = programInFolder();
-const recording = join(import.meta.dirname, '../recordings/mariadb-10.11.jsonl');
+const recording = join(import.meta.dirname, '../../../sql-test/test/recordings/mariadb-10.11.jsonl');
 const asWindowsSavesIt = (text: string): Buffer => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
 const oneTest = '--tests T22 --scale 1';
 

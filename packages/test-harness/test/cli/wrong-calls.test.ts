@@ -7,7 +7,7 @@ import { programInFolder } from './program.js';
 import { testModule } from './test-module.js';
 
 const { call, folder, write } = programInFolder();
-const recording = join(import.meta.dirname, '../recordings/mariadb-10.11.jsonl');
+const recording = join(import.meta.dirname, '../../../sql-test/test/recordings/mariadb-10.11.jsonl');
 
 describe('bad input is one clear line and exit code 2', () => {
   write('broken.toml', '[server]\nhots = 1\n');

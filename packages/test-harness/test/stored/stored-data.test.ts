@@ -1,8 +1,8 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { formatRecording, parseRecording } from '@tikv-client/sql-session';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { formatRecording, parseRecording } from '../../src/recording/recording.js';
 import type { DemoResult } from '../../src/run/result.js';
 import type { TestRunResult } from '../../src/run/tests/run-result.js';
 import { programInFolder } from '../cli/program.js';

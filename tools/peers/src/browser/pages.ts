@@ -18,7 +18,7 @@ function run(program: string, flags: readonly string[], exitCode: number): void 
 /** A run of tests on a server that loses an update: T21 fails, others pass. */
 export function writeFailingRun(folder: string): string {
   const recording = parseRecording(
-    readFileSync(join(root, 'packages/test-harness/test/recordings/mariadb-10.11.jsonl'), 'utf8'),
+    readFileSync(join(root, 'packages/sql-test/test/recordings/mariadb-10.11.jsonl'), 'utf8'),
   );
   const sessions = recording.sessions.map((one) => ({
     ...one,

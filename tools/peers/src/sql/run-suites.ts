@@ -24,7 +24,7 @@ const measured = { mariadb: 'mariadb-10.11', mysql: 'mysql-9.6' } as const satis
 const expectationsOf = (product: DatabaseProduct): string => join(peersFolder, `cases/sql/${measured[product]}.json`);
 /** What the harness replays in its own tests. */
 const recordingOf = (product: DatabaseProduct): string =>
-  join(peersFolder, `../../packages/test-harness/test/recordings/${measured[product]}.jsonl`);
+  join(peersFolder, `../../packages/sql-test/test/recordings/${measured[product]}.jsonl`);
 
 type Expected = Readonly<Record<string, number | 'skipped'>>;
 

@@ -1,5 +1,5 @@
+import { compareRuns } from '@tikv-client/sql-test';
 import { outputSettings } from '../../config/settings.js';
-import { compareRuns } from '../../differential/compare-runs.js';
 import { formatComparison } from '../../report/comparison.js';
 import { readTestRun } from '../read-test-run.js';
 import { checkOutputs, writeReports } from '../report-run.js';

@@ -3,10 +3,9 @@ import { extname } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { SeededRandom, systemClock } from '@tikv-client/runtime';
+import { delimitedText, employee, employeeColumns, people } from '@tikv-client/sql-test/suites';
+import type { Field } from '@tikv-client/sql-test/suites';
 import { dataSettings, runSettings } from '../../config/settings.js';
-import { delimitedText } from '../../data/delimited-text.js';
-import type { Field } from '../../data/delimited-text.js';
-import { employee, employeeColumns, people } from '../../data/people.js';
 import { UsageError } from '../io.js';
 import type { Invocation, SettingsCommand } from '../settings-command.js';
 

@@ -1,9 +1,9 @@
+import type { Test } from '@tikv-client/sql-test';
+import { anomalyTests } from '@tikv-client/sql-test/internal';
+import type { AnomalyFound } from '@tikv-client/sql-test/internal';
 import { outputSettings, runSettings, serverSettings } from '../../config/settings.js';
 import { formatIsolationMatrix } from '../../report/isolation-matrix.js';
 import { SelectionError, selectTests } from '../../run/tests/select-tests.js';
-import { anomalyTests } from '../../suites/isolation/anomaly-matrix.js';
-import type { AnomalyFound } from '../../suites/isolation/anomaly-matrix.js';
-import type { Test } from '../../suite/test.js';
 import { readBaseline } from '../baseline.js';
 import { UsageError } from '../io.js';
 import { checkOutputs } from '../report-run.js';

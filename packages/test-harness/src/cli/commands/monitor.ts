@@ -1,8 +1,7 @@
 import { systemClock } from '@tikv-client/runtime';
+import { SqlError, watchImportJobs } from '@tikv-client/sql-session';
+import type { ImportJob } from '@tikv-client/sql-session';
 import { monitorSettings, serverSettings } from '../../config/settings.js';
-import type { ImportJob } from '../../import-jobs/import-job.js';
-import { watchImportJobs } from '../../import-jobs/watch-import-jobs.js';
-import { SqlError } from '../../sql/sql-error.js';
 import { UsageError } from '../io.js';
 import { openServer, sqlChoice } from '../open-server.js';
 import type { Invocation, SettingsCommand } from '../settings-command.js';

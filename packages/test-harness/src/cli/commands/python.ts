@@ -1,19 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { systemClock, systemRandom } from '@tikv-client/runtime';
+import { formatRecording, openSqlServer, recordServer, replayServer } from '@tikv-client/sql-session';
+import type { SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
+import { randomRunTag } from '@tikv-client/sql-test/internal';
+import { networkFaultNames } from '@tikv-client/workloads/internal';
 import { outputSettings, pythonSettings, runSettings, serverSettings } from '../../config/settings.js';
 import { findPythonFiles, PluginPathError } from '../../plugin/python/find-python-files.js';
 import { PythonMissingError } from '../../plugin/python/python-process.js';
 import { PluginLoadError } from '../../plugin/python/run-python-file.js';
 import type { PythonRunOptions } from '../../plugin/python/run-python-file.js';
-import { recordServer } from '../../recording/record-server.js';
-import { formatRecording } from '../../recording/recording.js';
-import { replayServer } from '../../recording/replay-server.js';
 import { pythonJob } from '../../run/tests/python-job.js';
-import type { SqlServer } from '../../sql/connection.js';
-import { openSqlServer } from '../../sql/open-sql-server.js';
-import type { SqlServerOptions } from '../../sql/server-address.js';
-import { networkFaultNames } from '../../target/trouble/network-faults.js';
-import { drawRunTag } from '../../suite/schema-name.js';
 import { readBaseline } from '../baseline.js';
 import { UsageError } from '../io.js';
 import { openFaultyServer } from '../open-faulty-server.js';
@@ -104,7 +100,7 @@ async function run({ config: given, args, replay, io }: Invocation<typeof settin
           timeoutMs: values['run.timeout'],
           selects: (handler) =>
             wanted === undefined || wanted.some((text) => `${file.path}::${handler}`.toLowerCase().includes(text)),
-          runTag: () => drawRunTag(systemRandom),
+          runTag: () => randomRunTag(systemRandom),
         },
         { clock: systemClock, openServer },
       ),

@@ -1,4 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
+import type { Test } from '@tikv-client/sql-test';
+import { workloadTests } from '@tikv-client/sql-test/internal';
+import { suiteTests } from '@tikv-client/sql-test/suites';
 import { outputSettings, runSettings, serverSettings } from '../../config/settings.js';
 import type { Values } from '../../config/setting.js';
 import { isModulePath, loadTestModule, ModuleLoadError } from '../../plugin/load-module.js';
@@ -7,9 +10,6 @@ import { isSchedulePath, loadSchedule, smallestOf } from '../../plugin/load-sche
 import { onOneLine } from '../../report/way-to-failure.js';
 import { parseShard } from '../../run/tests/order-jobs.js';
 import { demandUnique, selectTests } from '../../run/tests/select-tests.js';
-import type { Test } from '../../suite/test.js';
-import { suiteTests } from '../../suites/all-tests.js';
-import { workloadTests } from '../../suites/workloads/workload-tests.js';
 import { readBaseline } from '../baseline.js';
 import type { Baseline } from '../baseline.js';
 import { UsageError } from '../io.js';

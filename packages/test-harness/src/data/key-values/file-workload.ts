@@ -1,14 +1,15 @@
 import { basename } from 'node:path';
-import { confineTo } from '../../target/confined-target.js';
-import { confineTxnTo } from '../../target/confined-txn-target.js';
-import { persist } from '../../target/persist.js';
-import type { Pair } from '../../target/raw-target.js';
-import type { KeyMode, OpenedClient } from '../../target/target.js';
-import { bytesOf, textOf } from '../../target/text.js';
-import type { Invariant } from '../../workload/invariant.js';
-import { runWorkers } from '../../workload/run-workers.js';
-import type { Workload, WorkloadEnvironment, WorkloadJob } from '../../workload/workload.js';
-import { scrambledZipfian } from '../../workload/ycsb/distribution/key-chooser.js';
+import { bytesOf, confineTo, confineTxnTo, textOf } from '@tikv-client/workloads';
+import type {
+  Invariant,
+  KeyMode,
+  OpenedClient,
+  Pair,
+  Workload,
+  WorkloadEnvironment,
+  WorkloadJob,
+} from '@tikv-client/workloads';
+import { persist, runWorkers, scrambledZipfian } from '@tikv-client/workloads/internal';
 import { KeySample } from './key-sample.js';
 import { readKeyValues } from './read-key-values.js';
 import { RecordError } from './record-error.js';

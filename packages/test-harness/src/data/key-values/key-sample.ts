@@ -1,6 +1,6 @@
 import { valueOf } from '@tikv-client/checkers';
 import type { Value } from '@tikv-client/checkers';
-import { textOf } from '../../target/text.js';
+import { textOf } from '@tikv-client/workloads';
 
 /**
  * What a file says of some of its keys: of all, or of a part that halves whenever it grows too large. Which ones stay depends on the key

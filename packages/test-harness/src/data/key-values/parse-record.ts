@@ -1,7 +1,7 @@
 import { checkNesting, TextFileError } from '@tikv-client/text-file';
+import type { Pair } from '@tikv-client/workloads';
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type { ParseError } from 'jsonc-parser';
-import type { Pair } from '../../target/raw-target.js';
 import { wordsOf } from '../parse-json.js';
 import type { Flaw } from './record-error.js';
 

@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer';
+import type { Pair } from '@tikv-client/workloads';
 import { CsvError, Parser } from 'csv-parse';
 import type { Options } from 'csv-parse';
 import { parse as parseAll } from 'csv-parse/sync';
-import type { Pair } from '../../target/raw-target.js';
 import { RecordError } from './record-error.js';
 import { maxRecordBytes } from './record-format.js';
 import type { RecordReader } from './record-format.js';

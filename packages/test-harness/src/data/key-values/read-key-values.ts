@@ -1,7 +1,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { transcodeToUtf8 } from '@tikv-client/text-file';
-import type { Pair } from '../../target/raw-target.js';
+import type { Pair } from '@tikv-client/workloads';
 import { readEscapedTsv, readJsonLines } from './read-lines.js';
 import { RecordError } from './record-error.js';
 import type { RecordReader } from './record-format.js';

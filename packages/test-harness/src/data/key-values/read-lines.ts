@@ -1,4 +1,4 @@
-import type { Pair } from '../../target/raw-target.js';
+import type { Pair } from '@tikv-client/workloads';
 import { flawOfJson, flawOfTabbed, parseJsonRecord, parseTabbedRecord } from './parse-record.js';
 import { RecordError } from './record-error.js';
 import type { Flaw } from './record-error.js';

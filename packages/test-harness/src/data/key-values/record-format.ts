@@ -1,4 +1,4 @@
-import type { Pair } from '../../target/raw-target.js';
+import type { Pair } from '@tikv-client/workloads';
 
 /** No store accepts a larger record. */
 export const maxRecordBytes = 16 * 2 ** 20;

@@ -1,5 +1,5 @@
 import type { Clock } from '@tikv-client/runtime';
-import type { StepResult } from '../../suite/result.js';
+import type { StepResult } from '@tikv-client/sql-test';
 
 /** Which of `connect`, `enter`, `execute` and `exit` took how long. */
 export class PhaseTimes {

@@ -1,15 +1,10 @@
 import type { Clock } from '@tikv-client/runtime';
-import type { SqlConnection, SqlResult, SqlServer } from '../../sql/connection.js';
-import { SqlError } from '../../sql/sql-error.js';
-import type { SqlServerOptions } from '../../sql/server-address.js';
-import { SessionStep } from '../../session/step.js';
-import type { StepOutcome } from '../../session/step.js';
-import { describeAnswer } from '../../suite/answer.js';
-import type { StepLog } from '../../suite/step-log.js';
-import type { Heal, TestFaults } from '../../suite/test-faults.js';
-import { noteWaits } from '../../suite/open-statements.js';
-import type { OpenStatement } from '../../suite/open-statements.js';
-import type { StatementRecord, TestResult } from '../../suite/result.js';
+import { SqlError } from '@tikv-client/sql-session';
+import type { SqlConnection, SqlResult, SqlServer, SqlServerOptions, StepOutcome } from '@tikv-client/sql-session';
+import { SessionStep } from '@tikv-client/sql-session/internal';
+import type { StatementRecord, TestResult } from '@tikv-client/sql-test';
+import { describeAnswer, noteWaits } from '@tikv-client/sql-test/internal';
+import type { Heal, OpenStatement, StepLog, TestFaults } from '@tikv-client/sql-test/internal';
 import { wireValue } from './wire-value.js';
 import type { WireValue } from './wire-value.js';
 

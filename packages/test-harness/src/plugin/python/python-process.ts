@@ -4,10 +4,9 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import type { Clock } from '@tikv-client/runtime';
+import { NotRecordedError, SqlError } from '@tikv-client/sql-session';
 import { createMessageConnection, ResponseError, StreamMessageReader, StreamMessageWriter } from 'vscode-jsonrpc/node';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
-import { SqlError } from '../../sql/sql-error.js';
-import { NotRecordedError } from '../../recording/replay-server.js';
 
 /** There is no interpreter to run plugins with. */
 export class PythonMissingError extends Error {

@@ -1,11 +1,9 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
-import type { SqlServer } from '../../sql/connection.js';
-import type { SqlServerOptions } from '../../sql/server-address.js';
-import { describeOpen } from '../../suite/open-statements.js';
-import type { TestFailure, TestResult } from '../../suite/result.js';
-import { TestFaults } from '../../suite/test-faults.js';
-import type { TargetFaults } from '../../target/target.js';
+import type { SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
+import type { TestFailure, TestResult } from '@tikv-client/sql-test';
+import { describeOpen, TestFaults } from '@tikv-client/sql-test/internal';
+import type { TargetFaults } from '@tikv-client/workloads';
 import { realFaultNames } from '../../target/trouble/real-faults.js';
 import { PhaseTimes } from './phase-times.js';
 import { PluginSessions } from './plugin-sessions.js';

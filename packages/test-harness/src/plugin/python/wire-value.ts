@@ -1,4 +1,4 @@
-import type { SqlResult, SqlValue } from '../../sql/connection.js';
+import type { SqlResult, SqlValue } from '@tikv-client/sql-session';
 
 type Kind = NonNullable<SqlResult['kinds']>[string];
 

@@ -1,7 +1,6 @@
-import type { TestChange } from '../../differential/compare-runs.js';
+import type { StatementRecord, TestChange, TestResult } from '@tikv-client/sql-test';
+import { withoutRunTag } from '@tikv-client/sql-test/internal';
 import type { TestRunResult } from '../../run/tests/run-result.js';
-import type { StatementRecord, TestResult } from '../../suite/result.js';
-import { withoutRunTag } from '../../suite/schema-name.js';
 import { changeLines, comparisonVerdict } from '../comparison.js';
 import { answerOf, placeOf } from '../way-to-failure.js';
 import { verdictOf } from '../test-summary.js';

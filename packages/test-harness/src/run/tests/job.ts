@@ -1,4 +1,4 @@
-import type { TestResult } from '../../suite/result.js';
+import type { TestResult } from '@tikv-client/sql-test';
 
 /** What a scheduler hands to a worker: a test, or a plugin's file with all its handlers. */
 export interface Job {

@@ -1,9 +1,9 @@
+import type { SqlServer } from '@tikv-client/sql-session';
+import type { TestResult } from '@tikv-client/sql-test';
+import { schemaNameOf } from '@tikv-client/sql-test/internal';
 import { PluginLoadError, runPythonFile } from '../../plugin/python/run-python-file.js';
 import type { PythonRunDeps, PythonRunOptions } from '../../plugin/python/run-python-file.js';
 import type { PythonFile } from '../../plugin/python/find-python-files.js';
-import type { SqlServer } from '../../sql/connection.js';
-import type { TestResult } from '../../suite/result.js';
-import { schemaNameOf } from '../../suite/schema-name.js';
 import type { Job } from './job.js';
 
 export interface PythonJobOptions extends Omit<PythonRunOptions, 'signal' | 'server' | 'selects' | 'schemaOf'> {

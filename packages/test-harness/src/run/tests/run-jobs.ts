@@ -1,4 +1,4 @@
-import type { TestResult } from '../../suite/result.js';
+import type { TestResult } from '@tikv-client/sql-test';
 import type { Job } from './job.js';
 
 export interface RunJobsOptions {

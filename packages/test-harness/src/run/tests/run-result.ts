@@ -1,5 +1,4 @@
-import type { RunComparison } from '../../differential/compare-runs.js';
-import type { Outcome, TestResult } from '../../suite/result.js';
+import type { Outcome, RunComparison, TestResult } from '@tikv-client/sql-test';
 
 /** A run of tests, suites and plugins alike: every report is made from it, and `--json` writes it. */
 export interface TestRunResult {

@@ -1,4 +1,4 @@
-import type { Test } from '../../suite/test.js';
+import type { Test } from '@tikv-client/sql-test';
 
 export interface TestSelection {
   /** Names of suites. Undefined: all. */

@@ -1,7 +1,6 @@
-import type { SqlServer } from '../../sql/connection.js';
-import { runTest } from '../../suite/run-test.js';
-import type { RunTestOptions } from '../../suite/run-test.js';
-import type { Test } from '../../suite/test.js';
+import type { SqlServer } from '@tikv-client/sql-session';
+import { runTest } from '@tikv-client/sql-test';
+import type { RunTestOptions, Test } from '@tikv-client/sql-test';
 import type { Job } from './job.js';
 
 /** A test as a job. In each round it draws anew: the result names the seed. */

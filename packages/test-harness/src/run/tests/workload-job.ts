@@ -1,7 +1,6 @@
 import type { Clock } from '@tikv-client/runtime';
-import type { TestResult } from '../../suite/result.js';
-import type { Target } from '../../target/target.js';
-import type { Workload } from '../../workload/workload.js';
+import type { TestResult } from '@tikv-client/sql-test';
+import type { Target, Workload } from '@tikv-client/workloads';
 import type { DemoOptions } from '../options.js';
 import type { WorkloadResult } from '../result.js';
 import { runWorkload } from '../run-workload.js';

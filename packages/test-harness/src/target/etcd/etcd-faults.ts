@@ -1,5 +1,5 @@
 import type { EtcdCluster } from '@tikv-client/etcd-raft';
-import type { TargetFault, TargetFaults } from '../target.js';
+import type { TargetFault, TargetFaults } from '@tikv-client/workloads';
 
 /** What can go wrong with members in this process, by name. */
 const catalogue: Readonly<Record<string, (cluster: EtcdCluster) => TargetFault>> = {

@@ -1,8 +1,9 @@
 import { compare, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient, KeyValue } from '@tikv-client/etcd-client';
-import type { AttemptInterceptor, RawRequestMessage, RawResponseMessage } from '../attempts/raw-messages.js';
-import { codeOf, undeterminedCode } from '../failure.js';
-import type { Pair, RawTarget } from '../raw-target.js';
+import { codeOf } from '@tikv-client/workloads';
+import type { AttemptInterceptor, Pair, RawTarget } from '@tikv-client/workloads';
+import { undeterminedCode } from '@tikv-client/workloads/internal';
+import type { RawRequestMessage, RawResponseMessage } from '@tikv-client/workloads/internal';
 import { chunks } from './transaction-limit.js';
 
 const none = new Uint8Array(0);

@@ -2,9 +2,8 @@ import type { EtcdClient, EtcdClientDeps, EtcdClientOptions } from '@tikv-client
 import type { EtcdCluster, EtcdClusterDeps } from '@tikv-client/etcd-raft';
 import { systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
-import type { AttemptInterceptor } from '../attempts/raw-messages.js';
-import { drawPrefix } from '../own-prefix.js';
-import type { OpenedClient, Target } from '../target.js';
+import type { AttemptInterceptor, OpenedClient, Target } from '@tikv-client/workloads';
+import { randomPrefix } from '@tikv-client/workloads/internal';
 import { etcdFaults } from './etcd-faults.js';
 import type { EtcdReads } from './etcd-raw-target.js';
 import { mostOperations } from './transaction-limit.js';
@@ -39,7 +38,7 @@ export async function openEtcdTarget(
   deps: EtcdTargetDeps = {},
 ): Promise<Target> {
   const { random = systemRandom } = deps;
-  const prefix = drawPrefix(random);
+  const prefix = randomPrefix(random);
   const connect = await connector(endpoints, reads, deps, { tls, user, password });
   const { etcd, close } = connect(timeoutMs);
   try {

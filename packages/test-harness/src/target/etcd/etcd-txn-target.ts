@@ -1,10 +1,8 @@
 import { compare, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient, KeyValue, RangeResult } from '@tikv-client/etcd-client';
 import type { Clock, Random } from '@tikv-client/runtime';
-import { codeOf } from '../failure.js';
-import type { Pair } from '../raw-target.js';
-import { bytesOf, textOf } from '../text.js';
-import type { SnapshotHandle, TransactionHandle, TxnReads, TxnTarget } from '../txn-target.js';
+import { bytesOf, codeOf, textOf } from '@tikv-client/workloads';
+import type { Pair, SnapshotHandle, TransactionHandle, TxnReads, TxnTarget } from '@tikv-client/workloads';
 import { chunks, mostOperations } from './transaction-limit.js';
 
 /** A commit that etcd refused: nothing was written. Codes are those of TiKV's client. */

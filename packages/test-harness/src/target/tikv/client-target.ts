@@ -1,10 +1,8 @@
+import type { AttemptInterceptor, OpenedClient, RawTarget } from '@tikv-client/workloads';
+import { pairsOf } from '@tikv-client/workloads/internal';
 import type { ChannelTls, TikvClient, TikvClientDeps } from 'tikv-client';
-import type { OpenedClient } from '../target.js';
-import type { AttemptInterceptor } from '../attempts/raw-messages.js';
 import { txnTargetOf } from './client-txn-target.js';
 import type { CallTiming } from './client-txn-target.js';
-import { pairsOf } from '../pairs.js';
-import type { RawTarget } from '../raw-target.js';
 import { wirePrefix } from './wire-key.js';
 
 /** Which cluster, and which part of it. */

@@ -1,13 +1,13 @@
-import { pairsOf } from '../pairs.js';
-import type { Pair } from '../raw-target.js';
 import type {
+  Pair,
   SnapshotHandle,
   TransactionBody,
   TransactionHandle,
   TransactionMode,
   TxnReads,
   TxnTarget,
-} from '../txn-target.js';
+} from '@tikv-client/workloads';
+import { pairsOf } from '@tikv-client/workloads/internal';
 
 /** Time of each call. */
 export interface CallTiming {

@@ -1,14 +1,10 @@
 import type { Random } from '@tikv-client/runtime';
 import { systemRandom } from '@tikv-client/runtime';
-import type { KeyMode, OpenedClient, Target } from '../target.js';
+import { confineTo, confineTxnTo } from '@tikv-client/workloads';
+import type { KeyMode, OpenedClient, RawTarget, Target, TxnTarget } from '@tikv-client/workloads';
+import { persist, randomPrefix } from '@tikv-client/workloads/internal';
 import { openClient } from './client-target.js';
 import type { ClusterAddress } from './client-target.js';
-import { confineTo } from '../confined-target.js';
-import { confineTxnTo } from '../confined-txn-target.js';
-import { drawPrefix } from '../own-prefix.js';
-import { persist } from '../persist.js';
-import type { RawTarget } from '../raw-target.js';
-import type { TxnTarget } from '../txn-target.js';
 
 /** A real cluster: one random prefix, in each mode that is used, no faults, everything deleted at the end. */
 export async function openClusterTarget(
@@ -21,7 +17,7 @@ export async function openClusterTarget(
   random: Random = systemRandom,
 ): Promise<Target> {
   const { pd, modes, keyspace, timeoutMs } = address;
-  const prefix = drawPrefix(random);
+  const prefix = randomPrefix(random);
   const opened = await connect(address, { interceptors: [], atomic: false, timeoutMs });
   const where = keyspace === undefined ? '' : `, keyspace ${keyspace}`;
   return {

@@ -1,7 +1,7 @@
 import type { EmbeddedCluster, EmbeddedClusterDeps } from '@tikv-client/embedded-tikv';
+import type { KeyMode, Target, TargetFaults } from '@tikv-client/workloads';
 import type { TikvClientDeps } from 'tikv-client';
 import type { Logger } from '@tikv-client/runtime';
-import type { KeyMode, Target, TargetFaults } from '../target.js';
 import { openClient } from './client-target.js';
 import { borderKey, wirePrefix } from './wire-key.js';
 

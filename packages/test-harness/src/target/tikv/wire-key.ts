@@ -1,4 +1,4 @@
-import type { KeyMode } from '../target.js';
+import type { KeyMode } from '@tikv-client/workloads';
 
 /**
  * What a client puts in front of every key in a keyspace: a letter for the mode, and the keyspace's id in three bytes. Nothing without

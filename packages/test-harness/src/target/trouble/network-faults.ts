@@ -1,5 +1,6 @@
 import type { ProxyMode, Troublemaker } from '@tikv-client/simulator';
-import type { TargetFault, TargetFaults } from '../target.js';
+import type { TargetFault, TargetFaults } from '@tikv-client/workloads';
+import { networkFaultNames } from '@tikv-client/workloads/internal';
 
 /** Connections as faults find them: what lasts longer than another fault comes back after it. */
 interface Way extends Pick<Troublemaker, 'reset' | 'loseAnswers'> {
@@ -29,9 +30,6 @@ const catalogue: Readonly<Record<string, Trouble>> = {
   'narrow-network': during('50 kB a second get through', { kind: 'pass', bytesPerSecond: 50_000 }),
   'sliced-network': during('everything arrives in pieces of 100 bytes', { kind: 'pass', pieceBytes: 100 }),
 };
-
-/** What can go wrong on the way to any server. */
-export const networkFaultNames: readonly string[] = Object.keys(catalogue);
 
 /** `commit`: what a request has in it whose answer `lost-answers` takes; without it, it is the next one of each connection. */
 export function networkFaults(connections: Troublemaker, commit?: string): TargetFaults {

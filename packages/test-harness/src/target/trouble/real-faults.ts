@@ -1,6 +1,5 @@
-import type { TargetFaults } from '../target.js';
-import { networkFaultNames } from './network-faults.js';
-import { processFaultNames } from './started-server.js';
+import type { TargetFaults } from '@tikv-client/workloads';
+import { networkFaultNames, processFaultNames } from '@tikv-client/workloads/internal';
 
 /** What can happen to a server that is not in this process: on the way to it, and, where the harness started it, to itself. */
 export function realFaultNames(isStarted: boolean): readonly string[] {

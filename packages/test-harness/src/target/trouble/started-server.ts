@@ -2,7 +2,8 @@ import { connect } from 'node:net';
 import { systemClock } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { ServerProcess } from '@tikv-client/simulator';
-import type { TargetFault, TargetFaults } from '../target.js';
+import type { TargetFault, TargetFaults } from '@tikv-client/workloads';
+import { processFaultNames } from '@tikv-client/workloads/internal';
 
 /** The server that somebody wanted started does not come up. */
 export class ServerStartError extends Error {
@@ -14,8 +15,6 @@ export interface StartedServer extends AsyncDisposable {
   readonly faults: TargetFaults;
   close(): Promise<void>;
 }
-
-export const processFaultNames: readonly string[] = ['kill-server', 'pause-server'];
 
 /** Longest wait for a server that begins. */
 const patienceMs = 60_000;

@@ -2,14 +2,9 @@ import { HistoryRecorder } from '@tikv-client/checkers';
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import type { EtcdClient, EtcdClientDeps } from '@tikv-client/etcd-client';
 import type { Clock, SeededRandom } from '@tikv-client/runtime';
-import { codeOf, undeterminedCode } from '../../target/failure.js';
-import { judgeWatches } from '../plans/judge-revisions.js';
-import { drawRegisterCall } from '../plans/register-call.js';
-import { RevisionedRegisters } from '../plans/revisioned-registers.js';
-import type { Invariant } from '../invariant.js';
-import type { RunStatistics } from '../measure/run-statistics.js';
-import { runWorkers } from '../run-workers.js';
-import type { RunLimits } from '../run-workers.js';
+import { checkWatches, codeOf, randomRegisterCall, RevisionedRegisters } from '@tikv-client/workloads';
+import type { Invariant, RunLimits, RunStatistics } from '@tikv-client/workloads';
+import { runWorkers, undeterminedCode } from '@tikv-client/workloads/internal';
 import { LockedCounter } from './locked-counter.js';
 import { registerCalls } from './register-calls.js';
 import { WatchRecorder } from './watch-recorder.js';
@@ -68,7 +63,7 @@ export class EtcdWorkload {
     const histories = this.#clients.map((_, at) => this.#registers.session(`s${at}`));
     await runWorkers(this.#clients, { ...limits, signal }, { clock, statistics }, (client, at) => {
       if (at >= sessions) return { kind: 'lock', work: () => this.#counter.raise(client), pauseMs };
-      const call = drawRegisterCall(random, registers, `v${written++}`);
+      const call = randomRegisterCall(random, registers, `v${written++}`);
       const work = async (): Promise<void> => {
         await histories[at]!(call, registerCalls(client));
       };
@@ -83,7 +78,7 @@ export class EtcdWorkload {
     const seen = await Promise.all(this.#watches.map((watch) => watch.until(revision)));
     return [
       ...this.#registers.judge(truth.filter(({ key }) => registers.includes(key))),
-      judgeWatches(truth, seen),
+      checkWatches(truth, seen),
       await this.#counter.judge(client),
     ];
   }

@@ -1,7 +1,8 @@
 import { operation } from '@tikv-client/etcd-client';
 import type { EtcdClient } from '@tikv-client/etcd-client';
-import { codeOf, undeterminedCode } from '../../target/failure.js';
-import type { Invariant } from '../invariant.js';
+import { codeOf } from '@tikv-client/workloads';
+import type { Invariant } from '@tikv-client/workloads';
+import { undeterminedCode } from '@tikv-client/workloads/internal';
 
 /** A counter that is read and written in two steps, so that it loses counts as soon as two hold its lock. */
 export class LockedCounter {

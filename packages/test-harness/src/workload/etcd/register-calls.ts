@@ -1,6 +1,6 @@
 import { compare, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient } from '@tikv-client/etcd-client';
-import type { PerformRegisterCall } from '../plans/revisioned-registers.js';
+import type { PerformRegisterCall } from '@tikv-client/workloads';
 
 /** How calls on registers are made to etcd. The client sends no write twice. */
 export function registerCalls(client: EtcdClient): PerformRegisterCall {

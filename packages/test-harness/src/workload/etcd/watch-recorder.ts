@@ -1,5 +1,5 @@
 import type { EtcdClient, Watch } from '@tikv-client/etcd-client';
-import type { Change } from '../plans/judge-revisions.js';
+import type { Change } from '@tikv-client/workloads';
 
 /** Everything that one watch of all keys has told. */
 export class WatchRecorder {

@@ -1,0 +1,125 @@
+import type { Capability, SqlProduct } from '@tikv-client/sql-session';
+import type { Anomaly } from './hermitage.js';
+import type { AnomalyVerdict, ProbeOptions } from './probe-isolation.js';
+
+/** What transactions may ask for, whatever a server calls it. */
+export const isolationLevels = {
+  RU: 'READ UNCOMMITTED',
+  RC: 'READ COMMITTED',
+  RR: 'REPEATABLE READ',
+  SI: 'snapshot isolation that refuses conflicts',
+  SER: 'SERIALIZABLE',
+} as const;
+
+/** A way to run transactions on a server, and which anomalies it lets through. */
+export interface IsolationProfile {
+  readonly name: string;
+  readonly level: keyof typeof isolationLevels;
+  readonly products: readonly SqlProduct[];
+  readonly needs: readonly Capability[];
+  readonly options: Pick<ProbeOptions, 'isolation' | 'prepare' | 'begin'>;
+  readonly expected: Readonly<Record<Anomaly, AnomalyVerdict>>;
+}
+
+const order = [
+  'G0',
+  'G1a',
+  'G1b',
+  'G1c',
+  'OTV',
+  'PMP',
+  'PMP write',
+  'P4',
+  'G-single',
+  'G-single predicate',
+  'G-single write',
+  'G2-item',
+  'G2',
+  'G2 two edges',
+] as const satisfies readonly Anomaly[];
+
+/** A column of the matrix, its rows in that order. */
+function column(text: string): Record<Anomaly, AnomalyVerdict> {
+  const verdicts = text.split(' ').map((word) => (/^\d+$/.test(word) ? Number(word) : (word as AnomalyVerdict)));
+  return Object.fromEntries(order.map((anomaly, place) => [anomaly, verdicts[place]])) as Record<
+    Anomaly,
+    AnomalyVerdict
+  >;
+}
+
+const innodb = ['mariadb', 'mysql'] as const;
+
+/**
+ * InnoDB's were measured on MariaDB 10.11 and MySQL 9.6. TiDB's follow from its source, and from the answers that its own tests of locks and
+ * conflicts record. Its snapshots begin with BEGIN, not with the first read: a reader that began before all others explains nothing wrong.
+ */
+export const isolationProfiles: readonly IsolationProfile[] = [
+  {
+    name: 'InnoDB READ UNCOMMITTED',
+    level: 'RU',
+    products: innodb,
+    needs: ['read-uncommitted'],
+    options: { isolation: 'READ UNCOMMITTED' },
+    expected: column('waits seen seen seen seen seen seen seen seen seen seen seen seen seen'),
+  },
+  {
+    name: 'InnoDB READ COMMITTED',
+    level: 'RC',
+    products: innodb,
+    needs: [],
+    options: { isolation: 'READ COMMITTED' },
+    expected: column('waits versions versions versions waits seen seen seen seen seen seen seen seen seen'),
+  },
+  {
+    name: 'InnoDB REPEATABLE READ',
+    level: 'RR',
+    products: innodb,
+    needs: [],
+    options: { isolation: 'REPEATABLE READ' },
+    expected: column('waits versions versions versions waits versions seen seen versions versions seen seen seen seen'),
+  },
+  {
+    name: 'InnoDB REPEATABLE READ with innodb_snapshot_isolation',
+    level: 'SI',
+    products: innodb,
+    needs: ['snapshot-isolation-switch'],
+    options: { isolation: 'REPEATABLE READ', prepare: ['SET SESSION innodb_snapshot_isolation = ON'] },
+    expected: column('waits versions versions versions waits versions 1020 1020 versions versions 1020 seen seen seen'),
+  },
+  {
+    name: 'InnoDB SERIALIZABLE',
+    level: 'SER',
+    products: innodb,
+    needs: ['serializable'],
+    options: { isolation: 'SERIALIZABLE' },
+    expected: column('waits waits waits 1213 waits waits waits 1213 waits waits 1213 1213 1213 1213'),
+  },
+  {
+    name: 'TiDB READ COMMITTED',
+    level: 'RC',
+    products: ['tidb'],
+    needs: [],
+    options: { isolation: 'READ COMMITTED', begin: 'BEGIN PESSIMISTIC' },
+    expected: column('waits versions versions versions waits seen seen seen seen seen seen seen seen seen'),
+  },
+  {
+    name: 'TiDB REPEATABLE READ, pessimistic',
+    level: 'RR',
+    products: ['tidb'],
+    needs: [],
+    options: { isolation: 'REPEATABLE READ', begin: 'BEGIN PESSIMISTIC' },
+    expected: column(
+      'waits versions versions versions waits versions seen seen versions versions seen seen seen versions',
+    ),
+  },
+  {
+    name: 'TiDB REPEATABLE READ, optimistic',
+    level: 'SI',
+    products: ['tidb'],
+    needs: ['optimistic-transactions'],
+    options: { isolation: 'REPEATABLE READ', begin: 'BEGIN OPTIMISTIC' },
+    expected: column(
+      '9007 versions versions versions 9007 versions 9007 9007 versions versions 9007 seen seen versions',
+    ),
+  },
+];

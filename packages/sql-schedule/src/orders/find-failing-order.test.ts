@@ -1,0 +1,65 @@
+import { ScriptedServer } from '@tikv-client/sql-session/internal';
+import { expect, test } from 'vitest';
+import { runSchedule, ScheduleError } from '../run/run-schedule.js';
+import { findFailingOrder } from './find-failing-order.js';
+
+/** One number, which is 10 in every new schema. */
+function counter(): ScriptedServer {
+  let amount = 10;
+  return new ScriptedServer((statement) => {
+    if (statement.startsWith('CREATE DATABASE')) amount = 10;
+    const [, from, less] = /^UPDATE stock SET amount = (\w+) - (\d+)$/.exec(statement) ?? [];
+    if (less !== undefined) amount = (from === 'amount' ? amount : Number(from)) - Number(less);
+    if (less !== undefined) return { affectedRows: 1 };
+    return statement.startsWith('SELECT') ? { columns: ['amount'], rows: [{ amount }] } : undefined;
+  });
+}
+
+const buyers = (update: (session: string) => string): string =>
+  `# Two buyers
+setup: CREATE TABLE stock (amount INT)
+setup: CREATE TABLE other (id INT)
+${['a', 'b']
+  .map((name) =>
+    ['BEGIN', `SELECT amount FROM stock => $${name}`, 'INSERT INTO other VALUES (1)', update(name), 'COMMIT']
+      .map((line) => `${name}: ${line}`)
+      .join('\n'),
+  )
+  .join('\n')}
+finally: SELECT amount FROM stock => 7
+`.replace('$b - 1', '$b - 2');
+
+test('what breaks side by side is made as small as it gets, and fails again as it is written', async () => {
+  const server = counter();
+  const { failure } = await findFailingOrder(
+    server,
+    buyers((name) => `UPDATE stock SET amount = $${name} - 1`),
+  );
+  expect(failure).toMatchObject({ rule: 'finally: SELECT amount FROM stock', expected: '7', inTurn: false });
+  const { text = '' } = failure ?? {};
+  expect(text.split('\n').filter((line) => /^[ab]:/.test(line))).toHaveLength(4);
+  expect(text).not.toContain('other');
+  const again = runSchedule(server, text);
+  await expect(again).rejects.toThrow(ScheduleError);
+  await expect(again).rejects.toMatchObject({ expected: '7', actual: failure?.actual });
+});
+
+test('what holds in every order is played in all that there are', async () => {
+  const text = buyers((name) => `UPDATE stock SET amount = amount - ${name === 'a' ? 1 : 2}`);
+  const short = text.replaceAll(/^.: (?:BEGIN|COMMIT|INSERT.*|SELECT.*)\n/gm, '');
+  expect(await findFailingOrder(counter(), short)).toEqual({ orders: 2 });
+  expect(await findFailingOrder(counter(), text, { orders: 30 })).toEqual({ orders: 30 });
+});
+
+test('what does not hold in turn either says so', async () => {
+  const text = buyers(() => 'UPDATE stock SET amount = amount - 5');
+  expect((await findFailingOrder(counter(), text)).failure).toMatchObject({ actual: '0', inTurn: true });
+});
+
+test.each([
+  ['A: SELECT 1\nB: SELECT 1', 'nothing says what holds in every order'],
+  ['A: SELECT 1\nfinally: SELECT 1 => 1', 'one session has one order'],
+  ['A: SELECT 1\nB: [drop]\nfinally: SELECT 1 => 1', 'line 2: in other orders sessions do statements alone'],
+])('%j is refused', async (text, why) => {
+  await expect(findFailingOrder(counter(), text)).rejects.toThrow(why);
+});

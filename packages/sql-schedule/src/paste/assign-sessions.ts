@@ -1,0 +1,296 @@
+import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { isShortName, saysItWaits, stepIn, suggestsSwitch, trailingLabelIn } from './labels.js';
+import { isResult, isSession } from './model.js';
+import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
+import {
+  changesConnection,
+  createdTable,
+  endsTransaction,
+  fingerprint,
+  isPreamble,
+  opensTransaction,
+  readsOnlyTables,
+} from './sql-shape.js';
+import { resultIn } from './terminal-output.js';
+
+export interface Assigned {
+  readonly candidates: readonly Candidate[];
+  readonly ignored: readonly Ignored[];
+  readonly warnings: readonly Note[];
+}
+
+/** Gives each statement its session, its step number and the reporter's output. */
+export function assignSessions(tokens: readonly Token[]): Assigned {
+  const assigner = new Assigner(tokens);
+  for (const token of tokens) assigner.take(token);
+  return assigner;
+}
+
+const howToName = 'name its session, as in /* t1 */ BEGIN; or with -- session 1 above it';
+/** "The final state is:", "Finally, check the table". A further word, such as "expected" or a product, may change the meaning. */
+const finalResult =
+  /^\W*(?:(?:the|check) )*(?:final(?:ly)?|afterwards|(?:in|at) the end)(?:[ ,]+(?:check|the|result|state|table|rows|data|is|are|has))*\W*$/i;
+
+/** What an unlabelled statement belongs to. */
+type Scope =
+  /** `mention` is a line directly above that speaks of a session. */
+  | { readonly type: 'setup'; readonly mention?: number | undefined }
+  | { readonly type: 'heading'; readonly session: string }
+  | { readonly type: 'label'; readonly session: string }
+  | { readonly type: 'unknown'; readonly why: string };
+
+type Owner = Pick<Candidate, 'session' | 'remark' | 'isNamed' | 'doubt'>;
+
+class Assigner {
+  readonly candidates: (Candidate & { readonly reported: Reported[] })[] = [];
+  readonly ignored: Ignored[] = [];
+  readonly warnings: Note[] = [];
+  /** Names such as `t1` that are tables in this report, and never start a transaction as a heading. */
+  readonly #tableNames: ReadonlySet<string>;
+  /** The first spelling of each name, by its lower case. */
+  readonly #spellings = new Map<string, string>();
+  #scope: Scope = { type: 'setup' };
+  #section: Section = 'steps';
+  /** The line of the first section of results, or of the version, below the steps. */
+  #endOfSteps: number | undefined;
+  #block = 0;
+  #headingsInBlock = 0;
+  #isFenced = false;
+  #isBelowHeading = false;
+  #step: number | undefined;
+  /** Whether output without a session's name would directly follow the last statement. */
+  #canTakeOutput = false;
+  /** The comments and prose since the last statement. */
+  #introduction: string[] = [];
+  /** The sessions that are in a transaction. */
+  readonly #inTransaction = new Set<string>();
+  /** Whether a statement may have made one connection behave differently from another. */
+  #hasConnectionState = false;
+  readonly #fingerprints = new Set<string>();
+
+  constructor(tokens: readonly Token[]) {
+    const names = new Set(
+      tokens.flatMap((token) => (token.type === 'statement' ? (createdTable(token.sql) ?? []) : [])),
+    );
+    for (const [at, token] of tokens.entries()) {
+      const next = tokens[at + (tokens[at + 1]?.type === 'boundary' ? 2 : 1)];
+      if (token.type === 'heading' && next?.type === 'statement' && (isPreamble(next.sql) || endsTransaction(next.sql)))
+        names.delete(token.session.toLowerCase());
+    }
+    this.#tableNames = names;
+  }
+
+  take(token: Token): void {
+    switch (token.type) {
+      case 'statement':
+        return this.#statement(token);
+      case 'heading':
+        return this.#heading(token);
+      case 'step':
+        this.#step = token.step;
+        return;
+      case 'section':
+        if (
+          token.section !== 'steps' &&
+          this.candidates.some((one) => one.section === 'steps' && isSession(one.session))
+        )
+          this.#endOfSteps ??= token.line;
+        this.#section = token.section;
+        this.#block++;
+        this.#canTakeOutput = false;
+        return this.#endScope(`it is under a new heading (line ${token.line})`);
+      case 'boundary':
+        return this.#boundary(token.kind);
+      case 'text':
+        return this.#text(token);
+      case 'output':
+        return this.#output({ ...token.result, line: token.line }, token.session);
+      case 'ignored':
+        this.ignored.push(token);
+    }
+  }
+
+  #heading({ line, session, step }: Token & { readonly type: 'heading' }): void {
+    this.#canTakeOutput = false;
+    if (isShortName(session) && this.#tableNames.has(session.toLowerCase())) {
+      this.ignored.push({ line, until: line, reason: 'the name of a table' });
+      this.#endScope(`line ${line} may name a table or a session`);
+      return;
+    }
+    this.#scope = { type: 'heading', session };
+    this.#step = step ?? (this.#isBelowStatement() ? undefined : this.#step);
+    this.#isBelowHeading = true;
+    if (this.#isFenced) this.#headingsInBlock++;
+  }
+
+  /** Whether the current step number has been used. If not, it is for the heading that follows it. */
+  #isBelowStatement(): boolean {
+    return this.candidates.at(-1)?.step === this.#step;
+  }
+
+  #boundary(kind: 'open' | 'close' | 'table'): void {
+    this.#block++;
+    this.#isFenced = kind === 'open';
+    // A heading above a block, or alone in it, also covers later blocks. Labels inside a block end with it.
+    if (kind === 'table') this.#endScope('it follows a table');
+    else if (kind === 'close' && (this.#scope.type === 'label' || this.#headingsInBlock > 1))
+      this.#endScope('the block above it has ended');
+    this.#headingsInBlock = 0;
+  }
+
+  #text({ line, kind, text }: Token & { readonly type: 'text' }): void {
+    this.#introduction.push(text);
+    this.ignored.push({
+      line,
+      until: line,
+      reason: kind === 'shell' ? 'a shell command' : kind === 'prose' ? 'prose' : 'a comment',
+    });
+    if (kind !== 'comment' && !/^(?:\w+ )?(?:output|result|returns|got)s?(?: is)?:?$/i.test(text))
+      this.#canTakeOutput = false;
+    if (/\b(?:expect|should)/i.test(text)) this.#canTakeOutput = false;
+    const current = 'session' in this.#scope ? this.#scope.session : undefined;
+    if (this.#scope.type === 'setup') {
+      const isIntroduction = kind === 'comment' || /^#|:$/.test(text);
+      this.#scope = { type: 'setup', mention: isIntroduction && suggestsSwitch(text, undefined) ? line : undefined };
+    } else if (kind === 'shell' && !this.#isBelowHeading) this.#endScope(`line ${line} may open another connection`);
+    else if (suggestsSwitch(text, current)) this.#endScope(`line ${line} mentions another session`);
+  }
+
+  #endScope(why: string): void {
+    if (this.#scope.type !== 'setup') this.#scope = { type: 'unknown', why };
+  }
+
+  #statement(statement: Statement): void {
+    const { line, until, sql } = statement;
+    const { session: written, remark, isNamed, doubt } = this.#sessionOf(statement);
+    const key = written.toLowerCase();
+    const session = key === 'setup' ? key : (this.#spellings.get(key) ?? written);
+    this.#spellings.set(key, session);
+    const ownStep = statement.step ?? stepIn(statement.remark);
+    if (ownStep !== undefined) this.#step = undefined;
+    const remarked = saysItWaits(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
+    const result = this.#section === 'expected' ? undefined : remarked;
+    // The remark at the end of a line describes the line's last statement.
+    const previous = this.candidates.at(-1);
+    if (result !== undefined && previous?.until === line && previous.session === session) previous.reported.pop();
+    this.candidates.push({
+      line,
+      until,
+      session,
+      sql,
+      remark: isNamed && remark === '' ? '' : statement.remark,
+      step: ownStep ?? this.#step,
+      reported: result === undefined ? [] : [{ ...result, line: until }],
+      section: this.#section,
+      block: this.#block,
+      isNamed,
+      doubt:
+        this.#endOfSteps === undefined || isResult(this.#section)
+          ? doubt
+          : `the steps end at line ${this.#endOfSteps}; move this statement above that line, or delete it`,
+    });
+    this.#isBelowHeading = false;
+    this.#canTakeOutput = true;
+    this.#introduction = [];
+    this.#fingerprints.add(fingerprint(sql));
+    if (opensTransaction(sql)) this.#inTransaction.add(session);
+    else if (endsTransaction(sql) && !/\bchain\b/i.test(sql)) this.#inTransaction.delete(session);
+    this.#hasConnectionState ||= changesConnection(sql) || /^(?:set|use)\b/i.test(sql);
+  }
+
+  /**
+   * The session for a query without one, if every session would get the same rows and the report leaves no doubt
+   * about when the query runs: it directly follows the steps, or is introduced as their final result.
+   */
+  #anySessionFor({ line, sql }: Statement): string | undefined {
+    const last = this.candidates.at(-1);
+    if (last === undefined || last.doubt !== undefined || !isSession(last.session)) return undefined;
+    const isInPlace =
+      this.#introduction.length === 0
+        ? last.block === this.#block
+        : this.#introduction.every((text) => finalResult.test(text));
+    const isSameEverywhere = this.#inTransaction.size === 0 && !this.#hasConnectionState && readsOnlyTables(sql);
+    // A query that equals an earlier step may only quote it.
+    if (this.#section !== 'steps' || !isInPlace || !isSameEverywhere || this.#fingerprints.has(fingerprint(sql)))
+      return undefined;
+    this.warnings.push({ line, text: `names no session; no transaction is open, so it runs in ${last.session}` });
+    return last.session;
+  }
+
+  #sessionOf(statement: Statement): Owner {
+    const { line, until, label, remark, hasPrompt = false } = statement;
+    const scope = this.#scope;
+    const current = 'session' in scope ? scope.session.toLowerCase() : undefined;
+    if (label !== undefined) {
+      if (!isSession(label)) this.#endScope(`it follows a ${label}: line`);
+      else if (scope.type !== 'heading' || this.#isBelowHeading) this.#scope = { type: 'label', session: label };
+      // mysqltest's `disconnect` names a connection without switching to it.
+      else if (current !== label.toLowerCase() && statement.sql !== 'exit')
+        this.#endScope(`it may belong to ${scope.session} or to ${label} (line ${line})`);
+      return { session: label, remark, isNamed: true, doubt: undefined };
+    }
+    const trailing = this.#trailingLabel(statement);
+    if (
+      trailing !== undefined &&
+      (current === undefined || trailing.form === 'alone' || trailing.session.toLowerCase() === current)
+    ) {
+      if (trailing.form === 'sentence' && current === undefined)
+        throw new ScheduleSyntaxError(
+          until,
+          `"${remark}" may name this statement's session or describe another one; start the comment with the session and a comma, as in -- T1, …`,
+        );
+      if (trailing.session.toLowerCase() !== current && trailing.session.toLowerCase() !== 'setup')
+        this.#scope = { type: 'unknown', why: 'the statements above it name theirs in a comment at the end' };
+      return { session: trailing.session, remark: trailing.remark, isNamed: true, doubt: undefined };
+    }
+    const unknown = (why: string): Owner => ({
+      session: '',
+      remark,
+      isNamed: false,
+      doubt: `this statement has no session, because ${why}; ${howToName}`,
+    });
+    if (scope.type === 'unknown') {
+      const session = this.#anySessionFor(statement);
+      return session === undefined ? unknown(scope.why) : { session, remark, isNamed: false, doubt: undefined };
+    }
+    if (
+      scope.type === 'setup' &&
+      scope.mention !== undefined &&
+      !/^(?:create|drop|use|insert|set)\b/i.test(statement.sql)
+    )
+      return unknown(`line ${scope.mention} mentions a session without naming it clearly`);
+    if (scope.type === 'setup') return { session: 'setup', remark, isNamed: false, doubt: undefined };
+    if (trailing?.form === 'remarked' && !/^(?:is )?(?:unblock|resum|return|continu)/i.test(trailing.remark))
+      return unknown(`it is below ${scope.session} but its comment names ${trailing.session}`);
+    if (scope.type === 'label' && hasPrompt) return unknown('its prompt names only a program');
+    return { session: scope.session, remark, isNamed: this.#isBelowHeading, doubt: undefined };
+  }
+
+  #trailingLabel({ sql, remark }: Statement): ReturnType<typeof trailingLabelIn> {
+    const trailing = trailingLabelIn(remark);
+    if (trailing === undefined) return undefined;
+    const name = trailing.session.toLowerCase();
+    // `create table t1 …; -- t1` and `insert …; -- t1 has two rows` are about the table.
+    const isAboutTable =
+      this.#scope.type === 'setup' &&
+      this.#tableNames.has(name) &&
+      (trailing.form === 'sentence' || createdTable(sql) === name);
+    const isValue = name.length === 1 && 'session' in this.#scope;
+    return isAboutTable || isValue ? undefined : trailing;
+  }
+
+  #output(reported: Reported, session: string | undefined): void {
+    const owner =
+      session === undefined
+        ? this.#canTakeOutput
+          ? this.candidates.at(-1)
+          : undefined
+        : this.candidates.findLast((one) => one.session.toLowerCase() === session.toLowerCase());
+    const { line } = reported;
+    if (this.#section === 'expected')
+      this.ignored.push({ line, until: line, reason: 'output that the reporter expected' });
+    else if (owner === undefined || owner.reported.some(({ type }) => type !== 'waits' || reported.type === 'waits'))
+      this.ignored.push({ line, until: line, reason: 'output that does not directly follow its statement' });
+    else owner.reported.push(reported);
+  }
+}

@@ -1,0 +1,160 @@
+// Looks for signs that the steps are not the whole story of a report.
+import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { prerequisiteIn } from './labels.js';
+import { isSession } from './model.js';
+import type { Note, Step, Token } from './model.js';
+import {
+  changesConnection,
+  createdTable,
+  endsTransaction,
+  fingerprint,
+  isPlainRead,
+  opensTransaction,
+  sqlShape,
+} from './sql-shape.js';
+
+/** Rejects steps that would run as something other than what the reporter did. Returns warnings for lesser doubts. */
+export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): Note[] {
+  const setup = steps.filter(({ session }) => session === 'setup');
+  const sessions = steps.filter(({ session }) => isSession(session));
+  if (sessions.length === 0) return [];
+  rejectOpenTransaction(setup);
+  rejectAliases(sessions);
+  rejectSecondScenario(steps);
+  rejectUnmetPrerequisite(sessions);
+  rejectStepsInProse(steps, tokens);
+  // With an invariant, the user can search for the order with --interleavings.
+  const serial = sessions.length + setup.length < steps.length ? [] : checkConcurrency(sessions, tokens);
+  const unseen = setup
+    .filter(({ sql }) => changesConnection(sql))
+    .map(({ line }) => ({ line, text: 'runs as setup, on a separate connection, so it does not affect the sessions' }));
+  return [...unseen, ...serial, ...isolationInProse(steps, tokens)];
+}
+
+/** "Run these concurrently", about sessions that are listed one after the other, leaves their order open. */
+function checkConcurrency(steps: readonly Step[], tokens: readonly Token[]): Note[] {
+  const switches = steps.filter(({ session }, at) => at > 0 && session !== steps[at - 1]?.session);
+  const second = switches[steps[0]?.session === 'init' ? 1 : 0];
+  if (second === undefined || switches.length >= new Set(steps.map(({ session }) => session)).size) return [];
+  const mention = tokens.find(
+    (token) =>
+      token.type === 'text' &&
+      /\b(?:run|execute|submit|start)\b.*\b(?:concurrent|simultaneous|in parallel|at the same time)/i.test(token.text),
+  );
+  if (mention === undefined) return [];
+  const last = steps
+    .slice(0, steps.indexOf(second))
+    .findLast(({ sql }) => opensTransaction(sql) || endsTransaction(sql));
+  if (last !== undefined && opensTransaction(last.sql))
+    return [{ line: mention.line, text: 'speaks of concurrency, but the sessions run one after the other' }];
+  throw new ScheduleSyntaxError(
+    second.line,
+    `line ${mention.line} says that the sessions run concurrently, but not in which order; number the steps, or add a finally: line and use --interleavings`,
+  );
+}
+
+function isolationInProse(steps: readonly Step[], tokens: readonly Token[]): Note[] {
+  const mention = tokens.find(
+    (token) =>
+      token.type === 'text' &&
+      (/\bread[ -](?:un)?committed\b|\bserializable\b/i.test(token.text) || /\bRC\b/.test(token.text)),
+  );
+  return mention === undefined || steps.some(({ sql }) => /isolation/i.test(sql))
+    ? []
+    : [{ line: mention.line, text: 'mentions an isolation level, but no statement sets one' }];
+}
+
+function rejectOpenTransaction(setup: readonly Step[]): void {
+  const last = setup.findLast(({ sql }) => opensTransaction(sql) || endsTransaction(sql));
+  if (last !== undefined && opensTransaction(last.sql))
+    throw new ScheduleSyntaxError(
+      last.line,
+      'this starts a transaction before the first session is named; name its session, as with -- session 1 above it',
+    );
+}
+
+/** `s1` and `session1` may be one session or two. */
+function rejectAliases(steps: readonly Step[]): void {
+  const seen = new Map<string, Step>();
+  for (const one of steps) {
+    const key = one.session
+      .toLowerCase()
+      .replace(/^(?:s|sess|session)_?(?=\d+$)|^(?:session|client|connection|terminal|trans?|transaction)(?=[a-z]$)/, '')
+      .replace(/^(?:t|tx|txn|trx|trans?|transaction)_?(?=\d+$)/, 't')
+      .replace(/^(?:c|con|conn|connection)_?(?=\d+$)/, 'c');
+    const first = seen.get(key) ?? one;
+    seen.set(key, first);
+    if (first.session !== one.session)
+      throw new ScheduleSyntaxError(
+        one.line,
+        `${one.session} may be another name for ${first.session} (line ${first.line}); use one name per session, and unrelated names for different sessions`,
+      );
+  }
+}
+
+/** A second CREATE TABLE of a table of the setup starts another test, unless the table was dropped or renamed. */
+function rejectSecondScenario(steps: readonly Step[]): void {
+  const created = new Map<string, number>();
+  for (const { line, session, sql, reported } of steps) {
+    if (/^(?:drop|rename|use|alter\b.*\brename)\b/i.test(sql)) created.clear();
+    const table = /\bif\s+not\s+exists\b/i.test(sql) || sql.includes(' => ') ? undefined : createdTable(sql);
+    if (table === undefined) continue;
+    if (created.has(table) && !reported.some(({ type }) => type === 'error'))
+      throw new ScheduleSyntaxError(
+        line,
+        `line ${created.get(table)} has already created ${table}; keep one scenario per file`,
+      );
+    if (session === 'setup' || session === 'init') created.set(table, line);
+  }
+}
+
+function rejectUnmetPrerequisite(steps: readonly Step[]): void {
+  for (const [at, { line, remark }] of steps.entries()) {
+    const name = /block|wait|return|resum/i.test(remark) ? undefined : prerequisiteIn(remark)?.toLowerCase();
+    if (name !== undefined && steps.findIndex(({ session }) => session.toLowerCase() === name) > at)
+      throw new ScheduleSyntaxError(
+        line,
+        `the comment puts this statement after ${name}, which starts below; move it, or number the steps`,
+      );
+  }
+}
+
+/** "Then run `commit` in session 1" is a step, and skipping it would change the test. */
+function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[]): void {
+  const keys = steps.map(({ sql }) => fingerprint(sql));
+  const start = Math.min(
+    ...steps
+      .filter(({ session }) => isSession(session))
+      .slice(0, 1000)
+      .map(({ line }) => line),
+  );
+  let isInSteps = true;
+  for (const [at, token] of tokens.entries()) {
+    if (token.type === 'section') isInSteps = token.section === 'steps';
+    if (token.type !== 'text' || token.kind !== 'prose' || !isInSteps) continue;
+    const { line, text } = token;
+    const next = tokens.slice(at + 1, at + 4).find(({ type }) => type === 'statement');
+    const nextKey = next?.type === 'statement' ? fingerprint(next.sql) : '';
+    const isMissing = [...text.matchAll(/(\b(?:run|execute|issue|do):? )?`([^`]+)`/gi)].some(([, order, code = '']) => {
+      const key = fingerprint(code).replace(/;$/, '');
+      if (sqlShape(code) !== 'whole' || isPlainRead(code) || code.includes('...') || nextKey.startsWith(key))
+        return false;
+      const isKnown = keys.some((one) => one.startsWith(key));
+      return line > start ? order !== undefined || !isKnown : !isKnown && (order !== undefined || /;$|[(=]/.test(code));
+    });
+    const isOrder =
+      line > start &&
+      /^(?:\d+\. |[-*] )?(?:(?:then|now|finally|and),? )*(?:commit|roll ?back) (?:the |in |both |it\b|session|transaction|t\d|tx)/i.test(
+        text,
+      ) &&
+      !/^(?:commit|rollback)/.test(nextKey);
+    const isAssignment =
+      /^(?:\d+\. |[-*] )?(?:set|update) [^=`]*\w ?= ?\S.*[^:]$/i.test(text) &&
+      !/\b(?:is|was|should|fails|returns|blocks|hangs)\b/.test(text);
+    if (isMissing || isOrder || isAssignment)
+      throw new ScheduleSyntaxError(
+        line,
+        'this sentence seems to contain a step; write the statement on its own line with its session, or delete the sentence',
+      );
+  }
+}

@@ -1,0 +1,101 @@
+import { hideQuoted } from '../syntax/quoted-text.js';
+import { headingIn, isColumnHeader, saysItWaits, splitPrefix, stepIn, wordHeadingIn } from './labels.js';
+import type { Heading, Prefix } from './labels.js';
+import type { Section } from './model.js';
+import { hasTerminator, sqlShape, startsSql } from './sql-shape.js';
+
+/** What a line is, judged without its neighbours. */
+export type LineClass =
+  | { readonly type: 'blank' | 'comment' | 'prose' | 'shell' | 'columns' | 'unknown' }
+  | ({ readonly type: 'sql' } & Prefix)
+  | ({ readonly type: 'heading' } & Heading)
+  | { readonly type: 'word'; readonly word: string }
+  | { readonly type: 'step'; readonly step: number }
+  | { readonly type: 'section'; readonly section: Section }
+  | { readonly type: 'delimiter'; readonly delimiter: string };
+
+const sections: readonly (readonly [Section, RegExp])[] = [
+  ['steps', /reproduc|\bsteps\b|how to repeat|what did you do|test ?case|复现/i],
+  ['expected', /\bexpect|期望|预期/i],
+  ['actual', /see instead|what happen|\bactual|\bobserved|实际/i],
+  ['version', /\bversion\b|\benvironment\b|版本/i],
+];
+const shell =
+  /^(?:\$ |[\w.-]+@[\w.-]+:\S*[$#] |(?:mysql|mariadb|mycli) +-|(?:tiup|docker|sudo|curl|cd|export) |\.\/\w)/;
+/** The title of a scenario: `autocommit test case`, `scenario 2`. */
+const caption = /^(?:(?:[a-z-]+ ){0,3}(?:test ?case|scenario|example)(?: \d+)?|case \d+)$/i;
+
+/**
+ * Classifies a trimmed line that is not a client's output and does not continue a statement.
+ *
+ * @param isProse Whether the line is outside the fences of a Markdown file, where `#` starts a heading.
+ */
+export function classifyLine(text: string, isProse: boolean): LineClass {
+  if (/^(?:[-=*_~#\s]*|->\s*;?|;|\.{3}|…|<\/?\w+>)$/.test(text)) return { type: 'blank' };
+  if (isColumnHeader(text)) return { type: 'columns' };
+  const prefix = splitPrefix(text);
+  const rest = withoutCodeSpan(prefix.rest);
+  const delimiter = /^delimiter +(\S+)$/i.exec(rest)?.[1];
+  if (delimiter !== undefined) return { type: 'delimiter', delimiter };
+  if (prefix.hasPrompt && rest === '') return { type: 'blank' };
+  if (isStatement({ ...prefix, rest })) return { type: 'sql', ...prefix, rest };
+  const isComment = /^(?:--|#|\/\/|\/\*.*\*\/$)/.test(text);
+  if (prefix.label !== undefined && /^(?:--\s|#)/.test(rest))
+    return { type: 'heading', session: prefix.label, step: prefix.step };
+  if (prefix.label !== undefined && rest !== '' && !isComment && !isProse)
+    return { type: saysItWaits(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
+  if (prefix.label !== undefined && rest === '') return { type: 'heading', session: prefix.label, step: prefix.step };
+  const heading = headingIn(text, isComment);
+  // "Session 1: it hangs" describes a session, and does not introduce its statements.
+  if (heading !== undefined && (isComment || prefix.label === undefined || rest.endsWith(':')))
+    return { type: 'heading', ...heading };
+  const section = sectionIn(text, isProse);
+  if (section !== undefined) return { type: 'section', section };
+  const step = /^\W*step/i.test(text) ? stepIn(text) : undefined;
+  if (step !== undefined) return { type: 'step', step };
+  const word = wordHeadingIn(text);
+  if (word !== undefined) return { type: 'word', word };
+  if (isComment) return { type: 'comment' };
+  if (shell.test(text)) return { type: 'shell' };
+  if (isProse) return { type: isMistypedSql(prefix) ? 'unknown' : 'prose' };
+  return { type: isSentence(prefix.rest) || caption.test(text) ? 'prose' : 'unknown' };
+}
+
+function isStatement({ label, hasPrompt, rest }: Prefix): boolean {
+  if (hasPrompt || startsSql(rest) || /^(?:exit|quit);?$/i.test(rest)) return true;
+  if (label === undefined || rest === '') return false;
+  // The schedule syntax, or a statement that the server has to judge.
+  return label === 'needs' || /^(?:\[[a-z ]+\]|=> )/.test(rest) || (hasTerminator(rest) && rest.endsWith(';'));
+}
+
+/** `` `begin`; `` as `begin;`. Backticks later in a line quote identifiers. */
+export function withoutCodeSpan(text: string): string {
+  return text.replace(/^(`+)(.+)\1(?=\s*(?:;|$|--|\(|#))/, (whole, _, code: string) =>
+    startsSql(code.replace(/`.*/, '')) || splitPrefix(code).hasPrompt ? code.replaceAll(/;` *`/g, '; ').trim() : whole,
+  );
+}
+
+function sectionIn(text: string, isProse: boolean): Section | undefined {
+  const isHeading = (isProse ? /^(?:#+ |h\d\. )/ : /^#{2,} /).test(text);
+  const isTitle = /^(?:\*\*[^*]+\*\*:?|(?:\d\. )?What [^.]*\?.{0,12}|\w[\w ]{0,24}:)$/.test(text);
+  if (!isHeading && !isTitle) return undefined;
+  const section = sections.find(([, words]) => words.test(text))?.[0];
+  // Outside Markdown, `## lock the row` is a comment.
+  return section ?? (isHeading && isProse && stepIn(text) === undefined ? 'steps' : undefined);
+}
+
+function isMistypedSql({ rest }: Prefix): boolean {
+  if (sqlShape(rest) === 'verb' && /[=*]/.test(rest) && /[\w)']$/.test(rest)) return true;
+  return rest.endsWith(';') && /[=(*]|^\w+;$|\b(?:from|into|table)\b/i.test(rest) && !/\b(?:the|is|are)\b/i.test(rest);
+}
+
+/** Whether a line among SQL is certainly written for people. */
+export function isSentence(text: string): boolean {
+  const bare = hideQuoted(text.replace(/^[*_>(]+/, '').replaceAll(/(?<=\w)'(?=\w)/g, ''));
+  if (/^(?:https?:\/\/|!?\[.*\]\(|[^\p{ASCII}])/u.test(bare)) return !bare.includes(';');
+  if (!/^(?:[A-Z][a-z]|I |TiDB|[A-Z]+ [A-Z]?[a-z]+ )/.test(bare) || /[;,(]$|[=*]/.test(bare.replace(/\*+$/, '')))
+    return false;
+  // `Alice update t` lacks a colon, and `Updat t` a letter.
+  if (sqlShape(bare.replace(/^\S+ /, '')) === 'whole') return false;
+  return /[.:?!)]\**$|^[\w ]+: \S/.test(bare) || bare.split(' ').length > 3;
+}

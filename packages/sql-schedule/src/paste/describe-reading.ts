@@ -1,0 +1,32 @@
+import { describeExpectations } from '../syntax/expectation.js';
+import type { Schedule } from '../syntax/parse-schedule.js';
+import { describeReported } from './compare-output.js';
+import { isSession } from './model.js';
+import type { Reading } from './model.js';
+
+/** The lines of a dry run: what would run, in which order, and what a paste has besides. */
+export function describeReading(schedule: Schedule, reading: Reading | undefined): string[] {
+  const steps = reading?.steps.filter(({ session }) => isSession(session)) ?? [];
+  const part = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : [`${title}:`, ...lines];
+  const at = (line: number, text: string, until = line): string =>
+    `  ${(until > line ? `lines ${line}-${until}` : `line ${line}`).padEnd(12)} ${text}`;
+  const describe = ({ number, text, variants }: Omit<Schedule['setup'][number], 'sql'>): string => {
+    const expected = variants.find(({ when }) => when.length === 0)?.expected;
+    return at(number, expected === undefined ? text : `${text} => ${describeExpectations(expected)}`);
+  };
+  const order = schedule.lines.flatMap((line, place) => [
+    describe(line),
+    ...(steps[place]?.reported ?? []).map(
+      (one) => `${' '.repeat(17)}reported on line ${one.line}: ${describeReported(one)}`,
+    ),
+  ]);
+  return [
+    `Sessions: ${[...new Set(schedule.lines.map(({ session }) => session))].join(', ')}`,
+    ...part('Setup', schedule.setup.map(describe)),
+    ...part('Order', order),
+    ...part('Checks', [...schedule.always, ...schedule.finally, ...schedule.exactlyOne].map(describe)),
+    ...part('Ignored', reading?.ignored.map(({ line, until, reason }) => at(line, reason, until)) ?? []),
+    ...part('Warnings', reading?.warnings.map(({ line, text }) => at(line, text)) ?? []),
+  ];
+}

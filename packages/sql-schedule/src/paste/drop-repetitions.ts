@@ -1,0 +1,139 @@
+// Reports often show their statements twice: once as steps, and again with output.
+import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { isResult, isSession } from './model.js';
+import type { Candidate, Ignored, Step } from './model.js';
+import { createdTable, endsTransaction, fingerprint, isPlainRead, isVersionQuery } from './sql-shape.js';
+
+type Keyed = Candidate & { readonly key: string };
+
+/** Keeps each step once, with the output of its repetition. Rejects a remaining statement that has no session. */
+export function dropRepetitions(candidates: readonly Candidate[]): { steps: Step[]; ignored: Ignored[] } {
+  // Some templates ask for the results before the steps.
+  const hasSteps = candidates.some(({ section, session }) => !isResult(section) && isSession(session));
+  const stepsFirst = candidates.toSorted((a, b) => Number(isResult(a.section)) - Number(isResult(b.section)));
+  const all = (hasSteps ? stepsFirst : candidates).map((one): Keyed => ({ ...one, key: fingerprint(one.sql) }));
+  const kept: Keyed[] = [];
+  const ignored: Ignored[] = [];
+  const ignore = ({ line, until }: Step, reason: string): void => void ignored.push({ line, until, reason });
+  const merge = (repeated: readonly Keyed[], places: readonly number[]): void => {
+    for (const [at, again] of repeated.entries()) {
+      const place = places[at] ?? 0;
+      const first = kept[place] as Keyed;
+      const hasResult = first.reported.some(({ type }) => type !== 'waits');
+      if (!hasResult && again.reported.length > 0) {
+        const waited = again.reported.some(({ type }) => type === 'waits') ? [] : first.reported;
+        kept[place] = { ...first, reported: [...waited, ...again.reported] };
+      }
+      ignore(again, `repeats line ${first.line}`);
+    }
+  };
+  let firstSession = -1;
+  for (let at = 0; at < all.length;) {
+    const next = all[at] as Keyed;
+    const whole = firstSession < 0 ? undefined : wholeRepetition(kept, firstSession, all, at);
+    if (whole !== undefined) {
+      merge(all.slice(at, at + whole.length), whole);
+      at += whole.length;
+    } else if (isVersionQuery(next.sql) && (next.section === 'version' || next.doubt !== undefined)) {
+      ignore(next, 'a query for the version');
+      at++;
+    } else if (firstSession >= 0 && hasSteps && isResult(next.section)) {
+      const end = all.findIndex(({ block }, place) => place > at && block !== next.block);
+      const excerpt = all.slice(at, end < 0 ? undefined : end);
+      const places = placesOf(excerpt, kept);
+      if (Array.isArray(places)) merge(excerpt, places);
+      else if (places === 'ambiguous') for (const one of excerpt) ignore(one, 'quotes a step, but does not say which');
+      else
+        for (const one of excerpt) {
+          if (!isPlainRead(one.sql) || (one.isNamed && one.section === 'expected'))
+            throw differsFromSteps(excerpt, kept);
+          if (one.section === 'actual' && one.doubt === undefined) kept.push(one);
+          else ignore(one, 'a query among the results; to run it, move it to the steps and name its session');
+        }
+      at += excerpt.length;
+    } else {
+      if (next.doubt !== undefined) throw new ScheduleSyntaxError(next.line, next.doubt);
+      const waiting = placeOfWaiting(kept, next);
+      if (waiting >= 0) {
+        merge([next], [waiting]);
+        at++;
+        continue;
+      }
+      if (firstSession < 0 && isSession(next.session) && next.session !== 'init') firstSession = kept.length;
+      kept.push(next);
+      at++;
+    }
+  }
+  return { steps: kept, ignored };
+}
+
+function isSame(first: Keyed, again: Keyed | undefined): boolean {
+  return first.key === again?.key && (!again.isNamed || !isSession(first.session) || first.session === again.session);
+}
+
+/** The places in `kept` of the statements from `all[at]` on, if they repeat everything, with or without the setup. */
+function wholeRepetition(
+  kept: readonly Keyed[],
+  firstSession: number,
+  all: readonly Keyed[],
+  at: number,
+): number[] | undefined {
+  const next = all[at] as Keyed;
+  for (const from of new Set([0, firstSession])) {
+    if (!isSame(kept[from] as Keyed, next) || all.length - at < kept.length - from) continue;
+    const original = kept.slice(from);
+    if (!original.every((one, place) => isSame(one, all[at + place]))) continue;
+    const again = all.slice(at, at + original.length);
+    const hasOutput = (steps: readonly Step[]): boolean =>
+      steps.some(({ reported }) => reported.some(({ type }) => type !== 'waits'));
+    const isNewBlock = next.block !== kept.at(-1)?.block;
+    if (
+      original.some(({ sql }) => createdTable(sql) !== undefined) ||
+      (isNewBlock && next.section !== 'steps' && original.length > 1) ||
+      (hasOutput(again) && !hasOutput(original) && original.length > 1)
+    )
+      return original.map((_, place) => from + place);
+    if (isNewBlock && new Set(original.map(({ session }) => session)).size > 1)
+      throw new ScheduleSyntaxError(
+        next.line,
+        `this block repeats the steps from line ${original[0]?.line}; delete it, or join the blocks to run the steps twice`,
+      );
+  }
+  return undefined;
+}
+
+/** A terminal is often copied twice around a statement that waits: first without its output, and later with it. */
+function placeOfWaiting(kept: readonly Keyed[], next: Keyed): number {
+  if (!next.reported.some(({ type }) => type !== 'waits') || isPlainRead(next.sql)) return -1;
+  const place = kept.findLastIndex(({ session }) => session === next.session);
+  const first = kept[place];
+  if (first?.key !== next.key || place === kept.length - 1 || first.reported.some(({ type }) => type !== 'waits'))
+    return -1;
+  const before = kept.slice(0, place).findLast(({ session }) => session === next.session) ?? kept[place - 1];
+  return first.reported.length > 0 || (before?.reported.length ?? 0) > 0 ? place : -1;
+}
+
+/** The places of the steps that an excerpt quotes, in order. Undefined if it has a statement that is not a step. */
+function placesOf(excerpt: readonly Keyed[], kept: readonly Keyed[]): number[] | 'ambiguous' | undefined {
+  let place = -1;
+  const earliest = excerpt.map((one) => (place = kept.findIndex((step, at) => at > place && isSame(step, one))));
+  if (earliest.includes(-1)) return undefined;
+  place = kept.length;
+  const latest = excerpt
+    .toReversed()
+    .map((one) => (place = kept.findLastIndex((step, at) => at < place && isSame(step, one))));
+  if (latest.toReversed().join() !== earliest.join()) return 'ambiguous';
+  // Queries alone may be a look at the final state, which an earlier step with the same text did not see.
+  const later = kept.slice((earliest.at(-1) ?? 0) + 1);
+  const isNamed = excerpt.every((one) => one.isNamed);
+  const isFinal = later.every(({ sql }) => isPlainRead(sql) || (isNamed && endsTransaction(sql)));
+  return isFinal || !excerpt.every(({ sql }) => isPlainRead(sql)) ? earliest : 'ambiguous';
+}
+
+function differsFromSteps(excerpt: readonly Keyed[], kept: readonly Keyed[]): ScheduleSyntaxError {
+  const stranger = excerpt.find((one) => !kept.some((step) => isSame(step, one))) ?? (excerpt[0] as Keyed);
+  return new ScheduleSyntaxError(
+    stranger.line,
+    'the statements in this section of results differ from the steps above; delete them, or move them to the steps',
+  );
+}

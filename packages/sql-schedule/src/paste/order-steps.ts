@@ -1,0 +1,86 @@
+import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { isSession } from './model.js';
+import type { Note, Step } from './model.js';
+import { isPlainRead, isPreamble } from './sql-shape.js';
+
+/** Puts the sessions' statements in the order of their step numbers. Without numbers, the order of the file holds. */
+export function orderSteps(given: readonly Step[]): { steps: readonly Step[]; warnings: Note[] } {
+  const steps = withBareNumbers(given.filter(({ session }) => isSession(session)));
+  const numbered = steps.filter(({ step }) => step !== undefined);
+  if (numbered.every((one, at) => at === 0 || numberOf(one) >= numberOf(numbered[at - 1])))
+    return { steps: given, warnings: [] };
+  assertOneSequence(numbered);
+  const warnings: Note[] = [];
+  const sorted = numbered.toSorted((a, b) => numberOf(a) - numberOf(b));
+  const before = new Map<Step, Step[]>();
+  const last: Step[] = [];
+  const pending = new Map<string, Step[]>();
+  const previous = new Map<string, Step>();
+  for (const one of steps) {
+    const waiting = pending.get(one.session) ?? [];
+    pending.set(one.session, one.step === undefined ? [...waiting, one] : []);
+    if (one.step === undefined) continue;
+    // Unnumbered statements have one possible place if no other session acts between their numbered neighbours.
+    const isCertain = sorted[sorted.indexOf(one) - 1] === previous.get(one.session);
+    for (const unnumbered of isCertain ? [] : waiting) {
+      if (!isPreamble(unnumbered.sql)) throw needsNumber(unnumbered);
+      warnings.push({ line: unnumbered.line, text: `has no step number, and runs directly before step ${one.step}` });
+    }
+    before.set(one, waiting);
+    previous.set(one.session, one);
+  }
+  for (const [session, rest] of pending) {
+    if (rest[0] !== undefined && sorted.at(-1)?.session !== session) throw needsNumber(rest[0]);
+    last.push(...rest);
+  }
+  const ordered = [...sorted.flatMap((one) => [...(before.get(one) ?? []), one]), ...last];
+  return { steps: [...given.filter(({ session }) => !isSession(session)), ...ordered], warnings };
+}
+
+function numberOf(one: Step | undefined): number {
+  return one?.step ?? 0;
+}
+
+/** `-- 3` and `-- (3)` are step numbers if they count 1, 2, 3, … and are not only behind queries, as results would be. */
+function withBareNumbers(steps: readonly Step[]): readonly Step[] {
+  if (steps.some(({ step }) => step !== undefined)) return steps;
+  const read = steps.map((one): Step => {
+    const digits = /^[([]?(\d+)[)\].]?$/.exec(one.remark)?.[1];
+    return { ...one, step: digits === undefined ? undefined : Number(digits) };
+  });
+  const numbered = read.filter(({ step }) => step !== undefined);
+  const isCount = numbered
+    .map(numberOf)
+    .toSorted((a, b) => a - b)
+    .every((step, at) => step === at + 1);
+  return isCount && !numbered.every(({ sql }) => isPlainRead(sql)) ? read : steps;
+}
+
+function assertOneSequence(numbered: readonly Step[]): void {
+  const owners = new Map<number, Step>();
+  const latest = new Map<string, Step>();
+  for (const one of numbered) {
+    const other = owners.get(numberOf(one));
+    const earlier = latest.get(one.session);
+    const clash =
+      other !== undefined && other.session !== one.session
+        ? other
+        : numberOf(earlier) > numberOf(one)
+          ? earlier
+          : undefined;
+    if (clash !== undefined)
+      throw new ScheduleSyntaxError(
+        one.line,
+        `step ${one.step} conflicts with step ${clash.step} on line ${clash.line}; number the steps of all sessions in one sequence`,
+      );
+    owners.set(numberOf(one), one);
+    latest.set(one.session, one);
+  }
+}
+
+function needsNumber({ line }: Step): ScheduleSyntaxError {
+  return new ScheduleSyntaxError(
+    line,
+    'other statements are ordered by step numbers; give this one a number too, as in -- step 4',
+  );
+}

@@ -1,0 +1,356 @@
+import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { hideQuoted, splitComment } from '../syntax/quoted-text.js';
+import { findFrom } from './blocks.js';
+import { classifyLine, isSentence } from './classify-line.js';
+import type { LineClass } from './classify-line.js';
+import { deadlockLogAt } from './deadlock-log.js';
+import { isSessionName, saysItWaits, splitPrefix } from './labels.js';
+import type { Prefix } from './labels.js';
+import type { SourceLine, Token } from './model.js';
+import { directiveIn } from './mysqltest.js';
+import type { Directive } from './mysqltest.js';
+import {
+  continuesStatement,
+  hasTerminator,
+  isPlainEnglish,
+  isSelfContained,
+  readsLikeEnglish,
+  sqlShape,
+  startsSql,
+} from './sql-shape.js';
+import { StatementScanner } from './statement-scanner.js';
+import { outputAt } from './terminal-output.js';
+
+export interface LineOptions {
+  /** Whether the lines are outside the fences of a Markdown file, where text is prose unless it is clearly SQL. */
+  readonly isProse: boolean;
+  readonly isMysqltest: boolean;
+  /** Whether the lines are a cell in a session's column, where statements need no delimiter. */
+  readonly isCell?: boolean;
+}
+
+/** Reads statements, headings, output and text from the lines of a block or a table cell. */
+export function readLines(lines: readonly SourceLine[], options: LineOptions): Token[] {
+  return new LineReader(lines, options).read();
+}
+
+/** Non-breaking and other Unicode spaces as plain ones, and no zero-width characters, outside quotes. */
+export function withPlainSpaces(text: string): string {
+  return text.replaceAll(
+    /(?<!\w)'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|([^\S\t ])|([\u200B\u2060])/g,
+    (part, space, empty) => (space === undefined ? (empty === undefined ? part : '') : ' '),
+  );
+}
+
+interface Open {
+  readonly scanner: StatementScanner;
+  readonly prefix: Prefix;
+  readonly line: number;
+  until: number;
+  remark: string;
+}
+
+class LineReader {
+  readonly #raw: readonly SourceLine[];
+  readonly #lines: readonly SourceLine[];
+  readonly #options: LineOptions;
+  readonly #tokens: Token[] = [];
+  /** The index of a title such as "How to repeat:" that no statement precedes, or -1. */
+  readonly #startOfSteps: number;
+  /** The index of the statement that `#mayNameSession` found last, which keeps long prose linear. */
+  #nextStatement = 0;
+  #hasStatement = false;
+  #delimiter = ';';
+  /** The statement that has no delimiter yet. */
+  #open: Open | undefined;
+  /** The error that mysqltest announces for the next statement. */
+  #announced: Token | undefined;
+
+  constructor(lines: readonly SourceLine[], options: LineOptions) {
+    this.#raw = lines;
+    this.#lines = lines.map(({ line, text }) => ({ line, text: withPlainSpaces(text).trim() }));
+    this.#options = options;
+    this.#startOfSteps = options.isProse ? -1 : startOfSteps(this.#lines);
+  }
+
+  read(): Token[] {
+    for (let at = 0; at < this.#lines.length;) at += this.#readAt(at);
+    this.#close();
+    return this.#tokens;
+  }
+
+  /** Returns how many lines it has read. */
+  #readAt(at: number): number {
+    const { line, text } = this.#lines[at] as SourceLine;
+    if (this.#open?.scanner.isInQuotes === true) {
+      this.#scan((this.#raw[at]?.text ?? '').replace(/^\s+['"`]> ?/, ''), line);
+      return 1;
+    }
+    const directive = this.#options.isMysqltest ? this.#directiveAt(text, line) : undefined;
+    if (directive !== undefined) return this.#obey(directive, at);
+    const logLength = deadlockLogAt(this.#lines, at);
+    if (logLength > 0) {
+      this.#close();
+      this.#ignore(at, logLength, 'a server log');
+      return logLength;
+    }
+    const found = classifyLine(text, this.#options.isProse);
+    const output = found.type === 'columns' ? undefined : outputAt(this.#lines, at);
+    if (output !== undefined) {
+      const lines = this.#lines.slice(at, at + output.length);
+      // A drawn table of sessions looks like a result, except that no statement precedes it or it holds SQL.
+      const isDrawn = lines.some((one) =>
+        /^\|.*\|\s*(?:mysql>|begin;|commit;)|^\|\s*(?:mysql>|begin;|commit;)/i.test(one.text),
+      );
+      if (isDrawn) throw new ScheduleSyntaxError(line, sideBySide);
+      this.#close();
+      const { result, session } = output;
+      if (result !== undefined) this.#tokens.push({ type: 'output', line, result, session });
+      else this.#ignore(at, output.length, 'client output without a complete result');
+      return output.length;
+    }
+    if (this.#open !== undefined && this.#continues(this.#open, text, found)) {
+      this.#scan(text.replace(/^->\s*/, ''), line);
+      return 1;
+    }
+    if (text.startsWith('/*') && !text.includes('*/')) return this.#skipComment(at);
+    // A comment or an empty line can be in the middle of a statement.
+    if (found.type !== 'comment' && found.type !== 'blank') this.#close();
+    this.#take(found, at);
+    return 1;
+  }
+
+  #directiveAt(text: string, line: number): Directive | undefined {
+    const isInStatement = this.#open !== undefined && !text.startsWith('--');
+    return isInStatement || (this.#options.isProse && !/^--|;$/.test(text)) ? undefined : directiveIn(text, line);
+  }
+
+  #obey(directive: Directive, at: number): number {
+    const { line, text } = this.#lines[at] as SourceLine;
+    this.#close();
+    if (directive.type === 'switch') this.#tokens.push({ type: 'heading', line, session: directive.session });
+    else if (directive.type === 'delimiter') this.#delimiter = directive.delimiter;
+    else if (directive.type === 'error') this.#announced = { type: 'output', line, result: directive };
+    else if (directive.type === 'disconnect')
+      this.#tokens.push({ type: 'statement', line, until: line, sql: 'exit', label: directive.session, remark: '' });
+    else if (directive.type === 'sql') {
+      if (directive.sql !== '') this.#begin(splitPrefix(directive.sql), line);
+    } else {
+      // Without dashes, a command goes on until its semicolon.
+      const last = text.startsWith('--') ? at : findFrom(this.#lines, at, (next) => next.includes(';'));
+      const length = last === this.#lines.length ? 1 : last - at + 1;
+      this.#ignore(at, length, directive.reason);
+      return length;
+    }
+    return 1;
+  }
+
+  #continues({ scanner, line }: Open, text: string, found: LineClass): boolean {
+    if (text.startsWith('->') || text === this.#delimiter) return true;
+    if (found.type === 'blank' || found.type === 'comment') return /^\/\*[+!T]|^\*$/.test(text);
+    if (found.type === 'sql' && (found.hasPrompt || found.label !== undefined))
+      return scanner.isNested && !found.hasPrompt && !isSessionName(found.label ?? '');
+    if (scanner.isNested) return found.type !== 'heading' || !/^(?:--|#|\/)/.test(text);
+    if (isSelfContained(scanner.sql)) return false;
+    if (found.type === 'sql') {
+      if (continuesStatement(scanner.sql, text)) return true;
+      if (/^create\b/i.test(scanner.sql) && /^\(?select\b/i.test(text))
+        throw new ScheduleSyntaxError(line, 'end this statement with a semicolon, or write AS before the SELECT below');
+      return false;
+    }
+    if (found.type === 'prose')
+      return !isSentence(text) || /^(?:from|where|and|or|order|group|values|limit)\b.*[^.:]$/i.test(text);
+    // Outside quotes and routines, SQL has no colon before a space.
+    if (/: /.test(hideQuoted(splitComment(text)[0]).replaceAll(/\/\*.*?\*\//g, ''))) return false;
+    return (
+      found.type === 'unknown' && !saysItWaits(text) && !readsLikeEnglish(text) && splitPrefix(text).label === undefined
+    );
+  }
+
+  #take(found: LineClass, at: number): void {
+    const { line, text } = this.#lines[at] as SourceLine;
+    switch (found.type) {
+      case 'blank':
+        return;
+      case 'sql':
+        if (this.#isProseAfterAll(found, at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
+        else this.#begin(found, line);
+        return;
+      case 'delimiter':
+        this.#delimiter = found.delimiter;
+        return;
+      case 'heading':
+      case 'step':
+        this.#tokens.push({ ...found, line });
+        return;
+      case 'section':
+        this.#tokens.push({ ...found, line }, { type: 'text', kind: 'prose', line, text });
+        return;
+      case 'word':
+        // Outside code, "Summary:" is more likely than a session called Summary.
+        if (this.#options.isProse && /^[A-Z][a-z]+$/.test(found.word))
+          this.#tokens.push({ type: 'text', kind: 'prose', line, text });
+        else this.#tokens.push({ type: 'heading', line, session: found.word });
+        return;
+      case 'comment':
+      case 'prose':
+      case 'shell':
+        this.#tokens.push({ type: 'text', kind: found.type, line, text });
+        return;
+      case 'columns':
+        throw new ScheduleSyntaxError(line, sideBySide);
+      case 'unknown':
+        if (saysItWaits(text)) this.#tokens.push({ type: 'output', line, result: { type: 'waits' } });
+        else if (this.#isLooseProse(at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
+        else throw notSql(line, text);
+    }
+  }
+
+  /** Whether a line that is not a well-formed sentence is prose all the same. */
+  #isLooseProse(at: number): boolean {
+    const { line, text } = this.#lines[at] as SourceLine;
+    if (splitPrefix(text).label !== undefined) return false;
+    if (at < this.#startOfSteps && !text.endsWith(';')) return true;
+    if (isPlainEnglish(text)) return !/^[a-z].*:$/.test(text) && !this.#mayNameSession(at);
+    // The last words of a sentence that is wrapped.
+    const above = this.#tokens.at(-1);
+    const isUnfinished = above?.type === 'text' && above.kind === 'prose' && /[a-z,]$/.test(above.text);
+    return isUnfinished && above.line === line - 1 && /^[a-z ]+\.$/.test(text) && sqlShape(text) === 'none';
+  }
+
+  /** Whether a line is between statements, and the one below it has no label: "now bob does this". */
+  #mayNameSession(at: number): boolean {
+    if (!this.#hasStatement) return false;
+    if (this.#nextStatement <= at)
+      this.#nextStatement = findFrom(this.#lines, at + 1, (next) => classifyLine(next, false).type === 'sql');
+    const next = this.#lines[this.#nextStatement];
+    return next !== undefined && splitPrefix(next.text).label === undefined;
+  }
+
+  /** "Create table" between code blocks is a title, unless its paragraph goes on to a semicolon. */
+  #isProseAfterAll({ label, hasPrompt, rest }: Prefix, at: number): boolean {
+    if (!this.#options.isProse || label !== undefined || hasPrompt || sqlShape(rest) === 'whole') return false;
+    const paragraph = this.#lines.slice(
+      at,
+      findFrom(this.#lines, at, (next) => next === ''),
+    );
+    return !paragraph.some(({ text }) => hasTerminator(text));
+  }
+
+  #begin(prefix: Prefix, line: number): void {
+    this.#hasStatement = true;
+    this.#open = { scanner: new StatementScanner(line, this.#delimiter), prefix, line, until: line, remark: '' };
+    this.#scan(prefix.rest, line);
+  }
+
+  /** Adds a line to the open statement. The remark at its end applies to every statement that ends on it. */
+  #scan(text: string, line: number): void {
+    const ended: Open[] = [];
+    let rest = text;
+    while (this.#open !== undefined) {
+      const open = this.#open;
+      const added = open.scanner.add(rest);
+      open.until = line;
+      rest = added.isEnded ? added.rest.replace(/^[;\s]+/, '') : added.rest;
+      if (!added.isEnded) break;
+      ended.push(open);
+      const next = splitPrefix(rest);
+      const isStatement = startsSql(next.rest) && (hasTerminator(next.rest) || !/^[(A-Z][a-z]/.test(next.rest));
+      if (!isStatement && /^\w[^#]*;$/.test(rest) && !rest.includes('--')) throw notSql(line, rest);
+      const prefix = { ...open.prefix, label: next.label ?? open.prefix.label };
+      const scanner = new StatementScanner(line, this.#delimiter);
+      this.#open = isStatement ? { scanner, prefix, line, until: line, remark: '' } : undefined;
+      if (isStatement) rest = next.rest;
+    }
+    const expectation = rest.startsWith('=> ') ? ` ${rest}` : '';
+    const remark = expectation === '' ? rest.replace(/^(?:<?-+>?|#+|\/\/+|\/\*)\s*/, '').replace(/\s*\*\/$/, '') : '';
+    for (const open of ended) this.#emit(open, remark || open.remark, open === ended.at(-1) ? expectation : '');
+    if (this.#open === undefined || remark === '') return;
+    this.#open.remark ||= remark;
+    if (this.#open.remark !== remark) this.#tokens.push({ type: 'text', kind: 'comment', line, text: rest });
+  }
+
+  /** Ends the open statement, which has no delimiter. */
+  #close(): void {
+    const open = this.#open;
+    if (open === undefined) return;
+    this.#open = undefined;
+    open.scanner.assertClosed();
+    const { sql } = open.scanner;
+    if (sqlShape(sql) === 'opening')
+      throw new ScheduleSyntaxError(
+        open.line,
+        `"${sql}" is not a whole statement; complete it, or put # in front of it`,
+      );
+    const { label, hasPrompt } = open.prefix;
+    if (label === undefined && !hasPrompt && this.#options.isCell !== true && /^[A-Z][a-z]+ [^=*(]*$/.test(sql))
+      throw new ScheduleSyntaxError(
+        open.line,
+        `"${sql}" may be SQL or prose; end it with a semicolon, or put # in front of it`,
+      );
+    this.#emit(open, open.remark, '');
+  }
+
+  #emit({ scanner, prefix, line, until }: Open, remark: string, expectation: string): void {
+    const { label, hasPrompt, step } = prefix;
+    // `update … (blocked)`, in a statement without a delimiter.
+    const [, code = scanner.sql, aside = ''] = /^(.*) (\([a-z .]+\))$/is.exec(scanner.sql) ?? [];
+    const hasAside = saysItWaits(aside) && !/\b(?:values?|in|key|index|by)$/i.test(code);
+    const sql = `${hasAside ? code : scanner.sql}${expectation}`;
+    if (sql === '') {
+      if (remark !== '') this.#tokens.push({ type: 'text', kind: 'comment', line, text: `-- ${remark}` });
+      return;
+    }
+    this.#tokens.push({
+      type: 'statement',
+      line,
+      until,
+      sql,
+      label,
+      hasPrompt,
+      step,
+      remark: hasAside ? aside : remark,
+    });
+    if (this.#announced !== undefined) this.#tokens.push(this.#announced);
+    this.#announced = undefined;
+  }
+
+  #skipComment(at: number): number {
+    const last = findFrom(this.#lines, at, (next) => next.includes('*/'));
+    const end = this.#lines[last];
+    if (end === undefined || !end.text.endsWith('*/'))
+      throw new ScheduleSyntaxError(
+        (end ?? this.#lines[at])?.line ?? 0,
+        'end this comment with */ at the end of a line',
+      );
+    for (const { line, text } of this.#lines.slice(at, last + 1))
+      this.#tokens.push({ type: 'text', kind: 'comment', line, text });
+    return last - at + 1;
+  }
+
+  #ignore(at: number, length: number, reason: string): void {
+    const line = this.#lines[at]?.line ?? 0;
+    this.#tokens.push({ type: 'ignored', line, until: this.#lines[at + length - 1]?.line ?? line, reason });
+  }
+}
+
+/** A page of a bug tracker has fields and a description above its steps, and few of those lines are sentences. */
+function startOfSteps(lines: readonly SourceLine[]): number {
+  for (const [at, { text }] of lines.entries()) {
+    const found = classifyLine(text, false);
+    if (found.type === 'section' && found.section === 'steps') return at;
+    if (found.type === 'sql') break;
+  }
+  return -1;
+}
+
+const sideBySide =
+  'sessions side by side are read only from a Markdown table; write one with a column per session, or one statement per line as in A: BEGIN';
+
+function notSql(line: number, text: string): ScheduleSyntaxError {
+  const shown = text.length > 80 ? `${text.slice(0, 80)}…` : text;
+  return new ScheduleSyntaxError(
+    line,
+    `"${shown}" is not a statement; correct it, or put # in front of it if it is not SQL`,
+  );
+}

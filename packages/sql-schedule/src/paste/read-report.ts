@@ -1,0 +1,81 @@
+import { normalizeSpaces } from '@tikv-client/text-file';
+import { parseSchedule, ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import type { Schedule } from '../syntax/parse-schedule.js';
+import { hasPasteLayout, isMisreadAsSchedule } from './detect-paste.js';
+import { isSession } from './model.js';
+import type { Reading } from './model.js';
+import { readPaste } from './read-paste.js';
+import { toSchedule } from './to-schedule.js';
+
+/** A file that holds a schedule or a pasted bug report. */
+export interface ScheduleFile {
+  /** In the schedule syntax. */
+  readonly text: string;
+  /** `text`, parsed, with the line numbers of the file. In a paste they need not increase, and can repeat. */
+  readonly schedule: Schedule;
+  /** The line of the file that a line of `text` came from. */
+  readonly lineOf: (line: number) => number;
+  /** Undefined if the file is in the schedule syntax. */
+  readonly paste: Reading | undefined;
+}
+
+/** Reads a schedule or a pasted bug report. Throws ScheduleSyntaxError with a line of `source`. */
+export function readScheduleFile(source: string): ScheduleFile {
+  const text = normalizeSpaces(source, 'sql');
+  let schedule: Schedule;
+  try {
+    schedule = parseSchedule(text);
+  } catch (error) {
+    if (!(error instanceof ScheduleSyntaxError)) throw error;
+    if (!hasPasteLayout(text)) throw error;
+    return fromPaste(source, error);
+  }
+  return isMisreadAsSchedule(text, schedule)
+    ? fromPaste(source, new ScheduleSyntaxError(1, 'the report has no statement'))
+    : { text, schedule, lineOf: (line) => line, paste: undefined };
+}
+
+/** The text of a schedule or a pasted bug report in the schedule syntax. Throws ScheduleSyntaxError. */
+export function readReport(source: string): string {
+  return readScheduleFile(source).text;
+}
+
+/** The same error, with the line of the file. */
+export function inFile(error: ScheduleSyntaxError, lineOf: ScheduleFile['lineOf']): ScheduleSyntaxError {
+  return new ScheduleSyntaxError(lineOf(error.line), error.message.replace(/^line \d+: /, ''));
+}
+
+function fromPaste(source: string, ifEmpty: ScheduleSyntaxError): ScheduleFile {
+  const paste = readPaste(source);
+  const [first] = paste.steps;
+  if (first === undefined) throw ifEmpty;
+  if (!paste.steps.some(({ session }) => isSession(session)))
+    throw new ScheduleSyntaxError(
+      first.line,
+      'no statement has a session; write -- session 1 above the first statement of each session',
+    );
+  const lines = toSchedule(paste);
+  const text = lines.map((line) => `${line.text}\n`).join('');
+  const lineOf = (line: number): number => lines[line - 1]?.line ?? line;
+  try {
+    return { text, schedule: renumbered(parseSchedule(text), lineOf), lineOf, paste };
+  } catch (error) {
+    throw error instanceof ScheduleSyntaxError ? inFile(error, lineOf) : error;
+  }
+}
+
+function renumbered(schedule: Schedule, lineOf: ScheduleFile['lineOf']): Schedule {
+  const moved = <Line extends { readonly number: number; readonly until: number }>(line: Line): Line => ({
+    ...line,
+    number: lineOf(line.number),
+    until: lineOf(line.until),
+  });
+  return {
+    ...schedule,
+    setup: schedule.setup.map(moved),
+    lines: schedule.lines.map(moved),
+    finally: schedule.finally.map(moved),
+    always: schedule.always.map(moved),
+    exactlyOne: schedule.exactlyOne.map(moved),
+  };
+}

@@ -1,0 +1,173 @@
+import type { Clock } from '@tikv-client/runtime';
+import { SqlError } from '@tikv-client/sql-session';
+import type { SqlConnection, SqlServer, SqlValue } from '@tikv-client/sql-session';
+import { describeValue, fillIn } from '../syntax/literal.js';
+import type { QueryLine } from '../syntax/parse-schedule.js';
+import { renameSchemas } from './analyze-lines.js';
+import { savedWith } from './global-variables.js';
+import { rejectionOf, SandboxError } from './plan-sandbox.js';
+import type { SandboxPlan } from './plan-sandbox.js';
+
+export interface SandboxParts {
+  readonly server: SqlServer;
+  readonly plan: SandboxPlan;
+  /** The test's own schema. The caller creates and drops it. */
+  readonly database: string;
+  /** A name that no other schema on the server starts with. */
+  readonly uniqueName: string;
+  readonly clock: Clock;
+  /** Receives each statement that undoes a change, before the change is made. */
+  readonly onUndo?: ((statement: string) => void) | undefined;
+}
+
+/** Names that the harness generates. They differ from run to run, and no other schema starts with one. */
+const generatedName = /^(?:th_[a-z0-9]+_\w+|schedule_\d+_\d+|orders_\d+)$/;
+const unknownVariable = 1193;
+const sessionVariable = 1238;
+const unknownXid = 1397;
+const undoTimeoutMs = 20_000;
+
+/** Applies a plan during one run of a schedule: renames schemas on the way in and out, and undoes the changes afterwards. */
+export class Sandbox {
+  /** The schema in which sessions start. */
+  readonly startDatabase: string;
+  readonly #parts: SandboxParts;
+  /** By the lower-case name in the schedule. */
+  readonly #realNames = new Map<string, string>();
+  readonly #shownNames = new Map<string, string>();
+  readonly #undo: string[] = [];
+
+  constructor(parts: SandboxParts) {
+    this.#parts = parts;
+    const { plan, database, uniqueName } = parts;
+    const isGenerated = generatedName.test(database);
+    if (isGenerated) this.#shownNames.set(database, '$schema');
+    for (const [at, { name, role }] of plan.schemas.entries()) {
+      const real = role === 'home' ? database : `${isGenerated ? database : uniqueName}_${at + 1}`;
+      this.#realNames.set(name.toLowerCase(), real);
+      if (isGenerated || role !== 'home') this.#shownNames.set(real, name);
+    }
+    this.startDatabase = this.#realNames.get(plan.startSchema?.toLowerCase() ?? '') ?? database;
+  }
+
+  /** Creates the schemas that the schedule expects to exist, and saves the global variables that it sets. */
+  async open(signal: AbortSignal | undefined): Promise<void> {
+    const { server, plan } = this.#parts;
+    // A recording that was made without the sandbox, or with real schemas, lacks some of these steps.
+    const isAvailable = (statement: string): boolean => server.hasRecorded?.(statement, 'sandbox') ?? true;
+    const schemas = plan.schemas
+      .map(({ name, role }) => ({ real: this.#realNames.get(name.toLowerCase()) ?? '', role }))
+      .filter(({ real, role }) => role !== 'home' && isAvailable(`DROP DATABASE IF EXISTS ${real}`));
+    const globals = savedWith(plan.globals.map(({ name }) => name)).filter((name) =>
+      isAvailable(`SELECT @@GLOBAL.${name}`),
+    );
+    const xids = plan.preparedXids.filter((xid) => isAvailable(`XA START ${xid}`));
+    if (schemas.length + globals.length + xids.length === 0) return;
+    await using connection = await server.connect({ name: 'sandbox', signal });
+    for (const { real, role } of schemas) {
+      this.#undoWith(`DROP DATABASE IF EXISTS ${real}`);
+      if (role === 'existing')
+        await connection.query(`CREATE DATABASE ${real} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`, { signal });
+    }
+    for (const name of globals) {
+      const value = await readGlobal(connection, name, signal);
+      if (value !== undefined) this.#undoWith(`SET GLOBAL ${name} = ${value}`);
+    }
+    // This fails with 1440 if another client has the id, whose transaction the schedule could otherwise end.
+    for (const xid of xids)
+      for (const verb of ['START', 'END', 'ROLLBACK']) await connection.query(`XA ${verb} ${xid}`, { signal });
+    this.#undo.push(...xids.map((xid) => `XA ROLLBACK ${xid}`));
+  }
+
+  /** The SQL to send for a line. Throws SandboxError if it would kill a connection that `isOwn` does not know. */
+  statementOf(
+    line: QueryLine & { readonly session?: string },
+    values: ReadonlyMap<string, SqlValue>,
+    isOwn: (serverId: number) => boolean,
+  ): string {
+    const { analyses, uncheckedIds } = this.#parts.plan;
+    for (const [, name = ''] of /\bkill\b/i.test(line.sql) ? line.sql.matchAll(/\$(\w+)/g) : [])
+      if (uncheckedIds.has(name) && !isOwn(Number(values.get(name))))
+        throw new SandboxError(rejectionOf(line, 'kill', `$${name} is not the id of a session of this schedule`));
+    const analysis = analyses.get(line.sql);
+    if (analysis === undefined) throw new RangeError(`line ${line.number} is not part of the sandbox plan`);
+    const mapped = fillIn(renameSchemas(analysis, this.#realNames), values);
+    const written = fillIn(line.sql, values);
+    // A recording that was made with real schemas contains the statement as it is written.
+    const isUnmapped = mapped !== written && this.#parts.server.hasRecorded?.(written, line.session ?? 'observer');
+    return isUnmapped === true ? written : mapped;
+  }
+
+  /** A text from the server, with temporary schemas under the names that the schedule uses for them. */
+  readonly shown = (text: string): string => text.replaceAll(/\w+/g, (word) => this.#shownNames.get(word) ?? word);
+
+  /** Undoes the changes, last first. Never rejects: it returns the steps that failed. */
+  async close(): Promise<string[]> {
+    const failures: string[] = [];
+    for (const statement of this.#undo.splice(0).toReversed())
+      try {
+        await using connection = await this.#parts.server.connect({ name: 'sandbox' });
+        if (statement.startsWith('XA ')) await this.#rollBack(connection, statement);
+        else await connection.query(statement, { timeoutMs: undoTimeoutMs });
+      } catch (error) {
+        failures.push(describeCleanupFailure(statement, error));
+      }
+    return failures;
+  }
+
+  /** The server releases a prepared transaction a moment after its connection closes. Until then the id is unknown to others. */
+  async #rollBack(connection: SqlConnection, statement: string): Promise<void> {
+    for (let attempt = 0; attempt < 10; attempt++) {
+      try {
+        await connection.query(statement, { timeoutMs: undoTimeoutMs });
+        return;
+      } catch (error) {
+        // A transaction without writes has been rolled back with its connection.
+        if (error instanceof SqlError && error.sqlState.startsWith('XA1')) return;
+        if (!(error instanceof SqlError) || error.errno !== unknownXid) throw error;
+      }
+      await this.#parts.clock.sleep(20);
+    }
+  }
+
+  #undoWith(statement: string): void {
+    this.#undo.push(statement);
+    this.#parts.onUndo?.(statement);
+  }
+}
+
+/** Drops a temporary schema. Never rejects: it returns the failure, if there is one. */
+export async function dropSchema(server: SqlServer, database: string): Promise<string[]> {
+  const statement = `DROP DATABASE IF EXISTS ${database}`;
+  try {
+    await using connection = await server.connect({ name: 'cleaner' });
+    await connection.query(statement, { timeoutMs: undoTimeoutMs });
+    return [];
+  } catch (error) {
+    return [describeCleanupFailure(statement, error)];
+  }
+}
+
+function describeCleanupFailure(statement: string, error: unknown): string {
+  return `${statement}: ${error instanceof SqlError ? `error ${error.errno}: ${error.serverMessage}` : String(error)}`;
+}
+
+/** The value as SQL. Undefined if the server has no such variable, so that setting it fails too. */
+async function readGlobal(
+  connection: SqlConnection,
+  name: string,
+  signal: AbortSignal | undefined,
+): Promise<string | undefined> {
+  if (!/^[\w.]+$/.test(name)) return undefined;
+  try {
+    const { columns, rows, kinds } = await connection.query(`SELECT @@GLOBAL.${name}`, { signal });
+    const [column = ''] = columns;
+    const value = rows[0]?.[column];
+    if (value === undefined) return undefined;
+    return kinds?.[column] === 'decimal' ? String(value) : describeValue(value);
+  } catch (error) {
+    if (error instanceof SqlError && (error.errno === unknownVariable || error.errno === sessionVariable))
+      return undefined;
+    throw error;
+  }
+}

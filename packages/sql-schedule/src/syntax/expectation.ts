@@ -1,0 +1,142 @@
+import { SqlError } from '@tikv-client/sql-session';
+import type { LockWait, SqlResult, SqlValue, StepOutcome } from '@tikv-client/sql-session';
+import { errorClasses } from '@tikv-client/sql-session/internal';
+import { describeValue, parseRows, sameValue } from './literal.js';
+import type { Literal, ShowText } from './literal.js';
+import { hideQuoted } from './quoted-text.js';
+
+/** What a line may expect: one of several. */
+export type Expectation =
+  | { readonly type: 'done' }
+  /** No text stands for it: what a recording expects. */
+  | { readonly type: 'anything' }
+  | { readonly type: 'skipped' }
+  | { readonly type: 'changed'; readonly rows: number }
+  | { readonly type: 'rows'; readonly rows: readonly (readonly Literal[])[] }
+  | { readonly type: 'error'; readonly which: number | string }
+  | { readonly type: 'waits'; readonly behind: readonly string[]; readonly kind: string | undefined };
+
+/** Reads what stands after an arrow: `1 changed`, `(1, 'a'), (2, 'b')`, `waits for A (row)`, `error 1062 or error conflict`. */
+export function parseExpectations(text: string): Expectation[] {
+  const ends = [...hideQuoted(text).matchAll(/ or |$/g)].map(({ index }) => index);
+  return ends.map((end, place) => parseOne(text.slice(place === 0 ? 0 : (ends[place - 1] ?? 0) + 4, end).trim()));
+}
+
+function parseOne(text: string): Expectation {
+  if (text === 'done') return { type: 'done' };
+  if (text === 'skipped') return { type: 'skipped' };
+  if (text === 'no rows') return { type: 'rows', rows: [] };
+  const changed = /^(\d+) changed$/.exec(text);
+  if (changed !== null) return { type: 'changed', rows: Number(changed[1]) };
+  const error = /^error (?:(\d+)|([a-z-]+))$/.exec(text);
+  if (error?.[2] !== undefined && !errorClasses.includes(error[2]))
+    throw new SyntaxError(`error ${error[2]}: errors have a number or a class (${errorClasses.join(', ')})`);
+  if (error !== null) return { type: 'error', which: error[2] ?? Number(error[1]) };
+  const waits = /^waits(?: for ([\w, ]+?))?(?: \((row|table|metadata|global|named)\))?$/.exec(text);
+  if (waits !== null) return { type: 'waits', behind: waits[1]?.split(/, */) ?? [], kind: waits[2] };
+  return { type: 'rows', rows: parseRows(text) };
+}
+
+/** Whether an answer is one of those expected. `values` gets those that have a new name. */
+export function fits(
+  outcome: StepOutcome,
+  expected: readonly Expectation[],
+  values: Map<string, SqlValue>,
+  shown?: ShowText,
+): boolean {
+  return expected.some((one) => {
+    if (one.type === 'anything') return true;
+    if (one.type === 'error')
+      return (
+        !outcome.ok &&
+        outcome.error instanceof SqlError &&
+        (outcome.error.errno === one.which || outcome.error.class === one.which)
+      );
+    if (!outcome.ok) return false;
+    if (one.type === 'done') return true;
+    if (one.type === 'changed') return outcome.result.affectedRows === one.rows;
+    return one.type === 'rows' && sameRows(outcome.result, one.rows, values, shown);
+  });
+}
+
+/** Whether it waits as expected. `nameOf` says which session a connection is. */
+export function waitFits(
+  wait: LockWait,
+  expected: readonly Expectation[],
+  nameOf: (serverId: number) => string | undefined,
+): boolean {
+  return expected.some((one) => {
+    if (one.type !== 'waits') return one.type === 'anything';
+    // Where the views name no blocker, the caller checks it with a BlockerCheck.
+    const known = wait.blockers.map(nameOf);
+    const behind = one.behind.length === 0 || known.length === 0 || one.behind.every((name) => known.includes(name));
+    return behind && (one.kind === undefined || wait.kind === 'unknown' || wait.kind === one.kind);
+  });
+}
+
+function sameRows(
+  result: SqlResult,
+  rows: readonly (readonly Literal[])[],
+  values: Map<string, SqlValue>,
+  shown?: ShowText,
+): boolean {
+  if (result.columns.length === 0 || result.rows.length !== rows.length) return false;
+  return rows.every((row, place) => {
+    const got = valuesOf(result, place);
+    return row.length === got.length && row.every((literal, at) => sameValue(literal, got[at] ?? null, values, shown));
+  });
+}
+
+function valuesOf({ columns, rows }: SqlResult, place: number): SqlValue[] {
+  return columns.map((name) => rows[place]?.[name] ?? null);
+}
+
+/** An answer in the words of the language. */
+export function describeOutcome(outcome: StepOutcome, shown: ShowText = (text) => text): string {
+  if (!outcome.ok) {
+    const { error } = outcome;
+    return error instanceof SqlError ? `error ${error.errno}` : `no answer: ${String(error)}`;
+  }
+  const { result } = outcome;
+  if (result.columns.length === 0) return `${result.affectedRows} changed`;
+  if (result.rows.length === 0) return 'no rows';
+  const [first] = result.columns;
+  const describe = (value: SqlValue): string => describeValue(typeof value === 'string' ? shown(value) : value);
+  if (result.rows.length === 1 && result.columns.length === 1) return describe(result.rows[0]?.[first ?? ''] ?? null);
+  return result.rows.map((_, place) => `(${valuesOf(result, place).map(describe).join(', ')})`).join(', ');
+}
+
+export function describeWait(wait: LockWait, nameOf: (serverId: number) => string | undefined): string {
+  const names = wait.blockers.map(nameOf).filter((name) => name !== undefined);
+  const behind = names.length === 0 ? '' : ` for ${names.join(', ')}`;
+  return `waits${behind}${wait.kind === 'unknown' ? '' : ` (${wait.kind})`}`;
+}
+
+export function describeExpectations(expected: readonly Expectation[]): string {
+  return expected.map(describeOne).join(' or ');
+}
+
+function describeOne(expected: Expectation): string {
+  switch (expected.type) {
+    case 'anything':
+    case 'done':
+    case 'skipped':
+      return expected.type;
+    case 'changed':
+      return `${expected.rows} changed`;
+    case 'error':
+      return `error ${expected.which}`;
+    case 'waits': {
+      const behind = expected.behind.length === 0 ? '' : ` for ${expected.behind.join(', ')}`;
+      return `waits${behind}${expected.kind === undefined ? '' : ` (${expected.kind})`}`;
+    }
+    case 'rows': {
+      const rows = expected.rows.map((row) => row.map(({ text }) => text));
+      if (rows.length === 0) return 'no rows';
+      // As answers are described, so that both can be compared at a glance.
+      return rows.length === 1 && rows[0]?.length === 1
+        ? `${rows[0][0]}`
+        : rows.map((row) => `(${row.join(', ')})`).join(', ');
+    }
+  }
+}

@@ -1,0 +1,236 @@
+import { InvalidArgumentError } from '@tikv-client/errors';
+import { shareSignal, systemClock } from '@tikv-client/runtime';
+import type { Clock } from '@tikv-client/runtime';
+import { capabilityOf } from '../sql/capabilities.js';
+import type { ConnectOptions, QueryOptions, SqlConnection, SqlResult, SqlServer } from '../sql/connection.js';
+import type { LockWait } from '../sql/lock-wait.js';
+import { SqlError } from '../sql/sql-error.js';
+import { InfileDigest } from './infile-digest.js';
+import { hiddenTexts, unmask } from './recorded-statement.js';
+import { replayValue } from './recorded-value.js';
+import type { RecordedResponse, RecordedSession, Recording } from './recording.js';
+import { SchemaNames } from './schema-names.js';
+import { connectionNameOf, SessionNames } from './session-names.js';
+
+/** Something was asked that the recording does not know: the run has gone another way, or the tests have changed since. */
+export class NotRecordedError extends Error {
+  override readonly name = 'NotRecordedError';
+  readonly session: string;
+  readonly statement: string;
+
+  constructor(session: string, statement: string, problem: string) {
+    super(`${session}: not in the recording: ${statement} (${problem})`);
+    this.session = session;
+    this.statement = statement;
+  }
+}
+
+/**
+ * A server that answers from a recording: each session its statements in their order, with what the real one answered. An answer that
+ * had to wait for another session waits for it again, and until somebody has asked who waits. No time passes.
+ */
+export function replayServer(
+  recording: Recording,
+  { name = 'recording' }: { readonly name?: string } = {},
+  { clock = systemClock }: { readonly clock?: Pick<Clock, 'nextTurn'> } = {},
+): SqlServer {
+  if (!Array.isArray((recording as Partial<Recording> | undefined)?.sessions))
+    throw InvalidArgumentError.of('recording', 'a recording, as parseRecording(text) gives one', recording);
+  return new ReplayServer(recording, name, clock);
+}
+
+/**
+ * A recording made without lock views marks no waits. A response that is held back during this many polls, while no other
+ * response is given, was blocked. Sessions poll every 5 ms.
+ */
+const stalledPolls = 1_000;
+
+interface Pending {
+  readonly serverId: number;
+  readonly answer: RecordedResponse;
+  seenWaiting: boolean;
+  readonly release: () => void;
+}
+
+class ReplayServer implements SqlServer {
+  readonly product: SqlServer['product'];
+  readonly version: string;
+  readonly address: string;
+  readonly #sessions: ReadonlyMap<string, RecordedSession>;
+  readonly #names = new SessionNames();
+  readonly #schemas = new SchemaNames();
+  /** The secrets that statements have supplied, by the number of their mask. */
+  readonly #secrets = new Map<number, string>();
+  readonly #answered = new Map<string, number>();
+  readonly #pending = new Set<Pending>();
+  #pollsSinceAnswer = 0;
+  readonly #clock: Pick<Clock, 'nextTurn'>;
+
+  constructor({ product, version, sessions }: Recording, name: string, clock: Pick<Clock, 'nextTurn'>) {
+    this.#clock = clock;
+    this.product = product;
+    this.version = version;
+    this.address = `replay:${name}`;
+    this.#sessions = new Map(sessions.map((session) => [session.session, session]));
+  }
+
+  has(capability: Parameters<SqlServer['has']>[0]): boolean {
+    return capabilityOf(this.version, capability);
+  }
+
+  readonly hasRecorded = (statement: string, connectionName: string): boolean => {
+    const ask = this.#schemas.toNeutral(statement);
+    return [...this.#sessions.values()].some(
+      ({ session, answers }) =>
+        connectionNameOf(session) === connectionName &&
+        answers.some((answer) => hiddenTexts(answer, ask, undefined, (text) => text) !== undefined),
+    );
+  };
+
+  async connect(options: ConnectOptions = {}): Promise<SqlConnection> {
+    options.signal?.throwIfAborted();
+    if (options.database !== undefined) this.#schemas.toNeutral(options.database);
+    const name = this.#names.next(options.name);
+    const session = this.#sessions.get(name);
+    if (session === undefined) throw new NotRecordedError(name, 'a connection', 'no session of this name was left');
+    return new ReplayConnection(session, this.#schemas, this.#secrets, (answer, signal) =>
+      this.#turnOf(session, answer, signal),
+    );
+  }
+
+  async lockWaits(): Promise<readonly LockWait[]> {
+    const waits: LockWait[] = [];
+    const isStalled = ++this.#pollsSinceAnswer >= stalledPolls;
+    for (const each of this.#pending) {
+      const kind = each.answer.waits ?? (isStalled ? 'unknown' : undefined);
+      if (kind === undefined) continue;
+      each.seenWaiting = true;
+      waits.push({ waiter: each.serverId, blockers: [], kind, statement: each.answer.ask });
+    }
+    // Whoever asked hears of the wait before its end.
+    this.#clock.nextTurn(() => this.#releaseReady());
+    return waits;
+  }
+
+  /** What a kill did is in the recording. */
+  async kill(): Promise<void> {}
+
+  async close(): Promise<void> {}
+
+  async [Symbol.asyncDispose](): Promise<void> {}
+
+  /** Resolves when this answer may come; counts it then. */
+  async #turnOf(session: RecordedSession, answer: RecordedResponse, signal: AbortSignal | undefined): Promise<void> {
+    signal?.throwIfAborted();
+    let leave = (): void => {};
+    try {
+      await new Promise<void>((resolve, reject) => {
+        const pending = { serverId: session.serverId, answer, seenWaiting: false, release: resolve };
+        const onAbort = (): void => reject(signal?.reason);
+        if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });
+        leave = () => {
+          signal?.removeEventListener('abort', onAbort);
+          this.#pending.delete(pending);
+        };
+        this.#pending.add(pending);
+        this.#releaseReady();
+      });
+    } finally {
+      leave();
+      this.#pollsSinceAnswer = 0;
+      this.#answered.set(session.session, (this.#answered.get(session.session) ?? 0) + 1);
+      this.#releaseReady();
+    }
+  }
+
+  #releaseReady(): void {
+    for (const { answer, seenWaiting, release } of this.#pending) {
+      const [session, count] = answer.after ?? ['', 0];
+      const isTurn = (this.#answered.get(session) ?? 0) >= count;
+      // A wait that nobody's answer ended (a timeout) lasts until it was seen.
+      const hasWaited = answer.waits === undefined || answer.after !== undefined || seenWaiting;
+      if (isTurn && hasWaited) release();
+    }
+  }
+}
+
+class ReplayConnection implements SqlConnection {
+  readonly serverId: number;
+  readonly #session: RecordedSession;
+  readonly #schemas: SchemaNames;
+  readonly #secrets: Map<number, string>;
+  readonly #turnOf: (answer: RecordedResponse, signal: AbortSignal | undefined) => Promise<void>;
+  #next = 0;
+
+  constructor(
+    session: RecordedSession,
+    schemas: SchemaNames,
+    secrets: Map<number, string>,
+    turnOf: (answer: RecordedResponse, signal: AbortSignal | undefined) => Promise<void>,
+  ) {
+    this.serverId = session.serverId;
+    this.#session = session;
+    this.#schemas = schemas;
+    this.#secrets = secrets;
+    this.#turnOf = turnOf;
+  }
+
+  async query(statement: string, options: QueryOptions = {}): Promise<SqlResult> {
+    const answer = this.#match(statement, options);
+    if (options.infile !== undefined) await this.#checkFile(statement, answer, options.infile);
+    await this.#turnOf(answer, options.signal);
+    if (answer.error !== undefined) {
+      const [errno, sqlState, message] = answer.error;
+      throw new SqlError({ errno, sqlState, serverMessage: this.#schemas.toOwn(message), statement });
+    }
+    return this.#result(answer);
+  }
+
+  async reset(): Promise<void> {}
+
+  drop(): void {}
+
+  async close(): Promise<void> {}
+
+  async [Symbol.asyncDispose](): Promise<void> {}
+
+  #match(statement: string, { parameters }: QueryOptions): RecordedResponse {
+    const text = (value: string): string => this.#schemas.toNeutral(value);
+    const answer = this.#session.answers[this.#next];
+    const place = `statement ${this.#next + 1}`;
+    if (answer === undefined) throw new NotRecordedError(this.#session.session, statement, `${place} is after its end`);
+    const hidden = hiddenTexts(answer, statement, parameters, text);
+    if (hidden === undefined) throw new NotRecordedError(this.#session.session, statement, `${place} is ${answer.ask}`);
+    for (const [at, secret] of hidden.entries()) {
+      const number = answer.masks?.[at];
+      if (number !== undefined) this.#secrets.set(number, secret);
+    }
+    this.#next += 1;
+    return answer;
+  }
+
+  async #checkFile(statement: string, answer: RecordedResponse, infile: AsyncIterable<Uint8Array>): Promise<void> {
+    const sent = new InfileDigest(infile);
+    for await (const _ of sent);
+    if (sent.digest() !== answer.infile) {
+      throw new NotRecordedError(this.#session.session, statement, 'it was given another file');
+    }
+  }
+
+  #result(answer: RecordedResponse): SqlResult {
+    const text = (value: string): string => this.#schemas.toOwn(unmask(value, this.#secrets));
+    const columns = (answer.columns ?? []).map(text);
+    return {
+      columns,
+      rows: (answer.rows ?? []).map((row) =>
+        Object.fromEntries(columns.map((column, at) => [column, replayValue(row[at] ?? null, text)])),
+      ),
+      ...(answer.kinds !== undefined && { kinds: answer.kinds }),
+      affectedRows: answer.affected ?? 0,
+      changedRows: answer.changed ?? 0,
+      insertId: BigInt(answer.insertId ?? 0),
+      warnings: answer.warnings ?? 0,
+      info: text(answer.info ?? ''),
+    };
+  }
+}

@@ -1,0 +1,149 @@
+import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
+import { describe, expect, it } from 'vitest';
+import { failure, ScriptedServer } from '../testing/scripted-server.js';
+import { openSessions } from '../session/open-sessions.js';
+import type { SqlError } from '../sql/sql-error.js';
+import { CircuitBreaker } from './circuit-breaker.js';
+import { ResilientSessions, sqlErrorOf } from './resilient-sessions.js';
+import { retry, RetryBudget } from './retry.js';
+import { runSqlTransaction } from './run-sql-transaction.js';
+import { watchHealth } from './watch-health.js';
+
+const world = (): { clock: SimulatedClock; random: SeededRandom } => ({
+  clock: new SimulatedClock(),
+  random: new SeededRandom(1),
+});
+
+/** Fails so often, then answers. */
+function flaky(errors: readonly unknown[]): () => Promise<string> {
+  const left = [...errors];
+  return () => (left.length > 0 ? Promise.reject(left.shift()) : Promise.resolve('done'));
+}
+
+describe('the health of a server', () => {
+  it('is watched until somebody stops: a refusal is an answer, a lost connection no outage while another one can be had', async () => {
+    const { clock } = world();
+    let asked = 0;
+    const server = new ScriptedServer(() => {
+      asked += 1;
+      if (asked === 2) return failure(1105);
+      if (asked === 9) return failure(2013);
+      return asked >= 4 && asked <= 7 ? failure(2013) : undefined;
+    });
+    const said: string[] = [];
+    const say = (message: string): void => void said.push(message);
+    const logger = { debug: say, info: say, warn: say, error: say };
+    const health = watchHealth(server, { clock, logger, everyMs: 100 });
+    await clock.runUntil(clock.sleep(1_050));
+    const { checks, outages } = (await clock.runUntil(health.stop()))!;
+    expect([checks, outages]).toEqual([11, [{ atMs: 300, ms: 200 }]]);
+    expect(said).toEqual(['the server does not answer', 'the server answers again']);
+  });
+});
+
+describe('retry', () => {
+  it('waits random parts of pauses that double', async () => {
+    const { clock, random } = world();
+    const pauses: number[] = [];
+    const onRetry = (_: unknown, __: number, pauseMs: number): void => void pauses.push(pauseMs);
+    const options = { clock, random, baseMs: 100, maxMs: 300, onRetry };
+    expect(await clock.runUntil(retry(flaky([1, 2, 3, 4]), options))).toBe('done');
+    expect(pauses.every((pause, place) => pause >= 0 && pause < [100, 200, 300, 300][place]!)).toBe(true);
+    expect(new Set(pauses).size).toBe(4);
+  });
+
+  it('ends with its attempts, its budget, or an error that will not pass', async () => {
+    const { clock, random } = world();
+    const options = { clock, random, attempts: 3 };
+    const budget = new RetryBudget({ atOnce: 1 });
+    const never = flaky(Array.from({ length: 99 }, () => new Error('down')));
+    await expect(clock.runUntil(retry(never, options))).rejects.toThrow(
+      /gave up after 3 attempts .* \(attempts spent\): Error: down/,
+    );
+    await expect(clock.runUntil(retry(never, { ...options, budget }))).rejects.toThrow(
+      /after 2 attempts .* \(budget spent\)/,
+    );
+    await expect(clock.runUntil(retry(never, { ...options, budget }))).rejects.toThrow(/after 1 attempts/);
+    await expect(retry(never, { ...options, worthwhile: () => false })).rejects.toThrow(/^down$/);
+  });
+});
+
+describe('a circuit breaker', () => {
+  const fail = (): Promise<never> => Promise.reject(new Error('down'));
+  const work = (): Promise<string> => Promise.resolve('done');
+
+  it('opens after failures close together, tries again, and closes after successes', async () => {
+    const { clock } = world();
+    const states: string[] = [];
+    const options = { failures: 3, windowMs: 1_000, recoveryMs: 500, successes: 2, clock };
+    const breaker = new CircuitBreaker({ ...options, onChange: (state) => states.push(state) });
+    for (const pause of [600, 600, 0]) {
+      await expect(breaker.run(fail)).rejects.toThrow('down');
+      await clock.advance(pause);
+    }
+    // The first one is too long ago to count.
+    expect(breaker.state).toBe('closed');
+    await expect(breaker.run(fail)).rejects.toThrow('down');
+    await expect(breaker.run(work)).rejects.toMatchObject({ name: 'CircuitOpenError', retryAfterMs: 500 });
+    await clock.advance(500);
+    await expect(breaker.run(fail)).rejects.toThrow('down');
+    await clock.advance(500);
+    const [first, second] = await Promise.allSettled([breaker.run(work), breaker.run(work)]);
+    expect([first.status, second.status]).toEqual(['fulfilled', 'rejected']);
+    await breaker.run(work);
+    expect(states).toEqual(['open', 'half-open', 'open', 'half-open', 'closed']);
+    await expect(breaker.run(fail)).rejects.toThrow('down');
+    expect(breaker.state).toBe('closed');
+  });
+});
+
+describe('a SQL transaction', () => {
+  async function run(
+    answers: Readonly<Record<string, readonly (SqlError | undefined)[]>>,
+  ): Promise<{ end: unknown; log: string[] }> {
+    const left = new Map(Object.entries(answers).map(([statement, list]) => [statement, [...list]]));
+    const server = new ScriptedServer((statement) => left.get(statement)?.shift());
+    await using s = await openSessions(server, ['A']);
+    const { clock, random } = world();
+    const transaction = runSqlTransaction(s.A, (session) => session.query('UPDATE').then(() => 7), {
+      clock,
+      random,
+      attempts: 3,
+    });
+    const end = await clock.runUntil(transaction).catch((error: unknown) => error);
+    return { end, log: server.log.map((line) => line.slice(3)) };
+  }
+
+  it('runs again as a whole after a conflict', async () => {
+    const { end, log } = await run({ UPDATE: [failure(1213)], COMMIT: [failure(9007)] });
+    expect(end).toEqual({ end: 'committed', value: 7 });
+    const attempts = ['BEGIN UPDATE ROLLBACK', 'BEGIN UPDATE COMMIT ROLLBACK', 'BEGIN UPDATE COMMIT'];
+    expect(log.join(' ')).toBe(attempts.join(' '));
+  });
+
+  it('says so when nobody knows how COMMIT ended, and does not run again', async () => {
+    const { end, log } = await run({ COMMIT: [failure(2013)] });
+    expect(end).toMatchObject({ end: 'unknown', error: { errno: 2013 } });
+    expect(log).toEqual(['BEGIN', 'UPDATE', 'COMMIT']);
+  });
+
+  it('fails with what will not pass', async () => {
+    expect((await run({ UPDATE: [failure(1064)] })).end).toMatchObject({ errno: 1064 });
+  });
+});
+
+describe('resilient sessions', () => {
+  it('replace what broke, and spare a server that is down', async () => {
+    const { clock, random } = world();
+    let down = 2;
+    const server = new ScriptedServer(() => (down-- > 0 ? failure(2013) : undefined));
+    await using sessions = new ResilientSessions(server, { clock, random, breaker: { failures: 3 } });
+    const work = (): Promise<unknown> => sessions.run('save', (session) => session.query('UPDATE'));
+    await clock.runUntil(work());
+    down = Infinity;
+    const error = await clock.runUntil(work()).catch((problem: unknown) => problem);
+    expect(String(error)).toMatch(/^OperationError: save on scripted: .*the circuit is open/);
+    expect(sessions.state).toBe('open');
+    expect(sqlErrorOf(new Error('around', { cause: failure(1062) }))?.errno).toBe(1062);
+  });
+});

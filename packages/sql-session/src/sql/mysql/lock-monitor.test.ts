@@ -1,0 +1,64 @@
+import { SimulatedClock } from '@tikv-client/runtime';
+import { expect, test } from 'vitest';
+import { ScriptedServer } from '../../testing/scripted-server.js';
+import { ConnectionIds } from './connection-ids.js';
+import { LockMonitor } from './lock-monitor.js';
+import { metadataBlockers } from './metadata-locks.js';
+import { readTidbWaits } from './tidb-waits.js';
+
+test('a metadata lock is blocked by conflicting holders and stronger requests, and by no bystander', () => {
+  const lock = (owner: number, type: string, status: string, object = 'TABLE.a.t') => ({ owner, type, status, object });
+  const locks = [
+    lock(1, 'SHARED_READ', 'GRANTED'),
+    lock(2, 'SHARED_UPGRADABLE', 'GRANTED'),
+    lock(2, 'EXCLUSIVE', 'PENDING'),
+    lock(3, 'SHARED_READ', 'PENDING'),
+    lock(4, 'SHARED_READ', 'GRANTED', 'TABLE.a.u'),
+    lock(5, 'SHARED_WRITE', 'GRANTED', 'TABLE.a.u'),
+    lock(6, 'SHARED_READ_ONLY', 'PENDING', 'TABLE.a.u'),
+  ];
+  expect([2, 3, 6].map((waiter) => metadataBlockers(locks, waiter))).toEqual([[1], [1, 2], [5]]);
+});
+
+test("TiDB's blocked jobs are matched by schema and table, and silence counts only without the view", () => {
+  const running = [
+    { id: 1, db: 'a', time: 9, info: 'ALTER TABLE t ADD n INT' },
+    { id: 2, db: 'b', time: 9, info: 'ALTER TABLE t ADD n INT' },
+    { id: 3, db: 'a', time: 0, info: 'DROP TABLE `t`' },
+    { id: 4, db: 'a', time: 1, info: "SELECT GET_LOCK('x', 10)" },
+    { id: 5, db: 'a', time: 9, info: 'SELECT SLEEP(10) FROM t' },
+  ];
+  const jobs = [{ db_name: 'a', table_name: 't', query: 'ALTER TABLE t ADD n INT', session_id: 7 }];
+  const kinds = (view: typeof jobs | undefined): string[] =>
+    readTidbWaits(running, view, Number).map(({ waiter, kind }) => `${waiter} ${kind}`);
+  expect(kinds(jobs)).toEqual(['1 metadata', '3 metadata', '4 named']);
+  expect(kinds(undefined)).toEqual(['1 unknown', '2 unknown', '4 named']);
+});
+
+test("two processes that poll in alternation let InnoDB's cache refresh", async () => {
+  const clock = new SimulatedClock();
+  let readAt = clock.monotonic();
+  let refreshes = 0;
+  const connection = await new ScriptedServer((statement) => {
+    if (!statement.includes('innodb_trx')) return;
+    if (clock.monotonic() - readAt > 100) refreshes++;
+    readAt = clock.monotonic();
+  }).connect();
+  const poll = async (offsetMs: number): Promise<void> => {
+    const ids = new ConnectionIds(() => false);
+    const monitor = new LockMonitor({ product: 'mariadb', clock, ids, connection: () => Promise.resolve(connection) });
+    await clock.sleep(offsetMs);
+    for (let polls = 0; polls < 20; polls++) await monitor.waits();
+  };
+  await clock.runUntil(Promise.all([poll(0), poll(55)]));
+  expect(refreshes).toBeGreaterThan(5);
+});
+
+test('handles of closed connections are forgotten first', () => {
+  const ids = new ConnectionIds((serverId) => serverId === open);
+  const id = (count: number): bigint => 2n ** 62n + BigInt(count * 2 + 1);
+  const open: number = ids.serverIdOf(id(0));
+  const closed = ids.serverIdOf(id(1));
+  for (let count = 2; count <= 10_000; count++) ids.serverIdOf(id(count));
+  expect([ids.idOf(open), ids.idOf(closed)]).toEqual([id(0), closed]);
+});

@@ -1,0 +1,24 @@
+import { SqlError } from '@tikv-client/sql-session';
+import type { SqlResult, SqlValue } from '@tikv-client/sql-session';
+
+/** An answer as golden files have it: names and rows between tabs, or what changed, or the error. */
+export function formatAnswer({ columns, rows, affectedRows, warnings }: SqlResult, sorted: boolean): string {
+  const notes = warnings === 0 ? [] : [`warnings: ${warnings}`];
+  if (columns.length === 0) return [`changed: ${affectedRows}`, ...notes].join('\n');
+  const lines = rows.map((row) => columns.map((column) => formatValue(row[column] ?? null)).join('\t'));
+  return [columns.join('\t'), ...(sorted ? lines.toSorted() : lines), ...notes].join('\n');
+}
+
+/** Number and SQLSTATE: the text is another one in each version. */
+export function formatRefusal(error: unknown): string {
+  if (error instanceof SqlError) return `error ${error.errno} ${error.sqlState}`;
+  throw error;
+}
+
+function formatValue(value: SqlValue): string {
+  if (value === null) return 'NULL';
+  if (value instanceof Uint8Array) return `0x${Buffer.from(value).toString('hex')}`;
+  // One row stays one line, and a text stays apart from NULL.
+  const text = String(value).replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll('\t', '\\t');
+  return text === 'NULL' || text === '' ? `'${text}'` : text;
+}

@@ -1,0 +1,15 @@
+export { compareRuns } from './differential/compare-runs.js';
+export type { ComparedRun, ResultChange, RunComparison, TestChange } from './differential/compare-runs.js';
+export { goldenTest } from './golden/golden-test.js';
+export type { GoldenTestOptions } from './golden/golden-test.js';
+export { mutateTest } from './mutation/mutate-test.js';
+export type { MutateTestOptions, Mutation, MutationReport } from './mutation/mutate-test.js';
+export { ExpectationError, Expectations } from './suite/expectations.js';
+export type { Outcome, SourceLine, StatementRecord, StepResult, TestFailure, TestResult } from './suite/result.js';
+export { runTest } from './suite/run-test.js';
+export type { RunTestDeps, RunTestOptions } from './suite/run-test.js';
+export { defineTest } from './suite/test.js';
+export type { PerProduct, Test, TestContext, TestDefinition } from './suite/test.js';
+export { connected, connectionHandlers, connectionStates, releaseConnection } from './workflow/connection-states.js';
+export type { ConnectionContext, ConnectionState } from './workflow/connection-states.js';
+export { standardWorkflow } from './workflow/standard-workflow.js';

@@ -1,0 +1,325 @@
+import { SeededRandom, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
+import type { Clock, Random } from '@tikv-client/runtime';
+import { openSessions, SqlError } from '@tikv-client/sql-session';
+import type { SqlConnection, SqlServer } from '@tikv-client/sql-session';
+import { checkServer } from '@tikv-client/sql-session/internal';
+import { runWorkflow } from '@tikv-client/workflow';
+import type { TargetFaults } from '@tikv-client/workloads';
+import { DataFolder } from './data-folder.js';
+import { ExpectationError, Expectations } from './expectations.js';
+import type { Outcome, TestFailure, TestResult } from './result.js';
+import { describeOpen } from './open-statements.js';
+import { placeOfFailure } from './place-of-failure.js';
+import { randomRunTag, schemaNameOf } from './schema-name.js';
+import { StatementLog } from './statement-log.js';
+import { StepLog } from './step-log.js';
+import { TestFaults } from './test-faults.js';
+import { withSteps } from './workflow-steps.js';
+import { checkTest } from './test.js';
+import type { Test, TestContext } from './test.js';
+
+export interface RunTestOptions {
+  /** Default `1`. */
+  readonly seed?: number | string | undefined;
+  /** Factor for the rows that tests are meant for, above 0, at most 1. Default 1. */
+  readonly scale?: number | undefined;
+  /** Longest time for the test without its teardown. Default 60,000. */
+  readonly timeoutMs?: number | undefined;
+  /** Part of the schema's name that keeps two runs on one server apart. Default: drawn. */
+  readonly runTag?: string | undefined;
+  /** Leaves the schemas of failed tests on the server. Default false. */
+  readonly keepFailedSchemas?: boolean | undefined;
+  /** A folder that the server reads under the same path. Default: the system's for temporary files, when the server is on this machine. */
+  readonly dataFolder?: string | undefined;
+  /** What can be done to the server: tests that declare other faults are skipped. Default: nothing. */
+  readonly faults?: TargetFaults | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface RunTestDeps {
+  readonly clock?: Clock | undefined;
+  /** For the run's tag; what tests draw comes from the seed. */
+  readonly random?: Random | undefined;
+}
+
+const teardownMs = 30_000;
+/** ER_DBACCESS_DENIED_ERROR */
+const schemaAccessDenied = 1044;
+
+/**
+ * Runs one test on a server, in a schema of its own. What goes wrong is in the result; it rejects with InvalidArgumentError alone, for what
+ * is no test or no server.
+ */
+export async function runTest(
+  test: Test,
+  server: SqlServer,
+  options: RunTestOptions = {},
+  { clock = systemClock, random = systemRandom }: RunTestDeps = {},
+): Promise<TestResult> {
+  checkServer(server);
+  checkTest(test);
+  const startedAt = clock.now();
+  const start = clock.monotonic();
+  const run = new TestRun(test, server, options, clock, options.runTag ?? randomRunTag(random));
+  const ending = await run.perform();
+  return {
+    id: test.id,
+    suite: test.suite,
+    title: test.title,
+    tags: test.tags,
+    ...ending,
+    ...run.evidence(),
+    startedAt,
+    durationMs: clock.monotonic() - start,
+  };
+}
+
+type Ending = Pick<TestResult, 'outcome' | 'reason' | 'failure'>;
+
+class SkippedTest extends Error {}
+class TestTimeoutError extends Error {
+  during(statements: string): TestTimeoutError {
+    return statements === '' ? this : new TestTimeoutError(`${this.message}: ${statements}`);
+  }
+}
+
+class TestRun {
+  readonly #test: Test;
+  readonly #server: SqlServer;
+  readonly #options: RunTestOptions;
+  readonly #clock: Clock;
+  readonly #start: number;
+  readonly #seed: string;
+  readonly #timeoutMs: number;
+  readonly #schema: string;
+  readonly #expect = new Expectations();
+  readonly #steps: StepLog;
+  readonly #statements: StatementLog;
+  readonly #files: DataFolder;
+  readonly #faults: TestFaults;
+  readonly #end = new AbortController();
+  readonly #opened: AsyncDisposable[] = [];
+  readonly #afterwards: string[] = [];
+  readonly #notes: string[] = [];
+  readonly #warnings = new Set<string>();
+  readonly #cleanupFailures: string[] = [];
+  /** A session's name without the test's id, which tells connections apart in logs. */
+  readonly #nameOf = (name: string): string => name.slice(this.#test.id.length + 1);
+  #size: TestResult['belowNominalSize'];
+  #isSchemaDenied = false;
+
+  constructor(test: Test, server: SqlServer, options: RunTestOptions, clock: Clock, runTag: string) {
+    this.#test = test;
+    this.#options = options;
+    this.#clock = clock;
+    this.#start = clock.monotonic();
+    this.#seed = String(options.seed ?? 1);
+    this.#timeoutMs = options.timeoutMs ?? 60_000;
+    this.#schema = schemaNameOf(test.id, runTag);
+    this.#steps = new StepLog(clock);
+    this.#statements = new StatementLog(clock);
+    this.#files = new DataFolder(options.dataFolder);
+    this.#faults = new TestFaults(test.faults, options.faults, new SeededRandom(this.#seed).fork(`${test.id}/faults`));
+    this.#server = this.#statements.watch(server, (name = 'connection') => `${test.id}/${name}`);
+  }
+
+  evidence(): Omit<TestResult, keyof Ending | keyof Test | 'startedAt' | 'durationMs'> {
+    return {
+      assertions: this.#expect.held,
+      belowNominalSize: this.#size,
+      steps: this.#steps.results,
+      notes: [...this.#notes],
+      ...(this.#warnings.size > 0 && { warnings: [...this.#warnings] }),
+      ...(this.#cleanupFailures.length > 0 && { cleanupFailures: [...this.#cleanupFailures] }),
+      statements: this.#statements.records.map((each) => ({ ...each, session: this.#nameOf(each.session) })),
+      statementsLeftOut: this.#statements.leftOut,
+      seed: this.#seed,
+    };
+  }
+
+  async perform(): Promise<Ending> {
+    const missing = this.#test.needs.filter((each) => !this.#server.has(each));
+    if (missing.length > 0) {
+      return {
+        outcome: 'skipped',
+        reason: `${this.#server.product} ${this.#server.version} has no ${missing.join(', ')}`,
+      };
+    }
+    const { obstacle } = this.#faults;
+    if (obstacle !== undefined) return { outcome: 'skipped', reason: obstacle };
+    let keeper: SqlConnection | undefined;
+    let ending: Ending;
+    try {
+      keeper = await this.#server.connect({ name: 'schema', signal: this.#options.signal });
+      await this.#createSchema(keeper);
+      await this.#runWithinTime();
+      ending =
+        this.#expect.held === 0
+          ? failed({ kind: 'assertion', message: 'made no assertion: it shows nothing', steps: [] })
+          : { outcome: 'passed' };
+    } catch (error) {
+      ending = this.#endingBy(error);
+    }
+    const atMs = this.#clock.monotonic() - this.#start;
+    if (ending.failure !== undefined) ending = failed({ ...ending.failure, atMs });
+    try {
+      // Also when the run is interrupted: nothing of it may stay on the server.
+      await this.#within(teardownMs, this.#tearDown(keeper, ending.outcome), 'teardown', undefined);
+    } catch (error) {
+      this.#cleanupFailures.push(describe(error).message);
+    }
+    return ending;
+  }
+
+  async #createSchema(keeper: SqlConnection): Promise<void> {
+    try {
+      await keeper.query(`CREATE DATABASE ${this.#schema} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
+    } catch (error) {
+      if (error instanceof SqlError && error.errno === schemaAccessDenied) {
+        this.#isSchemaDenied = true;
+        this.#warnings.add('each test creates a temporary schema, so the user needs GRANT ALL ON `th\\_%`.*');
+      }
+      throw error;
+    }
+  }
+
+  async #runWithinTime(): Promise<void> {
+    try {
+      await this.#within(this.#timeoutMs, this.#test.run(this.#context()), 'the test', this.#options.signal);
+    } catch (error) {
+      // Before the end of one session lets another go on.
+      const open = await this.#statements.end(this.#server, this.#nameOf);
+      const problem = error instanceof TestTimeoutError ? error.during(describeOpen(open, this.#nameOf)) : error;
+      this.#end.abort(problem);
+      throw problem;
+    }
+  }
+
+  #within(timeoutMs: number, work: Promise<void>, what: string, signal: AbortSignal | undefined): Promise<void> {
+    const limits = { deadline: this.#clock.monotonic() + timeoutMs, signal };
+    return waitWithin(
+      work,
+      this.#clock,
+      limits,
+      () => new TestTimeoutError(`${what} took longer than ${timeoutMs} ms`),
+    );
+  }
+
+  /** Attempts every step, so that one failure leaves as little as possible on the server. */
+  async #tearDown(keeper: SqlConnection | undefined, outcome: Outcome): Promise<void> {
+    const attempt = async (what: string, work: () => PromiseLike<unknown>): Promise<void> => {
+      try {
+        await work();
+      } catch (error) {
+        const message =
+          error instanceof SqlError ? `error ${error.errno}: ${error.serverMessage}` : describe(error).message;
+        this.#cleanupFailures.push(`${what}: ${message}`);
+      }
+    };
+    await attempt('healing faults', () => this.#faults.end());
+    await Promise.all(this.#opened.map((each) => attempt('closing sessions', () => each[Symbol.asyncDispose]())));
+    await attempt('removing data files', () => this.#files.remove());
+    if (keeper === undefined) return;
+    const kept = outcome === 'failed' && this.#options.keepFailedSchemas === true;
+    const drop = kept || this.#isSchemaDenied ? [] : [`DROP DATABASE IF EXISTS ${this.#schema}`];
+    let connection = keeper;
+    for (const statement of [...this.#afterwards.toReversed(), ...drop])
+      await attempt(statement, async () => {
+        try {
+          await connection.query(statement);
+        } catch (error) {
+          if (!(error instanceof SqlError) || error.class !== 'connection') throw error;
+          // The test has killed the server, say.
+          connection = await this.#server.connect({ name: 'schema' });
+          await connection.query(statement);
+        }
+      });
+    await connection.close();
+  }
+
+  #endingBy(error: unknown): Ending {
+    if (error instanceof SkippedTest) return { outcome: 'skipped', reason: error.message };
+    const isInterrupted = this.#options.signal?.aborted === true && !(error instanceof ExpectationError);
+    if (isInterrupted) return { outcome: 'skipped', reason: 'interrupted' };
+    const steps = this.#steps.at;
+    if (error instanceof ExpectationError) {
+      const { message, expected, actual, stack, origin: { source, sent } = {} } = error;
+      const statement = sent && this.#statements.indexOf(sent.statement, `${this.#test.id}/${sent.session}`);
+      const place = placeOfFailure(stack);
+      return failed({ kind: 'assertion', message, steps, expected, actual, place, source, statement });
+    }
+    const kind = error instanceof TestTimeoutError ? 'timeout' : 'error';
+    const statement = error instanceof SqlError ? this.#statements.indexOf(error.statement) : undefined;
+    return failed({ ...describe(error), kind, steps, statement });
+  }
+
+  #context(): TestContext {
+    return {
+      server: this.#server,
+      schema: this.#schema,
+      expect: this.#expect,
+      signal: this.#end.signal,
+      clock: this.#clock,
+      random: new SeededRandom(this.#seed).fork(this.#test.id),
+      sessions: async (...names) => {
+        const sessions = await openSessions(this.#server, names, {
+          database: this.#schema,
+          timeoutMs: this.#timeoutMs,
+          signal: this.#end.signal,
+          clock: this.#clock,
+        });
+        this.#opened.push(sessions);
+        return sessions;
+      },
+      rows: (nominal, least = 1) => {
+        const rows = Math.max(Math.min(least, nominal), Math.round(nominal * (this.#options.scale ?? 1)));
+        if (rows < nominal && nominal > (this.#size?.nominalRows ?? 0)) this.#size = { nominalRows: nominal, rows };
+        return rows;
+      },
+      perProduct: (answers) => {
+        const { product } = this.#server;
+        if (product === 'mysql' && 'mysql' in answers) return answers.mysql;
+        return product === 'mariadb' ? answers.mariadb : answers.tidb;
+      },
+      file: (name, chunks) => {
+        if (this.#options.dataFolder === undefined && !isLocal(this.#server.address))
+          throw new SkippedTest(`no folder that ${this.#server.address} reads, too (dataFolder)`);
+        return this.#files.write(name, chunks, this.#end.signal);
+      },
+      step: (title, work) => this.#steps.run(title, work),
+      workflow: async (definition, context, options) => {
+        const limits = { ...options, clock: this.#clock, signal: this.#end.signal };
+        const { outcome, error } = await runWorkflow(withSteps(definition, this.#steps), context, limits);
+        if (outcome === 'failed') throw error;
+        this.#expect.holds(true, 'the workflow completes');
+        return context;
+      },
+      fault: (name) => this.#faults.begin(name, this.#steps),
+      note: (line) => {
+        this.#notes.push(line);
+      },
+      warn: (line) => {
+        this.#warnings.add(line);
+      },
+      afterwards: (statement) => {
+        this.#afterwards.push(statement);
+      },
+      skip: (reason) => {
+        throw new SkippedTest(reason);
+      },
+    };
+  }
+}
+
+function failed(failure: TestFailure): Ending {
+  return { outcome: 'failed', reason: failure.message, failure };
+}
+
+function describe(error: unknown): Pick<TestFailure, 'message' | 'stack' | 'place'> {
+  if (!(error instanceof Error)) return { message: String(error) };
+  return { message: error.message, stack: error.stack, place: placeOfFailure(error.stack) };
+}
+
+function isLocal(address: string): boolean {
+  return /(^|[@/])(127\.0\.0\.1|localhost|\[::1\])(:|\/|$)/.test(address);
+}

@@ -1,0 +1,106 @@
+import type { SqlProduct } from '@tikv-client/sql-session';
+import { defineTest } from '../../suite/test.js';
+
+/**
+ * What ALTER USER is given, and what SHOW CREATE USER says afterwards on each server. A number is the error that refuses it; a server
+ * without an entry is not asked, because nobody has written down what it answers.
+ */
+interface Change {
+  readonly clause: string;
+  readonly answers: Partial<Readonly<Record<SqlProduct, RegExp | number>>>;
+}
+
+const everywhere = (answer: RegExp): Change['answers'] => ({ tidb: answer, mysql: answer, mariadb: answer });
+
+const changes: readonly Change[] = [
+  { clause: 'ACCOUNT LOCK', answers: everywhere(/ACCOUNT LOCK/) },
+  { clause: 'ACCOUNT UNLOCK', answers: everywhere(/^(?!.*ACCOUNT LOCK)/) },
+  { clause: 'PASSWORD EXPIRE NEVER', answers: everywhere(/PASSWORD EXPIRE NEVER/) },
+  { clause: 'PASSWORD EXPIRE INTERVAL 90 DAY', answers: everywhere(/PASSWORD EXPIRE INTERVAL 90 DAY/) },
+  {
+    clause: 'PASSWORD EXPIRE DEFAULT',
+    answers: {
+      ...everywhere(/^(?!.*PASSWORD EXPIRE (NEVER|INTERVAL))/s),
+      // MySQL 9.6 stores the default, and goes on showing the interval until FLUSH PRIVILEGES.
+      mysql: /PASSWORD EXPIRE (DEFAULT|INTERVAL 90 DAY)/,
+    },
+  },
+  { clause: 'REQUIRE SSL', answers: everywhere(/REQUIRE SSL/) },
+  { clause: 'REQUIRE X509', answers: everywhere(/REQUIRE X509/) },
+  { clause: "REQUIRE SUBJECT '/CN=ann'", answers: everywhere(/REQUIRE SUBJECT '\/CN=ann'/) },
+  { clause: 'REQUIRE NONE', answers: everywhere(/^(?!.*REQUIRE (SSL|X509|SUBJECT))/) },
+  {
+    clause: 'WITH MAX_USER_CONNECTIONS 5',
+    answers: { mysql: /MAX_USER_CONNECTIONS 5/, mariadb: /MAX_USER_CONNECTIONS 5/ },
+  },
+  {
+    clause: 'WITH MAX_QUERIES_PER_HOUR 100',
+    answers: { mysql: /MAX_QUERIES_PER_HOUR 100/, mariadb: /MAX_QUERIES_PER_HOUR 100/ },
+  },
+  {
+    clause: 'WITH MAX_UPDATES_PER_HOUR 50',
+    answers: { mysql: /MAX_UPDATES_PER_HOUR 50/, mariadb: /MAX_UPDATES_PER_HOUR 50/ },
+  },
+  {
+    clause: 'WITH MAX_CONNECTIONS_PER_HOUR 20',
+    answers: { mysql: /MAX_CONNECTIONS_PER_HOUR 20/, mariadb: /MAX_CONNECTIONS_PER_HOUR 20/ },
+  },
+  {
+    clause: 'FAILED_LOGIN_ATTEMPTS 3 PASSWORD_LOCK_TIME 2',
+    answers: {
+      tidb: /FAILED_LOGIN_ATTEMPTS 3 PASSWORD_LOCK_TIME 2/,
+      mysql: /FAILED_LOGIN_ATTEMPTS 3 PASSWORD_LOCK_TIME 2/,
+      mariadb: 1064,
+    },
+  },
+  { clause: "COMMENT 'tests things'", answers: { tidb: /tests things/, mysql: /tests things/, mariadb: 1064 } },
+  { clause: `ATTRIBUTE '{"team": "red"}'`, answers: { tidb: /"team": "red"/, mysql: /"team": "red"/, mariadb: 1064 } },
+  { clause: 'PASSWORD HISTORY 5', answers: { tidb: /PASSWORD HISTORY 5/, mysql: /PASSWORD HISTORY 5/, mariadb: 1064 } },
+  {
+    clause: 'PASSWORD REUSE INTERVAL 30 DAY',
+    answers: { tidb: /PASSWORD REUSE INTERVAL 30 DAY/, mysql: /PASSWORD REUSE INTERVAL 30 DAY/, mariadb: 1064 },
+  },
+  { clause: 'PASSWORD EXPIRE', answers: everywhere(/PASSWORD EXPIRE(?! (DEFAULT|NEVER|INTERVAL))/) },
+];
+
+export const alterUser = [
+  defineTest({
+    id: 'D20',
+    suite: 'ddl',
+    title: 'ALTER USER changes passwords, locks, expiry, TLS and limits as far as the server has them',
+    // Passwords are kept with a salt.
+    tags: ['user', 'exclusive', 'nondeterministic'],
+    run: async (t) => {
+      const { A } = await t.sessions('A');
+      const user = `'${t.schema}'@'%'`;
+      const friend = `'${t.schema}_b'@'%'`;
+      const shown = async (who: string): Promise<string> => {
+        const { columns, rows } = await A.query(`SHOW CREATE USER ${who}`);
+        return rows.map((row) => String(row[columns[0] ?? ''])).join('\n');
+      };
+      t.afterwards(`DROP USER IF EXISTS ${user}, ${friend}`);
+      await A.query(`CREATE USER ${user} IDENTIFIED BY 'one', ${friend} IDENTIFIED BY 'one'`);
+
+      const before = await shown(user);
+      await A.query(`ALTER USER ${user} IDENTIFIED BY 'two'`);
+      t.expect.holds((await shown(user)) !== before, 'a new password changes what is kept of it');
+      for (const { clause, answers } of changes) {
+        const answer = answers[t.server.product];
+        if (answer === undefined) continue;
+        const altered = A.query(`ALTER USER ${user} ${clause}`);
+        if (typeof answer === 'number') {
+          await t.expect.refused(altered, answer, clause);
+        } else {
+          await altered;
+          t.expect.holds(answer.test(await shown(user)), `SHOW CREATE USER after ${clause} matches ${String(answer)}`);
+        }
+      }
+      await A.query(`ALTER USER ${user} ACCOUNT LOCK`);
+      await A.query(`ALTER USER ${user} IDENTIFIED BY 'three', ${friend} IDENTIFIED BY 'three'`);
+      t.expect.holds((await shown(user)).includes('ACCOUNT LOCK'), 'a new password leaves the lock');
+      await t.expect.refused(A.query("ALTER USER 'nobody_at_all'@'%' ACCOUNT LOCK"), 1396, 'a user that is not there');
+      const { warnings } = await A.query("ALTER USER IF EXISTS 'nobody_at_all'@'%' ACCOUNT LOCK");
+      t.expect.holds(warnings > 0, 'ALTER USER IF EXISTS warns of it');
+    },
+  }),
+];

@@ -1,0 +1,102 @@
+import { watchImportJobs } from '@tikv-client/sql-session';
+import type { ImportJob, Session } from '@tikv-client/sql-session';
+import { importJobOf, listImportJobs } from '@tikv-client/sql-session/internal';
+import { defineTest } from '../../suite/test.js';
+import type { TestContext } from '../../suite/test.js';
+import { waitUntilOpen } from './import-into.js';
+import { writePeople } from './people-file.js';
+
+const suite = 'import';
+const tags = ['import-into', 'monitor'];
+const needs = ['import-into'] as const;
+
+async function startImport(session: Session, table: string, path: string): Promise<ImportJob> {
+  await session.query(`CREATE TABLE ${table} (id INT PRIMARY KEY, name VARCHAR(50), age INT)`);
+  const { rows } = await session.query(`IMPORT INTO ${table} FROM '${path}' WITH detached`);
+  return importJobOf(rows[0] ?? {});
+}
+
+/** Looks on until the jobs have ended; their rows may only grow. Returns the last look. */
+async function follow(t: TestContext, monitor: Session, ids: readonly number[]): Promise<readonly ImportJob[]> {
+  let looks = 0;
+  let last: readonly ImportJob[] = [];
+  const watch = { jobs: ids, intervalMs: 50, signal: t.signal };
+  for await (const jobs of watchImportJobs(monitor, watch, t)) {
+    looks += 1;
+    for (const [at, job] of jobs.entries()) {
+      const before = last[at]?.importedRows ?? 0;
+      t.expect.holds((job.importedRows ?? 0) >= before, `look ${looks}: job ${job.id} has lost no rows`);
+    }
+    last = jobs;
+  }
+  t.note(`${looks} looks`);
+  for (const job of last) await waitUntilOpen(t, monitor, job);
+  return last;
+}
+
+export const monitoredImports = [
+  defineTest({
+    id: 'M01',
+    suite,
+    title: 'a second session follows an import to its end',
+    tags,
+    needs,
+    run: async (t) => {
+      const { importer, monitor } = await t.sessions('importer', 'monitor');
+      const rows = t.rows(50_000, 200);
+      const { path, ages } = await writePeople(t, rows);
+      const job = await startImport(importer, 'people', path);
+      t.expect.holds(!(await listImportJobs(monitor)).every(({ id }) => id !== job.id), 'the job is listed');
+      const [end] = await follow(t, monitor, [job.id]);
+      t.expect.equal([end?.status, end?.importedRows], ['finished', rows], 'its end');
+      t.expect.value(await monitor.query('SELECT SUM(age) FROM people'), String(ages), 'sum of ages');
+    },
+  }),
+  defineTest({
+    id: 'M02',
+    suite,
+    title: 'three imports at once all finish, each with its rows',
+    tags: [...tags, 'concurrent'],
+    needs,
+    run: async (t) => {
+      const { A, B, C, monitor } = await t.sessions('A', 'B', 'C', 'monitor');
+      const rows = t.rows(10_000, 100);
+      const { path } = await writePeople(t, rows);
+      const jobs = await Promise.all([A, B, C].map((session, at) => startImport(session, `people_${at}`, path)));
+      const ends = await follow(
+        t,
+        monitor,
+        jobs.map(({ id }) => id),
+      );
+      t.expect.equal(
+        ends.map(({ status }) => status),
+        ['finished', 'finished', 'finished'],
+        'their ends',
+      );
+      const counts = await Promise.all([0, 1, 2].map((at) => monitor.query(`SELECT COUNT(*) AS n FROM people_${at}`)));
+      t.expect.equal(
+        counts.reduce((sum, { rows: [row] }) => sum + Number(row?.n), 0),
+        3 * rows,
+        'rows of all tables',
+      );
+    },
+  }),
+  defineTest({
+    id: 'M03',
+    suite,
+    title: 'a large import says when it began and ended, and cannot be cancelled any more',
+    tags,
+    needs,
+    run: async (t) => {
+      const { importer, monitor } = await t.sessions('importer', 'monitor');
+      const rows = t.rows(100_000, 200);
+      const { path } = await writePeople(t, rows);
+      const job = await startImport(importer, 'people', path);
+      const [end] = await follow(t, monitor, [job.id]);
+      t.expect.equal([end?.status, end?.importedRows], ['finished', rows], 'its end');
+      t.expect.holds(end?.startTime !== undefined && end.endTime !== undefined, 'it says when it began and ended');
+      await t.expect.refused(monitor.query(`CANCEL IMPORT JOB ${job.id}`), 8171, 'cancelling what has ended');
+      await t.expect.refused(monitor.query('SHOW IMPORT JOB 999999999'), 8170, 'a job that is not there');
+    },
+  }),
+];

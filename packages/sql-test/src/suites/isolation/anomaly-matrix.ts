@@ -1,0 +1,44 @@
+import { hermitage, isolationProfiles, probeIsolation } from '@tikv-client/sql-schedule';
+import type { Anomaly, AnomalyVerdict, IsolationProfile } from '@tikv-client/sql-schedule';
+import { isolationLevels } from '@tikv-client/sql-schedule/internal';
+import { defineTest } from '../../suite/test.js';
+import type { Test } from '../../suite/test.js';
+
+/** What came of one anomaly, and what was expected. */
+export interface AnomalyFound {
+  readonly anomaly: Anomaly;
+  readonly profile: IsolationProfile;
+  readonly verdict: AnomalyVerdict;
+  readonly expected: AnomalyVerdict;
+}
+
+/** One test for each anomaly at each level: does the server let it through, and if not, how does it keep it away? */
+export const anomalyMatrix = anomalyTests();
+
+/** The same tests; `onFound` hears what each one came to. */
+export function anomalyTests(onFound?: (found: AnomalyFound) => void): readonly Test[] {
+  return Object.entries(isolationLevels).flatMap(([level, about]) =>
+    Object.entries(hermitage).map(([anomaly, { title }]) =>
+      defineTest({
+        id: `${anomaly.replaceAll(' ', '-')}.${level}`,
+        suite: 'isolation',
+        title: `${about}: ${title}`,
+        tags: [level],
+        async run(t) {
+          const { product } = t.server;
+          const profile = isolationProfiles.find((one) => one.level === level && one.products.includes(product));
+          if (profile === undefined) return t.skip(`${product} has no ${about}`);
+          const missing = profile.needs.find((capability) => !t.server.has(capability));
+          if (missing !== undefined) return t.skip(`${t.server.version} has no ${missing}`);
+          const { clock, signal, schema: database } = t;
+          const options = { ...profile.options, database, clock, signal };
+          const verdict = await probeIsolation(t.server, anomaly as Anomaly, options);
+          const expected = profile.expected[anomaly as Anomaly];
+          onFound?.({ anomaly: anomaly as Anomaly, profile, verdict, expected });
+          t.note(`${anomaly} under ${profile.name}: ${verdict}`);
+          t.expect.equal(verdict, expected, `${anomaly} under ${profile.name}`);
+        },
+      }),
+    ),
+  );
+}

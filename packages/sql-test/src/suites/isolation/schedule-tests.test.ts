@@ -1,0 +1,97 @@
+import { SqlError } from '@tikv-client/sql-session';
+import { ScriptedServer } from '@tikv-client/sql-session/internal';
+import { describe, expect, it } from 'vitest';
+import { runTest } from '../../suite/run-test.js';
+import type { Test } from '../../suite/test.js';
+import { scheduleTests } from './schedule-tests.js';
+
+const text = `# One number
+  A: get => 1
+    when innodb_lock_wait_timeout=1 => 1234
+    when read committed => 1
+    when mariadb and serializable => 1
+    when tidb and repeatable read => 5
+    when sort_buffer_size = 5 and read committed => 1
+    when no_such_variable=1 => 1
+    when tidb_txn_mode=optimistic => 1`;
+
+describe('the tests of a schedule', () => {
+  it('are played under all that its lines speak of', async () => {
+    const played: Record<string, readonly [string, string]> = {};
+    for (const test of scheduleTests('one', text, { suite: 'schedules' })) {
+      const server = new ScriptedServer((sql) => {
+        if (sql.includes('no_such_variable'))
+          return new SqlError({ errno: 1193, sqlState: 'HY000', serverMessage: 'unknown', statement: sql });
+        return sql === 'get' ? { columns: ['n'], rows: [{ n: 1 }] } : undefined;
+      });
+      const { outcome } = await runTest(test, server);
+      const said = server.log.filter((line) => /: SET /.test(line)).map((line) => line.replace(/^\d+: /, ''));
+      played[test.id] = [outcome, said.join('; ')];
+    }
+    const level = 'SET SESSION TRANSACTION ISOLATION LEVEL';
+    expect(played).toEqual({
+      one: ['passed', ''],
+      'one.innodb_lock_wait_timeout-1': ['failed', 'SET SESSION innodb_lock_wait_timeout = 1'],
+      'one.RC': ['passed', `${level} READ COMMITTED`],
+      'one.SER': ['passed', `${level} SERIALIZABLE`],
+      'one.RC.sort_buffer_size-5': ['passed', `${level} READ COMMITTED; SET SESSION sort_buffer_size = 5`],
+      'one.no_such_variable-1': ['skipped', 'SET SESSION no_such_variable = 1'],
+      'one.tidb_txn_mode-optimistic': ['passed', 'SET SESSION tidb_txn_mode = optimistic'],
+    });
+  });
+
+  it('get the answers so far when a session waits earlier than in the report', async () => {
+    const server = new ScriptedServer((sql, who) => {
+      if (sql !== 'lock' || server.log.filter((line) => line.endsWith(': lock')).length === 1) return;
+      server.waits = [{ waiter: who, blockers: [holder()], kind: 'row' }];
+      return new Promise(() => {});
+    });
+    const holder = (): number => Number(server.log.find((line) => line.endsWith(': lock'))?.split(':')[0]);
+    server.waits = [];
+    const written: string[] = [];
+    const [test] = scheduleTests('early', 'A: lock\nB: lock -- hangs\nB: get\nA: COMMIT', {
+      suite: 'schedules',
+      rewrite: (played) => void written.push(played),
+    });
+    const { reason } = await runTest(test as Test, server);
+    expect(written).toEqual(['A: lock => 0 changed\nB: lock => waits for A (row) -- hangs\nB: get\nA: COMMIT']);
+    expect(reason).toBe(
+      'line 2: expected an answer before "B: get", got still waits for A (row); move "B: get" below a line with which A ends the transaction',
+    );
+  });
+
+  it('are played many times more where somebody waits, as races go one way for long', async () => {
+    const end = { plays: 0, waits: true };
+    const server = new ScriptedServer((sql, who) => {
+      if (sql === 'hold') end.plays += 1;
+      if (sql === 'COMMIT') {
+        server.waits = [];
+        free();
+      }
+      if (sql !== 'lock' || !end.waits) return;
+      server.waits = [{ waiter: who, blockers: [], kind: 'row' }];
+      return new Promise((resolve) => {
+        free = () => resolve({ affectedRows: end.plays === 9 ? 0 : 1 });
+      });
+    });
+    let free = (): void => {};
+    const played = async (): Promise<string | undefined> => {
+      end.plays = 0;
+      const [test] = scheduleTests('race', 'A: hold\nB: lock\nA: COMMIT', { suite: 'schedules', rewrite: () => {} });
+      return (await runTest(test as Test, server)).reason;
+    };
+    expect(await played()).toContain(
+      'line 4, played 8 times more (where sessions race, write: => 1 changed or 0 changed): expected 1 changed, got 0 changed',
+    );
+    end.waits = false;
+    expect([await played(), end.plays]).toEqual([undefined, 2]);
+  });
+
+  it('are recorded in a schema like the one that they are played in', async () => {
+    const server = new ScriptedServer();
+    const [test] = scheduleTests('alike', 'A: get', { suite: 'schedules', rewrite: () => {} });
+    expect(await runTest(test as Test, server)).toMatchObject({ outcome: 'passed' });
+    const made = server.log.flatMap((line) => /CREATE DATABASE \w+(.*)/.exec(line)?.[1] ?? []);
+    expect(made).toEqual([made[0], made[0]]);
+  });
+});

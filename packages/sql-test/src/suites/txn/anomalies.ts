@@ -1,0 +1,107 @@
+import type { Session, SqlValue } from '@tikv-client/sql-session';
+import type { TestContext } from '../../suite/test.js';
+
+/** An anomaly of Adya's hierarchy, as two sessions on accounts 1 and 2 with balances 10 and 20 can provoke it. */
+interface Anomaly {
+  readonly name: 'G0' | 'G1a' | 'G1b' | 'G1c' | 'G2-item';
+  /** Performs the schedule, and returns the balances that were read on the way. */
+  readonly play: (t: TestContext, A: Session, B: Session) => Promise<SqlValue[]>;
+  /** What is read when the anomaly happens, and when it is prevented. */
+  readonly happens: readonly SqlValue[];
+  readonly prevented: readonly SqlValue[];
+}
+
+const write = (id: number, balance: number): string => `UPDATE accounts SET balance = ${balance} WHERE id = ${id}`;
+
+/** Its balance, or how many rows there were instead of one. */
+async function balance(session: Session, id: number): Promise<SqlValue> {
+  const { rows } = await session.query(`SELECT balance FROM accounts WHERE id = ${id}`);
+  return rows.length === 1 ? (rows[0]?.balance ?? null) : `${rows.length} rows`;
+}
+
+async function begin(...sessions: readonly Session[]): Promise<void> {
+  for (const session of sessions) await session.query('BEGIN');
+}
+
+async function commit(...sessions: readonly Session[]): Promise<void> {
+  for (const session of sessions) await session.query('COMMIT');
+}
+
+export const anomalies: readonly Anomaly[] = [
+  {
+    // Dirty write: what stays is a mixture of two transactions.
+    name: 'G0',
+    play: async (t, A, B) => {
+      await begin(A, B);
+      await A.query(write(1, 11));
+      const overwriting = B.start(write(1, 12));
+      await t.expect.blocked(overwriting, 'a write over an uncommitted one');
+      await A.query(write(2, 21));
+      await commit(A);
+      await overwriting.result();
+      await B.query(write(2, 22));
+      await commit(B);
+      return [await balance(A, 1), await balance(A, 2)];
+    },
+    happens: [12, 21],
+    prevented: [12, 22],
+  },
+  {
+    // Aborted read: somebody saw what was rolled back.
+    name: 'G1a',
+    play: async (_, A, B) => {
+      await begin(A, B);
+      await A.query(write(1, 101));
+      const seen = await balance(B, 1);
+      await A.query('ROLLBACK');
+      await commit(B);
+      return [seen];
+    },
+    happens: [101],
+    prevented: [10],
+  },
+  {
+    // Intermediate read: somebody saw a value that its own transaction replaced.
+    name: 'G1b',
+    play: async (_, A, B) => {
+      await begin(A, B);
+      await A.query(write(1, 101));
+      const seen = await balance(B, 1);
+      await A.query(write(1, 11));
+      await commit(A, B);
+      return [seen, await balance(B, 1)];
+    },
+    happens: [101, 11],
+    prevented: [10, 11],
+  },
+  {
+    // Circular information flow: each saw what the other wrote.
+    name: 'G1c',
+    play: async (_, A, B) => {
+      await begin(A, B);
+      await A.query(write(1, 11));
+      await B.query(write(2, 22));
+      const seen = [await balance(A, 2), await balance(B, 1)];
+      await commit(A, B);
+      return seen;
+    },
+    happens: [22, 11],
+    prevented: [20, 10],
+  },
+  {
+    // Write skew: each read what the other was about to write, and both committed.
+    name: 'G2-item',
+    play: async (_, A, B) => {
+      await begin(A, B);
+      const seen: SqlValue[] = [];
+      for (const session of [A, B]) for (const id of [1, 2]) seen.push(await balance(session, id));
+      await A.query(write(1, 11));
+      await B.query(write(2, 21));
+      await commit(A, B);
+      return [...seen, await balance(A, 1), await balance(A, 2)];
+    },
+    happens: [10, 20, 10, 20, 11, 21],
+    // Only SERIALIZABLE does, by ending one of the two.
+    prevented: [],
+  },
+];

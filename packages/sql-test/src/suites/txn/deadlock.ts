@@ -1,0 +1,33 @@
+import { SqlError } from '@tikv-client/sql-session';
+import type { Session } from '@tikv-client/sql-session';
+import type { TestContext } from '../../suite/test.js';
+
+export interface Wish {
+  readonly session: Session;
+  /** Asks for what the other session holds. */
+  readonly statement: string;
+}
+
+/** Closes a circle of two sessions that wait for each other: the server ends one transaction, and the other one goes on. */
+export async function closeCircle(
+  t: TestContext,
+  first: Wish,
+  second: Wish,
+): Promise<{ victim: Wish; survivor: Wish }> {
+  const waiting = first.session.start(first.statement);
+  await t.expect.blocked(waiting, `${first.session.name} asks for what ${second.session.name} holds`);
+  const closing = second.session.start(second.statement);
+  const [one, other] = await Promise.allSettled([waiting.result(), closing.result()]);
+  const errors = [one, other].map((end) => (end.status === 'fulfilled' ? 0 : errnoOf(end.reason)));
+  t.expect.equal(
+    errors.toSorted((a, b) => a - b),
+    [0, 1213],
+    'errors of the two sessions',
+  );
+  return errors[0] === 0 ? { victim: second, survivor: first } : { victim: first, survivor: second };
+}
+
+function errnoOf(reason: unknown): number {
+  if (reason instanceof SqlError) return reason.errno;
+  throw reason;
+}

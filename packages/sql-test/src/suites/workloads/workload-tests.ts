@@ -1,0 +1,41 @@
+import { defineTest } from '../../suite/test.js';
+import type { Test } from '../../suite/test.js';
+import { runSqlWorkload } from '../../workloads/run-sql-workload.js';
+import { settingForSnapshots } from '../../workloads/snapshot-isolation.js';
+import type { SqlWorkload } from '../../workloads/sql-workload.js';
+import { sqlWorkloads } from '../../workloads/sql-workloads.js';
+
+/**
+ * Each workload for SQL as a test, limited by time or by the run's scale. What clients at work ask is different each time, so a recording cannot
+ * answer them.
+ */
+export function workloadTests(durationMs?: number): readonly Test[] {
+  return Object.entries(sqlWorkloads).map(([name, make]) => workloadTest(name, make(), durationMs));
+}
+
+function workloadTest(name: string, workload: SqlWorkload, durationMs: number | undefined): Test {
+  return defineTest({
+    id: `workload-${name}`,
+    suite: 'workloads',
+    title: workload.title,
+    tags: ['nondeterministic'],
+    async run(t) {
+      const limits = durationMs === undefined ? { operations: t.rows(20_000, 500) } : { durationMs };
+      const seed = t.random.below(2 ** 32);
+      const { clock, signal, schema: database } = t;
+      const { invariants, operations: ended } = await runSqlWorkload(t.server, workload, {
+        database,
+        ...limits,
+        seed,
+        clock,
+        signal,
+        prepare: workload.wantsSnapshots === true ? [settingForSnapshots(t.server)] : [],
+      });
+      t.note(`${ended.done} operations, ${ended.failed} refused, ${ended.unknown} of unknown outcome`);
+      for (const { name: promise, result, detail, findings } of invariants) {
+        t.note(`${promise}: ${detail}`);
+        t.expect.equal([result, ...findings], ['held'], promise);
+      }
+    },
+  });
+}

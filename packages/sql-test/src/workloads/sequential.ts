@@ -1,0 +1,87 @@
+import type { Invariant } from '@tikv-client/workloads';
+import type { SqlOperation, SqlWorkload } from './sql-workload.js';
+
+const tables = 3;
+const links = 6;
+
+/** A chain as it was read, last link first: which links were there. */
+export interface ChainRead {
+  readonly chain: number;
+  readonly there: readonly boolean[];
+}
+
+interface Chain {
+  readonly id: number;
+  written: number;
+  broken: boolean;
+}
+
+/** Clients write chains link by link, each its own transaction, over several tables; others read them from their ends. */
+export function sqlSequential(): SqlWorkload {
+  return {
+    name: 'sequential',
+    title: 'whoever sees a write sees those before it by the same client',
+    tables: Array.from(
+      { length: tables },
+      (_, table) => `CREATE TABLE links_${table} (chain INT, link INT, PRIMARY KEY (chain, link))`,
+    ),
+    begin() {
+      const chains: Chain[] = [];
+      const own = new Map<string, Chain>();
+      const reads: ChainRead[] = [];
+      const write = (process: string): SqlOperation => {
+        const last = own.get(process);
+        const chain =
+          last !== undefined && !last.broken && last.written < links
+            ? last
+            : { id: chains.length, written: 0, broken: false };
+        if (chain !== last) chains.push(chain);
+        own.set(process, chain);
+        const link = chain.written;
+        return {
+          transaction: false,
+          perform: async (session) =>
+            void (await session.query(`INSERT INTO links_${link % tables} VALUES (${chain.id}, ${link})`)),
+          ended(end) {
+            if (end === 'done') chain.written++;
+            else chain.broken = true;
+          },
+        };
+      };
+      return {
+        next(process, random) {
+          const chain = chains.at(-1 - random.below(Math.max(1, Math.min(4, chains.length))));
+          if (chain === undefined || random.below(4) > 0) return write(process);
+          const there: boolean[] = [];
+          return {
+            transaction: false,
+            async perform(session) {
+              for (let link = links - 1; link >= 0; link--) {
+                const found = await session.query(
+                  `SELECT link FROM links_${link % tables} WHERE chain = ${chain.id} AND link = ${link}`,
+                );
+                there.push(found.rows.length > 0);
+              }
+            },
+            ended(end) {
+              if (end === 'done') reads.push({ chain: chain.id, there });
+            },
+          };
+        },
+        judge: () => Promise.resolve([checkChains(reads)]),
+      };
+    },
+  };
+}
+
+export function checkChains(reads: readonly ChainRead[]): Invariant {
+  const torn = reads.filter(({ there }) => there.includes(true) && there.lastIndexOf(false) > there.indexOf(true));
+  return {
+    name: 'no link is missing before one that is there',
+    result: torn.length === 0 ? 'held' : 'violated',
+    detail: `${reads.length} chains read`,
+    findings: torn
+      .slice(0, 3)
+      .map(({ chain, there }) => `chain ${chain}, last link first: ${there.map(Number).join('')}`),
+  };
+}

@@ -1,0 +1,41 @@
+import { OperationRecorder } from '@tikv-client/checkers';
+import { checkSet } from '@tikv-client/workloads/internal';
+import type { SetCall } from '@tikv-client/workloads/internal';
+import type { SqlWorkload } from './sql-workload.js';
+
+/** Rows are added and all are read: whatever was acknowledged is there from then on, also after the server was killed. */
+export function sqlSet(): SqlWorkload {
+  return {
+    name: 'set',
+    title: 'a row that was acknowledged is there from then on',
+    tables: ['CREATE TABLE numbers (id INT PRIMARY KEY)'],
+    begin() {
+      const recorder = new OperationRecorder<SetCall, readonly number[]>();
+      const all = 'SELECT id FROM numbers';
+      let next = 0;
+      return {
+        next(process, random) {
+          const call = random.below(20) === 0 ? 'read' : next++;
+          const recorded = recorder.begin(process, call);
+          let answer: readonly number[] = [];
+          return {
+            transaction: false,
+            async perform(session) {
+              const { rows } = await session.query(call === 'read' ? all : `INSERT INTO numbers VALUES (${call})`);
+              answer = rows.map(({ id }) => Number(id));
+            },
+            ended(end) {
+              if (end === 'done') recorded.ok(answer);
+              else if (end === 'failed') recorded.fail();
+            },
+          };
+        },
+        async judge(session) {
+          const last = recorder.begin('final', 'read');
+          last.ok((await session.query(all)).rows.map(({ id }) => Number(id)));
+          return [checkSet(recorder.operations())];
+        },
+      };
+    },
+  };
+}

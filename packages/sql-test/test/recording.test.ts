@@ -1,0 +1,141 @@
+import {
+  formatRecording,
+  NotRecordedError,
+  parseRecording,
+  RecordingError,
+  recordServer,
+  replayServer,
+  SqlError,
+} from '@tikv-client/sql-session';
+import type { Recording, SqlResult, SqlServer } from '@tikv-client/sql-session';
+import { ScriptedServer } from '@tikv-client/sql-session/internal';
+import { expect, test } from 'vitest';
+import { defineTest, runTest } from '../src/index.js';
+
+/** Records what `ask` does with a scripted server, and gives the recording as a file would. */
+async function recordingOf(server: ScriptedServer, ask: (server: SqlServer) => Promise<unknown>): Promise<Recording> {
+  const recorded = recordServer(server);
+  await ask(recorded.server);
+  return parseRecording(formatRecording(recorded.recording()));
+}
+
+async function* bytes(text: string): AsyncGenerator<Uint8Array, void> {
+  yield Buffer.from(text);
+}
+
+test('every kind of value and answer comes back as it was', async () => {
+  const answer: Partial<SqlResult> = {
+    columns: ['big', 'bytes', 'none', 'text', 'money'],
+    rows: [{ big: 2n ** 63n, bytes: new Uint8Array([0, 255]), none: null, text: 'ä', money: '1.50' }],
+    kinds: { money: 'decimal' },
+    affectedRows: 1,
+    insertId: 7n,
+    warnings: 2,
+    info: 'Records: 1',
+  };
+  const ask = async (server: SqlServer): Promise<SqlResult> =>
+    (await server.connect({ name: 'A' })).query('SELECT ?', { parameters: [1n, 'x'] });
+  const server = new ScriptedServer(() => answer);
+  const recording = await recordingOf(server, ask);
+  expect(await ask(replayServer(recording))).toEqual(await ask(server));
+});
+
+test('what was not recorded fails by name', async () => {
+  const recording = await recordingOf(new ScriptedServer(), async (server) =>
+    (await server.connect({ name: 'A' })).query('SELECT 1'),
+  );
+  const connection = await replayServer(recording).connect({ name: 'A' });
+  await expect(connection.query('SELECT 2')).rejects.toThrow(
+    'A: not in the recording: SELECT 2 (statement 1 is SELECT 1)',
+  );
+  await connection.query('SELECT 1');
+  await expect(connection.query('SELECT 1')).rejects.toThrow('after its end');
+  await expect(replayServer(recording).connect({ name: 'B' })).rejects.toThrow(NotRecordedError);
+
+  const asksMore = defineTest({
+    id: 'X1',
+    suite: 'x',
+    title: 'x',
+    run: async (t) => void (await (await t.sessions('A')).A.query('SELECT 3')),
+  });
+  expect(await runTest(asksMore, replayServer(recording))).toMatchObject({
+    outcome: 'failed',
+    failure: { kind: 'error' },
+  });
+});
+
+test('schemas of another run are called as this one calls them', async () => {
+  const ask = (schema: string) => async (server: SqlServer) =>
+    (await server.connect({ name: 'A', database: schema })).query(`SHOW TABLES FROM ${schema}_b`);
+  const answer = {
+    columns: ['Tables_in_th_d01_aaaaaaaa_b'],
+    rows: [{ Tables_in_th_d01_aaaaaaaa_b: 'with_th_d01_aaaaaaaa' }],
+  };
+  const recording = await recordingOf(new ScriptedServer(() => answer), ask('th_d01_aaaaaaaa'));
+  expect(await ask('th_d01_bbbbbbbb')(replayServer(recording))).toMatchObject({
+    columns: ['Tables_in_th_d01_bbbbbbbb_b'],
+    rows: [{ Tables_in_th_d01_bbbbbbbb_b: 'with_th_d01_bbbbbbbb' }],
+  });
+});
+
+test('an answer that waited for another session waits again, and is seen waiting', async () => {
+  const server = new ScriptedServer((statement) => (statement === 'wants' ? released : undefined));
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  const recording = await recordingOf(server, async (recorded) => {
+    const [A, B] = [await recorded.connect({ name: 'X/A' }), await recorded.connect({ name: 'X/B' })];
+    server.waits = [{ waiter: B.serverId, blockers: [A.serverId], kind: 'row' }];
+    const wants = B.query('wants');
+    await recorded.lockWaits();
+    await A.query('COMMIT');
+    release();
+    await wants;
+  });
+  const replay = replayServer(recording);
+  const [A, B] = [await replay.connect({ name: 'X/A' }), await replay.connect({ name: 'X/B' })];
+  const order: string[] = [];
+  const wants = B.query('wants').then(() => order.push('wants'));
+  expect(await replay.lockWaits()).toMatchObject([{ waiter: B.serverId, kind: 'row', statement: 'wants' }]);
+  await A.query('COMMIT').then(() => order.push('COMMIT'));
+  await wants;
+  expect(order).toEqual(['COMMIT', 'wants']);
+});
+
+test('a wait that ended by itself lasts until somebody has looked', async () => {
+  const late = new SqlError({ errno: 1205, sqlState: 'HY000', serverMessage: 'Lock wait timeout', statement: 'wants' });
+  const server = new ScriptedServer(async () => {
+    await looked;
+    return late;
+  });
+  let look = (): void => {};
+  const looked = new Promise<void>((resolve) => {
+    look = resolve;
+  });
+  const ask = async (asked: SqlServer): Promise<unknown> => {
+    const connection = await asked.connect({ name: 'A' });
+    server.waits = [{ waiter: connection.serverId, blockers: [], kind: 'row' }];
+    const wants = connection.query('wants').catch((error: unknown) => error);
+    expect(await asked.lockWaits()).toHaveLength(1);
+    look();
+    return wants;
+  };
+  const recording = await recordingOf(server, ask);
+  expect(await ask(replayServer(recording))).toMatchObject({ errno: 1205 });
+});
+
+test('LOAD DATA with another file is not what was recorded', async () => {
+  const ask = (text: string) => async (server: SqlServer) =>
+    (await server.connect({ name: 'A' })).query('LOAD DATA', { infile: bytes(text) });
+  const reading = new ScriptedServer();
+  const recording = await recordingOf(reading, ask('1,2'));
+  await expect(ask('1,3')(replayServer(recording))).rejects.toThrow('another file');
+});
+
+test('a damaged file names its line', () => {
+  const header = '{"format":"tikv-harness recording 1","product":"tidb","version":"8"}';
+  expect(parseRecording(`${header}\n`)).toMatchObject({ product: 'tidb', sessions: [] });
+  expect(() => parseRecording('hello')).toThrow(RecordingError);
+  expect(() => parseRecording(`${header}\n{"session":"A"}\n`)).toThrow('line 2 of the recording: serverId');
+});

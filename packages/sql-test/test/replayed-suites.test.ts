@@ -1,0 +1,34 @@
+import { replayServer } from '@tikv-client/sql-session';
+import { describe, expect, test } from 'vitest';
+import { mutateTest, runTest } from '../src/index.js';
+import { suiteTests } from '../src/suites/index.js';
+import { recordingOf } from './recorded.js';
+
+describe.each([
+  ['MariaDB 10.11', 'mariadb-10.11', []],
+  // What has no switch for conflicts has no such level.
+  ['MySQL 9.6', 'mysql-9.6', ['SI']],
+] as const)('on what %s answered', (_, file, levelsWithout: readonly string[]) => {
+  const recording = recordingOf(file);
+  const server = replayServer(recording);
+  const replayed = suiteTests.filter(
+    ({ needs, tags }) =>
+      needs.every((capability) => server.has(capability)) && !tags.some((tag) => levelsWithout.includes(tag)),
+  );
+
+  test.each(replayed.map((each) => [`${each.id}: ${each.title}`, each] as const))('%s', async (_, each) => {
+    const result = await runTest(each, replayServer(recording));
+    expect(result.reason).toBeUndefined();
+    expect(result.outcome).toBe('passed');
+    expect(result.assertions).toBeGreaterThan(0);
+  });
+
+  test('every one of them notices a wrong answer', async () => {
+    const blind: string[] = [];
+    for (const each of replayed) {
+      const report = await mutateTest(each, () => replayServer(recording), { untilCaught: true });
+      if (report.caught === 0) blind.push(`${each.id}: ${report.problem ?? 'no wrong answer was noticed'}`);
+    }
+    expect(blind).toEqual([]);
+  });
+});

@@ -1,0 +1,2 @@
+export { startImportServer } from './start-import-server.js';
+export type { ImportServer, ImportServerOptions } from './start-import-server.js';

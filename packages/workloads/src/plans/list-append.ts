@@ -1,0 +1,37 @@
+import { checkListAppend } from '@tikv-client/checkers';
+import type { ListAppendOptions, Transaction } from '@tikv-client/checkers';
+import type { Random } from '@tikv-client/runtime';
+import type { CheckResult } from '../workload/invariant.js';
+import { describeAnomalies } from './describe-anomalies.js';
+import { sample } from './sample.js';
+
+/** Which lists a transaction appends its id to, and which others it reads. */
+export interface Appends {
+  readonly to: readonly string[];
+  readonly reads: readonly string[];
+}
+
+export function randomAppends(random: Random, lists: readonly string[]): Appends {
+  const drawn = sample(random, lists, 1 + random.below(3));
+  const count = 1 + random.below(drawn.length);
+  return { to: drawn.slice(0, count), reads: drawn.slice(count) };
+}
+
+/** What was read of lists that only grow tells in which order transactions took place, and whether there is one. */
+export function checkAppends(
+  history: readonly Transaction[],
+  options: Pick<ListAppendOptions, 'realTime' | 'level'> = {},
+): CheckResult {
+  const { result, anomalies, dependencies, transactions } = checkListAppend(history, options);
+  return {
+    invariants: [
+      {
+        name: `appends and reads of lists are ${options.level === 'serializable' ? 'serializable' : 'those of snapshot isolation'}`,
+        result: anomalies.length > 0 ? 'violated' : result === 'unknown' ? 'unknown' : 'held',
+        detail: `${transactions.committed} transactions, ${dependencies} dependencies`,
+        findings: describeAnomalies(anomalies, history),
+      },
+    ],
+    checked: { dependencies },
+  };
+}

@@ -1,0 +1,84 @@
+import type { Random } from '@tikv-client/runtime';
+
+/** One call on raw keys, as data. */
+export type RawCall =
+  | { readonly kind: 'get'; readonly key: string }
+  | { readonly kind: 'put'; readonly key: string; readonly value: string }
+  | { readonly kind: 'delete'; readonly key: string }
+  /** Expects what the session has seen last. */
+  | { readonly kind: 'compareAndSwap'; readonly key: string; readonly value: string }
+  | { readonly kind: 'batchGet'; readonly keys: readonly string[] }
+  | { readonly kind: 'batchPut'; readonly pairs: ReadonlyArray<{ readonly key: string; readonly value: string }> }
+  | {
+      readonly kind: 'scan';
+      readonly start: string;
+      readonly end: string;
+      readonly limit: number;
+      readonly reverse: boolean;
+    };
+
+/** Kinds and their shares. */
+export type RawCallMix = ReadonlyArray<readonly [kind: RawCall['kind'], share: number]>;
+
+/** Everything that a register can do. */
+const allCalls: RawCallMix = [
+  ['get', 35],
+  ['put', 24],
+  ['compareAndSwap', 14],
+  ['delete', 8],
+  ['scan', 9],
+  ['batchGet', 5],
+  ['batchPut', 5],
+];
+
+/** Draws a call on some of `keys`; `newValue` gives a value that was never written before. */
+export function randomRawCall(
+  random: Random,
+  keys: readonly string[],
+  newValue: () => string,
+  mix: RawCallMix = allCalls,
+): RawCall {
+  const kind = drawKind(random, mix);
+  const drawKey = (): string => keys[random.below(keys.length)] ?? '';
+  const key = drawKey();
+  switch (kind) {
+    case 'get':
+    case 'delete':
+      return { kind, key };
+    case 'put':
+    case 'compareAndSwap':
+      return { kind, key, value: newValue() };
+    case 'batchGet':
+      return { kind, keys: drawKeys(random, drawKey) };
+    case 'batchPut':
+      return { kind, pairs: drawKeys(random, drawKey).map((one) => ({ key: one, value: newValue() })) };
+    case 'scan': {
+      const behind = `${keys.at(-1) ?? ''}\0`;
+      const [start = '', end = ''] = [key, random.below(3) === 0 ? behind : drawKey()].sort();
+      return {
+        kind,
+        start,
+        end: end === start ? `${end}\0\0` : end,
+        limit: 1 + random.below(10),
+        reverse: random.below(3) === 0,
+      };
+    }
+  }
+}
+
+function drawKind(random: Random, mix: RawCallMix): RawCall['kind'] {
+  let rest = random.below(mix.reduce((sum, [, share]) => sum + share, 0));
+  for (const [kind, share] of mix) {
+    rest -= share;
+    if (rest < 0) return kind;
+  }
+  return 'get';
+}
+
+/** Two to four, different ones. */
+function drawKeys(random: Random, drawKey: () => string): string[] {
+  const drawn = new Set<string>();
+  const count = 2 + random.below(3);
+  for (let tries = 0; drawn.size < count && tries < 20; tries++) drawn.add(drawKey());
+  return [...drawn];
+}

@@ -1,0 +1,9 @@
+import type { Random } from '@tikv-client/runtime';
+
+/** So many different ones. */
+export function sample<T>(random: Random, from: readonly T[], count: number): T[] {
+  const left = [...from];
+  const drawn: T[] = [];
+  while (drawn.length < count && left.length > 0) drawn.push(...left.splice(random.below(left.length), 1));
+  return drawn;
+}

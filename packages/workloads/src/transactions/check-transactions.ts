@@ -1,0 +1,151 @@
+import type { Transaction, TransactionTruth } from '@tikv-client/checkers';
+import { bytesOf } from '../target/text.js';
+import type { KeyVersions, KeyWrite, TxnTarget } from '../target/txn-target.js';
+import type { CheckResult, Invariant } from '../workload/invariant.js';
+import type { TransactionWorkload } from './transaction-workload.js';
+
+/** How transactions ended. */
+export interface Outcomes {
+  readonly committed: number;
+  readonly rolledBack: number;
+  readonly undetermined: number;
+  /** Undetermined ones that took place. */
+  readonly tookPlace: number;
+}
+
+export interface TransactionsVerdict {
+  readonly invariants: readonly Invariant[];
+  readonly outcomes: Outcomes;
+  /** Added up over the workloads. */
+  readonly checked: Required<CheckResult['checked']>;
+}
+
+export interface CheckTransactionsOptions {
+  /** The store's own word on a key, where there is a way to ask. */
+  readonly truth?: ((key: Uint8Array) => Promise<KeyVersions> | undefined) | undefined;
+}
+
+const shown = 3;
+
+/**
+ * Judges everything that transactions of these workloads did, once the last has ended and no fault is left: every transaction is in the
+ * store wholly or not at all, as its client was told, and every workload keeps its own promises.
+ */
+export async function checkTransactions(
+  workloads: readonly TransactionWorkload[],
+  history: readonly Transaction[],
+  target: TxnTarget,
+  { truth: ask }: CheckTransactionsOptions = {},
+): Promise<TransactionsVerdict> {
+  // Read first: that resolves the locks that are left, and afterwards every outcome stands.
+  const final = await target.snapshot();
+  const last = { steps: [] as Transaction['steps'][number][] };
+  for (const workload of workloads) last.steps.push(...(await workload.observe(final, true)));
+  const compared = ask === undefined ? undefined : await compareWithStore(workloads, history, ask);
+  const truth = compared?.truth;
+  const told = [
+    ...history.map((transaction) => withTruth(transaction, truth?.get(transaction.id))),
+    finalRead(history.length, last.steps, final.timestamp),
+  ];
+  const judged: CheckResult[] = [];
+  for (const workload of workloads) judged.push(await workload.judge(told, { final, truth }));
+  const sum = (of: keyof CheckResult['checked']): number =>
+    judged.reduce((total, one) => total + (one.checked[of] ?? 0), 0);
+  return {
+    invariants: [
+      ...judged.flatMap(({ invariants }) => invariants),
+      ...(compared === undefined ? [] : [compared.invariant]),
+    ],
+    outcomes: outcomesOf(history, truth),
+    checked: { snapshots: sum('snapshots'), reads: sum('reads'), dependencies: sum('dependencies') },
+  };
+}
+
+function outcomesOf(
+  history: readonly Transaction[],
+  truth: ReadonlyMap<string, TransactionTruth> | undefined,
+): Outcomes {
+  const count = (fits: (one: Transaction) => boolean): number =>
+    history.reduce((sum, one) => sum + Number(fits(one)), 0);
+  return {
+    committed: count(({ outcome }) => outcome === 'ok'),
+    rolledBack: count(({ outcome }) => outcome === 'fail'),
+    undetermined: count(({ outcome }) => outcome === 'info'),
+    tookPlace: count(({ outcome, id }) => outcome === 'info' && truth?.get(id)?.committed === true),
+  };
+}
+
+/** What the store says of every transaction that wrote something, against what its client was told. */
+async function compareWithStore(
+  workloads: readonly TransactionWorkload[],
+  history: readonly Transaction[],
+  ask: (key: Uint8Array) => Promise<KeyVersions> | undefined,
+): Promise<{ readonly truth: ReadonlyMap<string, TransactionTruth>; readonly invariant: Invariant }> {
+  const truth = new Map<string, TransactionTruth>();
+  const findings: string[] = [];
+  const known = new Map<string, readonly KeyWrite[]>();
+  const commitsOf = async (key: string): Promise<readonly KeyWrite[]> => {
+    let found = known.get(key);
+    if (found === undefined) {
+      found = ((await ask(bytesOf(key)))?.writes ?? []).filter(({ kind }) => kind !== 'rollback');
+      known.set(key, found);
+    }
+    return found;
+  };
+  for (const transaction of history) {
+    const { id, outcome, startTs } = transaction;
+    const keys = [...new Set(workloads.flatMap((workload) => workload.writtenKeys(transaction)))];
+    if (keys.length === 0) continue;
+    if (startTs === undefined) {
+      truth.set(id, { committed: false });
+      if (outcome === 'ok') findings.push(`${id} committed without having begun`);
+      continue;
+    }
+    const times: (readonly bigint[])[] = [];
+    for (const key of keys) {
+      const commits = (await commitsOf(key)).filter((commit) => commit.startTs === startTs);
+      times.push(commits.map(({ commitTs }) => commitTs));
+    }
+    const [first] = times.flat();
+    truth.set(id, first === undefined ? { committed: false } : { committed: true, commitTs: first });
+    const problem = contradiction(transaction, times, first);
+    if (problem === undefined) continue;
+    const where = keys.map((key, at) => `${JSON.stringify(key)} ${times[at]?.join(' and ') || 'never'}`);
+    findings.push(`${id}, begun at ${startTs}, ${problem}: committed to ${where.join(', ')}`);
+  }
+  const invariant: Invariant = {
+    name: 'every outcome told agrees with the versions in the store, on all keys alike',
+    result: findings.length === 0 ? 'held' : 'violated',
+    detail: `${truth.size} outcomes`,
+    findings: findings.slice(0, shown),
+  };
+  return { truth, invariant };
+}
+
+function contradiction(
+  { outcome, commitTs }: Transaction,
+  times: ReadonlyArray<readonly bigint[]>,
+  first: bigint | undefined,
+): string | undefined {
+  const wanted = first === undefined ? 0 : 1;
+  if (times.some((own) => own.length !== wanted || own[0] !== first)) return 'is not atomic';
+  if (outcome === 'info') return undefined;
+  if ((outcome === 'ok') !== (first !== undefined))
+    return `was told to have ${outcome === 'ok' ? 'committed' : 'failed'}`;
+  if (commitTs === undefined || first === undefined || commitTs === first) return undefined;
+  return `was told to have committed at ${commitTs}`;
+}
+
+function withTruth(transaction: Transaction, truth: TransactionTruth | undefined): Transaction {
+  if (transaction.outcome !== 'info' || truth === undefined) return transaction;
+  return truth.committed
+    ? { ...transaction, outcome: 'ok', commitTs: truth.commitTs }
+    : { ...transaction, outcome: 'fail', commitTs: undefined };
+}
+
+/** The last snapshot, as one more transaction: what it misses was lost. */
+function finalRead(attempt: number, steps: Transaction['steps'], startTs: bigint): Transaction {
+  const place = { invoked: Number.MAX_SAFE_INTEGER - 1, completed: Number.MAX_SAFE_INTEGER };
+  const shared = { attempt, id: 'final', process: 'final', mode: 'optimistic', outcome: 'ok' } as const;
+  return { ...shared, ...place, steps, startTs, commitTs: undefined, invokedTime: 0, completedTime: 0 };
+}

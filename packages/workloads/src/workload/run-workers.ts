@@ -1,0 +1,50 @@
+import type { Clock } from '@tikv-client/runtime';
+import { codeOf } from '../target/failure.js';
+import type { RunStatistics } from '../measure/run-statistics.js';
+
+/** When a run ends, whatever comes first. */
+export interface RunLimits {
+  readonly durationMs?: number | undefined;
+  readonly operations?: number | undefined;
+}
+
+/** One piece of work of a worker. */
+export interface Task {
+  readonly kind: string;
+  readonly work: () => Promise<void>;
+  readonly ended?: () => void;
+  /** Rest before the worker's next task. */
+  readonly pauseMs?: number;
+}
+
+/** Lets every worker do one task after the other until a limit is reached. Failures are counted, not thrown. */
+export async function runWorkers<Worker>(
+  workers: readonly Worker[],
+  { durationMs = Infinity, operations = Infinity, signal }: RunLimits & { readonly signal: AbortSignal },
+  { clock, statistics }: { readonly clock: Clock; readonly statistics: RunStatistics },
+  next: (worker: Worker, index: number) => Task | undefined,
+): Promise<void> {
+  const deadline = statistics.startedAt + durationMs;
+  let begun = 0;
+  const run = async (worker: Worker, index: number): Promise<void> => {
+    while (begun < operations && !signal.aborted && clock.monotonic() < deadline) {
+      const task = next(worker, index);
+      if (task === undefined) return;
+      begun += 1;
+      const from = clock.monotonic();
+      let error: string | undefined;
+      try {
+        await task.work();
+      } catch (failure) {
+        error = codeOf(failure);
+      }
+      task.ended?.();
+      const to = clock.monotonic();
+      statistics.record(task.kind, to, to - from, error);
+      // A target that fails at once must not keep timers and signals from running.
+      if (error !== undefined || task.pauseMs !== undefined) await clock.sleep(task.pauseMs ?? 1);
+    }
+  };
+  await Promise.all(workers.map(run));
+  statistics.end(clock.monotonic());
+}
