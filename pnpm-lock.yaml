@@ -1283,6 +1283,12 @@ importers:
         specifier: 'catalog:'
         version: 8.18.2
 
+  tools/reference:
+    devDependencies:
+      typescript:
+        specifier: 'catalog:'
+        version: 6.0.3
+
   tools/tidy:
     devDependencies:
       typescript:
