@@ -412,9 +412,9 @@ importers:
       '@tikv-client/raft':
         specifier: workspace:^
         version: link:../packages/raft
-      '@tikv-client/test-harness':
+      '@tikv-client/sql-session':
         specifier: workspace:^
-        version: link:../packages/test-harness
+        version: link:../packages/sql-session
       tikv-client:
         specifier: workspace:^
         version: link:../packages/tikv-client
@@ -1254,12 +1254,24 @@ importers:
       '@tikv-client/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
+      '@tikv-client/sql-schedule':
+        specifier: workspace:^
+        version: link:../../packages/sql-schedule
+      '@tikv-client/sql-session':
+        specifier: workspace:^
+        version: link:../../packages/sql-session
+      '@tikv-client/sql-test':
+        specifier: workspace:^
+        version: link:../../packages/sql-test
       '@tikv-client/test-harness':
         specifier: workspace:^
         version: link:../../packages/test-harness
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../../packages/transport
+      '@tikv-client/workloads':
+        specifier: workspace:^
+        version: link:../../packages/workloads
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5

@@ -1,4 +1,4 @@
-import type { Invariant } from '@tikv-client/test-harness';
+import type { Invariant } from '@tikv-client/workloads';
 
 /** What a history proves to be wrong. */
 export class BrokenHistory extends Error {

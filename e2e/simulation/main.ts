@@ -1,6 +1,6 @@
-import { renderTimeline } from '@tikv-client/test-harness';
 import { describeSeed, runSeed, shrinkSeed } from '@tikv-client/simulator';
 import type { SeedResult } from '@tikv-client/simulator';
+import { renderTimeline } from '@tikv-client/test-harness';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { readArguments, usage } from './arguments.js';
 import type { SimulateArguments } from './arguments.js';

@@ -6,11 +6,11 @@ const {
   parseRecording,
   recordServer,
   replayServer,
-} = require('@tikv-client/test-harness');
+} = require('@tikv-client/sql-session');
 
 /**
- * The server that SQL_URL names, with a new schema. Without one these tests hear what a MariaDB answered to them; RECORD=1 writes that
- * down anew.
+ * Opens the server at SQL_URL and creates a fresh schema. Without SQL_URL, replays responses recorded from MariaDB.
+ * RECORD=1 records them again.
  */
 exports.openServer = async (schema, ...statements) => {
   const { SQL_URL: url, RECORD: record } = process.env;

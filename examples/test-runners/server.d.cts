@@ -1,3 +1,3 @@
-import type { SqlServer } from '@tikv-client/test-harness';
+import type { SqlServer } from '@tikv-client/sql-session';
 
 export function openServer(schema: string, ...statements: readonly string[]): Promise<SqlServer>;

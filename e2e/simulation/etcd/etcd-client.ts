@@ -1,9 +1,9 @@
 import { clusterMethods, etcdserverpb as rpc, kvMethods, leaseMethods, watchMethods } from '@tikv-client/etcd-proto';
 import type { Clock } from '@tikv-client/runtime';
-import type { Change, PerformRegisterCall } from '@tikv-client/test-harness';
 import { callMethod } from '@tikv-client/transport';
 import type { Channel, Transport } from '@tikv-client/transport';
 import type { Method } from '@tikv-client/wire';
+import type { Change, PerformRegisterCall } from '@tikv-client/workloads';
 
 const bytesOf = (text: string): Uint8Array => Buffer.from(text);
 const textOf = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();

@@ -1,4 +1,4 @@
-import type { Change, RevisionedCall } from '@tikv-client/test-harness';
+import type { Change, RevisionedCall } from '@tikv-client/workloads';
 
 /** What clients saw of some keys, as any checker of linearizability can read it: places in the order of events instead of times. */
 export interface EtcdHistory {

@@ -1,8 +1,8 @@
 import { HistoryRecorder } from '@tikv-client/checkers';
 import type { Clock, SeededRandom } from '@tikv-client/runtime';
-import { drawRegisterCall, judgeWatches, RevisionedRegisters } from '@tikv-client/test-harness';
-import type { Change, RevisionedCall } from '@tikv-client/test-harness';
 import type { Transport } from '@tikv-client/transport';
+import { checkWatches, randomRegisterCall, RevisionedRegisters } from '@tikv-client/workloads';
+import type { Change, RevisionedCall } from '@tikv-client/workloads';
 import { BrokenHistory, demandKept } from '../broken-history.js';
 import { EtcdClient } from './etcd-client.js';
 import { historyOf } from './etcd-history.js';
@@ -59,7 +59,7 @@ export class EtcdWorkload {
     for (let number = 0; number < operations; number += 1) {
       await clock.sleep(random.below(pauseMs));
       const member = this.#options.endpoints[random.below(this.#options.endpoints.length)]!;
-      const call = drawRegisterCall(random, keys, `${name}-${number}`);
+      const call = randomRegisterCall(random, keys, `${name}-${number}`);
       const began = clock.monotonic();
       // Nobody knows what became of a call that fails.
       const made = await history(call, client.registers(member, 500 + random.below(3_000))).catch(() => undefined);
@@ -143,10 +143,10 @@ export class EtcdWorkload {
     client.close();
     const { calls } = this.#registers;
     this.#seen = historyOf(calls, truth);
-    const members = judgeWatches(truth, others);
+    const members = checkWatches(truth, others);
     demandKept([
       { ...members, name: 'members have one history' },
-      judgeWatches(truth, await Promise.all(watches), { partly: true }),
+      checkWatches(truth, await Promise.all(watches), { partly: true }),
       ...this.#registers.judge(truth.filter(({ key }) => keys.includes(key))),
       judgeLeases(truth, calls, this.#leased),
     ]);

@@ -1,4 +1,4 @@
-import type { Change, Invariant, RevisionedCall } from '@tikv-client/test-harness';
+import type { Change, Invariant, RevisionedCall } from '@tikv-client/workloads';
 
 /** A time during which a lease was kept alive, so its key had to be there. */
 export interface LeasedKey {

@@ -1,5 +1,5 @@
 import { UndeterminedError } from '@tikv-client/errors';
-import type { Invariant } from '@tikv-client/test-harness';
+import type { Invariant } from '@tikv-client/workloads';
 import type { TikvClient } from 'tikv-client';
 
 /** Sorts after every key of the other sessions, whose scans and range deletions do not reach it. */

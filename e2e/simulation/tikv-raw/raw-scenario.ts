@@ -3,17 +3,17 @@ import type { Value } from '@tikv-client/checkers';
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { TikvError } from '@tikv-client/errors';
 import type { Scenario, World } from '@tikv-client/simulator';
+import { rawTargetOf } from '@tikv-client/test-harness';
 import {
-  BrokenPromise,
   bytesOf,
-  drawRawCall,
-  judgeRawHistory,
+  checkRawHistory,
+  InvariantViolation,
+  randomRawCall,
   RawSession,
-  rawTargetOf,
   recordRawAttempts,
   textOf,
-} from '@tikv-client/test-harness';
-import type { RawCall } from '@tikv-client/test-harness';
+} from '@tikv-client/workloads';
+import type { RawCall } from '@tikv-client/workloads';
 import { createTikvClient } from 'tikv-client';
 import type { RpcInterceptor, TikvClient } from 'tikv-client';
 import { demandKept } from '../broken-history.js';
@@ -158,9 +158,9 @@ class RawRun {
     // Packets and copies of requests that are still on their way get lost meanwhile; what is set again and again stays.
     await clock.sleep(afterCloseMs);
     if (clock.pendingTimers > 0)
-      throw new BrokenPromise(`${clock.pendingTimers} timers are left after closing everything`);
+      throw new InvariantViolation(`${clock.pendingTimers} timers are left after closing everything`);
     const all = [...this.#recorder.byKey().values()].flat();
-    demandKept([...judgeRawHistory(this.#recorder, (key) => final.get(key) ?? null), ...counted]);
+    demandKept([...checkRawHistory(this.#recorder, (key) => final.get(key) ?? null), ...counted]);
     totals?.count('attempts', all.length);
     totals?.count('openAttempts', all.filter(({ outcome }) => outcome === 'info').length);
   }
@@ -207,7 +207,7 @@ class RawRun {
     let lastTimestamp = 0n;
     const nextTimestamp = async (timeoutMs: number): Promise<string> => {
       const timestamp = await client.pd.getTimestamp({ timeoutMs });
-      if (timestamp <= lastTimestamp) throw new BrokenPromise(`timestamp ${timestamp} after ${lastTimestamp}`);
+      if (timestamp <= lastTimestamp) throw new InvariantViolation(`timestamp ${timestamp} after ${lastTimestamp}`);
       lastTimestamp = timestamp;
       return 'ok';
     };
@@ -218,7 +218,7 @@ class RawRun {
       const call =
         random.below(100) < timestampShare
           ? ({ kind: 'timestamp' } as const)
-          : drawRawCall(random, keys, () => `${name}.${written++}`);
+          : randomRawCall(random, keys, () => `${name}.${written++}`);
       await this.#call(name, call, timeoutMs, () =>
         call.kind === 'timestamp'
           ? nextTimestamp(timeoutMs)
@@ -240,7 +240,7 @@ class RawRun {
     try {
       outcome = await perform();
     } catch (failure) {
-      if (failure instanceof BrokenPromise) throw failure;
+      if (failure instanceof InvariantViolation) throw failure;
       error = failure;
       outcome = failure instanceof Error ? failure.name : String(failure);
     }
@@ -253,9 +253,9 @@ class RawRun {
     const what = `${session} ${JSON.stringify(call)}: ${outcome}, ${took}`;
     this.#world.note(what);
     this.#options.totals?.count(error === undefined ? 'answered' : 'failed');
-    if (elapsedMs > timeoutMs + deadlineSlackMs) throw new BrokenPromise(`outlived its deadline: ${what}`);
+    if (elapsedMs > timeoutMs + deadlineSlackMs) throw new InvariantViolation(`outlived its deadline: ${what}`);
     if (error !== undefined && !isExpected(call.kind, error)) {
-      throw new BrokenPromise(`unexpected failure: ${what}`, { cause: error });
+      throw new InvariantViolation(`unexpected failure: ${what}`, { cause: error });
     }
   }
 

@@ -1,5 +1,5 @@
-import { bytesOf } from '@tikv-client/test-harness';
-import type { TransactionHandle, TxnTarget } from '@tikv-client/test-harness';
+import { bytesOf } from '@tikv-client/workloads';
+import type { TransactionHandle, TxnTarget } from '@tikv-client/workloads';
 import { BrokenHistory } from '../broken-history.js';
 
 /**

@@ -1,7 +1,7 @@
 import { TikvError } from '@tikv-client/errors';
 import type { TikvErrorCode } from '@tikv-client/errors';
 import type { Clock } from '@tikv-client/runtime';
-import { BrokenPromise } from '@tikv-client/test-harness';
+import { InvariantViolation } from '@tikv-client/workloads';
 import type { ClientHost } from './client-host.js';
 import { NoAnswer } from './store-caller.js';
 
@@ -38,12 +38,12 @@ const expected: ReadonlySet<TikvErrorCode> = new Set<TikvErrorCode>([
   'KEY_TXN_ABORTED',
 ]);
 
-/** Throws `BrokenPromise` for an error that no fault and no other client explains. */
+/** Throws `InvariantViolation` for an error that no fault and no other client explains. */
 export function demandExpected(error: unknown): void {
   if (error instanceof Crashed || error instanceof NoAnswer || (error instanceof TikvError && expected.has(error.code)))
     return;
-  if (error instanceof BrokenPromise) throw error;
-  throw new BrokenPromise(`unexpected failure: ${String(error)}`, { cause: error });
+  if (error instanceof InvariantViolation) throw error;
+  throw new InvariantViolation(`unexpected failure: ${String(error)}`, { cause: error });
 }
 
 export interface LifeParts {
@@ -55,7 +55,7 @@ export interface LifeParts {
   /** Told of writes that stay in the process until the commit. */
   readonly onWrite: () => void;
   /** Told of what is wrong whatever the history says; whoever made the call may not pass it on. */
-  readonly onBroken: (promise: BrokenPromise) => void;
+  readonly onBroken: (promise: InvariantViolation) => void;
 }
 
 /** The calls of one transaction, as long as the process it began in lives. */
@@ -104,7 +104,7 @@ export class Life {
       try {
         if (!inner) demandExpected(error);
       } catch (broken) {
-        onBroken(broken as BrokenPromise);
+        onBroken(broken as InvariantViolation);
       }
       throw error;
     }

@@ -1,4 +1,4 @@
-import { BrokenPromise, TransactionSession } from '@tikv-client/test-harness';
+import { InvariantViolation, TransactionSession } from '@tikv-client/workloads';
 import { Life } from './life.js';
 import { pipelinedTarget } from './pipelined-target.js';
 import { pipelinedWorkloads } from './txn-keys.js';
@@ -26,7 +26,7 @@ export async function runPipelinedSession(parts: TxnSessionParts, calls: number)
       await session.run(target, workload.draw(random), { ...style, rollsBack: random.below(8) === 0 });
     } catch (error) {
       // What a call failed with has been judged where it was made.
-      if (error instanceof BrokenPromise) throw error;
+      if (error instanceof InvariantViolation) throw error;
     }
   }
 }

@@ -1,6 +1,6 @@
 import type { Random } from '@tikv-client/runtime';
-import { BrokenPromise, bytesOf, textOf } from '@tikv-client/test-harness';
-import type { TransactionHandle, TxnTarget } from '@tikv-client/test-harness';
+import { bytesOf, InvariantViolation, textOf } from '@tikv-client/workloads';
+import type { TransactionHandle, TxnTarget } from '@tikv-client/workloads';
 import { InvalidArgumentError } from 'tikv-client';
 import type { PipelinedTransaction, TikvClient } from 'tikv-client';
 
@@ -8,7 +8,7 @@ interface Parts {
   readonly timeoutMs: number;
   readonly random: Random;
   /** Told of a transaction that reads back something else than it wrote. */
-  readonly onBroken: (promise: BrokenPromise) => void;
+  readonly onBroken: (promise: InvariantViolation) => void;
 }
 
 /** Every write is due at once, and goes out as soon as the flush before it has ended. */
@@ -85,7 +85,7 @@ function handleOf(txn: PipelinedTransaction, { timeoutMs, random, onBroken }: Pa
       const mistake = random.below(2) === 0 ? await readBack() : undefined;
       await txn.commit(half);
       // One that others have rolled back meanwhile sees its writes no more, and cannot commit.
-      if (mistake !== undefined) onBroken(new BrokenPromise(`${txn.startTs} ${mistake}, and commits`));
+      if (mistake !== undefined) onBroken(new InvariantViolation(`${txn.startTs} ${mistake}, and commits`));
     },
   };
 }

@@ -3,7 +3,7 @@ import { TikvError } from '@tikv-client/errors';
 import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import type { Random } from '@tikv-client/runtime';
 import type { TikvClient } from 'tikv-client';
-import { bytesOf, elementsOf, textOf } from '@tikv-client/test-harness';
+import { bytesOf, elementsOf, textOf } from '@tikv-client/workloads';
 import { Crashed, Life, demandExpected } from './life.js';
 import { NoAnswer } from './store-caller.js';
 import type { StoreCaller } from './store-caller.js';

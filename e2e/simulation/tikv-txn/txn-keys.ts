@@ -1,6 +1,6 @@
 import { encodeBytes } from '@tikv-client/codec';
-import { bank, bytesOf, listAppend, registers as registersOf } from '@tikv-client/test-harness';
-import type { TransactionWorkload } from '@tikv-client/test-harness';
+import { bank, bytesOf, listAppend, registers as registersOf } from '@tikv-client/workloads';
+import type { TransactionWorkload } from '@tikv-client/workloads';
 
 /** Accounts of the bank, each with the same money to begin with. */
 const accounts: readonly string[] = ['a0', 'a1', 'a2', 'a2\0', 'a3', 'a4', 'a5', 'a6'];

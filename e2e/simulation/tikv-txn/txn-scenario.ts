@@ -1,11 +1,12 @@
-import { extractPhysical } from '@tikv-client/codec';
 import { TransactionRecorder } from '@tikv-client/checkers';
+import { extractPhysical } from '@tikv-client/codec';
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { Random } from '@tikv-client/runtime';
 import { mostClockDrift } from '@tikv-client/simulator';
 import type { Machine, Scenario, World } from '@tikv-client/simulator';
-import { BrokenPromise, bytesOf, judgeTransactions, textOf, txnTargetOf } from '@tikv-client/test-harness';
-import type { KeyTruth } from '@tikv-client/test-harness';
+import { txnTargetOf } from '@tikv-client/test-harness';
+import { bytesOf, checkTransactions, InvariantViolation, textOf } from '@tikv-client/workloads';
+import type { KeyVersions } from '@tikv-client/workloads';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { demandKept } from '../broken-history.js';
@@ -113,7 +114,7 @@ class TxnRun {
   readonly #order = new CommitOrder();
   /** When the workloads found everything in place. */
   #openedAt = 0n;
-  #broken: BrokenPromise | undefined;
+  #broken: InvariantViolation | undefined;
 
   constructor(world: World, options: ScenarioOptions) {
     this.#world = world;
@@ -170,7 +171,7 @@ class TxnRun {
     // Packets and copies of requests that are still on their way get lost meanwhile; what is set again and again stays.
     await clock.sleep(afterCloseMs);
     if (clock.pendingTimers > 0)
-      throw new BrokenPromise(`${clock.pendingTimers} timers are left after closing everything`);
+      throw new InvariantViolation(`${clock.pendingTimers} timers are left after closing everything`);
   }
 
   async #startHosts(cluster: EmbeddedCluster): Promise<readonly ClientHost[]> {
@@ -315,7 +316,8 @@ class TxnRun {
     const line = `${session} ${what}: ${outcome}, ${elapsedMs.toFixed(1)} of ${timeoutMs} ms`;
     this.#world.note(line);
     this.#options.totals?.count(outcome === 'ok' ? 'answered' : 'failed');
-    if (elapsedMs > timeoutMs + deadlineSlackMs) this.#broken ??= new BrokenPromise(`outlived its deadline: ${line}`);
+    if (elapsedMs > timeoutMs + deadlineSlackMs)
+      this.#broken ??= new InvariantViolation(`outlived its deadline: ${line}`);
   }
 
   #demandUnbroken(): void {
@@ -340,7 +342,7 @@ class TxnRun {
     if (client === undefined) return;
     this.#order.demandKept();
     const { totals } = this.#options;
-    const { invariants, outcomes, checked } = await judgeTransactions(
+    const { invariants, outcomes, checked } = await checkTransactions(
       workloads.map(([workload]) => workload),
       this.#recorder.transactions(),
       txnTargetOf(client, { timeoutMs: healedReadMs }),
@@ -366,11 +368,11 @@ class TxnRun {
     const { locks } = await client.txn.resolveLocks(range, now, { timeoutMs: healedReadMs });
     this.#world.note(`${left} locks were left, ${locks} were resolved`);
     const stubborn = cluster.locks().map(({ key, lock }) => `${textOf(key)} of ${lock.startTs}`);
-    if (stubborn.length > 0) throw new BrokenPromise(`locks are left after a clean-up: ${stubborn.join(', ')}`);
+    if (stubborn.length > 0) throw new InvariantViolation(`locks are left after a clean-up: ${stubborn.join(', ')}`);
   }
 }
 
-function truthOf(cluster: EmbeddedCluster, key: Uint8Array): KeyTruth {
+function truthOf(cluster: EmbeddedCluster, key: Uint8Array): KeyVersions {
   const { writes } = cluster.mvcc(key);
   return { writes: writes.map(({ commitTs, record: { kind, startTs } }) => ({ kind, startTs, commitTs })) };
 }

@@ -1,7 +1,8 @@
 import type { TransactionRecorder } from '@tikv-client/checkers';
 import type { Random, SeededRandom } from '@tikv-client/runtime';
-import { BrokenPromise, TransactionSession, txnTargetOf } from '@tikv-client/test-harness';
-import type { SessionStyle, TransactionWorkload, TxnTarget } from '@tikv-client/test-harness';
+import { txnTargetOf } from '@tikv-client/test-harness';
+import { InvariantViolation, TransactionSession } from '@tikv-client/workloads';
+import type { SessionStyle, TransactionWorkload, TxnTarget } from '@tikv-client/workloads';
 import type { TikvClient } from 'tikv-client';
 import type { CommitOrder } from './commit-order.js';
 import { commitInTurn } from './commit-order.js';
@@ -58,7 +59,7 @@ export async function runTxnSession(parts: TxnSessionParts, calls: number): Prom
       }
     } catch (error) {
       // What a call failed with has been judged where it was made.
-      if (error instanceof BrokenPromise) throw error;
+      if (error instanceof InvariantViolation) throw error;
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { TransactionBody, TransactionHandle, TxnReads, TxnTarget } from '@tikv-client/test-harness';
+import type { TransactionBody, TransactionHandle, TxnReads, TxnTarget } from '@tikv-client/workloads';
 import type { CommitOrder } from './commit-order.js';
 import type { Life } from './life.js';
 

@@ -1,4 +1,4 @@
-const { openSessions } = require('@tikv-client/test-harness');
+const { openSessions } = require('@tikv-client/sql-session');
 const { openServer } = require('../server.cjs');
 
 const tables = [

@@ -1,6 +1,6 @@
 import { deepEqual, equal } from 'node:assert/strict';
 import { test } from 'node:test';
-import { openSessions } from '@tikv-client/test-harness';
+import { openSessions } from '@tikv-client/sql-session';
 import { openServer } from '../server.cjs';
 
 const tables = ['CREATE TABLE purse (id INT PRIMARY KEY, coins INT)', 'INSERT INTO purse VALUES (1, 10), (2, 10)'];

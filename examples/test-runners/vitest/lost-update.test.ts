@@ -1,4 +1,4 @@
-import { openSessions } from '@tikv-client/test-harness';
+import { openSessions } from '@tikv-client/sql-session';
 import { expect, test } from 'vitest';
 import { openServer } from '../server.cjs';
 

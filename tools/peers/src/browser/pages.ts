@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { formatRecording, parseRecording } from '@tikv-client/test-harness';
+import { formatRecording, parseRecording } from '@tikv-client/sql-session';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const harness = 'packages/test-harness/src/cli/main.ts';

@@ -1,5 +1,5 @@
 import { deepEqual, equal, ok, rejects } from 'node:assert/strict';
-import { openSqlServer, SqlError } from '@tikv-client/test-harness';
+import { openSqlServer, SqlError } from '@tikv-client/sql-session';
 import type { SqlCase } from './sql-case.js';
 
 /** What `SqlServer` promises of every server, on a real one. */

@@ -16,7 +16,7 @@ async function runKillers(product: DatabaseProduct, flushAtCommit: 0 | 1): Promi
   const folder = mkdtempSync(join(tmpdir(), 'peers-killers-'));
   try {
     mkdirSync(join(folder, 'node_modules/@tikv-client'), { recursive: true });
-    symlinkSync(harnessFolder, join(folder, 'node_modules/@tikv-client/test-harness'));
+    symlinkSync(join(harnessFolder, '../sql-test'), join(folder, 'node_modules/@tikv-client/sql-test'));
     const blocks = ['writing-tests.md', 'python-plugins.md']
       .flatMap((page) => readFileSync(join(harnessFolder, '../../docs/testing', page), 'utf8').split('```'))
       .filter((block) => block.includes('kill-server') && block.includes('INSERT'));

@@ -1,5 +1,5 @@
 import { deepEqual } from 'node:assert/strict';
-import type { SqlServer } from '@tikv-client/test-harness';
+import type { SqlServer } from '@tikv-client/sql-session';
 import { runHarness } from './run-harness.js';
 import type { HarnessResult } from './run-harness.js';
 import type { SqlCase } from './sql-case.js';

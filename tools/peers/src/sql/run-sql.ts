@@ -1,4 +1,4 @@
-import { openSqlServer } from '@tikv-client/test-harness';
+import { openSqlServer } from '@tikv-client/sql-session';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { driverCases } from './driver-cases.js';

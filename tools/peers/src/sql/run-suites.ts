@@ -1,16 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  compareRuns,
-  formatRecording,
-  openSqlServer,
-  parseRecording,
-  recordServer,
-  replayServer,
-  runTest,
-  suiteTests,
-} from '@tikv-client/test-harness';
-import type { RunComparison, SqlServer, TestResult } from '@tikv-client/test-harness';
+import { formatRecording, openSqlServer, parseRecording, recordServer, replayServer } from '@tikv-client/sql-session';
+import type { SqlServer } from '@tikv-client/sql-session';
+import { compareRuns, runTest } from '@tikv-client/sql-test';
+import type { RunComparison, TestResult } from '@tikv-client/sql-test';
+import { suiteTests } from '@tikv-client/sql-test/suites';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { peersFolder } from '../runner/toolchains.js';

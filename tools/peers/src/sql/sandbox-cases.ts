@@ -1,6 +1,6 @@
 import { deepEqual, equal, match, rejects } from 'node:assert/strict';
-import { recordSchedule, runSchedule } from '@tikv-client/test-harness';
-import type { SqlServer } from '@tikv-client/test-harness';
+import { recordSchedule, runSchedule } from '@tikv-client/sql-schedule';
+import type { SqlServer } from '@tikv-client/sql-session';
 import type { SqlCase } from './sql-case.js';
 
 const foreignChanges = `

@@ -1,7 +1,7 @@
 import { deepEqual, equal, rejects } from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findFailingOrder, recordSchedule, runSchedule, ScheduleError } from '@tikv-client/test-harness';
+import { findFailingOrder, recordSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
 import { harnessFolder } from './run-harness.js';
 import type { SqlCase } from './sql-case.js';
 

@@ -2,7 +2,7 @@ import { deepEqual, equal } from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { openSessions, SessionPool } from '@tikv-client/test-harness';
+import { openSessions, SessionPool } from '@tikv-client/sql-session';
 import type { SqlCase } from './sql-case.js';
 
 export const sessionCases: readonly SqlCase[] = [

@@ -1,4 +1,4 @@
-import type { SqlServer } from '@tikv-client/test-harness';
+import type { SqlServer } from '@tikv-client/sql-session';
 import type { DatabaseServer } from './database-server.js';
 
 export interface SqlPlace {

@@ -1,6 +1,7 @@
 import { equal, match, ok } from 'node:assert/strict';
-import { openSqlServer, runSqlWorkload, sqlBank, sqlWorkloads } from '@tikv-client/test-harness';
-import type { RunSqlWorkloadOptions, SqlWorkload, SqlWorkloadResult } from '@tikv-client/test-harness';
+import { openSqlServer } from '@tikv-client/sql-session';
+import { runSqlWorkload, sqlBank, sqlWorkloads } from '@tikv-client/sql-test/suites';
+import type { RunSqlWorkloadOptions, SqlWorkload, SqlWorkloadResult } from '@tikv-client/sql-test/suites';
 import { DatabaseServer } from './database-server.js';
 import type { DatabaseProduct } from './database-server.js';
 import type { SqlCase } from './sql-case.js';

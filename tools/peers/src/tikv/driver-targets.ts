@@ -1,5 +1,5 @@
-import { bytesOf } from '@tikv-client/test-harness';
-import type { Pair, RawTarget, TransactionHandle, TxnReads, TxnTarget } from '@tikv-client/test-harness';
+import { bytesOf } from '@tikv-client/workloads';
+import type { Pair, RawTarget, TransactionHandle, TxnReads, TxnTarget } from '@tikv-client/workloads';
 import type { Driver, Reply } from '../runner/driver.js';
 
 /** A step that a driver refused, or did not live to answer. */

@@ -1,7 +1,7 @@
 import { HistoryRecorder, valueOf } from '@tikv-client/checkers';
 import { SeededRandom } from '@tikv-client/runtime';
-import { bytesOf, drawRawCall, judgeRawHistory, RawSession } from '@tikv-client/test-harness';
-import type { RawCallMix, RawTarget } from '@tikv-client/test-harness';
+import { bytesOf, checkRawHistory, randomRawCall, RawSession } from '@tikv-client/workloads';
+import type { RawCallMix, RawTarget } from '@tikv-client/workloads';
 import { Driver } from '../../runner/driver.js';
 import type { PeerResult } from '../../runner/peer-result.js';
 import { Cluster } from '../cluster.js';
@@ -45,7 +45,7 @@ export async function runMixed(): Promise<PeerResult> {
       const value = await target.get(bytesOf(key));
       final.set(key, value === undefined ? null : valueOf(value));
     }
-    const invariants = judgeRawHistory(recorder, (key) => final.get(key) ?? null);
+    const invariants = checkRawHistory(recorder, (key) => final.get(key) ?? null);
     const open = [...recorder.byKey().values()].flat().filter(({ outcome }) => outcome === 'info').length;
     const problems = invariants
       .filter(({ result }) => result !== 'held')
@@ -83,7 +83,7 @@ async function runSession(side: Side, name: string, recorder: HistoryRecorder): 
   const session = new RawSession({ name, keys, recorder, records: 'calls' });
   const target = targetOf(side);
   for (let written = 0; written < callsPerSession; written += 1) {
-    const call = drawRawCall(random, keys, () => `${name}-${written}`, mix);
+    const call = randomRawCall(random, keys, () => `${name}-${written}`, mix);
     // What fails stays open in the history.
     await session.perform(target, call).catch(() => undefined);
     side.done += 1;

@@ -2,7 +2,7 @@ import { TransactionRecorder } from '@tikv-client/checkers';
 import type { Transaction } from '@tikv-client/checkers';
 import { createKeyspaceCodec } from '@tikv-client/codec';
 import { SeededRandom } from '@tikv-client/runtime';
-import { bank, bytesOf, judgeTransactions, listAppend, TransactionSession } from '@tikv-client/test-harness';
+import { bank, bytesOf, checkTransactions, listAppend, TransactionSession } from '@tikv-client/workloads';
 import { Driver } from '../../runner/driver.js';
 import type { PeerResult } from '../../runner/peer-result.js';
 import { Cluster } from '../cluster.js';
@@ -61,7 +61,7 @@ export async function runMixedBank(): Promise<PeerResult> {
     await Promise.all([...sessions, disturb(cluster, sides, { borders, progress, kill })]);
 
     const history = recorder.transactions();
-    const { invariants, outcomes } = await judgeTransactions(workloads, history, watching);
+    const { invariants, outcomes } = await checkTransactions(workloads, history, watching);
     const problems = invariants
       .filter(({ result }) => result !== 'held')
       .map(({ name, findings }) => [name, ...findings].join('\n'));
