@@ -1,16 +1,16 @@
 import { TikvError } from './tikv-error.js';
 import type { TikvErrorOptions } from './tikv-error.js';
 
-/** One failed attempt, as the backoffer remembers it. */
+/** One failed attempt of a call. */
 export interface FailedAttempt {
-  /** Name of the backoff kind, for example `regionMiss`; `undefined` when no kind was involved. */
+  /** Name of the backoff kind, for example `regionMiss`. `undefined` if the failure caused no backoff. */
   readonly kind: string | undefined;
   readonly reason: Error;
-  /** Wall time of the failure, ms since the epoch. */
+  /** Time of the failure, in milliseconds since the Unix epoch. */
   readonly time: number;
 }
 
-/** What a budget was spent on: one sentinel of client-go each. */
+/** The kind of failure that used up a backoff budget. Each corresponds to a sentinel error of client-go. */
 export type RetryReason =
   | 'tikvServerTimeout'
   | 'tiflashServerTimeout'
@@ -28,23 +28,24 @@ export type RetryReason =
   | 'isWitness'
   | 'etcdUnavailable';
 
+/** Constructor fields of `RetriesExhaustedError`. */
 export interface RetriesExhaustedFields {
   readonly reason: RetryReason;
   readonly attempts: readonly FailedAttempt[];
-  /** All backoff sleep of the operation, ms. */
+  /** Total backoff time of the call, in milliseconds. */
   readonly sleptMs?: number | undefined;
-  /** Backoffs per kind. */
+  /** Number of backoffs, by kind. */
   readonly times?: Readonly<Record<string, number>> | undefined;
 }
 
-/** The backoff budget of an operation is spent. Thrown by `Backoffer`, out of any call; the last attempts say what stood in the way. */
+/** A call used up its backoff budget. Any call can throw it. `attempts` shows why the last attempts failed. */
 export class RetriesExhaustedError extends TikvError {
   static readonly codes = ['RETRIES_EXHAUSTED'] as const;
   static {
     this.prototype.name = 'RetriesExhaustedError';
   }
   declare readonly code: 'RETRIES_EXHAUSTED';
-  /** The sentinel of the kind that slept longest. */
+  /** The kind of failure with the longest total backoff. */
   readonly reason: RetryReason;
   readonly #attempts: readonly FailedAttempt[];
   readonly sleptMs: number;
@@ -62,19 +63,22 @@ export class RetriesExhaustedError extends TikvError {
     this.times = fields.times ?? {};
   }
 
-  /** The last failed attempts, oldest first. No own field: an error that nobody catches would be printed with each of them in full. */
+  /**
+   * The last failed attempts, oldest first. It is a getter so that Node does not print them all for an uncaught error.
+   */
   get attempts(): readonly FailedAttempt[] {
     return this.#attempts;
   }
 }
 
+/** Constructor fields of `DeadlineExceededError`. */
 export interface DeadlineExceededFields {
-  /** What ran out of time, for the message: `raw get`, `connect to 127.0.0.1:20160`. */
+  /** The operation that timed out, such as `raw get` or `connect to 127.0.0.1:20160`. */
   readonly what: string;
   readonly attempts?: readonly FailedAttempt[] | undefined;
 }
 
-/** The deadline of the user's call passed. Thrown by every call with `timeoutMs`; the last attempts say what it was waiting for. */
+/** A call's deadline passed. Any call with `timeoutMs` can throw it. `attempts` shows what the call was waiting for. */
 export class DeadlineExceededError extends TikvError {
   static readonly codes = ['DEADLINE_EXCEEDED'] as const;
   static {
@@ -95,20 +99,20 @@ export class DeadlineExceededError extends TikvError {
     this.#attempts = attempts;
   }
 
-  /** The last failed attempts, oldest first; empty when the first one was still running. */
+  /** The last failed attempts, oldest first. Empty if the first attempt was still in flight. */
   get attempts(): readonly FailedAttempt[] {
     return this.#attempts;
   }
 }
 
-/** The operation was interrupted from outside through its kill flag. Thrown by `Backoffer` after a sleep. */
+/** A call was interrupted through its kill flag. `Backoffer` throws it after a sleep. */
 export class InterruptedError extends TikvError {
   static readonly codes = ['INTERRUPTED'] as const;
   static {
     this.prototype.name = 'InterruptedError';
   }
   declare readonly code: 'INTERRUPTED';
-  /** The flag's value; 2 means that the maximum execution time passed. */
+  /** The value of the kill flag. 2 means that the maximum execution time was exceeded. */
   readonly killSignal: number;
 
   constructor(killSignal: number, options?: TikvErrorOptions) {
@@ -117,7 +121,7 @@ export class InterruptedError extends TikvError {
   }
 }
 
-/** `regionMiss: region 7 is gone at 2026-01-01T00:00:00.000Z`, for messages and logs. */
+/** Formats an attempt for messages and logs, as in `regionMiss: region 7 is gone at 2026-01-01T00:00:00.000Z`. */
 export function describeAttempt({ kind, reason, time }: FailedAttempt): string {
   return `${kind === undefined ? '' : `${kind}: `}${reason.message} at ${new Date(time).toISOString()}`;
 }

@@ -9,8 +9,9 @@ const methods: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Refuses what is no object, names that nobody will look at, and what cannot do its work, in the second argument of a `create…` function:
- * with a misspelt `logger` a client is silent, and with a wrong one it fails at the first line.
+ * Validates the dependencies argument of a `create…` function. It rejects non-objects, unknown names and values that
+ * lack a required method. Otherwise a misspelt `logger` would silence a client, and an invalid one would fail at the
+ * first log line.
  * @throws ConfigError that names the field
  */
 export function checkDeps<Deps extends object>(deps: Deps, names: Readonly<Record<keyof Deps, true>>): void {

@@ -6,8 +6,8 @@ const firstDate = 10n ** 12n;
 const lastDate = 10n ** 13n;
 
 /**
- * A timestamp of the placement driver, from `least` to 2^64 - 1. Refuses the milliseconds of a date, too: as a timestamp they are so
- * early that a call would find nothing, and say nothing.
+ * Validates a PD timestamp, from `least` to 2^64 - 1. It also rejects Unix milliseconds: as a timestamp they are so
+ * early that a read would silently find nothing.
  * @throws InvalidArgumentError that names the field
  */
 export function checkTimestamp(field: string, value: unknown, least = 1n): bigint {

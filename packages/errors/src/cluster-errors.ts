@@ -1,7 +1,9 @@
 import { TikvError } from './tikv-error.js';
 import type { TikvErrorOptions } from './tikv-error.js';
 
-/** What PD's response header says, in `pdpb.ErrorType`'s words, and what the client found before there was one. */
+/**
+ * The kind of a `PdError`: a `pdpb.ErrorType` from PD's response header, or a failure that the client detected itself.
+ */
 export type PdErrorKind =
   | 'unknown'
   | 'notBootstrapped'
@@ -21,14 +23,15 @@ export type PdErrorKind =
   | 'unimplemented'
   | 'malformedResponse';
 
+/** Constructor fields of `PdError`. */
 export interface PdErrorFields {
   readonly kind: PdErrorKind;
   readonly message: string;
-  /** Member that said so, or that could not be asked. */
+  /** The PD member that returned the error or was unreachable. */
   readonly endpoint?: string | undefined;
 }
 
-/** PD refused a request or could not be asked. Thrown by `PdClient`, and through it by every call that needs PD. */
+/** PD rejected a request or was unreachable. Any call that needs PD can throw it. */
 export class PdError extends TikvError {
   static readonly codes = ['PD'] as const;
   static {
@@ -36,7 +39,7 @@ export class PdError extends TikvError {
   }
   declare readonly code: 'PD';
   readonly kind: PdErrorKind;
-  /** The message without the member. */
+  /** The message without the member's address. */
   readonly text: string;
   readonly endpoint: string | undefined;
 
@@ -48,7 +51,7 @@ export class PdError extends TikvError {
   }
 }
 
-/** A server belongs to another cluster than expected, or two end points to two clusters. Thrown by `PdClient`; never retried. */
+/** A server belongs to an unexpected cluster, or two endpoints belong to different clusters. It is never retried. */
 export class ClusterMismatchError extends TikvError {
   static readonly codes = ['CLUSTER_MISMATCH'] as const;
   static {
@@ -72,7 +75,10 @@ export class ClusterMismatchError extends TikvError {
   }
 }
 
-/** PD handed out a timestamp that is not above the one before. Thrown by `PdClient.getTimestamp`: data would be at risk. */
+/**
+ * PD issued a timestamp that is not above the previous one, which would put data at risk. `PdClient.getTimestamp`
+ * throws it.
+ */
 export class TimestampFallbackError extends TikvError {
   static readonly codes = ['TIMESTAMP_FALLBACK'] as const;
   static {
@@ -89,7 +95,7 @@ export class TimestampFallbackError extends TikvError {
   }
 }
 
-/** A store answered without the body of the response. Thrown by `region-request`; the request may have been applied. */
+/** A store's response had no body. The request may have been applied. */
 export class BodyMissingError extends TikvError {
   static readonly codes = ['BODY_MISSING'] as const;
   static {
@@ -110,7 +116,7 @@ export class BodyMissingError extends TikvError {
   }
 }
 
-/** A region error of TiKV (`errorpb.Error`), by the member that is set. */
+/** The kind of a TiKV region error, named after the field of `errorpb.Error` that is set. */
 export type RegionErrorKind =
   | 'notLeader'
   | 'regionNotFound'
@@ -137,6 +143,7 @@ export type RegionErrorKind =
   | 'invalidMaxTsUpdate'
   | 'unknown';
 
+/** Constructor fields of `RegionError`. */
 export interface RegionErrorFields {
   readonly kind: RegionErrorKind;
   readonly message: string;
@@ -145,8 +152,8 @@ export interface RegionErrorFields {
 }
 
 /**
- * A region could not serve a request. Inside the client region errors are data; this class is the reason that a backoff
- * records, and what the few kinds that no retry can heal are thrown as (by `region-request`).
+ * A region could not serve a request. Most region errors are retried, and appear only as the reason of a failed
+ * attempt. The few kinds that a retry cannot fix are thrown.
  */
 export class RegionError extends TikvError {
   static readonly codes = ['REGION'] as const;
@@ -168,18 +175,18 @@ export class RegionError extends TikvError {
   }
 }
 
-/** A store that has a region's data, and why it does not serve it. */
+/** A store that holds a replica of a region, and the reason why it did not serve a request. */
 export interface ReplicaProblem {
   readonly storeId: bigint;
-  /** Empty while it is not known. */
+  /** The store's address. Empty if it is not known yet. */
   readonly address: string;
-  /** In words: `cannot be reached: connect ECONNREFUSED 10.0.0.5:20160`. */
+  /** The reason, such as `cannot be reached: connect ECONNREFUSED 10.0.0.5:20160`. */
   readonly problem: string;
 }
 
 /**
- * None of a region's stores serves a request, by what this client has seen of them; no server said so. The reason that a backoff
- * records before the region is looked up again: found in `attempts` and causes.
+ * The client could not get any replica of a region to serve a request. The client creates this error itself, before it
+ * reloads the region. It appears in `attempts` and as a `cause`.
  */
 export class RegionUnavailableError extends TikvError {
   static readonly codes = ['REGION_UNAVAILABLE'] as const;
@@ -203,7 +210,7 @@ export class RegionUnavailableError extends TikvError {
   }
 }
 
-/** The limit of requests in flight to one store is reached; nothing was sent. Thrown by `rpc`; not retried. */
+/** The limit of requests in flight to one store was reached. The request was not sent and is not retried. */
 export class StoreLimitError extends TikvError {
   static readonly codes = ['STORE_LIMIT'] as const;
   static {
@@ -220,7 +227,10 @@ export class StoreLimitError extends TikvError {
   }
 }
 
-/** A resource group has used up its request units, and will not have enough of them soon; nothing was sent. Not retried. */
+/**
+ * A resource group has used up its request units and will not get enough in time. The request was not sent and is not
+ * retried.
+ */
 export class ThrottledError extends TikvError {
   static readonly codes = ['THROTTLED'] as const;
   static {
@@ -228,7 +238,7 @@ export class ThrottledError extends TikvError {
   }
   declare readonly code: 'THROTTLED';
   readonly resourceGroup: string;
-  /** Request units that the request costs before it is sent. */
+  /** Request units that are charged before the request is sent. */
   readonly units: number;
 
   constructor(resourceGroup: string, units: number, options?: TikvErrorOptions) {
@@ -239,20 +249,21 @@ export class ThrottledError extends TikvError {
   }
 }
 
+/** Constructor fields of `ServerError`. */
 export interface ServerErrorFields {
   readonly message: string;
   readonly command?: string | undefined;
   readonly address?: string | undefined;
 }
 
-/** A store answered with an error in words that no retry can heal. Thrown by the raw and transactional clients. */
+/** A store returned an error message that a retry cannot fix. The raw and transactional clients throw it. */
 export class ServerError extends TikvError {
   static readonly codes = ['SERVER'] as const;
   static {
     this.prototype.name = 'ServerError';
   }
   declare readonly code: 'SERVER';
-  /** The store's words alone. */
+  /** The store's message, without added context. */
   readonly text: string;
   readonly command: string | undefined;
   readonly address: string | undefined;

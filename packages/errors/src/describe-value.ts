@@ -4,7 +4,10 @@ const slack = 40;
 
 const looksLikeNoText = /^(?:\s*|[+-]?[\d.]{1,40}(?:[en][+-]?\d*)?|true|false|null|undefined|NaN)$/i;
 
-/** A wrong argument in a few words: never throws and never grows with the argument. */
+/**
+ * Describes an invalid argument briefly, for an error message. It never throws, and the length of its result is
+ * bounded.
+ */
 export function describeValue(value: unknown): string {
   if (value === null) return 'null';
   if (value === '') return 'an empty string';

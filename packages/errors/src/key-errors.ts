@@ -3,12 +3,13 @@ import type { RedactMode } from './redact.js';
 import { TikvError } from './tikv-error.js';
 import type { TikvErrorCode, TikvErrorOptions } from './tikv-error.js';
 
+/** Constructor options of `KeyError` and its subclasses. */
 export interface KeyErrorOptions extends TikvErrorOptions {
-  /** How keys appear in the message and in inspection. @default 'off' */
+  /** How keys appear in the message and in `util.inspect`. @default 'off' */
   readonly redact?: RedactMode | undefined;
 }
 
-/** Root of what TiKV says about single keys of a transaction (`kvrpcpb.KeyError`). Thrown by `txnkv` only. Its keys are copies. */
+/** Base class of the errors that concern a key of a transaction (`kvrpcpb.KeyError`). Its keys are copies. */
 export abstract class KeyError extends TikvError {
   static readonly codes: readonly TikvErrorCode[] = [
     'KEY_WRITE_CONFLICT',
@@ -27,6 +28,7 @@ export abstract class KeyError extends TikvError {
   }
 }
 
+/** The kind of check that found a write conflict. */
 export type WriteConflictReason =
   | 'unknown'
   | 'optimistic'
@@ -36,6 +38,7 @@ export type WriteConflictReason =
   | 'lazyUniquenessCheck'
   | 'notLockedKeyConflict';
 
+/** Details of a `WriteConflictError`. */
 export interface WriteConflictFields {
   readonly startTs: bigint;
   readonly conflictTs: bigint;
@@ -45,7 +48,10 @@ export interface WriteConflictFields {
   readonly reason: WriteConflictReason;
 }
 
-/** Another transaction wrote the key after this one began. Thrown by commit and by pessimistic locking; start again. */
+/**
+ * Another transaction wrote the key after this one began. Commits and pessimistic locking throw it. Retry the
+ * transaction.
+ */
 export class WriteConflictError extends KeyError implements WriteConflictFields {
   static override readonly codes = ['KEY_WRITE_CONFLICT'] as const;
   static {
@@ -77,7 +83,10 @@ export class WriteConflictError extends KeyError implements WriteConflictFields 
   }
 }
 
-/** A local latch saw that a newer transaction of this client committed to the same slot. Thrown by commit, before prewrite. */
+/**
+ * A local latch shows that a newer transaction of this client committed to the same slot. `commit` throws it before the
+ * prewrite.
+ */
 export class LatchConflictError extends KeyError {
   static override readonly codes = ['KEY_LATCH_CONFLICT'] as const;
   static {
@@ -92,13 +101,14 @@ export class LatchConflictError extends KeyError {
   }
 }
 
+/** Constructor fields of `KeyExistsError`. */
 export interface KeyExistsFields {
   readonly key: Uint8Array;
-  /** The value that is there, where the client knows it. */
+  /** The existing value, if the client knows it. */
   readonly value?: Uint8Array | undefined;
 }
 
-/** A key that had to be absent exists. Thrown by insert, at lock or commit time. */
+/** An inserted key already exists. It is thrown when the key is locked or committed. */
 export class KeyExistsError extends KeyError {
   static override readonly codes = ['KEY_EXISTS'] as const;
   static {
@@ -124,6 +134,7 @@ export interface DeadlockEdge {
   readonly keyHash: bigint;
 }
 
+/** Details of a `DeadlockError`. */
 export interface DeadlockFields {
   readonly lockTs: bigint;
   readonly lockKey: Uint8Array;
@@ -133,7 +144,7 @@ export interface DeadlockFields {
   readonly retryable: boolean;
 }
 
-/** Transactions wait for each other and TiKV chose this one to give way. Thrown by pessimistic locking. */
+/** Transactions are waiting for each other, and TiKV chose this one as the victim. Pessimistic locking throws it. */
 export class DeadlockError extends KeyError implements DeadlockFields {
   static override readonly codes = ['KEY_DEADLOCK'] as const;
   static {
@@ -143,10 +154,10 @@ export class DeadlockError extends KeyError implements DeadlockFields {
   readonly lockTs: bigint;
   readonly lockKey: Uint8Array;
   readonly deadlockKeyHash: bigint;
-  /** The key of this transaction that closes the cycle. Empty, which no key is, if the store did not report it. */
+  /** The key held by this transaction that closes the cycle. Empty if the store did not report it. */
   readonly deadlockKey: Uint8Array;
   readonly waitChain: readonly DeadlockEdge[];
-  /** The deadlock was about a key of this very statement: the statement can be retried without rolling back. */
+  /** Whether the deadlock involves a key of the current statement, which can then be retried without a rollback. */
   readonly retryable: boolean;
 
   constructor(fields: DeadlockFields, options?: KeyErrorOptions) {
@@ -165,17 +176,20 @@ export class DeadlockError extends KeyError implements DeadlockFields {
   }
 }
 
+/** Constructor fields of `KeyLockedError`. */
 export interface KeyLockedFields {
   readonly key: Uint8Array;
   readonly primary: Uint8Array;
   /** Start timestamp of the transaction that holds the lock. */
   readonly lockTs: bigint;
   readonly ttlMs: bigint;
-  /** Why the lock could not be had: waited too long, or was told not to wait. */
+  /** Why the call gave up: its wait timed out, `noWait` was set, or the lock could not be resolved. */
   readonly reason?: 'waitTimeout' | 'noWait' | 'unresolved' | undefined;
 }
 
-/** A lock of another transaction stands in the way and could not be waited for. Thrown by locking and by reads. */
+/**
+ * Another transaction holds a lock on the key, and the call could not wait for it. Locking calls and reads throw it.
+ */
 export class KeyLockedError extends KeyError {
   static override readonly codes = ['KEY_LOCKED'] as const;
   static {
@@ -205,6 +219,7 @@ export class KeyLockedError extends KeyError {
   }
 }
 
+/** Details of an `AssertionFailedError`. */
 export interface AssertionFailedFields {
   readonly startTs: bigint;
   readonly key: Uint8Array;
@@ -213,7 +228,7 @@ export interface AssertionFailedFields {
   readonly existingCommitTs: bigint;
 }
 
-/** A key is not as the transaction asserted. Thrown by prewrite: data and caller disagree, and retrying does not help. */
+/** A key violates `assertExists` or `assertNotExists`. The prewrite throws it, and a retry does not help. */
 export class AssertionFailedError extends KeyError implements AssertionFailedFields {
   static override readonly codes = ['KEY_ASSERTION_FAILED'] as const;
   static {
@@ -242,7 +257,7 @@ export class AssertionFailedError extends KeyError implements AssertionFailedFie
   }
 }
 
-/** TiKV asks for the whole transaction to be retried. Thrown by commit. */
+/** TiKV requires the whole transaction to be retried. `commit` throws it. */
 export class RetryableError extends KeyError {
   static override readonly codes = ['KEY_RETRYABLE'] as const;
   static {
@@ -255,12 +270,13 @@ export class RetryableError extends KeyError {
   }
 }
 
+/** Details of a `TxnNotFoundError`. */
 export interface TxnNotFoundFields {
   readonly startTs: bigint;
   readonly primary: Uint8Array;
 }
 
-/** The transaction that a lock belongs to is not there. Thrown by lock resolution. */
+/** The transaction that owns a lock was not found. Lock resolution throws it. */
 export class TxnNotFoundError extends KeyError implements TxnNotFoundFields {
   static override readonly codes = ['KEY_TXN_NOT_FOUND'] as const;
   static {
@@ -282,7 +298,7 @@ export class TxnNotFoundError extends KeyError implements TxnNotFoundFields {
   }
 }
 
-/** The commit timestamp would be above what the caller allows. Thrown by commit; the transaction is not committed. */
+/** The commit timestamp would exceed what the caller accepts. The transaction is not committed. */
 export class CommitTsTooLargeError extends KeyError {
   static override readonly codes = ['KEY_COMMIT_TS_TOO_LARGE'] as const;
   static {
@@ -297,7 +313,7 @@ export class CommitTsTooLargeError extends KeyError {
   }
 }
 
-/** TiKV aborted the transaction for a reason in words. Thrown by commit; nothing was committed. */
+/** TiKV aborted the transaction, for the reason in the message. Nothing was committed. */
 export class TxnAbortedError extends KeyError {
   static override readonly codes = ['KEY_TXN_ABORTED'] as const;
   static {

@@ -1,17 +1,17 @@
 /**
- * How keys and values appear in messages and logs: `off` in upper-case hex, `on` as `?`, `marker` in hex between ‹ and ›, so
- * that a later step can cut them out.
+ * How keys and values appear in messages and logs. `off` prints upper-case hex, and `on` prints `?`. `marker` prints
+ * hex between ‹ and ›, so that a log processor can remove it.
  */
 export type RedactMode = 'off' | 'on' | 'marker';
 
-/** The text of a key (or value) for a message or a log line. */
+/** Formats a key or value for a message or log line. */
 export function redactKey(key: Uint8Array, mode: RedactMode = 'off'): string {
   if (mode === 'on') return '?';
   const hex = Buffer.from(key.buffer, key.byteOffset, key.byteLength).toString('hex').toUpperCase();
   return mode === 'marker' ? `‹${hex}›` : hex;
 }
 
-/** Words of a server that may hold keys, for a message: as they are, `?`, or between ‹ and ›. */
+/** Formats a server message that may contain keys: unchanged, as `?`, or between ‹ and ›. */
 export function redactText(text: string, mode: RedactMode = 'off'): string {
   if (mode === 'off') return text;
   // Marks inside are doubled, so that the outer ones stay recognisable.

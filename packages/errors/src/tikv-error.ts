@@ -2,7 +2,7 @@ import { errorJson } from './error-json.js';
 
 const brand = Symbol.for('@tikv-client/errors/TikvError');
 
-/** Every code a `TikvError` can carry. Codes are stable; messages are not. */
+/** The codes of `TikvError` and its subclasses. Codes are stable, but messages may change. */
 export type TikvErrorCode =
   | 'CONFIG'
   | 'INVALID_ARGUMENT'
@@ -39,17 +39,23 @@ export type TikvErrorCode =
   // Deprecated: no error has this code. Compare with `KEY_TXN_ABORTED`.
   | 'KEY_ABORT';
 
+/** Constructor options of `TikvError`. */
 export interface TikvErrorOptions {
-  /** What led to this error. */
+  /** The underlying error. */
   readonly cause?: unknown;
-  /** False: without a stack. Where an answer arrives it would show nothing but the client's own handling of events. @default true */
+  /**
+   * Whether to capture a stack trace. Errors created for a response omit it, because it would show only the client's
+   * event handling.
+   * @default true
+   */
   readonly trace?: boolean | undefined;
 }
 
 /**
- * Root of every error that the TiKV client throws on purpose. `instanceof` works across copies of this package, because
- * classes are recognised by a brand and a code, not by identity. A subclass lists its codes in a static `codes` and puts its
- * name on its prototype (the class's own name otherwise).
+ * Base class of the errors that the TiKV client throws.
+ *
+ * `instanceof` works across copies of this package, because a class is recognised by a brand and a code. A subclass
+ * lists its codes in a static `codes`, and may set `name` on its prototype. The default is the class's name.
  */
 export class TikvError extends Error {
   readonly code: TikvErrorCode;
@@ -71,7 +77,10 @@ export class TikvError extends Error {
     if (options?.trace === false) this.stack = `${this.name}: ${message}`;
   }
 
-  /** Name, message, fields and causes; numbers of 64 bits as texts, bytes as hex. Keys that are redacted are left out. */
+  /**
+   * The name, message, fields and causes. 64-bit integers become strings, and bytes become hex. Redacted keys are
+   * omitted.
+   */
   toJSON(): Record<string, unknown> {
     return errorJson(this);
   }

@@ -1,18 +1,19 @@
 import { TikvError } from './tikv-error.js';
 import type { TikvErrorOptions } from './tikv-error.js';
 
+/** Details of a `TooLargeError`. */
 export interface TooLargeFields {
   readonly what: 'key' | 'entry' | 'transaction';
-  /** Bytes. */
+  /** The actual size, in bytes. */
   readonly size: number;
-  /** Bytes. */
+  /** The maximum size, in bytes. */
   readonly limit: number;
 }
 
 /** Options of the transactions of a client. */
 const optionOf = { key: 'maxKeyBytes', entry: 'maxEntryBytes', transaction: 'maxTxnBytes' } as const;
 
-/** A write of a transaction is longer than allowed; it was not taken. Thrown by writes into a transaction. */
+/** A key, entry or transaction exceeds its size limit. The write that threw it had no effect. */
 export class TooLargeError extends TikvError implements TooLargeFields {
   static readonly codes = ['TOO_LARGE'] as const;
   static {
@@ -33,7 +34,7 @@ export class TooLargeError extends TikvError implements TooLargeFields {
   }
 }
 
-/** A read was asked for at a time that has not come yet. Thrown before anything is read. */
+/** A timestamp is ahead of PD's. Nothing was read. */
 export class FutureTimestampError extends TikvError {
   static readonly codes = ['FUTURE_TIMESTAMP'] as const;
   static {
@@ -41,7 +42,7 @@ export class FutureTimestampError extends TikvError {
   }
   declare readonly code: 'FUTURE_TIMESTAMP';
   readonly timestamp: bigint;
-  /** The newest timestamp that may be read at. */
+  /** The newest timestamp that is allowed. */
   readonly limit: bigint;
 
   constructor(timestamp: bigint, limit: bigint, options?: TikvErrorOptions) {
@@ -51,7 +52,7 @@ export class FutureTimestampError extends TikvError {
   }
 }
 
-/** The versions that a snapshot or transaction reads may have been collected as garbage. Thrown by reads and commits. */
+/** Garbage collection may have removed versions that a snapshot or transaction reads. Reads and commits throw it. */
 export class TxnAbortedByGcError extends TikvError {
   static readonly codes = ['TXN_ABORTED_BY_GC'] as const;
   static {
@@ -59,7 +60,7 @@ export class TxnAbortedByGcError extends TikvError {
   }
   declare readonly code: 'TXN_ABORTED_BY_GC';
   readonly startTs: bigint;
-  /** The oldest timestamp that can still be read at. */
+  /** The oldest timestamp that can still be read. */
   readonly safePoint: bigint;
 
   constructor(startTs: bigint, safePoint: bigint, options?: TikvErrorOptions) {
@@ -69,16 +70,16 @@ export class TxnAbortedByGcError extends TikvError {
   }
 }
 
-/** The placement driver's timestamps stayed below the one that a commit had to be above. Thrown by commits: not committed. */
+/** PD's timestamps did not pass a commit's `waitUntilTs` in time. The transaction is not committed. */
 export class CommitTsLagError extends TikvError {
   static readonly codes = ['COMMIT_TS_LAG'] as const;
   static {
     this.prototype.name = 'CommitTsLagError';
   }
   declare readonly code: 'COMMIT_TS_LAG';
-  /** The last that was handed out. */
+  /** The last timestamp that PD issued. */
   readonly timestamp: bigint;
-  /** The one that had to be passed. */
+  /** The timestamp that had to be passed. */
   readonly limit: bigint;
 
   constructor(timestamp: bigint, limit: bigint, options?: TikvErrorOptions) {

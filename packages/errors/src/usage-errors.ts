@@ -2,7 +2,10 @@ import { describeValue, shorten } from './describe-value.js';
 import { TikvError } from './tikv-error.js';
 import type { TikvErrorOptions } from './tikv-error.js';
 
-/** An option is wrong, unknown, or does not fit the server. Thrown when a client, server or tool is created. */
+/**
+ * An option is invalid, unknown, or incompatible with the server. It is thrown when a client, server or tool is
+ * created.
+ */
 export class ConfigError extends TikvError {
   static readonly codes = ['CONFIG'] as const;
   static {
@@ -17,7 +20,10 @@ export class ConfigError extends TikvError {
     this.field = field;
   }
 
-  /** For an option that does not exist: `known` are the names beside it, `deps` those of the next argument. */
+  /**
+   * Creates the error for an unknown option. `known` lists the valid options, and `deps` the names that belong in the
+   * next argument.
+   */
   static unknown(this: void, field: string, known: Iterable<string>, deps: object = {}): ConfigError {
     if (Object.hasOwn(deps, field)) {
       return new ConfigError(field, `is no option: it belongs in the second argument, as { ${field}: … }`);
@@ -26,7 +32,7 @@ export class ConfigError extends TikvError {
   }
 }
 
-/** An argument of a call is wrong; nothing was sent. Thrown by every public method on entry. */
+/** An argument is invalid. Public methods check their arguments first, so nothing was sent. */
 export class InvalidArgumentError extends TikvError {
   static readonly codes = ['INVALID_ARGUMENT'] as const;
   static {
@@ -35,7 +41,7 @@ export class InvalidArgumentError extends TikvError {
   declare readonly code: 'INVALID_ARGUMENT';
   /** Name of the argument. */
   readonly field: string;
-  /** What is allowed, in words. */
+  /** A description of the allowed values. */
   readonly limit: string;
 
   constructor(field: string, limit: string, got?: string, options?: TikvErrorOptions) {
@@ -44,20 +50,20 @@ export class InvalidArgumentError extends TikvError {
     this.limit = limit;
   }
 
-  /** The form that `resolveCall` and other validators of the base packages take. */
+  /** Creates the error. This is the factory that `resolveCall` and the other validators of the base packages take. */
   static of(this: void, field: string, limit: string, got: unknown): InvalidArgumentError {
     return new InvalidArgumentError(field, limit, describeValue(got));
   }
 }
 
-/** The client, channel or server was closed, before or during the call. Thrown by every method of a closed object. */
+/** The client, channel or server was closed before or during the call. */
 export class ClosedError extends TikvError {
   static readonly codes = ['CLOSED'] as const;
   static {
     this.prototype.name = 'ClosedError';
   }
   declare readonly code: 'CLOSED';
-  /** What is closed: `client`, ... */
+  /** The object that is closed, such as `client`. */
   readonly what: string;
 
   constructor(what: string, options?: TikvErrorOptions) {
@@ -67,8 +73,9 @@ export class ClosedError extends TikvError {
 }
 
 /**
- * The outcome of a write is unknown: it may have been applied, or may be applied later. Thrown when an attempt that must not
- * be repeated (a commit, a compare-and-swap) got no reply. Never retried; the caller has to read to find out.
+ * The outcome of a write is unknown: it may have been applied, or may be applied later. It is thrown when an attempt
+ * that must not be repeated, such as a commit or compare-and-swap, gets no response. It is never retried. Call
+ * `outcome()` on a transaction, or read the key, to find out.
  */
 export class UndeterminedError extends TikvError {
   static readonly codes = ['UNDETERMINED'] as const;
@@ -76,7 +83,7 @@ export class UndeterminedError extends TikvError {
     this.prototype.name = 'UndeterminedError';
   }
   declare readonly code: 'UNDETERMINED';
-  /** What has an unknown outcome: `commit`, `compareAndSwap`, ... */
+  /** The operation, such as `commit` or `compareAndSwap`. */
   readonly operation: string;
 
   constructor(operation: string, options?: TikvErrorOptions) {

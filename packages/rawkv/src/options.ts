@@ -1,39 +1,54 @@
 import { ConfigError } from '@tikv-client/errors';
 
+/** Options of a raw client. */
 export interface RawClientOptions {
-  /** Time of a call that names none, for all its attempts together. @default 30000 */
+  /**
+   * Default deadline of a raw call with all its attempts, or of one page of an iterator.
+   * @default the client's, or 30,000
+   */
   readonly timeoutMs?: number | undefined;
-  /** Makes writes atomic against `compareAndSwap`, and allows that. All writers of a key have to agree. @default false */
+  /**
+   * Enables `compareAndSwap`, `update` and `increment`, and makes other writes atomic with respect to them. All writers
+   * of a key must use the same setting.
+   * @default false
+   */
   readonly atomic?: boolean | undefined;
   /**
-   * Column family of calls that name none; empty means `default`. `lock` and `write` belong to transactions: they can be read,
-   * but puts in either and deletes of single keys in `lock` are rejected, because they can crash a store. @default ''
+   * Default column family, where empty means `default`. `lock` and `write` belong to transactions and can be read. Puts
+   * in either, and deletes of single keys in `lock`, are rejected because they can crash a store.
+   * @default ''
    */
   readonly columnFamily?: string | undefined;
-  /** Whether the cluster keeps times to live (API V1TTL and V2). @default true */
+  /** Whether the cluster supports time to live (API v1ttl and v2). @default true */
   readonly ttl?: boolean | undefined;
-  /** Longest key, in bytes: TiKV's `storage.max-key-size`. @default 8192 */
+  /** Maximum key size. Corresponds to TiKV's `storage.max-key-size`. @default 8192 */
   readonly maxKeyBytes?: number | undefined;
   /**
-   * Longest key and value together that the client sends, in bytes. The default is TiKV's `raftstore.raft-entry-max-size` (8 MiB)
-   * less the smallest header of a Raft entry. The actual header is larger: allow 256 bytes, and under API v2 also an eighth of
-   * the key. A store rejects a pair that does not fit. @default 8388576
+   * Maximum size of a key and its value together. TiKV's `raftstore.raft-entry-max-size` (8 MiB) also counts a header,
+   * so leave 256 bytes spare, plus an eighth of the key under API v2. Otherwise the write can fail with a `RegionError`
+   * of kind `raftEntryTooLarge`.
+   * @default 8388576
    */
   readonly maxEntryBytes?: number | undefined;
-  /** Largest `limit` of `scan` and `reverseScan`. @default 10240 */
+  /** Largest `limit` of a scan. @default 10240 */
   readonly maxScanLimit?: number | undefined;
-  /** Pairs an iterator asks for at once; it holds at most two such pages. @default 512 */
+  /** Pairs per page of an iterator, which holds at most two pages. @default 512 */
   readonly scanPagePairs?: number | undefined;
-  /** Keys of one request of `batchGet` and `batchDelete`. @default 1024 */
+  /** Keys per request of `batchGet` and `batchDelete`. @default 1024 */
   readonly batchKeys?: number | undefined;
-  /** Pairs of one request of `batchPut`. @default 2048 */
+  /** Pairs per request of `batchPut`. @default 2048 */
   readonly batchPairs?: number | undefined;
-  /** Bytes of one request of a batch, keys and values; a larger pair travels alone. @default 262144 */
+  /**
+   * Bytes of keys and values per request. A larger pair is sent alone. client-go uses 16 KiB, which costs more CPU per
+   * pair.
+   * @default 256 KiB
+   */
   readonly batchBytes?: number | undefined;
-  /** Requests of one batch call on their way at the same time. @default 16 */
+  /** Requests in flight per batch call. @default 16 */
   readonly batchConcurrency?: number | undefined;
 }
 
+/** `RawClientOptions` with the defaults filled in. */
 export type ResolvedRawClientOptions = {
   readonly [K in keyof RawClientOptions]-?: Exclude<RawClientOptions[K], undefined>;
 };
@@ -56,7 +71,7 @@ const defaults: ResolvedRawClientOptions = {
   batchConcurrency: 16,
 };
 
-/** Fills in the defaults; an unknown option or a wrong value is a `ConfigError`. */
+/** Validates the options and fills in the defaults. @throws ConfigError for an unknown option or an invalid value */
 export function resolveRawClientOptions(options: RawClientOptions = {}): ResolvedRawClientOptions {
   const resolved: Record<string, unknown> = { ...defaults };
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {

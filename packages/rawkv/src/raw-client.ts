@@ -51,6 +51,7 @@ import type {
   RawScanOptions,
 } from './arguments/raw-types.js';
 
+/** Dependencies of `createRawClient`. */
 export interface RawClientDeps {
   readonly requester: RegionRequester;
   readonly clock: Clock;
@@ -59,10 +60,19 @@ export interface RawClientDeps {
 const nothing = new Uint8Array(0);
 
 /**
- * Raw key-value access. Every method rejects with `InvalidArgumentError` before anything is sent, and otherwise as
- * `RegionRequester.send` does; `ServerError` carries what a store refused in words.
+ * The raw key-value API, available as `client.raw`.
  *
- * Each request is atomic in its region; a call that needs several requests (batches, ranges) is not, as a whole.
+ * Each request is atomic within its region. A batch or range call that needs several requests is not atomic as a whole.
+ *
+ * Invalid arguments are rejected with `InvalidArgumentError` before anything is sent. An error message from a store
+ * becomes a `ServerError`. Other failures are those of `RegionRequester.send`.
+ *
+ * @example
+ * ```ts
+ * await client.raw.put('greeting', 'hello');
+ * const value = await client.raw.get('greeting');
+ * const pairs = await client.raw.scan({ prefix: 'greet' }, { limit: 10 });
+ * ```
  */
 export class RawClient {
   readonly #requester: RegionRequester;
@@ -81,7 +91,7 @@ export class RawClient {
     this.#ttls = new TtlReader(deps.requester);
   }
 
-  /** The value of `key`; undefined when absent or expired. An empty value is an empty array. */
+  /** Reads a key. Resolves to `undefined` if it is absent or expired, and to an empty array for an empty value. */
   get(key: Bytes, options?: RawReadOptions): Promise<Uint8Array | undefined> {
     return new Promise((resolve, reject) => {
       const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
@@ -98,7 +108,7 @@ export class RawClient {
     });
   }
 
-  /** Values in the order of `keys`; undefined for those that are absent. */
+  /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
   async batchGet(keys: readonly Bytes[], options?: RawReadOptions): Promise<(Uint8Array | undefined)[]> {
     const wanted = packKeys(keys, this.#options.maxKeyBytes);
     const route = toRoute(options);
@@ -124,8 +134,8 @@ export class RawClient {
   }
 
   /**
-   * Writes all pairs; of several with one key the last counts. Pairs of one request are written together, others
-   * independently: a failure leaves those that were written before it.
+   * Writes several pairs. If a key occurs twice, the last pair wins. Only the pairs of one request are written
+   * atomically, so a failed call may have written some pairs.
    */
   async batchPut(pairs: readonly RawPutPair[], options?: RawPutOptions): Promise<void> {
     const ttl = toTtl(options?.ttlSeconds, 'ttlSeconds', this.#options.ttl);
@@ -163,7 +173,7 @@ export class RawClient {
     });
   }
 
-  /** The first pairs of the range in ascending order of keys, at most `limit`. */
+  /** Reads the first `limit` pairs of the range, in ascending key order. */
   async scan(range: RawRange, options?: RawScanOptions): Promise<RawPair[]> {
     return scanAll(
       this.#requester,
@@ -173,7 +183,7 @@ export class RawClient {
     );
   }
 
-  /** The last pairs of the range in descending order of keys, at most `limit`. */
+  /** Reads the last `limit` pairs of the range, in descending key order. */
   async reverseScan(range: RawRange, options?: RawScanOptions): Promise<RawPair[]> {
     return scanAll(
       this.#requester,
@@ -183,7 +193,10 @@ export class RawClient {
     );
   }
 
-  /** The first pairs of each range, at most `limit` of each, in the order of the ranges; `raw.batchConcurrency` ranges are read at a time. */
+  /**
+   * Reads the first `limit` pairs of each range. The results are in the order of the ranges. Up to
+   * `raw.batchConcurrency` ranges are read concurrently.
+   */
   async batchScan(ranges: readonly RawRange[], options?: RawScanOptions): Promise<RawPair[][]> {
     if (!Array.isArray(ranges)) throw InvalidArgumentError.of('ranges', 'an array', ranges);
     const plans = Array.from(ranges as readonly RawRange[], (range, index) =>
@@ -195,21 +208,22 @@ export class RawClient {
   }
 
   /**
-   * The pairs of the range in ascending order of keys, all or at most `limit`, fetched a page ahead. Regions are read one after the other, each at
-   * its own time. `timeoutMs` bounds each page. Leaving the loop cancels what is under way.
+   * Iterates over the range in ascending key order, fetching one page ahead. Regions are read in sequence, so the
+   * result is not a snapshot. `timeoutMs` applies to each page. Leaving the loop cancels the request in flight.
    */
   scanIterator(range: RawRange, options?: RawIterateOptions): AsyncIterableIterator<RawPair> {
     return this.#iterate(this.#plan(range, options, false), options);
   }
 
-  /** As `scanIterator`, in descending order of keys. */
+  /** Like `scanIterator`, in descending key order. */
   reverseScanIterator(range: RawRange, options?: RawIterateOptions): AsyncIterableIterator<RawPair> {
     return this.#iterate(this.#plan(range, options, true), options);
   }
 
   /**
-   * Seconds until `key` expires; 0n: never; undefined: absent. Needs API v1ttl or v2. The first call also sends an empty
-   * `RawBatchPut` to confirm that, and rejects with `ConfigError` if the stores have TTL disabled.
+   * Reads the seconds until `key` expires. Resolves to 0n if it never expires, and to `undefined` if it is absent.
+   * Needs API v1ttl or v2. The first call also sends an empty `RawBatchPut` to confirm that, and rejects with
+   * `ConfigError` if the stores have TTL disabled.
    */
   async getKeyTtl(key: Bytes, options?: RawCallOptions): Promise<bigint | undefined> {
     const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
@@ -219,8 +233,8 @@ export class RawClient {
   }
 
   /**
-   * Sets `key` to `swap.value` if its value is `swap.previous`, in one atomic step. Needs a client with `atomic: true`. An
-   * attempt that may have reached the store and got no answer is not repeated: the call rejects with `UndeterminedError`.
+   * Atomically sets `key` to `swap.value` if its value is `swap.previous`. Needs `atomic: true`. An attempt that may
+   * have been applied is not repeated, and the call rejects with `UndeterminedError`.
    */
   compareAndSwap(key: Bytes, swap: RawCompareAndSwap, options?: RawPutOptions): Promise<RawCompareAndSwapResult> {
     return new Promise((resolve, reject) => {
@@ -258,11 +272,14 @@ export class RawClient {
   }
 
   /**
-   * Sets `key` to what `change` makes of its newest value (undefined: absent), in one atomic step, and resolves to the value after
-   * it. Where `change` returns undefined the value stays as it is. It may be called several times and must not wait for anything.
-   * Calls of one client for one key are merged, so that a key that many want costs no more than a few requests at a time. Needs a
-   * client with `atomic: true`. Rejects with what `change` throws, and with `UndeterminedError` when nobody can tell whether the
-   * value was written.
+   * Atomically replaces the value of `key` with `change(value)`, and resolves to the resulting value. Needs `atomic:
+   * true`.
+   *
+   * `change` receives `undefined` for an absent key, and returns `undefined` to leave the key unchanged. It must be
+   * synchronous, and may be called several times. Concurrent calls of one client for the same key are merged, so a hot
+   * key needs only a few requests at a time.
+   *
+   * Rejects with whatever `change` throws, or with `UndeterminedError` if the outcome of the write is unknown.
    */
   async update(
     key: Bytes,
@@ -298,8 +315,8 @@ export class RawClient {
   }
 
   /**
-   * Adds `by` to the number that `key` holds as decimal digits, 0 where it is absent, and resolves to the sum. As `update`; one that
-   * rejects with `UndeterminedError` has counted once or not at all.
+   * Atomically adds `by` to the decimal integer in `key`, and resolves to the sum. An absent key counts as 0. It works
+   * like `update`. After an `UndeterminedError`, the increment was applied once or not at all.
    */
   async increment(key: Bytes, by: number | bigint = 1n, options?: RawPutOptions): Promise<bigint> {
     this.#demandAtomic('increment');
@@ -317,7 +334,7 @@ export class RawClient {
     return new RawPrefix(this, toBytes(prefix, 'prefix'), codec);
   }
 
-  /** Sums over all pairs of the range in the default column family; regions are read one after the other. */
+  /** Computes the checksum of the range in the default column family. Regions are read in sequence. */
   async checksum(range: RawRange, options?: CallOptions): Promise<RawChecksum> {
     const bounds = toRange(range);
     const sum = { crc64Xor: 0n, totalKvs: 0n, totalBytes: 0n };
@@ -371,7 +388,9 @@ export class RawClient {
   }
 }
 
-/** A raw client over a requester; closing the requester's connections is its owner's business. */
+/**
+ * Creates a raw client on top of a requester. The caller remains responsible for closing the requester's connections.
+ */
 export function createRawClient(options: RawClientOptions, deps: RawClientDeps): RawClient {
   return new RawClient(options, deps);
 }

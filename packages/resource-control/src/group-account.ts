@@ -2,7 +2,7 @@ import { addTo, increase, nothingUsed, unitsOf } from './request-cost.js';
 import type { Consumption } from './request-cost.js';
 import { TokenBucket } from './token-bucket.js';
 
-/** A resource group as the placement driver has it. */
+/** The settings of a resource group, as stored in PD. */
 export interface GroupSettings {
   readonly name: string;
   readonly unitsPerSecond: number;
@@ -11,7 +11,7 @@ export interface GroupSettings {
   readonly backgroundJobs?: readonly string[] | undefined;
 }
 
-/** Units that this client may use: at once, or spread over `overMs`. */
+/** Request units granted to this client, either immediately or spread over `overMs`. */
 export interface Grant {
   readonly units: number;
   readonly overMs: number;

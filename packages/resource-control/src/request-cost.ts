@@ -3,18 +3,18 @@ import { resource_manager } from '@tikv-client/kvproto';
 import type { RpcCall } from '@tikv-client/region-request';
 import { meterOf } from './command-meters.js';
 
-/** What things cost, in request units. */
+/** Prices of operations, in request units. */
 export interface UnitCosts {
-  /** Of every read. */
+  /** Base cost of a read. */
   readonly read: number;
-  /** Of every batch of reads that a store serves together. */
+  /** Base cost of a batch of reads that a store serves together. */
   readonly readBatch: number;
   readonly readByte: number;
-  /** Of every write, for each of the region's replicas. */
+  /** Base cost of a write, per replica of the region. */
   readonly write: number;
   readonly writeBatch: number;
   readonly writeByte: number;
-  /** Of a millisecond that a store works at a read. */
+  /** Cost of one millisecond of a store's processing time for a read. */
   readonly workMs: number;
 }
 
@@ -32,6 +32,7 @@ export const usualCosts: UnitCosts = Object.freeze({
 /** How many batches a request is taken for: stores serve several together. */
 const batchShare = 0.7;
 
+/** Resources that requests have consumed, as reported to PD. */
 export type Consumption = resource_manager.Consumption;
 
 export function nothingUsed(): Consumption {

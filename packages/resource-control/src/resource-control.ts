@@ -11,25 +11,27 @@ import { Penalties } from './penalties.js';
 import { costAfter, costBefore, usualCosts } from './request-cost.js';
 import type { Consumption, UnitCosts } from './request-cost.js';
 
+/** The deadline and cancellation signal of a call. */
 interface Limits {
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Where resource groups come from, and the tokens that their clients share. */
+/** Provides resource groups and their shared tokens. PD is the usual source. */
 export interface ResourceGroupSource {
-  /** Undefined when there is none of this name. */
+  /** Loads a group. Resolves to `undefined` if it does not exist. */
   get(name: string, options: Limits): Promise<GroupSettings | undefined>;
-  /** Groups that are gone are left out of the answer. */
+  /** Requests tokens. The result omits groups that no longer exist. */
   acquireTokens(
     requests: readonly { readonly group: string; readonly units: number; readonly used: Consumption }[],
     client: { readonly clientId: bigint; readonly periodMs: number },
     options: Limits,
   ): Promise<readonly (Grant & { readonly group: string })[]>;
-  /** What differs from the usual. */
+  /** Loads the prices that differ from the defaults. */
   unitCosts(options: Limits): Promise<Partial<UnitCosts>>;
 }
 
+/** Dependencies of `ResourceControl`. */
 export interface ResourceControlDeps {
   readonly groups: ResourceGroupSource;
   readonly clock: Clock;
@@ -37,13 +39,13 @@ export interface ResourceControlDeps {
   readonly logger: Logger;
 }
 
-/** What a client has used of a group. */
+/** One client's usage of a resource group. */
 export interface GroupUse {
   readonly readUnits: number;
   readonly writeUnits: number;
-  /** How long requests have waited for tokens, together, ms. */
+  /** Total time that requests have waited for tokens, in milliseconds. */
   readonly waitedMs: number;
-  /** Whether tokens come slower than they are wanted. */
+  /** Whether the client wants tokens faster than it gets them. */
   readonly throttled: boolean;
 }
 
@@ -65,11 +67,11 @@ interface Group {
 }
 
 /**
- * Meters the requests of named resource groups. Each is paid for in request units, which PD grants to all clients of the
- * group at its rate. A request without units waits, unless it finishes a transaction or keeps one alive.
+ * Rate-limits the requests of named resource groups. Each request costs request units, which PD grants to all clients
+ * of the group at the group's rate. A request without units waits, unless it finishes a transaction or keeps one alive.
  *
- * Give it to a requester both as its `admission` and as its outermost interceptor. As an interceptor alone it enforces the
- * same rate, but a request ages while it waits, and a cancelled one stays in the queue until its turn.
+ * Pass it to a requester both as its `admission` and as its outermost interceptor. As an interceptor alone it enforces
+ * the same rate, but a request ages while it waits, and a cancelled one stays in the queue until its turn.
  */
 export class ResourceControl implements RpcInterceptor, Admission {
   readonly name = 'resource control';
@@ -121,7 +123,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
     return answer;
   }
 
-  /** What this client has used, by group. */
+  /** This client's usage, by group. */
   snapshot(): Readonly<Record<string, GroupUse>> {
     return Object.fromEntries(
       [...this.#groups].map(([name, { account, limiter }]) => {

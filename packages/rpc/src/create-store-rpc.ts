@@ -17,14 +17,17 @@ import type { ConnectionDeps } from './connection-parts.js';
 import { StorePool } from './store-pool.js';
 import type { FeedbackListener, Liveness, SendDone, SendOptions, StoreRpc, StoreRpcSnapshot } from './store-rpc.js';
 
-/** What `createStoreRpc` works with; all default to the system's. */
+/** Dependencies of `createStoreRpc`. Each defaults to the system's. */
 export interface StoreRpcDeps {
   readonly transport?: MinimalTransport | undefined;
   readonly clock?: Clock | undefined;
   readonly logger?: Logger | undefined;
 }
 
-/** Requests to stores by address. Connects on first use. Throws `ConfigError` for a bad option. */
+/**
+ * Creates a client that sends requests to stores by address. It connects on first use.
+ * @throws ConfigError for an invalid option
+ */
 export function createStoreRpc(options?: StoreRpcOptions, deps: StoreRpcDeps = {}): StoreRpc {
   return new StoreRpcClient(resolveStoreRpcOptions(options), deps);
 }

@@ -2,39 +2,51 @@ import { ConfigError, describeValue } from '@tikv-client/errors';
 import { resolveAddressMap } from '@tikv-client/transport';
 import type { AddressMap, ChannelOptions } from '@tikv-client/transport';
 
-/** Settings of `createStoreRpc`. */
+/** Options of `createStoreRpc`. */
 export interface StoreRpcOptions {
-  /** Most connections to one address, 1 to 64. They are opened one by one, as the load asks for them. @default 4 */
+  /** Connections per store, opened as needed. 1 to 64. @default 4 */
   readonly connectionsPerStore?: number | undefined;
-  /** A connection with this many requests waiting is full for the time being, and the next one is taken. 1 to 65,536. @default 512 */
+  /** Pending requests on a connection before the next one is used. 1 to 65,536. @default 512 */
   readonly fillConnectionTo?: number | undefined;
-  /** Most requests in one frame, 1 to 1,024. @default 128 */
+  /** Requests per frame. 1 to 1,024. @default 128 */
   readonly maxBatchSize?: number | undefined;
-  /** A frame is cut when its requests take about this many bytes; one larger request travels alone. 1 KiB to 64 MiB. @default 1 MiB */
+  /** Estimated bytes per frame. A larger request is sent alone. 1 KiB to 64 MiB. @default 1 MiB */
   readonly maxBatchBytes?: number | undefined;
-  /**
-   * How long requests to a store that says that it is overloaded wait for others, so that it gets fewer and fuller frames, in milliseconds.
-   * 0 to 1,000; 0: they do not wait. @default 0
-   */
+  /** How long requests to an overloaded store wait to form a fuller frame. 0 to 1,000. @default 0 */
   readonly maxBatchWaitMs?: number | undefined;
-  /** From which load on a store is overloaded: the CPU time of its gRPC threads together, in percent of one core. 0 to 1,000,000. @default 200 */
+  /**
+   * CPU use of a store's gRPC threads, in percent of a core, above which it is overloaded. 0 to 1,000,000.
+   * @default 200
+   */
   readonly overloadThreshold?: number | undefined;
-  /** So many requests wait for no more. 1 to 1,024. @default 8 */
+  /** Number of waiting requests that ends the wait of `maxBatchWaitMs`. 1 to 1,024. @default 8 */
   readonly batchWaitSize?: number | undefined;
-  /** Most requests that wait on one connection, sent or not; more are refused with RESOURCE_EXHAUSTED. 1 to 1,048,576. @default 65,536 */
+  /**
+   * Queued and sent requests per connection, and separately unary calls. More fail with `StoreLimitError`. 1 to
+   * 1,048,576.
+   * @default 65,536
+   */
   readonly maxPendingPerConnection?: number | undefined;
   /**
-   * Most requests that have left on one connection and are not answered; the others wait, and those of a higher priority leave first.
-   * Requests of a priority from 10 on are not held back, but counted. 0: no limit. @default 0
+   * Sent requests without a response, per connection. Further requests wait, and are sent in order of priority. Those
+   * of priority 10 or more count but do not wait. Up to 1,048,576, and 0 means no limit.
+   * @default 0
    */
   readonly maxInFlightPerConnection?: number | undefined;
-  /** Most requests that one store has at a time; more are refused with `StoreLimitError`. 0: no limit. @default 0 */
+  /**
+   * Queued and sent requests across a store's connections. More fail with `StoreLimitError`. Up to 1,048,576, and 0
+   * means no limit.
+   * @default 0
+   */
   readonly maxPendingPerStore?: number | undefined;
-  /** False sends everything as unary calls. @default true */
+  /** Sends requests in `BatchCommands` streams. `false` sends only unary calls. @default true */
   readonly batch?: boolean | undefined;
-  /** Connections of an address that was not used for so long are closed, in milliseconds. 1,000 or more. @default 180,000 */
+  /** Time after which an unused connection pool is closed. At least 1,000. @default 180,000 */
   readonly idleMs?: number | undefined;
-  /** Time for one liveness probe, connecting included, in milliseconds. 0: every store counts as unreachable. @default 1,000 */
+  /**
+   * Timeout of a health probe, including connecting. Up to 60,000. With 0, every probed store counts as unreachable.
+   * @default 1,000
+   */
   readonly livenessTimeoutMs?: number | undefined;
   /** TLS, keepalive and limits of every connection. */
   readonly channel?: ChannelOptions | undefined;
@@ -45,6 +57,7 @@ export interface StoreRpcOptions {
   readonly addressMap?: AddressMap | undefined;
 }
 
+/** `StoreRpcOptions` with the defaults filled in. */
 export type StoreRpcSettings = {
   readonly [K in Exclude<keyof StoreRpcOptions, 'addressMap'>]-?: Exclude<StoreRpcOptions[K], undefined>;
 } & Pick<StoreRpcOptions, 'addressMap'>;
@@ -83,7 +96,7 @@ const bounds: ReadonlyArray<readonly [field: keyof StoreRpcSettings, from: numbe
   ['livenessTimeoutMs', 0, 60_000],
 ];
 
-/** Fills in the defaults. Throws `ConfigError` for an unknown field and for a value out of bounds. */
+/** Validates the options and fills in the defaults. @throws ConfigError for an unknown option or an invalid value */
 export function resolveStoreRpcOptions(options: StoreRpcOptions = {}): StoreRpcSettings {
   const settings: Record<string, unknown> = { ...defaults };
   for (const [field, value] of Object.entries(options)) {

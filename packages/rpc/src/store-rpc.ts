@@ -17,45 +17,61 @@ export interface MessageBytes {
 
 /** Settings of one request to a store. */
 export interface SendOptions {
-  /** Absolute deadline on the clock's monotonic scale, in milliseconds: the request's end, whatever moves. */
+  /**
+   * Deadline on the clock's monotonic scale, in milliseconds. It ends the request even if data is still being
+   * transferred.
+   */
   readonly deadline: number;
   /**
-   * Ends the request sooner: when it has waited for so long and nothing moves, that is, no large message is on its way over its
-   * connection in either direction. Status DEADLINE_EXCEEDED, too. @default Infinity
+   * Inactivity timeout. The request fails with DEADLINE_EXCEEDED after waiting this long while no large message is
+   * being transferred on its connection, in either direction.
+   * @default Infinity
    */
   readonly silenceMs?: number | undefined;
-  /** How large the answer will be. Others do not wait behind one that is not `small`. @default 'small' */
+  /**
+   * Expected size of the response. Other requests do not queue behind a response that is not `small`.
+   * @default 'small'
+   */
   readonly answer?: AnswerSize | undefined;
-  /** `host:port` of the store that the request is for: the one at the address passes it on, and the answer back. */
+  /** `host:port` of the target store. The addressed store then forwards the request and its response. */
   readonly forwardTo?: string | undefined;
-  /** Ends the request at once with status CANCELLED; a late answer is dropped. The caller throws `signal.reason`. */
+  /** Cancels the request with status CANCELLED, and drops a late response. The caller should throw `signal.reason`. */
   readonly signal?: AbortSignal | undefined;
-  /** What the request and its answer take is added to this. */
+  /** Counters to which the sizes of the request and response are added. */
   readonly traffic?: MessageBytes | undefined;
-  /** False sends the command as a unary call although it could travel inside BatchCommands. @default true */
+  /** `false` sends a unary call even if the command could be batched. @default true */
   readonly batch?: boolean | undefined;
 }
 
 /**
- * Receives the outcome of one request, exactly once and never before `send` has returned. `error` is an `RpcError`,
- * a `BodyMissingError` (the store answered without a body) or a `ClosedError`. It runs in the async context of the `send` call.
+ * Receives the outcome of one request, exactly once and never before `send` has returned. `error` is an `RpcError`, a
+ * `BodyMissingError` or a `ClosedError`. It runs in the async context of the `send` call.
  */
 export type SendDone<Res> = (error: TikvError | undefined, response: Res | undefined) => void;
 
-/** What a probe of a store found. `unknown`: the store runs but says neither yes nor no, or the probe was not finished. */
+/**
+ * Result of a store probe. `unknown` means that the store reported no definite status, or that the probe did not
+ * finish.
+ */
 export type Liveness = 'reachable' | 'unreachable' | 'unknown';
 
-/** What a store says of itself in passing, with its answers to batches: told when the load changes or health feedback came. */
+/**
+ * Load and health data that a store attaches to batch responses. It is reported when the load changes or health
+ * feedback arrives.
+ */
 export interface StoreFeedback {
-  /** TiKV's `transport_layer_load`: the CPU time of its gRPC threads together, in percent of one core. 0 when it did not say. */
+  /**
+   * TiKV's `transport_layer_load`: the total CPU use of its gRPC threads, in percent of one core. 0 if not reported.
+   */
   readonly transportLayerLoad: number;
-  /** Absent when the answer carried none. */
+  /** The store's health feedback, if the response had any. */
   readonly health?: kvrpcpb.HealthFeedback | undefined;
 }
 
+/** Receives the feedback of the store at `address`. */
 export type FeedbackListener = (address: string, feedback: StoreFeedback) => void;
 
-/** Requests to stores by address. Callbacks inside; the promise belongs to the public edge. */
+/** Sends requests to stores by address. It uses callbacks, so that only the public API pays for a promise. */
 export interface StoreRpc {
   /** Sends one request. Never throws: every outcome arrives in `done`. */
   send<Req, Res>(
@@ -65,22 +81,26 @@ export interface StoreRpc {
     options: SendOptions,
     done: SendDone<Res>,
   ): void;
-  /** Asks the store's health service over a new connection; callers of one address at one time share one probe. Never rejects. */
+  /**
+   * Queries the store's health service over a new connection. Concurrent calls for an address share one probe. Never
+   * rejects.
+   */
   liveness(address: string, deadline?: number): Promise<Liveness>;
   /** What the last `liveness` of an address met, in words; undefined when it was answered or has not been asked. */
   obstacle(address: string): string | undefined;
   /**
-   * Closes the pool of an address that has this `version` (`RpcError.poolVersion`), or all with `Infinity`; newer pools stay, and
-   * with `unlessConnected` those that have a connection that is up.
+   * Closes the address's connection pool if it has this `version` (`RpcError.poolVersion`), or any pool with
+   * `Infinity`. Newer pools stay open. With `unlessConnected`, so does a pool that has a working connection.
    */
   closeAddress(address: string, version: number, unlessConnected?: boolean): void;
-  /** Calls `listener` with what stores report in batch answers. Returns a function that removes it. */
+  /** Registers a listener for the feedback in batch responses. Returns a function that removes it. */
   onHealthFeedback(listener: FeedbackListener): () => void;
   debugSnapshot(): StoreRpcSnapshot;
-  /** Ends every request with `ClosedError` and closes all connections. Idempotent. */
+  /** Fails every pending request with `ClosedError` and closes all connections. Idempotent. */
   close(): void;
 }
 
+/** The current state of a `StoreRpc`, for debugging. */
 export interface StoreRpcSnapshot {
   readonly closed: boolean;
   readonly stores: readonly StorePoolSnapshot[];
@@ -88,6 +108,7 @@ export interface StoreRpcSnapshot {
   readonly mappedAddresses?: Readonly<Record<string, string>> | undefined;
 }
 
+/** The current state of one store's connection pool. */
 export interface StorePoolSnapshot {
   readonly address: string;
   readonly poolVersion: number;
@@ -96,6 +117,7 @@ export interface StorePoolSnapshot {
   readonly connections: readonly StoreConnectionSnapshot[];
 }
 
+/** The current state and counters of one connection. */
 export interface StoreConnectionSnapshot {
   readonly state: ChannelState;
   /** Whether a BatchCommands stream is open. */
@@ -107,8 +129,8 @@ export interface StoreConnectionSnapshot {
   readonly requestsSent: number;
   /** `requestsSent / framesSent`; 0 before the first frame. */
   readonly requestsPerFrame: number;
-  /** Answers whose id nobody waits for: late ones of cancelled requests, or duplicates. */
+  /** Responses without a waiting request: late responses to cancelled requests, and duplicates. */
   readonly outdatedAnswers: number;
-  /** How often requests waited for others because the store was overloaded: see `maxBatchWaitMs`. */
+  /** How often requests were delayed because the store was overloaded. See `maxBatchWaitMs`. */
   readonly overloadWaits: number;
 }

@@ -5,12 +5,13 @@ import type { StoreRpcSnapshot } from '@tikv-client/rpc';
 import type { TxnClientSnapshot } from '@tikv-client/txnkv';
 import type { ApiVersion } from './options.js';
 
-/** How often requests met which obstacle, since the client was created. */
+/** Number of retries by cause, since the client was created. */
 export interface RetryCounts {
   readonly regionErrors: Readonly<Record<string, number>>;
   readonly backoffs: Readonly<Record<string, number>>;
 }
 
+/** The current state of a client, as `debugSnapshot` returns it. */
 export interface TikvClientSnapshot {
   readonly clusterId: bigint;
   readonly apiVersion: ApiVersion;
@@ -18,11 +19,11 @@ export interface TikvClientSnapshot {
   readonly keyspace: string | undefined;
   readonly retries: RetryCounts;
   readonly pd: PdClientSnapshot;
-  /** As raw data has them. */
+  /** The region cache of raw data. */
   readonly regions: RegionCacheSnapshot;
   readonly stores: StoreRpcSnapshot;
-  /** By name, what this client has used of them; with `resourceControl`. */
+  /** This client's usage of each resource group, if `resourceControl` is enabled. */
   readonly resourceGroups: Readonly<Record<string, GroupUse>> | undefined;
-  /** Once transactions have been used. */
+  /** The state of transactions, once they have been used. */
   readonly txn: (TxnClientSnapshot & { readonly regions: RegionCacheSnapshot }) | undefined;
 }

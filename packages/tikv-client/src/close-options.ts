@@ -1,10 +1,12 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { checkOptionNames } from './option-names.js';
 
+/** Options of `client.close`. */
 export interface CloseOptions {
   /**
-   * Calls under way, open transactions and what follows from them are let end first, no longer than this; new calls are served
-   * meanwhile, so stop taking requests before. Milliseconds. @default 0
+   * Maximum time to wait for calls in flight, open transactions and their background work, in milliseconds. New calls
+   * are still served meanwhile, so stop accepting requests first.
+   * @default 0
    */
   readonly drainMs?: number | undefined;
 }

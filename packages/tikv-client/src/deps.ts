@@ -8,25 +8,35 @@ import { depNames } from './options.js';
 import type { HttpGet } from './server-config/http-get.js';
 import type { TraceCategory } from './telemetry/spans.js';
 
-/** What a client works with; all default to the system's. Nothing is shared between two clients that is not passed here. */
+/**
+ * Dependencies of a client, passed as the second argument of `createTikvClient`. Two clients share only what is passed
+ * here.
+ */
 export interface TikvClientDeps {
-  /** Makes the connections. @default gRPC over sockets */
+  /** Creates the connections. @default gRPC over sockets */
   readonly transport?: MinimalTransport | undefined;
-  /** Time, deadlines and pauses. @default the system's */
+  /** Source of time for deadlines and backoff. @default the system's */
   readonly clock?: Clock | undefined;
-  /** Jitter of pauses, and choice among equal replicas. @default the system's */
+  /** Source of backoff jitter and of the choice among equal replicas. @default the system's */
   readonly random?: Random | undefined;
-  /** Hears of connections that fail, stores that move, and what goes on behind the caller's back. @default nobody */
+  /** Receives connection failures, store changes and failures of background work. @default none */
   readonly logger?: Logger | undefined;
-  /** A span for every attempt, and for what they belong to. */
+  /** OpenTelemetry tracer, which gets a span for each attempt and its enclosing operation. @default none */
   readonly tracer?: Tracer | undefined;
-  /** What the tracer sees. @default all of it */
+  /** The kinds of work that are traced. @default all */
   readonly traceCategories?: readonly TraceCategory[] | undefined;
-  /** Calls, attempts, errors, retries, lookups, and the state of stores. */
+  /**
+   * OpenTelemetry meter, which gets calls, attempts, errors, retries, lookups and the state of stores.
+   * @default none
+   */
   readonly meter?: Meter | undefined;
-  /** Around every attempt, the first outermost. */
+  /** Wrap each attempt. The first is outermost. @default none */
   readonly interceptors?: readonly RpcInterceptor[] | undefined;
-  /** For the stores' status ports. With a `transport` of one's own and without this, the API version is not asked for. */
+  /**
+   * Fetches from status ports and PD's HTTP API. With a custom `transport` and no `http`, the API version is not
+   * detected and `minSafeTs` queries the stores.
+   * @default the system's
+   */
   readonly http?: HttpGet | undefined;
 }
 

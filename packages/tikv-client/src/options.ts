@@ -14,20 +14,22 @@ import { resolveTxnClientOptions } from '@tikv-client/txnkv';
 import type { AddressMap, ChannelOptions, ChannelTls } from '@tikv-client/transport';
 import { resolveAddressMap, settleChannelOptions } from '@tikv-client/transport';
 
-/** `v1`: no TTL. `v1ttl`: raw only, with TTL. `v2`: keyspaces. */
+/** TiKV's API version. `v1` has no TTL, `v1ttl` has TTL but only raw data, and `v2` has both TTL and keyspaces. */
 export type ApiVersion = 'v1' | 'v1ttl' | 'v2';
 
+/** Options of `createTikvClient`. Times are in milliseconds. */
 export interface TikvClientOptions {
   /** `host:port` of one or more members of the placement driver; the others are found. A list, or one text with commas between them. */
   readonly pd: string | readonly string[];
   /**
-   * API version of the cluster. Left out: whatever the stores run, or `v1` when none of them can be asked. Given: stores that
-   * run another one are a `ConfigError`.
+   * The cluster's API version: `'v1'`, `'v1ttl'` or `'v2'`. If it is given and the stores run another version,
+   * connecting fails with `ConfigError`.
+   * @default detected, else `'v1'`
    */
   readonly apiVersion?: ApiVersion | undefined;
-  /** Keyspace by name; with `apiVersion: 'v2'` only. @default 'DEFAULT' */
+  /** Keyspace name. Needs `apiVersion: 'v2'`. @default 'DEFAULT' */
   readonly keyspace?: string | undefined;
-  /** PEM texts. Absent: plain text connections. */
+  /** `{ ca, cert, key, serverName }`, with the certificates and key as PEM. @default plain text */
   readonly tls?: ChannelTls | undefined;
   /**
    * Maps the addresses that PD advertises to reachable ones, for a cluster in Docker or behind port forwards:
@@ -38,52 +40,58 @@ export interface TikvClientOptions {
   readonly addressMap?: AddressMap | undefined;
   /** Keepalive, connect timeout and limits of every connection, to the placement driver and to stores. */
   readonly channel?: Omit<ChannelOptions, 'tls'> | undefined;
-  /** How words of stores that may hold keys appear in errors and spans: see `RegionRequesterOptions`. @default 'off' */
+  /** How keys appear in errors and spans, including those in the stores' messages. @default 'off' */
   readonly redactKeys?: RedactMode | undefined;
-  /** Time of a call that names none, and of `createTikvClient`, everything included. @default 30000 */
+  /**
+   * Default deadline of a call, including `createTikvClient`. It covers connecting, every attempt and every backoff. At
+   * least 1.
+   * @default 30000
+   */
   readonly timeoutMs?: number | undefined;
   /**
-   * How long `createTikvClient` tries while no member of the placement driver answers at all; a `timeoutMs` of its call goes
-   * before. A program that starts before its cluster needs more. @default 5000
+   * How long `createTikvClient` tries while no PD member responds. A `timeoutMs` of that call overrides it. Raise it
+   * for a program that starts before its cluster.
+   * @default 5000
    */
   readonly startTimeoutMs?: number | undefined;
-  /** Longest wait for one attempt; see `RegionRequesterOptions`. @default 5000 */
+  /** How long an attempt may go without progress. At least 1. @default 5000 */
   readonly attemptTimeoutMs?: number | undefined;
-  /** Time for asking the stores for their API version; 0 does not ask. @default 2000 */
+  /** Timeout for detecting the API version. 0 disables detection. @default 2000 */
   readonly versionCheckTimeoutMs?: number | undefined;
-  /** How often `minSafeTs` is brought up to date, once it has been asked for. @default 2000, at least 10 */
+  /** Refresh interval of `minSafeTs` after its first use. At least 10. @default 2000 */
   readonly safeTsIntervalMs?: number | undefined;
-  /** Backoff budget of one call before the weight. @default 20000 */
+  /** Backoff budget of a call, before `backoffWeight` is applied. At least 1. @default 20000 */
   readonly maxBackoffMs?: number | undefined;
-  /** Factor on the budget. @default 2 */
+  /** Multiplier of the backoff budget. At least 1. @default 2 */
   readonly backoffWeight?: number | undefined;
-  /** While a store cannot be reached from here, others pass requests on to it. @default false */
+  /** Sends requests through another store while the leader's store is unreachable. @default false */
   readonly forwarding?: boolean | undefined;
-  /** Names who asks, in the metrics of stores: `external_shop`. @default none */
+  /** Labels the client in the stores' metrics, such as `external_shop`. @default none */
   readonly requestSource?: string | undefined;
-  /** Where the client is, as the label `zone` of stores has it: traffic is counted by whether it stays there. @default nowhere */
+  /** The client's zone, which traffic metrics compare with the stores' `zone` label. @default none */
   readonly zone?: string | undefined;
-  /** The resource group of all requests: stores schedule by its priority. @default the stores' `default` */
+  /** The resource group of all requests. Stores schedule by its priority. @default the stores' `default` group */
   readonly resourceGroup?: string | undefined;
   /**
-   * Keeps requests that name a resource group within its request units, which all clients of the group share: those that find none wait.
+   * Makes requests wait for their resource group's request units, which all clients of the group share.
    * @default false
    */
   readonly resourceControl?: boolean | undefined;
-  /** For raw data: time to live, compare-and-swap, sizes of batches. */
+  /** Options of raw calls: TTL, atomic operations and batch sizes. */
   readonly raw?: RawClientOptions | undefined;
-  /** For transactions: lives of locks, sizes, what is done behind the caller's back. */
+  /** Options of transactions: lock TTLs, size limits and background work. */
   readonly txn?: TxnClientOptions | undefined;
-  /** For the cache of regions: how long they live, and how often stores that fail are probed. */
+  /** Options of the region cache: TTLs and store probes. */
   readonly regionCache?: RegionCacheOptions | undefined;
-  /** For connections to stores: how many, and how requests are packed. */
+  /** Options of store connections: pool size and batching. */
   readonly rpc?: Omit<StoreRpcOptions, 'channel' | 'addressMap'> | undefined;
-  /** For the placement driver: time limits, and how timestamps are asked for. */
+  /** Options of the PD client: timeouts and timestamp batching. */
   readonly pdClient?:
     | Omit<PdClientOptions, 'endpoints' | 'tls' | 'channel' | 'startTimeoutMs' | 'addressMap'>
     | undefined;
 }
 
+/** `TikvClientOptions` with the defaults filled in. */
 export interface ResolvedTikvClientOptions extends TikvClientOptions {
   readonly timeoutMs: number;
   readonly startTimeoutMs: number;
@@ -141,7 +149,10 @@ export const depNames = {
 
 const tlsFields = new Set(['ca', 'cert', 'key', 'serverName']);
 
-/** Checks every option, those of the parts included, and fills in the defaults. Throws `ConfigError` that names the option. */
+/**
+ * Validates all options, including nested ones, and fills in the defaults.
+ * @throws ConfigError that names the option
+ */
 export function resolveTikvClientOptions(options: TikvClientOptions): ResolvedTikvClientOptions {
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw new ConfigError('options', "must be an object, as { pd: '127.0.0.1:2379' }");

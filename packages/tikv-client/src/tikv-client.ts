@@ -50,6 +50,7 @@ import { gcSafePoint } from './txn/gc-safe-point.js';
 import { ClusterFeatures } from './versions/cluster-features.js';
 import { isRecentBuild } from './versions/recent-build.js';
 
+/** Options of `client.minSafeTs`. */
 export interface MinSafeTsOptions extends CallOptions {
   /** Only stores with this `zone` label count. @default all stores */
   readonly zone?: string | undefined;
@@ -61,15 +62,18 @@ const drainLookMs = 10;
 /** TiKV's `storage.max-key-size` less the prefix of a keyspace. */
 const v2MaxRawKeyBytes = 8 * 1024 - keyspacePrefixLength;
 
-/** A client of one TiKV cluster. Close it when done; `await using` does. */
+/**
+ * A client of one TiKV cluster. Create it with `createTikvClient`. Close it when done, or declare it with `await
+ * using`.
+ */
 export class TikvClient {
   readonly clusterId: bigint;
   readonly apiVersion: ApiVersion;
-  /** What all keys live in under API v2; undefined otherwise. */
+  /** The client's keyspace under API v2, and otherwise `undefined`. */
   readonly keyspace: Keyspace | undefined;
   readonly raw: RawClient;
   readonly pd: PdClient;
-  /** Work on whole stores: freeing space, who waits for whose locks. */
+  /** The administrative API: splitting regions, freeing space and inspecting lock waits. */
   readonly admin: AdminClient;
   readonly #rpc: StoreRpc;
   readonly #parts: ModeParts;
@@ -192,8 +196,8 @@ export class TikvClient {
   }
 
   /**
-   * Transactions and snapshots. Throws `ConfigError` where the stores run API v1 with TTL, which takes raw data only, and
-   * `ClosedError`.
+   * The transactional API. Throws `ConfigError` if the stores run API v1 with TTL, which accepts only raw data, and
+   * `ClosedError` after `close`.
    */
   get txn(): TxnClient {
     return this.#openedTxn.client;
@@ -213,7 +217,7 @@ export class TikvClient {
     }
   }
 
-  /** Runs `fn` in a transaction, commits it, and repeats that where it is safe and may help: see `TxnClient.runTransaction`. */
+  /** Runs `fn` in a transaction and commits it, retrying where that is safe. See `TxnClient.runTransaction`. */
   async runTransaction<T>(fn: (txn: Transaction, signal: AbortSignal) => Promise<T>, options?: RunOptions): Promise<T> {
     return this.txn.runTransaction(fn, options);
   }
@@ -223,14 +227,15 @@ export class TikvClient {
     return this.txn.beginPipelined(options);
   }
 
-  /** The transactional data at one time: see `TxnClient.snapshot`. */
+  /** Opens a read-only snapshot of the transactional data. See `TxnClient.snapshot`. */
   async snapshot(options?: OpenSnapshotOptions): Promise<Snapshot> {
     return this.txn.snapshot(options);
   }
 
   /**
-   * A timestamp that every store (of the zone) has all data up to: stale reads at it are served wherever they come. 0n while a
-   * store has not told. The first call asks, and from then on it is followed every `safeTsIntervalMs`; it never goes back.
+   * Gets a timestamp up to which every store, or every store of the zone, has all data. Any of them can serve a stale
+   * read at it. It is 0n until all have reported, and never decreases. After the first call it is refreshed every
+   * `safeTsIntervalMs`.
    */
   async minSafeTs(options: MinSafeTsOptions = {}): Promise<bigint> {
     checkOptionNames(options, ['zone', ...callOptionNames]);
@@ -243,8 +248,9 @@ export class TikvClient {
   }
 
   /**
-   * Whether requests are served: fetches a timestamp and reads from every store that is up, over the connections that calls
-   * use. Failed checks are told in the result; rejects with `signal.reason` only. @default timeoutMs 5000
+   * Checks the cluster's health by fetching a timestamp and reading from every store that is up, over the client's
+   * ordinary connections. Failed checks appear in the result. It rejects only with `signal.reason`.
+   * @default timeoutMs 5000
    */
   async health(options: CallOptions = {}): Promise<TikvHealth> {
     checkOptionNames(options, callOptionNames);
@@ -253,7 +259,7 @@ export class TikvClient {
     return checkHealth({ pd: this.pd, loader, requester, rpc: this.#rpc, clock: this.#clock }, limits);
   }
 
-  /** What the client knows and does right now, for people. No keys, no secrets. */
+  /** The client's current state, for debugging. It contains no keys or secrets. */
   debugSnapshot(): TikvClientSnapshot {
     return jsonReady({
       clusterId: this.clusterId,
@@ -272,9 +278,9 @@ export class TikvClient {
   }
 
   /**
-   * Ends what is under way with `ClosedError` and closes every connection and timer; without transactions all of that is done
-   * when it returns. Transactions that are open are rolled back, and what they do behind their caller's back is let end first, for
-   * `txn.closeGraceMs`. Idempotent; calling it again with less `drainMs` shortens the wait.
+   * Closes every connection and timer, and fails calls in flight with `ClosedError`. Open transactions are rolled back,
+   * and their background work gets `txn.closeGraceMs` to finish. Without transactions, everything is closed when the
+   * call returns. Idempotent. A second call with a smaller `drainMs` shortens the wait.
    */
   close(options: CloseOptions = {}): Promise<void> {
     let drainMs: number;
@@ -372,10 +378,17 @@ export class TikvClient {
 }
 
 /**
- * Connects to a cluster. Rejects with `ConfigError` (a wrong or unknown option, an API version that the cluster does not run, a
- * keyspace that does not exist or is not enabled),
- * `ClusterMismatchError` (endpoints of two clusters), `PdError` or `DeadlineExceededError` (nobody answered in time), or the
- * signal's reason. `callOptions` are those of connecting alone; its `timeoutMs` goes before that of the options.
+ * Connects to a TiKV cluster. `callOptions` apply only to connecting, and its `timeoutMs` overrides that of `options`.
+ *
+ * @example
+ * ```ts
+ * await using client = await createTikvClient({ pd: '127.0.0.1:2379' });
+ * await client.runTransaction(async (txn) => txn.put('greeting', 'hello'));
+ * ```
+ *
+ * @throws ConfigError for an invalid option, a mismatched API version, or a missing or disabled keyspace
+ * @throws ClusterMismatchError if the endpoints belong to different clusters
+ * @throws PdError or DeadlineExceededError if no PD member responds in time
  */
 export async function createTikvClient(
   options: TikvClientOptions,

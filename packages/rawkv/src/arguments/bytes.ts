@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import { InvalidArgumentError } from '@tikv-client/errors';
 
-/** A key or value: bytes, or text that is taken as UTF-8. */
+/** A key or value: bytes, or a string that is encoded as UTF-8. */
 export type Bytes = Uint8Array | string;
 
 /** The bytes of an argument as they are; `field` names it in the error. For whoever copies them at once. */

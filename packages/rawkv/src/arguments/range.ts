@@ -4,8 +4,8 @@ import type { Bytes } from './bytes.js';
 import { toBytes } from './bytes.js';
 
 /**
- * Keys from `start` (included) to `end` (excluded); left out or empty: from the first, to the last key. Or all keys that begin with
- * `prefix`.
+ * A key range: from `start` (inclusive) to `end` (exclusive), or all keys that begin with `prefix`. An omitted or empty
+ * bound is open.
  */
 export type RawRange =
   | { readonly start?: Bytes | undefined; readonly end?: Bytes | undefined }

@@ -33,37 +33,43 @@ import { lockWaitsOf, withSharedHolders } from './lock-waits.js';
 import type { LockWait } from './lock-waits.js';
 import { waitForSafePoint } from './store-safe-point.js';
 
+/** Options of the administrative calls that take a key range. */
 export interface AdminRangeOptions extends CallOptions {
-  /** Whose keys the range is of. @default 'txn'; 'raw' where the stores run API v1 with TTL */
+  /** Whether the range is of raw or transactional keys. @default 'txn', or 'raw' if the stores run API v1 with TTL */
   readonly data?: KeyMode | undefined;
 }
 
+/** Options of `admin.compact`. */
 export interface CompactOptions extends AdminRangeOptions {
-  /** Threads of each store that work on it, 1 to 256. @default 8 */
+  /** Compaction threads per store, 1 to 256. @default 8 */
   readonly threads?: number | undefined;
   /**
-   * The lowest level, where most data lies: `skip` leaves it alone, `default` rewrites it where old versions may go, `force` always,
-   * which frees most and costs most. @default 'default'
+   * How to treat the bottommost level, which holds most data. `skip` leaves it alone, and `default` rewrites it if old
+   * versions can be dropped. `force` always rewrites it, which frees the most space and costs the most.
+   * @default 'default'
    */
   readonly bottommost?: BottommostCompaction | undefined;
 }
 
+/** Options of `admin.splitRegions`. */
 export interface SplitRegionsOptions extends AdminRangeOptions {
   /**
-   * Whether the new regions are spread over the stores, and waited for. `'all'`: also those that begin with one of the keys already, as
-   * after a call that failed on its way; their data moves with them. @default true
+   * Scatters the new regions over the stores, and waits for that. `'all'` also scatters, with their data, regions that
+   * already start at one of the keys, such as those left by a failed call.
+   * @default true
    */
   readonly scatter?: boolean | 'all' | undefined;
 }
 
+/** The components that `AdminClient` uses. */
 export interface AdminParts extends StoreAccess {
   readonly pd: PdClient;
   readonly logger: Logger;
   /** The client's transactions, opened on first use. */
   readonly txn: () => TxnClient;
-  /** What further requesters are built from. */
+  /** The components from which further requesters are built. */
   readonly modeParts: () => ModeParts;
-  /** The way to one kind of data. */
+  /** The requester for raw or transactional data. */
   readonly modeOf: (data: KeyMode) => ModeRequester;
   readonly apiVersion: ApiVersion;
   readonly keyspaceId: number | undefined;
@@ -82,8 +88,8 @@ const idleMs = 5000;
 const mostThreads = 256;
 
 /**
- * For those who look after a cluster: work on whole stores, past regions and their logs. No call is repeated by itself; all may be
- * called again.
+ * The administrative API, available as `client.admin`. Its calls act on whole stores and bypass Raft. They are not
+ * retried automatically, but all are safe to call again.
  */
 export class AdminClient {
   readonly #parts: AdminParts;
@@ -93,21 +99,23 @@ export class AdminClient {
     this.#parts = parts;
   }
 
-  /** Calls under way. */
+  /** Number of calls in flight. */
   get inFlight(): number {
     return this.#inFlight;
   }
 
   /**
-   * Frees the disk space of a range at once, on every store: deletes its files and whatever else it has, past the log of regions,
-   * transactions and snapshots. **Never use the range again**: its replicas may differ from now on. Use `deleteRange` for a range
-   * that stays in use. Both `start` and `end` are needed. Transactional data, and raw data under API v2 (`{ data: 'raw' }`).
+   * Immediately frees a range's disk space on every store by deleting its files and remaining keys. It bypasses Raft,
+   * transactions and snapshots. **Never use the range again**, because its replicas may differ afterwards. Use
+   * `deleteRange` for a range that stays in use. Both `start` and `end` are required. It works on transactional data,
+   * and on raw data under API v2 (`{ data: 'raw' }`).
    *
-   * A write that a replica applies after the call survives there. Followers apply an acknowledged write up to 2 s after their leader,
-   * and much later if they lag, so wait minutes after the last write or repeat the call then. This client's background commits
-   * are finished first. Those of other clients are not.
+   * A write that a replica applies after the call survives there. Followers apply an acknowledged write up to 2 s after
+   * their leader, and much later if they lag, so wait minutes after the last write or repeat the call then. This
+   * client's background commits are finished first. Those of other clients are not.
    *
-   * Rejects with `ServerError` that names the stores that have failed; the others have done it. Call it again then, until it resolves.
+   * Rejects with a `ServerError` that names the stores that failed, after the others have succeeded. Call it again
+   * until it resolves.
    * @default timeoutMs 300000
    */
   async unsafeDestroyRange(range: TxnRange, options: AdminRangeOptions = {}): Promise<void> {
@@ -157,14 +165,15 @@ export class AdminClient {
   }
 
   /**
-   * Compacts a range (all of the client's data without one) on every store, as `tikv-ctl compact-cluster` does: frees the space of
-   * what was deleted or is older than the safe point, and makes scans over it fast again. It takes disk and CPU of all stores, for
-   * minutes to hours; a store goes on with it when the call has ended before.
+   * Compacts a range, by default all of the client's data, on every store, like `tikv-ctl compact-cluster`. This frees
+   * the space of deleted and garbage-collected versions, and speeds up scans over them. It uses disk and CPU on all
+   * stores for minutes to hours. A store continues compacting if the call times out or is cancelled.
    *
-   * Stores poll the GC safe point every 10 s, so each store is first given up to 25 s to learn the current one. A store that is still
-   * behind is compacted anyway, and a warning is logged.
+   * Stores poll the GC safe point every 10 s, so each store is first given up to 25 s to learn the current one. A store
+   * that is still behind is compacted anyway, and a warning is logged.
    *
-   * Rejects with `ServerError` that names the stores that have failed. @default timeoutMs 3600000
+   * Rejects with a `ServerError` that names the stores that failed.
+   * @default timeoutMs 3600000
    */
   async compact(range: TxnRange = {}, options: CompactOptions = {}): Promise<void> {
     checkOptionNames(options, ['data', 'threads', 'bottommost', ...callOptionNames]);
@@ -196,10 +205,12 @@ export class AdminClient {
   }
 
   /**
-   * Splits regions before these keys and spreads the parts over the stores: before much is written to a new range, which one region on
-   * one store would have to take alone. The placement driver merges regions again that stay small, by default after an hour. Resolves to
-   * the ids of the new ones; there is none for a key that a region begins with already. A call that failed may be repeated with
-   * `scatter: 'all'`, which spreads what the first one had made. @default timeoutMs 300000
+   * Splits regions at these keys and scatters the parts over the stores. Use it before a bulk write to a new range,
+   * which one region would otherwise take alone. PD merges regions that stay small, by default after an hour.
+   *
+   * Resolves to the ids of the new regions. A key at which a region already starts creates none. Retry a failed call
+   * with `scatter: 'all'`, which also scatters the regions that it created.
+   * @default timeoutMs 300000
    */
   async splitRegions(keys: readonly Bytes[], options: SplitRegionsOptions = {}): Promise<bigint[]> {
     checkOptionNames(options, ['data', 'scatter', ...callOptionNames]);
@@ -221,9 +232,10 @@ export class AdminClient {
   }
 
   /**
-   * The regions that a range touches (all of the client's data without one), in the order of their keys: where they begin and end, and
-   * which stores have them. The list is PD's: it shows a split by `splitRegions` once that call has resolved, and other splits a moment
-   * after they happen. While PD's list has a gap, the call waits. @default timeoutMs 30000
+   * Lists the regions that overlap a range, by default all of the client's data, in key order with their boundaries and
+   * stores. The list comes from PD. It shows a split by `splitRegions` once that call has resolved, and other splits
+   * shortly after they happen. The call waits while PD's list has a gap.
+   * @default timeoutMs 30000
    */
   async regions(range: TxnRange = {}, options: AdminRangeOptions = {}): Promise<RegionPlace[]> {
     checkOptionNames(options, ['data', ...callOptionNames]);
@@ -242,14 +254,15 @@ export class AdminClient {
   }
 
   /**
-   * What the leader's store knows of a region, by TiKV's names (`mvcc.num_rows`, `mvcc.num_versions`, `mvcc.num_deletes`,
-   * `writecf.num_entries`, …): whether compaction would free anything.
+   * Reads a region's properties from its leader's store, under TiKV's names (`mvcc.num_rows`, `mvcc.num_versions`,
+   * `mvcc.num_deletes`, `writecf.num_entries`, …). They show whether a compaction would free space.
    *
-   * The numbers are sums over the SST files that overlap the region. They omit writes that are still in memtables, and include the keys
-   * of other regions in those files. `compact` flushes a range first.
+   * The numbers are sums over the SST files that overlap the region. They omit writes that are still in memtables, and
+   * include the keys of other regions in those files. `compact` flushes a range first.
    *
-   * Rejects with `PdError` for an unknown region, with `ServerError` if the store has no data of the region to measure, and with
-   * `RpcError` if the store does not respond. @default timeoutMs 30000
+   * Rejects with `PdError` for an unknown region, with `ServerError` if the store has no data of the region to measure,
+   * and with `RpcError` if the store does not respond.
+   * @default timeoutMs 30000
    */
   async regionProperties(regionId: bigint, options: CallOptions = {}): Promise<Readonly<Record<string, string>>> {
     checkOptionNames(options, callOptionNames);
@@ -275,8 +288,9 @@ export class AdminClient {
   }
 
   /**
-   * Which pessimistic transactions wait for whose locks right now, on all stores: TiDB's `DATA_LOCK_WAITS`. Rejects with `ServerError`
-   * that names the stores that did not answer. @default timeoutMs 30000
+   * Lists the current pessimistic lock waits on all stores, like TiDB's `DATA_LOCK_WAITS`. Rejects with a `ServerError`
+   * that names the stores that did not respond.
+   * @default timeoutMs 30000
    */
   async lockWaits(options: CallOptions = {}): Promise<LockWait[]> {
     checkOptionNames(options, callOptionNames);
@@ -296,9 +310,10 @@ export class AdminClient {
   }
 
   /**
-   * A key that the transaction which began at `startTs` has committed or rolled back, with all that its store has of it: for timestamps out of
-   * logs and errors. Looks through the regions that the range touches (all without one) until one has it, and stores read all their
-   * versions for that: name a range where there is much data. Undefined: there is none, or there are only locks.
+   * Finds a key that the transaction with this `startTs` committed or rolled back, with that key's history. Use it to
+   * trace a timestamp from a log or an error. It searches the regions of the range in order, and stores read all their
+   * versions, so narrow the range on a large cluster. Resolves to `undefined` if the transaction left nothing, or only
+   * locks.
    * @default timeoutMs 300000
    */
   async findTransaction(

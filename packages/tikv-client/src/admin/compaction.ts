@@ -6,7 +6,7 @@ import type { CallLimits } from '@tikv-client/runtime';
 import { askStore } from '../stores/ask-stores.js';
 import type { StoreAccess } from '../stores/ask-stores.js';
 
-/** What happens to files at the lowest level, where most data lies; in TiKV's words. */
+/** How a compaction treats the bottommost level, which holds most data. The names are TiKV's. */
 export type BottommostCompaction = 'skip' | 'default' | 'force';
 
 export const bottommostLevels: Readonly<Record<BottommostCompaction, debugpb.BottommostLevelCompaction>> = {

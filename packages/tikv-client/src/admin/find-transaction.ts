@@ -8,7 +8,7 @@ import { keyHistoryOf } from '@tikv-client/txnkv';
 import type { KeyHistory } from '@tikv-client/txnkv';
 import type { ModeRequester } from '../mode/mode-requester.js';
 
-/** A key that a transaction has written, with all that its store has of it. */
+/** A key that a transaction wrote, with its history. */
 export interface WrittenKey extends KeyHistory {
   readonly key: Uint8Array;
 }

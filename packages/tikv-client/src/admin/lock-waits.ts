@@ -3,16 +3,16 @@ import type { KeyspaceCodec } from '@tikv-client/codec';
 import type { deadlock } from '@tikv-client/kvproto';
 import type { TxnRange } from '@tikv-client/txnkv';
 
-/** A pessimistic transaction that waits for a key which another one has locked. */
+/** A pessimistic transaction that is waiting for another transaction's lock. */
 export interface LockWait {
-  /** Start timestamp of the one that waits. */
+  /** Start timestamp of the waiting transaction. */
   readonly startTs: bigint;
-  /** Start timestamp of the one that has the lock. */
+  /** Start timestamp of the lock's holder. */
   readonly holderStartTs: bigint;
   readonly key: Uint8Array;
   /** How long the current lock request has waited, in milliseconds, if the store reports it. No TiKV release does. */
   readonly waitedMs?: bigint | undefined;
-  /** The `resourceGroupTag` of the one that waits; empty: it has none. */
+  /** The `resourceGroupTag` of the waiting transaction. Empty if it has none. */
   readonly resourceGroupTag: Uint8Array;
 }
 

@@ -7,6 +7,7 @@ import type { StoreRpc } from '@tikv-client/rpc';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallLimits, Clock } from '@tikv-client/runtime';
 
+/** Result of one health check. */
 export interface CheckResult {
   readonly ok: boolean;
   readonly latencyMs: number;
@@ -14,17 +15,22 @@ export interface CheckResult {
   readonly error?: string | undefined;
 }
 
+/** Result of one store's health check. */
 export interface StoreHealth extends CheckResult {
   readonly id: bigint;
   readonly address: string;
-  /** `read`: a raw read of a region that the store leads. `probe`: the store's health service; it leads nothing that was seen. */
+  /**
+   * How the store was checked. `read` is a raw read of a region that it leads. `probe` is its health service, used if
+   * it is not known to lead a region.
+   */
   readonly check: 'read' | 'probe';
 }
 
+/** Result of `client.health`. */
 export interface TikvHealth {
-  /** `ok`: everything answered. `degraded`: data can be read, and something did not answer. `down`: no read was served. */
+  /** `ok` if every check passed, `degraded` if data is readable but a check failed, and `down` if no read succeeded. */
   readonly status: 'ok' | 'degraded' | 'down';
-  /** A timestamp was fetched, and the stores were listed. */
+  /** Result of fetching a timestamp and the list of stores. */
   readonly pd: CheckResult;
   /** The TiKV stores that PD lists as up; without PD, those that this client has seen. TiFlash nodes are not checked. */
   readonly stores: readonly StoreHealth[];

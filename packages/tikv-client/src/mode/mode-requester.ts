@@ -7,17 +7,18 @@ import type { RegionRequester, RegionRequesterDeps, RegionRequesterOptions } fro
 import { codecLoader, createRegionRequester, createRequestCodec } from '@tikv-client/region-request';
 import type { ApiVersion } from '../options.js';
 
-/** How one kind of data is reached: its requester, with a cache of regions in its own keys. */
+/** The requester and region cache for raw or for transactional data. */
 export interface ModeRequester {
   readonly cache: RegionCache;
   readonly requester: RegionRequester;
-  /** Regions in the keys of the user. */
+  /** Loads regions, with their boundaries as user keys. */
   readonly loader: RegionLoader;
 }
 
+/** The components from which a `ModeRequester` is built. */
 export interface ModeParts {
   readonly apiVersion: ApiVersion;
-  /** Under API v2. */
+  /** The keyspace id, under API v2. */
   readonly keyspaceId: number | undefined;
   readonly regionCache: RegionCacheOptions;
   readonly requester: Omit<RegionRequesterOptions, 'apiVersion'>;

@@ -5,14 +5,14 @@ import { allRegions } from '@tikv-client/region-cache';
 import type { RegionInfo, RegionLoader } from '@tikv-client/region-cache';
 import type { CallLimits, Clock } from '@tikv-client/runtime';
 
-/** A region as the placement driver knows it, with its borders in the keys of the user. */
+/** A region as PD reports it, with its boundaries as user keys. */
 export interface RegionPlace {
   readonly id: bigint;
-  /** Empty: from the first key on. */
+  /** The first key. Empty for an open start. */
   readonly startKey: Uint8Array;
-  /** Empty: to the last key. */
+  /** The exclusive end. Empty for an open end. */
   readonly endKey: Uint8Array;
-  /** Where it is read and written. Undefined while it has no leader. */
+  /** The leader's store, or `undefined` while the region has no leader. */
   readonly leaderStoreId: bigint | undefined;
   readonly storeIds: readonly bigint[];
 }

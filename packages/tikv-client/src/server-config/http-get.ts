@@ -6,8 +6,9 @@ import { parseAddress, resolveAddressMap, secureHttpSocket } from '@tikv-client/
 import type { AddressMap, ChannelTls } from '@tikv-client/transport';
 
 /**
- * Fetches a URL. Resolves to the body of a 200 answer, rejects otherwise or when `signal` is aborted. When `addressMap` has changed
- * the URL, `authority` is the advertised `host:port`: the `Host` header, and the name that TLS verifies.
+ * Fetches a URL. Resolves to the body of a 200 response, and rejects on any other status or when `signal` is aborted.
+ * If `addressMap` changed the URL, `authority` is the advertised `host:port`, for the `Host` header and TLS
+ * verification.
  */
 export type HttpGet = (url: string, signal: AbortSignal, authority?: string) => Promise<string>;
 

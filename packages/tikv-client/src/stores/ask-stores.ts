@@ -5,7 +5,7 @@ import type { StoreRpc } from '@tikv-client/rpc';
 import type { CallLimits, Clock } from '@tikv-client/runtime';
 import { rowStores } from './row-stores.js';
 
-/** What calls to whole stores work with. */
+/** The components that store-wide calls use. */
 export interface StoreAccess {
   readonly pd: Pick<PdClient, 'getAllStores' | 'getRegionById'>;
   readonly rpc: Pick<StoreRpc, 'send'>;

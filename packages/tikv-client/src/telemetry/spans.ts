@@ -2,7 +2,7 @@ import type { Attributes, Tracer } from '@opentelemetry/api';
 import { SpanStatusCode, context, trace } from '@opentelemetry/api';
 import type { CommitResult, ObserveWork, ObservedWork } from '@tikv-client/txnkv';
 
-/** Kinds of work that are traced, as client-go divides them. */
+/** A kind of work that can be traced. The categories follow client-go's. */
 export type TraceCategory =
   /** `tikv.commit` and `tikv.flush`: what the requests of a transaction's end belong to. */
   | 'commits'

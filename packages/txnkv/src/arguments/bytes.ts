@@ -4,7 +4,7 @@ import { InvalidArgumentError, TooLargeError } from '@tikv-client/errors';
 
 const latin1Slice = Buffer.prototype.latin1Slice;
 
-/** A key or value: bytes, or text that is taken as UTF-8. */
+/** A key or value: bytes, or a string that is encoded as UTF-8. */
 export type Bytes = Uint8Array | string;
 
 /** A copy of the bytes of an argument, which the caller may change as soon as the call has begun; `field` names it in the error. */
@@ -17,7 +17,7 @@ export function toBytes(value: unknown, field: string): Uint8Array {
   throw new InvalidArgumentError(field, 'a Uint8Array or a string', typeof value);
 }
 
-/** A key that can be stored: at least a byte, `TooLargeError` when it is longer than `maxBytes`. */
+/** Converts a value to a key of at least one byte. @throws TooLargeError if it is longer than `maxBytes` */
 export function toKey(value: unknown, field: string, maxBytes: number): Uint8Array {
   const key = toBytes(value, field);
   if (key.length === 0) throw new InvalidArgumentError(field, 'at least 1 byte long', '0 bytes');

@@ -1,9 +1,9 @@
 import { compareBytes, compareEndKeys } from '@tikv-client/codec';
 
-/** Keys from `start` on and below `end`. */
+/** A key range from `start` (inclusive) to `end` (exclusive). */
 export interface KeyBounds {
   readonly start: Uint8Array;
-  /** Empty: no end. */
+  /** Empty for an open end. */
   readonly end: Uint8Array;
 }
 

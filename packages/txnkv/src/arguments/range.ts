@@ -5,8 +5,8 @@ import type { Bytes } from './bytes.js';
 import { toBytes } from './bytes.js';
 
 /**
- * Keys from `start` (included) to `end` (excluded); left out or empty: from the first, to the last key. Or all keys that begin with
- * `prefix`.
+ * A key range: from `start` (inclusive) to `end` (exclusive), or all keys that begin with `prefix`. An omitted or empty
+ * bound is open.
  */
 export type TxnRange =
   | { readonly start?: Bytes | undefined; readonly end?: Bytes | undefined }
@@ -14,6 +14,7 @@ export type TxnRange =
 
 const none = new Uint8Array(0);
 
+/** Validates a `TxnRange` and converts it to byte bounds. @throws InvalidArgumentError for an invalid range */
 export function toRange(range: unknown): KeyBounds {
   if (!isRecord(range)) throw InvalidArgumentError.of('range', 'an object with start and end, or with prefix', range);
   const names = Object.keys(range);

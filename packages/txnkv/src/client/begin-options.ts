@@ -3,11 +3,14 @@ import { callOptionNames } from '../arguments/call-options.js';
 import type { TransactionOptions } from '../transaction/transaction-options.js';
 import { transactionOptionNames } from '../transaction/transaction-options.js';
 
+/** Options of `begin`. */
 export interface BeginOptions extends CallOptions, TransactionOptions {
   /**
-   * Begin at this timestamp instead of a new one; PD must have issued it. It identifies the transaction, so only one transaction that
-   * writes or locks may use it. Each key costs one more request, which rejects reuse with `InvalidArgumentError`. Never write
-   * with the timestamp of a transaction that is still open in another client: that one cannot detect it.
+   * `begin` only. Starts at this timestamp, which PD must have issued. It identifies the transaction, so only one
+   * transaction that writes or locks may use it. Each key costs an extra request, which rejects reuse with
+   * `InvalidArgumentError`. Never write with the timestamp of a transaction that is still open in another client, which
+   * cannot detect that.
+   * @default a new timestamp
    */
   readonly startTs?: bigint | undefined;
 }

@@ -2,10 +2,11 @@ import { InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 import { callOptionNames, checkOptions } from '../arguments/call-options.js';
 
+/** Options of `TxnClient.locks`. */
 export interface LocksOptions extends CallOptions {
-  /** Only of transactions that began at this timestamp or before. @default now */
+  /** Lists only the locks of transactions that began at or before this timestamp. @default now */
   readonly maxTs?: bigint | undefined;
-  /** Most locks to return, 1 to the client's `maxScanLimit`. @default maxScanLimit */
+  /** Maximum number of locks, from 1 to the client's `maxScanLimit`. @default maxScanLimit */
   readonly limit?: number | undefined;
 }
 

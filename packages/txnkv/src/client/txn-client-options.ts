@@ -3,83 +3,94 @@ import type { RedactMode } from '@tikv-client/errors';
 import type { TxnSettings } from '../request/txn-settings.js';
 import { defaultTxnSettings } from '../request/txn-settings.js';
 
-/** Numbers of a transactional client; all of them have defaults. */
+/** Options of a transactional client. Sizes are in bytes, and times in milliseconds. */
 export interface TxnClientOptions {
-  /** Time of a call that names none, for all its attempts together. @default 30000 */
+  /**
+   * Default deadline of a transactional call with all its attempts, or of one page of an iterator.
+   * @default the client's, or 30,000
+   */
   readonly timeoutMs?: number | undefined;
-  /** Longest key, bytes: what TiKV's `storage.max-key-size` leaves after encoding and a keyspace prefix. @default 7275 */
+  /**
+   * Maximum key size: what remains of TiKV's `storage.max-key-size` (8 KiB) after encoding and a keyspace prefix.
+   * @default 7275
+   */
   readonly maxKeyBytes?: number | undefined;
-  /** Longest key and value together, bytes. @default 6291456 */
+  /** Maximum size of a key and its value together. @default 6 MiB */
   readonly maxEntryBytes?: number | undefined;
-  /** All keys and values that one transaction writes, bytes. @default 104857600 */
+  /** Maximum size of all keys and values that a transaction writes. @default 100 MiB */
   readonly maxTxnBytes?: number | undefined;
-  /** Largest `limit` of scans. @default 10240 */
+  /** Largest `limit` of a scan. @default 10240 */
   readonly maxScanLimit?: number | undefined;
-  /** Pairs of one request of a scan. @default 256 */
+  /** Pairs per scan request. @default 256 */
   readonly scanPagePairs?: number | undefined;
-  /** Keys of one request of a batch get. @default 5120 */
+  /** Keys per batch-get request. @default 5120 */
   readonly batchGetKeys?: number | undefined;
-  /** Bytes of keys of one request of a batch get. @default 524288 */
+  /** Bytes of keys per batch-get request. @default 512 KiB */
   readonly batchGetBytes?: number | undefined;
-  /** Bytes of values that a snapshot keeps for repeated reads; 0: none. @default 67108864 */
+  /** Size of each snapshot's read cache. 0 disables it. @default 64 MiB */
   readonly snapshotCacheBytes?: number | undefined;
   /** Transactions with fewer keys in a region are resolved key by key. @default 512 */
   readonly resolveLiteThreshold?: number | undefined;
-  /** Final fates of other transactions that are remembered. @default 2048 */
+  /** Number of cached outcomes of other transactions. @default 2048 */
   readonly txnStatusCacheSize?: number | undefined;
-  /** Bytes from which on a batch of prewrite (keys and values), commit, lock or rollback (keys) is full. @default 16384 */
+  /**
+   * Size at which a prewrite, commit, lock or rollback request is full. Values count only for a prewrite.
+   * @default 16 KiB
+   */
   readonly commitBatchBytes?: number | undefined;
-  /** Keys of one such batch. @default 1024 */
+  /** Keys per prewrite, commit, lock or rollback request. @default 1024 */
   readonly commitBatchKeys?: number | undefined;
-  /** Batches of one transaction on their way at the same time. @default 128 */
+  /** Requests in flight per transaction. @default 128 */
   readonly commitConcurrency?: number | undefined;
   /**
-   * A commit that writes so many keys to one region splits it first and spreads the parts over the stores, so that none gets too busy.
-   * 0: never. @default 100000
+   * A commit that writes this many keys to one region first splits it and scatters the parts, to avoid overloading one
+   * store. 0 disables that.
+   * @default 100000
    */
   readonly splitFromKeys?: number | undefined;
-  /** Bytes of keys and values for each of these parts. @default 32 MiB */
+  /** Bytes of keys and values in each part of such a split. @default 32 MiB */
   readonly splitBytes?: number | undefined;
-  /** Commits of secondaries and clean-ups that run in the background at the same time. @default 10000 */
+  /** Concurrent background tasks, which commit secondary keys and clean up locks. @default 10000 */
   readonly maxBackgroundTasks?: number | undefined;
-  /** How long `close` lets background work go on before it ends it, ms. @default 2000 */
+  /** How long `close` lets background work continue before cancelling it. May be 0. @default 2000 */
   readonly closeGraceMs?: number | undefined;
-  /** How long `close` then waits for what does not listen to its end before it abandons it, ms. @default 1000 */
+  /** How long `close` then waits for cancelled work before it logs and abandons it. May be 0. @default 1000 */
   readonly closeAbandonMs?: number | undefined;
   /**
-   * Time to live of locks that a heartbeat renews, ms; it beats four times in that time. So long others wait for the locks of a
-   * process that was killed, and three quarters of it may a live one be blocked, or without its store. @default 10000
+   * TTL of locks that a heartbeat renews, four times per TTL. Other transactions wait this long for the locks of a
+   * killed process. A live process may be blocked or disconnected for three quarters of it.
+   * @default 10000
    */
   readonly managedLockTtlMs?: number | undefined;
-  /** Age at which a transaction's heartbeat stops, ms; it can then take no more locks. @default 3600000 */
+  /** Age at which a transaction stops sending heartbeats and can take no more locks. @default 3600000 */
   readonly maxTxnAgeMs?: number | undefined;
-  /**
-   * Transactions whose keys are few commit once all their locks are written, and the commits of the keys follow in the background.
-   * @default true
-   */
+  /** Allows async commit: a small transaction is committed once all its locks are written. @default true */
   readonly asyncCommit?: boolean | undefined;
-  /** Transactions that fit into one request are written and committed by it. @default true */
+  /** Allows one-phase commit: a transaction that fits in one request is committed by that request. @default true */
   readonly onePhaseCommit?: boolean | undefined;
   /**
-   * Pessimistic transactions that wait for a single key get its lock in turn, also when the key has changed meanwhile, instead of asking
-   * for it again. Has no effect while a store is older than TiKV 7.1. @default true
+   * Uses fair locks for single keys: waiters get the lock in order, even if the key changed while they waited. It has
+   * no effect while any store is older than TiKV 7.1.
+   * @default true
    */
   readonly fairLocking?: boolean | undefined;
-  /** Optimistic transactions of this client queue up on their keys before they prewrite. @default false */
+  /** Queues this client's optimistic transactions on their keys before they prewrite. @default false */
   readonly localLatches?: boolean | undefined;
-  /** Repeats of `runTransaction` after failures that another attempt may heal. @default 50 */
+  /** Retries of `runTransaction`. May be 0. @default 50 */
   readonly maxRetries?: number | undefined;
   /**
-   * Watches open transactions: one that is garbage-collected before its end is rolled back, with a warning, and `close` rolls back
-   * the others. @default true
+   * Tracks open transactions. One that is garbage-collected is rolled back with a warning, and `close` rolls back the
+   * rest.
+   * @default true
    */
   readonly warnOnLeak?: boolean | undefined;
-  /** How keys appear in errors. @default 'off' */
+  /** How keys appear in errors. @default the client's, or `'off'` */
   readonly redactKeys?: RedactMode | undefined;
-  /** Factor on backoff budgets. @default 2 */
+  /** Multiplier of backoff budgets. @default the client's, or 2 */
   readonly backoffWeight?: number | undefined;
 }
 
+/** `TxnClientOptions` with the defaults filled in. */
 export interface ResolvedTxnClientOptions extends TxnSettings {
   readonly maxBackgroundTasks: number;
   readonly closeGraceMs: number;
@@ -116,7 +127,7 @@ const mayBeZero: ReadonlySet<string> = new Set([
 ]);
 const mayBeFraction: ReadonlySet<string> = new Set(['timeoutMs', 'backoffWeight']);
 
-/** Fills in the defaults; an unknown option or a wrong value is a `ConfigError`. */
+/** Validates the options and fills in the defaults. @throws ConfigError for an unknown option or an invalid value */
 export function resolveTxnClientOptions(options: TxnClientOptions = {}): ResolvedTxnClientOptions {
   const resolved: Record<string, unknown> = { ...defaults };
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {

@@ -1,8 +1,8 @@
-/** What a client does right now, for people. */
+/** The current state of a transactional client, for debugging. */
 export interface TxnClientSnapshot {
   readonly backgroundTasks: number;
   readonly heartbeats: number;
-  /** Begun and neither committed nor rolled back. */
+  /** Transactions that have begun and are neither committed nor rolled back. */
   readonly openTransactions: number;
   readonly knownTransactions: number;
   readonly resolving: number;

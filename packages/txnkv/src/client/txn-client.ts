@@ -64,28 +64,29 @@ import { resolveTransactionOptions } from '../transaction/transaction-options.js
 import { ObservedTransaction } from '../transaction/observed-transaction.js';
 import { Transaction } from '../transaction/transaction.js';
 
+/** Dependencies of `createTxnClient`. */
 export interface TxnClientDeps {
-  /** For the mode 'txn': keys of regions are memcomparable. */
+  /** A requester in mode `'txn'`, in which region boundaries are memcomparable. */
   readonly requester: TxnRequester;
   readonly oracle: TimestampOracle;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Refuses reads of what may have been collected; left out: nothing is refused here. */
+  /** Source of the safe point, below which reads are rejected. Without it, the client does not check. */
   readonly safePoint?: SafePointSource | undefined;
-  /** Tells all stores how a large transaction has ended; left out: readers ask for its primary. */
+  /** Broadcasts the status of a large transaction to all stores. Without it, readers check its primary key. */
   readonly broadcastStatus?: BroadcastStatus | undefined;
-  /** Splits regions that a commit is about to write very much to; left out: none is split. */
+  /** Splits regions before a very large commit. Without it, no region is split. */
   readonly splitRegions?: SplitRegions | undefined;
-  /** Throws where a store would not survive a request for shared locks; left out: all stores know them. */
+  /** Throws if a request for shared locks would crash a store. Without it, all stores are assumed to support them. */
   readonly demandSharedLocks?: ((limits: CallLimits) => Promise<void>) | undefined;
-  /** Throws where a store lacks pipelined transactions; left out: all stores have them. */
+  /** Throws if a store lacks pipelined transactions. Without it, all stores are assumed to support them. */
   readonly demandPipelining?: ((limits: CallLimits) => Promise<void>) | undefined;
-  /** Whether all stores can take fair locks without losing updates; left out: they can. */
+  /** Whether all stores can take fair locks without losing updates. Without it, they are assumed to. */
   readonly allowsFairLocks?: ((limits: CallLimits) => Promise<boolean>) | undefined;
-  /** What all keys of the requester live in, under API v2. */
+  /** The keyspace of the requester, under API v2. */
   readonly keyspace?: TxnKeyspace | undefined;
-  /** Stands around the calls of transactions and snapshots, and around what they do beyond single requests. */
+  /** Wraps the calls of transactions and snapshots, and their multi-request work, for metrics and tracing. */
   readonly observe?: ObserveWork | undefined;
 }
 
@@ -94,7 +95,7 @@ const everyRegionMs = 3_600_000;
 /** How long the heartbeat of a pipelined transaction goes on at least, ms. */
 const longestPipelinedMs = 24 * 3_600_000;
 
-/** Transactions and snapshots over a requester. */
+/** The transactional API, available as `client.txn`. It begins transactions, opens snapshots and inspects locks. */
 export class TxnClient {
   readonly #options: ResolvedTxnClientOptions;
   readonly #components: CommitComponents;
@@ -130,8 +131,8 @@ export class TxnClient {
   }
 
   /**
-   * Begins a transaction. Rejects with `FutureTimestampError` and `TxnAbortedByGcError` for a `startTs` that cannot be begun
-   * at, and with what the placement driver's failures are.
+   * Begins a transaction. Rejects with `FutureTimestampError` or `TxnAbortedByGcError` for an unusable `startTs`, and
+   * with PD's error if it cannot get a timestamp.
    */
   begin(options?: BeginOptions): Promise<Transaction> {
     try {
@@ -147,9 +148,19 @@ export class TxnClient {
   }
 
   /**
-   * Runs `fn` in a transaction and commits it; does so again after failures that say that nothing was committed and that a
-   * newer snapshot may heal. Never after an `UndeterminedError`. `fn` may run several times: it should do nothing that cannot
-   * be repeated. Its `signal` is aborted with the call's, and when the time is up.
+   * Runs `fn` in a transaction and commits it. It retries after a failure that committed nothing and that a newer
+   * snapshot may fix, such as a write conflict. It never retries after an `UndeterminedError`.
+   *
+   * `fn` may run several times, so its side effects must be repeatable. Its `signal` is aborted when the call is
+   * cancelled or times out.
+   *
+   * @example
+   * ```ts
+   * await client.txn.runTransaction(async (txn) => {
+   *   const value = await txn.get('source');
+   *   if (value !== undefined) txn.put('copy', value);
+   * });
+   * ```
    */
   async runTransaction<T>(fn: (txn: Transaction, signal: AbortSignal) => Promise<T>, options?: RunOptions): Promise<T> {
     if (typeof fn !== 'function') throw new InvalidArgumentError('fn', 'a function', typeof fn);
@@ -169,8 +180,8 @@ export class TxnClient {
   }
 
   /**
-   * Begins a transaction that may be larger than memory: its writes go to the stores while it goes on. It is optimistic, commits in two
-   * phases, and neither scans nor locks nor goes back to checkpoints. Needs TiKV 8.0 or later.
+   * Begins a transaction that may be larger than memory, because it flushes writes to the stores as it runs. It is
+   * optimistic and uses two-phase commit. It has no scans, locks or checkpoints. Needs TiKV 8.0 or later.
    */
   async beginPipelined(options?: BeginPipelinedOptions): Promise<PipelinedTransaction> {
     checkOptions(options, beginPipelinedNames);
@@ -204,7 +215,7 @@ export class TxnClient {
     return transaction;
   }
 
-  /** The database at a timestamp, or at this moment. */
+  /** Opens a read-only snapshot at a timestamp, by default the current one. */
   async snapshot(options?: OpenSnapshotOptions): Promise<Snapshot> {
     this.#demandOpen();
     return openSnapshot(this.#components, options);
@@ -248,13 +259,13 @@ export class TxnClient {
   }
 
   /**
-   * Makes versions older than `target` collectable, as far as nobody reads them any more: `control` (a `PdClient`) moves the
-   * safe point of transactions, the locks below are resolved, and then stores may collect. Resolves to the safe point in force.
-   * Rejects with `FutureTimestampError` for a target that PD has not reached.
+   * Lets the stores collect versions older than `target` that no reader needs. It advances the transaction safe point
+   * through `control` (a `PdClient`), resolves the locks below it, and then advances the GC safe point. Resolves to the
+   * resulting safe point. Rejects with `FutureTimestampError` for a target that PD has not reached.
    *
-   * **Under API v2, use `admin.collectGarbage` to free space.** This call moves only the keyspace's own safe point, which stores do not
-   * read. It rejects with `ConfigError` where the keyspace has none (that takes `gc_management_type: keyspace_level` and a PD newer
-   * than 8.5).
+   * **Under API v2, use `admin.collectGarbage` to free space.** This call moves only the keyspace's own safe point,
+   * which stores do not read. It rejects with `ConfigError` if the keyspace has none (that takes `gc_management_type:
+   * keyspace_level` and a PD newer than 8.5).
    * @default timeoutMs 3600000
    */
   async collectGarbage(control: GcControl, target: bigint, options?: CallOptions): Promise<CollectedGarbage> {
@@ -274,8 +285,8 @@ export class TxnClient {
   }
 
   /**
-   * Deletes all versions of all keys of the range, without regard to transactions and snapshots: for data that nobody uses any
-   * more. Resolves to the number of regions.
+   * Deletes all versions of all keys in the range, bypassing transactions and snapshots. Use it only for data that is
+   * no longer read or written. Resolves to the number of regions.
    */
   async deleteRange(range: TxnRange, options?: CallOptions): Promise<number> {
     checkOptions(options, callOptionNames);
@@ -284,9 +295,8 @@ export class TxnClient {
   }
 
   /**
-   * Which transactions hold locks in the range right now, in the order of keys, and of those that began at or before `maxTs` alone if that
-   * is given. It removes none. `limit`: 1 to the client's `maxScanLimit`, which is also the default. TiKV up to 7.5 omits
-   * the pessimistic locks that it keeps in memory; `history` shows those.
+   * Lists the locks in the range, in key order, without removing any. TiKV up to 7.5 omits the pessimistic locks that
+   * it keeps in memory, but `history` shows them.
    */
   async locks(range: TxnRange = {}, options: LocksOptions = {}): Promise<HeldLock[]> {
     const { maxTs: given, limit } = toLocksOptions(options, this.#options.maxScanLimit);
@@ -297,13 +307,16 @@ export class TxnClient {
     return heldLocks(this.#components, bounds, { maxTs, limit }, limits);
   }
 
-  /** All that the store has of a key, whatever became of it: for finding out what happened. */
+  /** Reads all versions, rollback records and the lock of a key, for debugging. */
   async history(key: Bytes, options?: CallOptions): Promise<KeyHistory> {
     checkOptions(options, callOptionNames);
     return describeKey(this.#components, toKey(key, 'key', this.#options.maxKeyBytes), this.#limits(options));
   }
 
-  /** Resolves once no commit of secondaries and no clean-up runs any more: without a `timeoutMs`, however long that takes. Only the wait is ended. */
+  /**
+   * Waits until all background commits and clean-ups have finished. There is no default timeout. A timeout or abort
+   * ends only the wait.
+   */
   async backgroundIdle(options?: CallOptions): Promise<void> {
     checkOptions(options, callOptionNames);
     const { background, clock } = this.#components;
@@ -312,8 +325,8 @@ export class TxnClient {
   }
 
   /**
-   * Rolls back open transactions and lets background work end, for `closeGraceMs`, and then ends it, which takes no time
-   * unless something does not listen: after `closeAbandonMs` that is abandoned, and the logger is told.
+   * Rolls back open transactions, and lets background work continue for `closeGraceMs` before cancelling it. Work that
+   * ignores the cancellation is logged and abandoned after `closeAbandonMs`.
    */
   async close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -404,7 +417,7 @@ export class TxnClient {
   }
 }
 
-/** A transactional client; `deps` stay their owner's to close. */
+/** Creates a transactional client. The caller remains responsible for closing `deps`. */
 export function createTxnClient(options: TxnClientOptions, deps: TxnClientDeps): TxnClient {
   return new TxnClient(options, deps);
 }

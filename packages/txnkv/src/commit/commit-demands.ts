@@ -3,12 +3,12 @@ import type { CallLimits, Clock } from '@tikv-client/runtime';
 import { waitWithin } from '@tikv-client/runtime';
 import type { CommitWait } from '../timestamp/timestamp-wait.js';
 
-/** What the caller of one commit asks of its timestamp. */
+/** The caller's constraints on a commit timestamp. */
 export interface CommitDemands {
   readonly wait: CommitWait | undefined;
-  /** Says no to a commit at this timestamp. */
+  /** Returns `false` to reject a commit at this timestamp. */
   readonly acceptCommitTs: ((commitTs: bigint) => boolean) | undefined;
-  /** Throws when what the writes rely on does not hold at this time. */
+  /** Throws if the assumptions of the writes do not hold at this timestamp. */
   readonly checkSchema: ((timestamp: bigint) => unknown) | undefined;
 }
 

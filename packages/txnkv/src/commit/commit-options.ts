@@ -4,22 +4,25 @@ import { callOptionNames } from '../arguments/call-options.js';
 import type { CommitDemands } from './commit-demands.js';
 import type { CommitWait } from '../timestamp/timestamp-wait.js';
 
+/** Options of `commit`. */
 export interface CommitOptions extends CallOptions {
   /**
-   * Commit above this timestamp, so that what was read elsewhere at it comes before: the commit waits for the placement driver's
-   * timestamps to pass it, and fails with `CommitTsLagError` when they do not in time.
+   * Commits above this timestamp, which orders the commit after a read made elsewhere at that timestamp. The commit
+   * waits for PD to pass it, and fails with `CommitTsLagError` if that takes too long.
    */
   readonly waitUntilTs?: bigint | undefined;
-  /** Longest wait for that, ms; 0: none. @default 1000 */
+  /** Maximum wait for `waitUntilTs`, in milliseconds. 0 does not wait. @default 1000 */
   readonly waitTimeoutMs?: number | undefined;
   /**
-   * Asked about the timestamp before anything is committed at it; false ends the commit with `CommitTsTooLargeError`. Commits in two
-   * phases, as stores choose the timestamp otherwise.
+   * Called with the commit timestamp before anything is committed. Returning `false` fails the commit with
+   * `CommitTsTooLargeError`. It forces two-phase commit, because in the other protocols the stores choose the
+   * timestamp.
    */
   readonly acceptCommitTs?: ((commitTs: bigint) => boolean) | undefined;
   /**
-   * Checks what the writes were made for, such as the schema of a table: what it throws ends the commit. Asked about the timestamp of
-   * the commit, or, on the shorter ways, about the present before anything is written: it then has to hold for two seconds more.
+   * Validates an assumption of the writes, such as a table's schema. An exception fails the commit. Two-phase commit
+   * passes the commit timestamp. 1PC and async commit pass the current timestamp before the prewrite, and the
+   * assumption must then hold for two more seconds.
    */
   readonly checkSchema?: ((timestamp: bigint) => void | Promise<void>) | undefined;
 }

@@ -36,20 +36,21 @@ const cleanupMs = 20_000;
  */
 const youngMs = 10_000;
 
-/** What transactions are committed with. */
+/** The components that a commit uses. */
 export interface CommitComponents extends ReadComponents {
-  /** Queues of this client's optimistic transactions; undefined: none. */
+  /** Local latches of this client's optimistic transactions, if enabled. */
   readonly latches: LatchScheduler | undefined;
-  /** For commits that write very much to one region; undefined: they do not split it. */
+  /** Splits a region before a very large commit, if available. */
   readonly splitRegions: SplitRegions | undefined;
 }
 
+/** Result of a successful commit. */
 export interface CommitResult {
-  /** Undefined: there was nothing to commit, so no timestamp was needed. */
+  /** The commit timestamp, or `undefined` if there was nothing to commit. */
   readonly commitTs: bigint | undefined;
   /**
-   * The way it went in the end: in one phase (`1pc`), committed once all locks were written (`async`), or in two phases (`2pc`).
-   * Undefined: there was nothing to commit.
+   * The protocol that was used: one-phase (`1pc`), async commit (`async`) or two-phase (`2pc`). `undefined` if there
+   * was nothing to commit.
    */
   readonly mode: CommitMode['kind'] | undefined;
 }
@@ -61,7 +62,7 @@ interface Committed extends CommitResult {
 
 const nothingCommitted: Committed = Object.freeze({ commitTs: undefined, mode: undefined, rest: [] });
 
-/** Ends one transaction: commit, rollback, and the truth about what became of it. */
+/** Commits or rolls back one transaction, and determines its outcome. */
 export class Committer {
   readonly #components: CommitComponents;
   readonly #core: TransactionCore;
@@ -84,8 +85,8 @@ export class Committer {
   }
 
   /**
-   * Commits as `demands` want it. When it throws anything but `UndeterminedError`, the transaction is not
-   * committed and never will be; its locks are cleaned up in the background.
+   * Commits under the caller's constraints. After any error but `UndeterminedError`, the transaction will never commit,
+   * and its locks are cleaned up in the background.
    */
   async commit(demands: CommitDemands, limits: CallLimits): Promise<CommitResult> {
     const core = this.#core;
@@ -123,7 +124,10 @@ export class Committer {
     return jsonReady({ commitTs, mode });
   }
 
-  /** Gives all locks back once nothing is written any more; those that cannot be given back in time, in the background. */
+  /**
+   * Releases all locks once no write is in flight. Locks that cannot be released in time are released in the
+   * background.
+   */
   async rollback(limits: CallLimits): Promise<void> {
     const core = this.#core;
     try {
@@ -139,7 +143,7 @@ export class Committer {
     }
   }
 
-  /** Rolls a transaction back that nobody holds any more. */
+  /** Rolls back a transaction that was garbage-collected while open. */
   abandon(): void {
     this.#core.moveTo({ kind: 'rolledBack' });
     this.#heartbeat.stop();

@@ -5,11 +5,11 @@ import type { CallLimits } from '@tikv-client/runtime';
 import { lazyBackoffer } from '../request/new-backoffer.js';
 import type { ReadComponents } from '../snapshot/components.js';
 
-/** What became of a transaction, for ever. */
+/** The final outcome of a transaction. */
 export type TransactionOutcome =
   | {
       readonly kind: 'committed';
-      /** Undefined: it wrote nothing, so no timestamp was needed. */
+      /** The commit timestamp, or `undefined` if the transaction wrote nothing. */
       readonly commitTs: bigint | undefined;
     }
   | { readonly kind: 'rolledBack' };

@@ -3,7 +3,7 @@ import { firstAtOrAfter } from '../request/key-batches.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import type { MutationPlan } from './mutation-plan.js';
 
-/** Splits regions at these ascending keys and spreads the parts over the stores. */
+/** Splits regions at these ascending keys and scatters the parts over the stores. */
 export type SplitRegions = (keys: readonly Uint8Array[], limits: CallLimits) => Promise<void>;
 
 /** The commit goes on without it after that, ms, and after this part of the time that it has. */

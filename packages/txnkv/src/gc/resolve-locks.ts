@@ -15,6 +15,7 @@ import { afterRegion, isEmptyBounds } from '../arguments/key-bounds.js';
 /** Locks of one request (client-go: GCScanLockLimit). */
 const scanLimit = 1024;
 
+/** Counts of the regions scanned and the locks resolved. */
 export interface ResolvedLocks {
   readonly regions: number;
   readonly locks: number;

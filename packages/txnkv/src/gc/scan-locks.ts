@@ -65,7 +65,7 @@ export async function scanRegionLocks(
   }
 }
 
-/** A key, and the transaction that holds it. */
+/** A locked key and the transaction that holds it. */
 export interface HeldLock extends KeyLock {
   readonly key: Uint8Array;
 }

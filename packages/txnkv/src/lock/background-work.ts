@@ -2,19 +2,19 @@ import { ClosedError } from '@tikv-client/errors';
 import type { Logger } from '@tikv-client/runtime';
 import { shareSignal } from '@tikv-client/runtime';
 
-/** A piece of work that nobody waits for. It ends soon after `signal` is aborted. */
+/** A task that no caller waits for. It must stop soon after `signal` is aborted. */
 export type BackgroundTask = (signal: AbortSignal) => Promise<void>;
 
 /**
- * Work that goes on after the call that started it: commits of secondaries, clean-up of locks. Bounded in number, and ended
- * and awaited by `close`.
+ * Runs work that outlives its call, such as committing secondary keys and cleaning up locks. The number of tasks is
+ * bounded. `close` cancels and awaits them.
  */
 export class BackgroundWork {
   readonly #limit: number;
   readonly #logger: Logger;
   readonly #abort = new AbortController();
   readonly #running = new Map<Promise<void>, string>();
-  /** What goes on until it is stopped; `close` does that first. */
+  /** Running heartbeats, which `close` stops first. */
   readonly heartbeats = new Set<{ stop(): void }>();
 
   constructor(limit: number, logger: Logger) {
@@ -37,7 +37,7 @@ export class BackgroundWork {
   }
 
   /**
-   * Starts the task, and says no when there are as many as allowed: the caller then does the work itself. Failures are logged
+   * Starts the task. Returns `false` at the limit, and the caller must then do the work itself. Failures are logged
    * under `name`.
    */
   tryStart(name: string, task: BackgroundTask): boolean {
@@ -47,14 +47,14 @@ export class BackgroundWork {
     return true;
   }
 
-  /** Resolves once nothing runs any more, what is started meanwhile included. */
+  /** Resolves when no task is running, including tasks started in the meantime. */
   async idle(): Promise<void> {
     while (this.#running.size > 0) await Promise.all(this.#running.keys());
   }
 
   /**
-   * Gives work under way until `grace` resolves, then ends it; resolves when all has ended, or when what `patience` begins then
-   * resolves: what has not ended by itself is abandoned, and the logger is told.
+   * Lets tasks run until `grace` resolves, and then cancels them. Resolves when all have stopped, or when the timeout
+   * that the second argument starts has expired. Tasks still running then are logged and abandoned.
    */
   async close(grace?: Promise<void>, patience?: () => Promise<void>): Promise<void> {
     this.#stopHeartbeats();

@@ -3,7 +3,7 @@ import type { RequestComponents } from '../request/components.js';
 import type { RecentTimestamp } from '../timestamp/recent-timestamp.js';
 import type { BackgroundWork } from './background-work.js';
 
-/** What locks are dealt with, those of others and one's own. */
+/** The components that acquire and resolve locks. */
 export interface LockComponents extends RequestComponents {
   readonly timestamps: RecentTimestamp;
   readonly logger: Logger;

@@ -31,17 +31,17 @@ interface Beating {
   readonly large: LargeTransaction | undefined;
 }
 
-/** A transaction whose locks are in the stores long before its end. */
+/** A transaction whose locks are in the stores long before it commits. */
 export interface LargeTransaction {
-  /** Told when a store says that the primary lock is gone. */
+  /** Called when a store reports that the primary lock is gone. */
   readonly onLost: (error: Error) => void;
-  /** Told that it will commit above this time: who reads at or below it need not mind its locks. */
+  /** Called with a timestamp that the commit will exceed. Readers at or below it can ignore the transaction's locks. */
   readonly onBeat: (minCommitTs: bigint) => void;
 }
 
 /**
- * Keeps the primary lock of a transaction alive: well before its time to live is over it is given another one. Ends by itself when the
- * store says that the lock is gone, and when the transaction is too old.
+ * Keeps a transaction's primary lock alive by extending its TTL. It stops when the lock is gone or the transaction is
+ * too old.
  */
 export class Heartbeat {
   readonly #components: LockComponents;
@@ -53,7 +53,9 @@ export class Heartbeat {
     this.#core = core;
   }
 
-  /** Begins to beat for this lock; a heart that beats already goes on as it does. `lifeMs`: `managedLockTtlMs` unless given. */
+  /**
+   * Starts sending heartbeats for this lock, unless they are already running. The TTL defaults to `managedLockTtlMs`.
+   */
   start(
     primary: Uint8Array,
     { large, lifeMs }: { readonly large?: LargeTransaction; readonly lifeMs?: number } = {},
@@ -66,13 +68,13 @@ export class Heartbeat {
     this.#schedule(this.#beating);
   }
 
-  /** Beats for this lock from now on, whichever it was before. */
+  /** Switches the heartbeats to this primary lock. */
   beatFor(primary: Uint8Array): void {
     if (this.#beating !== undefined && !equalBytes(this.#beating.primary, primary)) this.stop();
     this.start(primary);
   }
 
-  /** Ends a beat under way too. */
+  /** Stops the heartbeats, and cancels the one in flight. */
   stop(): void {
     this.#components.background.heartbeats.delete(this);
     this.#beating?.timer?.cancel();

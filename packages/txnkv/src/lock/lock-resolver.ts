@@ -31,7 +31,7 @@ const backgroundMs = 40_000;
 const secondariesKeys = 256;
 const secondariesBytes = 64 * 1024;
 
-/** A transaction that a call is looking at, for introspection. */
+/** A transaction whose locks a call is resolving, for debugging. */
 export interface ResolvingLock {
   readonly callerStartTs: bigint;
   readonly lockStartTs: bigint;
@@ -58,7 +58,7 @@ interface Resolution {
   ttlMs: number | undefined;
 }
 
-/** Finds out what became of the transactions that left locks behind, and finishes their work. */
+/** Determines the status of transactions that left locks behind, and commits or rolls back those locks. */
 export class LockResolver {
   readonly #components: LockComponents;
   readonly #cache: StatusCache;
@@ -74,8 +74,8 @@ export class LockResolver {
   }
 
   /**
-   * For a read at `callerStartTs`: what it may read through, and how long it has to wait for the rest. Locks are cleaned up in
-   * the background.
+   * Resolves locks for a read at `callerStartTs`. Returns the transactions that the read may bypass, and how long to
+   * wait for the others. Locks are cleaned up in the background.
    */
   async resolveForRead(
     locks: readonly kvrpcpb.LockInfo[],
@@ -87,7 +87,10 @@ export class LockResolver {
     return { ttlMs: ttlMs ?? 0, resolved: [...resolved], committed: [...committed] };
   }
 
-  /** For a write: cleans up after what has ended, and tells how long the rest lives. Pessimistic locking passes 0n. */
+  /**
+   * Resolves locks for a write. It cleans up the locks of finished transactions, and returns the remaining TTL of the
+   * others. Pessimistic locking passes 0n.
+   */
   async resolveForWrite(
     locks: readonly kvrpcpb.LockInfo[],
     callerStartTs: bigint,
@@ -102,8 +105,8 @@ export class LockResolver {
   }
 
   /**
-   * The fate of a transaction. One whose primary lock is not there, or has expired, is rolled back by asking; an async-commit
-   * transaction that has expired is decided by its secondaries.
+   * Queries the status of a transaction. The query rolls it back if its primary lock is missing or expired. The status
+   * of an expired async commit is determined from its secondary keys.
    */
   async getTxnStatus(
     primary: Uint8Array,
@@ -117,14 +120,14 @@ export class LockResolver {
     return this.#decide({ primary, startTs, callerStartTs, currentTs, unproven: true }, contextOf(options));
   }
 
-  /** The final status, if it is known without asking. */
+  /** The cached final status, if there is one. */
   knownStatus(startTs: bigint): FinalStatus | undefined {
     return this.#cache.get(startTs);
   }
 
   /**
-   * For garbage collection: ends the transactions of all these locks, however young, and tells their fates. Pessimistic locks
-   * are rolled back here.
+   * Finishes the transactions of these locks regardless of their TTL, for garbage collection, and returns their
+   * statuses. It also rolls back the pessimistic locks.
    */
   async decideAll(locks: readonly kvrpcpb.LockInfo[], options: ResolveContext): Promise<Map<bigint, FinalStatus>> {
     const context = contextOf(options);
@@ -146,7 +149,7 @@ export class LockResolver {
     return fates;
   }
 
-  /** Locks that calls are looking at right now. */
+  /** The locks that calls are currently resolving. */
   resolving(): ResolvingLock[] {
     return [...this.#resolving].flat();
   }

@@ -1,26 +1,32 @@
 import type { Backoffer } from '@tikv-client/backoff';
 
-/** The call that met locks, or the background work that cleans them up. */
+/** The limits of the call, or background task, that resolves locks. */
 export interface ResolveContext {
-  /** Absolute, on the monotonic scale of the clock. */
+  /** Deadline on the clock's monotonic scale, in milliseconds. */
   readonly deadline: number;
   readonly signal?: AbortSignal | undefined;
-  /** Called at the first obstacle; its budget is the caller's. */
+  /** Returns the caller's backoffer. It is first called when a retry is needed. */
   readonly backoffer: () => Backoffer;
 }
 
+/** Options of `LockResolver.resolveForRead`. */
 export interface ResolveForReadOptions extends ResolveContext {
-  /** Clean up only the keys met, however large their transactions are. Point gets do. @default false */
+  /** Cleans up only the keys encountered, whatever the size of their transactions. Point gets use it. @default false */
   readonly lite?: boolean | undefined;
 }
 
+/** Options of `LockResolver.resolveForWrite`. */
 export interface ResolveForWriteOptions extends ResolveContext {
-  /** Roll the pessimistic locks of a dead transaction back in the whole region: locking and prewrite do. @default false */
+  /**
+   * Rolls back a dead transaction's pessimistic locks in the whole region. Locking and prewrites use it.
+   * @default false
+   */
   readonly pessimisticRegionResolve?: boolean | undefined;
 }
 
+/** Result of resolving locks for a read. */
 export interface ReadResolution {
-  /** Shortest life of the locks that still stand in the way, in milliseconds; 0: try again now. */
+  /** Shortest remaining TTL of the locks that still block the read, in milliseconds. 0 means retry now. */
   readonly ttlMs: number;
   /** Transactions whose locks the read may ignore: for `Context.resolved_locks`. */
   readonly resolved: readonly bigint[];
@@ -28,7 +34,8 @@ export interface ReadResolution {
   readonly committed: readonly bigint[];
 }
 
+/** Result of resolving locks for a write. */
 export interface WriteResolution {
-  /** Shortest life of the locks that still live, in milliseconds; 0: all are gone, try again now. */
+  /** Shortest remaining TTL of the live locks, in milliseconds. 0 means that all are gone. */
   readonly ttlMs: number;
 }

@@ -1,29 +1,32 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 
-/** What is known about another transaction. */
+/** The status of another transaction. */
 export type TxnStatus =
   | { readonly kind: 'committed'; readonly commitTs: bigint }
   | { readonly kind: 'rolledBack' }
   | {
-      /** Its primary lock lives. */
+      /** Its primary lock has not expired. */
       readonly kind: 'alive';
       readonly ttlMs: bigint;
-      /** Its commit timestamp will be above the timestamp of the caller. */
+      /** Whether its commit timestamp will be above the caller's timestamp. */
       readonly pushed: boolean;
       readonly primaryLock: kvrpcpb.LockInfo | undefined;
     }
   /** The primary of an async-commit transaction that expired: the secondaries decide. */
   | { readonly kind: 'asyncCommit'; readonly primaryLock: kvrpcpb.LockInfo }
   | {
-      /** Neither lock nor record: the pessimistic lock that led here can go, but the transaction's fate is open. */
+      /**
+       * The primary key has neither a lock nor a record. The pessimistic lock encountered can be removed, but the
+       * outcome is still open.
+       */
       readonly kind: 'undecided';
-      /** The lock names a key as primary that is none. */
+      /** Whether the key that the lock names as its primary is not the primary. */
       readonly primaryMismatch?: boolean | undefined;
-      /** The pessimistic lock of the primary was there, had expired and has been removed: nobody keeps the transaction alive. */
+      /** Whether the primary's pessimistic lock had expired and was removed, which shows that the owner is gone. */
       readonly expired?: boolean | undefined;
     };
 
-/** A fate that never changes. */
+/** A status that can no longer change. */
 export type FinalStatus = Extract<TxnStatus, { kind: 'committed' | 'rolledBack' }>;
 
 const finalActions: ReadonlySet<kvrpcpb.Action> = new Set([

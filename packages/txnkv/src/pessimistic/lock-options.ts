@@ -2,46 +2,54 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { LockQuestion } from '../request/pessimistic-lock.js';
 
-/** How long a call waits for locks that others hold. */
+/** Options that limit the wait for other transactions' locks. */
 export interface LockWaitOptions extends CallOptions {
-  /** Do not wait for locks of others at all: `KeyLockedError` with reason `noWait`. @default false */
+  /** Fails immediately with `KeyLockedError` (reason `noWait`) instead of waiting. @default false */
   readonly noWait?: boolean | undefined;
-  /** Longest wait for locks of others, ms, at least 0; then `KeyLockedError` with reason `waitTimeout`. @default the call's time */
+  /**
+   * Maximum wait, in milliseconds, at least 0. The call then fails with `KeyLockedError` (reason `waitTimeout`).
+   * @default the call's deadline
+   */
   readonly waitTimeoutMs?: number | undefined;
 }
 
+/** Options of `lockKeys`. */
 export interface LockKeysOptions extends LockWaitOptions {
-  /** Read the newest values under the locks. @default false */
+  /** Returns the latest committed values of the locked keys. @default false */
   readonly returnValues?: boolean | undefined;
-  /** Find out which keys exist. @default false */
+  /** Reports which keys exist. @default false */
   readonly checkExistence?: boolean | undefined;
-  /** Keys that do not exist are not locked. Implies `returnValues`. @default false */
+  /** Skips keys that do not exist. Implies `returnValues`. @default false */
   readonly lockOnlyIfExists?: boolean | undefined;
   /**
-   * Together with others who want to share the keys: for what is read and must not change, in pessimistic transactions that have
-   * locked another key for themselves before. Keys that are shared cannot be written by the transaction, nor locked for itself
-   * later; those it has for itself stay so. Not with `lockOnlyIfExists`. @default false
+   * Takes shared locks, which prevent writes but allow other shared locks. The transaction must be pessimistic and
+   * already hold an exclusive lock. It cannot later write these keys or lock them exclusively. Keys that it holds
+   * exclusively stay so. Cannot be combined with `lockOnlyIfExists`.
+   * @default false
    */
   readonly shared?: boolean | undefined;
 }
 
-/** One key after `lockKeys`. */
+/** Result of `lockKeys` for one key. */
 export interface LockedKey {
   readonly key: Uint8Array;
-  /** False only with `lockOnlyIfExists`, for a key that does not exist. */
+  /** Whether the key was locked. It is `false` only for a missing key with `lockOnlyIfExists`. */
   readonly locked: boolean;
-  /** Whether it has a value; undefined unless something was asked that tells. */
+  /** Whether the key has a value, or `undefined` if no option requested that. */
   readonly exists: boolean | undefined;
-  /** The newest committed value, with `returnValues`; undefined when absent. */
+  /** The latest committed value, with `returnValues`. `undefined` if the key is absent. */
   readonly value: Uint8Array | undefined;
 }
 
-/** `LockKeysOptions`, checked and filled in. */
+/** `LockKeysOptions` after validation, with the defaults filled in. */
 export interface LockWish extends LockQuestion {
   readonly wait: LockWait;
 }
 
-/** `noWait` and a wait of 0 ask the store for the same and differ in the error; `untilMs` is on the clock's monotonic scale. */
+/**
+ * How long a lock request waits. `noWait` and a wait of 0 send the same request but throw different errors. `untilMs`
+ * is on the clock's monotonic scale.
+ */
 export type LockWait = { readonly kind: 'noWait' } | { readonly kind: 'until'; readonly untilMs: number };
 
 export const lockWaitOptionNames: ReadonlySet<string> = new Set([

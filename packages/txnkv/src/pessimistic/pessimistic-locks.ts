@@ -48,7 +48,7 @@ export class PessimisticLocks {
     );
   }
 
-  /** Locks that are held, or may still come. */
+  /** Number of locks that are held or may still be acquired. */
   get count(): number {
     return this.#held.size + this.#releases.awaited;
   }
@@ -57,12 +57,12 @@ export class PessimisticLocks {
     return this.#held.has(textOf(key));
   }
 
-  /** Whether the last attempt to lock the key failed, in a way that says nothing about its value. */
+  /** Whether the last attempt to lock the key failed without revealing anything about its value. */
   wasRefused(key: Uint8Array): boolean {
     return this.#refused.size > 0 && this.#refused.has(textOf(key));
   }
 
-  /** Throws for a key that the transaction shares with others, as it must have it for itself. */
+  /** Throws if the transaction holds only a shared lock on the key. */
   demandUnshared(field: string, key: Uint8Array): void {
     if (this.#held.size === 0 || this.#held.get(textOf(key))?.shared !== true) return;
     throw new InvalidArgumentError(
@@ -72,24 +72,24 @@ export class PessimisticLocks {
     );
   }
 
-  /** Whether locking an inserted key has failed because it exists: what is written to it next is no insert any more. */
+  /** Whether locking an inserted key failed because it exists. The next write to it is then not an insert. */
   foundExisting(key: Uint8Array): boolean {
     return this.#existing.size > 0 && this.#existing.has(textOf(key));
   }
 
-  /** Whether the held key had a value when it was locked; undefined: not held, or not known. */
+  /** Whether the key had a value when it was locked, or `undefined` if that is unknown or the key is not held. */
   existence(key: Uint8Array): boolean | undefined {
     return this.#held.get(textOf(key))?.exists;
   }
 
-  /** Whether the held key is known to be absent in the store, as an insert demands. */
+  /** Whether the held key is known to be absent in the store, as an insert requires. */
   knownAbsent(key: Uint8Array): boolean {
     return this.existence(key) === false;
   }
 
   /**
-   * Locks the keys at the newest state of the store: a conflict is met by trying again at a new timestamp. On failure all locks
-   * that the call took are given back, and the locks held before stay.
+   * Locks the keys at their latest versions, retrying write conflicts at a new timestamp. On failure it releases the
+   * locks that this call took, and keeps earlier ones.
    */
   async lock(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
     await this.#ready(targets, limits);
@@ -190,7 +190,7 @@ export class PessimisticLocks {
     return this.#lockSorted(targets, wish, limits, this.#core.startTs, undefined);
   }
 
-  /** Gives all locks back. */
+  /** Releases all locks. */
   async releaseAll(limits: CallLimits): Promise<void> {
     const held = [...this.#held.values(), ...(this.#statement?.spare.values() ?? [])];
     const keys = held.map(({ key }) => key).sort(compareBytes);
@@ -199,7 +199,7 @@ export class PessimisticLocks {
     this.#statement = undefined;
   }
 
-  /** The timestamp that the lock of a key has to have; undefined: whatever it has will do. */
+  /** The timestamp that the key's lock must have, or `undefined` if any is acceptable. */
   fairTs(key: Uint8Array): bigint | undefined {
     const name = textOf(key);
     return this.#requestedFairly.has(name) ? this.#held.get(name)?.forUpdateTs : undefined;
@@ -209,12 +209,12 @@ export class PessimisticLocks {
     return this.#statement !== undefined;
   }
 
-  /** What is locked from now on belongs to a statement that may run again. */
+  /** Assigns subsequent locks to a statement that may be retried. */
   beginStatement(): void {
     this.#statement = new StatementLocks();
   }
 
-  /** The statement runs again: its locks stay until it shows whether they are needed. */
+  /** Starts another run of the statement. Its locks are kept until that run shows whether they are needed. */
   repeatStatement(): void {
     const statement = this.#statement;
     if (statement === undefined) return;
@@ -225,7 +225,7 @@ export class PessimisticLocks {
     this.#releaseLater(left);
   }
 
-  /** Keeps what the last run has locked, or gives all of it back. */
+  /** Keeps the locks of the last run, or releases them all. */
   endStatement(keep: boolean): void {
     const statement = this.#statement;
     if (statement === undefined) return;

@@ -4,20 +4,25 @@ import { callOptionNames } from '../arguments/call-options.js';
 import type { RequestSettings } from '../request/request-settings.js';
 import { checkRequestSettings, requestSettingNames } from '../request/request-settings.js';
 
-/** When a pipelined transaction writes to the stores, and how fast. */
+/** Options that control when and how fast a pipelined transaction flushes. */
 export interface PipelinedOptions extends RequestSettings {
-  /** Keys that have to have gathered before they are flushed, ... @default 10000 */
+  /** Number of buffered keys needed for a flush. `flushBytes` must be reached too. @default 10000 */
   readonly flushKeys?: number | undefined;
-  /** ... and bytes of memory that they take, about 300 a key beyond its own. @default 16777216 */
+  /** Buffered memory needed for a flush, in bytes. Each key counts about 300 bytes of overhead. @default 16 MiB */
   readonly flushBytes?: number | undefined;
-  /** So many bytes may gather while a flush is under way; then writes wait for it. @default 33554432 */
+  /** Bytes that may be buffered while a flush is in flight. Further writes wait for it. @default 32 MiB */
   readonly maxBufferedBytes?: number | undefined;
-  /** Share of the time that no flush runs, from 0 to less than 1: leaves the stores to others. @default 0 */
+  /**
+   * Fraction of the time without a flush, from 0 to less than 1. It leaves store capacity to other clients.
+   * @default 0
+   */
   readonly throttleRatio?: number | undefined;
 }
 
+/** Options of `beginPipelined`. */
 export interface BeginPipelinedOptions extends CallOptions, PipelinedOptions {}
 
+/** The flush settings of `PipelinedOptions`, with the defaults filled in. */
 export interface FlushSettings {
   readonly flushKeys: number;
   readonly flushBytes: number;

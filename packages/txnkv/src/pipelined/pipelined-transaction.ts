@@ -14,9 +14,11 @@ import { readFlushed } from './own-writes.js';
 import type { PipelinedWrites } from './pipelined-writes.js';
 
 /**
- * One transaction that may be larger than memory: what it writes goes to the stores while it goes on, as locks that nobody else sees
- * through, and becomes visible as a whole with the commit. Await each write: that is what bounds the memory. A conflict, or a key that
- * was to be absent and is not, may show long after the write: the next call then rejects with it, and the transaction is rolled back.
+ * A transaction that may be larger than memory. It flushes its writes to the stores as locks, and they become visible
+ * atomically at commit.
+ *
+ * Await each write, because that backpressure bounds the memory. A write conflict or duplicate key may be detected long
+ * after the write. The next call then rejects with that error, and the transaction is rolled back.
  */
 export class PipelinedTransaction {
   readonly #components: ReadComponents;
@@ -30,12 +32,12 @@ export class PipelinedTransaction {
     this.#reader = new SnapshotReader(components, startTs, { cache: false }, [startTs]);
   }
 
-  /** The time that reads see. */
+  /** The start timestamp, at which the transaction reads. */
   get startTs(): bigint {
     return this.#writes.core.startTs;
   }
 
-  /** Set by a commit that had something to commit. */
+  /** The commit timestamp. It is `undefined` before the commit, and if there was nothing to commit. */
   get commitTs(): bigint | undefined {
     const { state } = this.#writes.core;
     return state.kind === 'committed' ? state.commitTs : undefined;
@@ -45,36 +47,40 @@ export class PipelinedTransaction {
     return this.#writes.core.state.kind;
   }
 
-  /** The key whose record decides what became of the transaction; undefined before the first flush. */
+  /** The primary key, whose record decides the outcome. `undefined` before the first flush. */
   get primaryKey(): Uint8Array | undefined {
     const { primary } = this.#writes.core;
     return primary === undefined ? undefined : copyOf(primary);
   }
 
-  /** How often writes have been flushed. */
+  /** Number of flushes so far. */
   get flushes(): number {
     return Number(this.#writes.generation);
   }
 
-  /** Bytes of keys and values that no store has yet. */
+  /** Bytes of keys and values that have not been flushed. */
   get bufferedBytes(): number {
     return this.#writes.buffered;
   }
 
-  /** Keys and their bytes, values included, that were written so far; a key counts once for each flush that it is in. */
+  /** Number of keys written so far, and their size with values. A key counts once for each flush that contains it. */
   get written(): { readonly keys: number; readonly bytes: number } {
     return this.#writes.written;
   }
 
   /**
-   * Writes a value of at least one byte. Key and value are copied. Resolves once there is room for more. The write is made at once, unless
-   * the signal is aborted already: a deadline or a later abort ends only the wait, and the transaction goes on with the write in it.
+   * Writes a value of at least one byte, copying the key and value. Resolves when the buffer has capacity again. The
+   * write takes effect immediately unless the signal is already aborted. A timeout or a later abort ends only the wait,
+   * and the write stays in the transaction.
    */
   put(key: Bytes, value: Bytes, options?: CallOptions): Promise<void> {
     return this.#write(key, options, (bytes, limits) => this.#writes.put(bytes, toValue(value, 'value'), limits));
   }
 
-  /** As `put`, for a key that must be absent: `KeyExistsError`, from here if the key was written lately, or from a later call. */
+  /**
+   * Like `put`, for a key that must be absent. `KeyExistsError` is thrown by this call if the key is still buffered,
+   * and otherwise by a later call.
+   */
   insert(key: Bytes, value: Bytes, options?: CallOptions): Promise<void> {
     return this.#write(key, options, (bytes, limits) => this.#writes.insert(bytes, toValue(value, 'value'), limits));
   }
@@ -84,13 +90,16 @@ export class PipelinedTransaction {
     return this.#write(key, options, (bytes, limits) => this.#writes.delete(bytes, limits));
   }
 
-  /** The value of `key`: the transaction's own, flushed or not, or that of the snapshot; undefined when absent. */
+  /**
+   * Reads a key, seeing the transaction's own writes whether or not they are flushed. Resolves to `undefined` if it is
+   * absent.
+   */
   async get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
     const [value] = await this.batchGet([key], options);
     return value;
   }
 
-  /** Values in the order of `keys`; undefined for those that are absent. */
+  /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
   async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
     this.#writes.demandActive();
     const wanted = toKeys(keys, 'keys', this.#components.settings.maxKeyBytes);
@@ -117,8 +126,9 @@ export class PipelinedTransaction {
   }
 
   /**
-   * Flushes the rest and commits, in two phases. Resolved: committed; what is left of its locks goes in the background, and nobody is
-   * held up by them. Rejected with `UndeterminedError`: ask `outcome()`. Rejected with anything else: not committed, and never will be.
+   * Flushes the remaining writes and commits in two phases. Remaining locks are committed in the background and do not
+   * block other transactions. After an `UndeterminedError`, call `outcome()`. After any other error, the transaction
+   * will never commit.
    */
   async commit(options?: CommitOptions): Promise<{ readonly commitTs: bigint | undefined }> {
     const limits = this.#limits(options, commitOptionNames);
@@ -130,18 +140,18 @@ export class PipelinedTransaction {
     return jsonReady({ commitTs });
   }
 
-  /** Drops all writes; those that were flushed are taken back in the background. Nothing happens to one that was rolled back. */
+  /** Discards all writes. Flushed writes are rolled back in the background. Idempotent. */
   async rollback(options?: CallOptions): Promise<void> {
     checkOptions(options, callOptionNames);
     await Promise.resolve(this.#writes.rollback());
   }
 
-  /** What became of a transaction that has ended: see `Transaction.outcome`. */
+  /** Determines the outcome of a finished transaction. See `Transaction.outcome`. */
   async outcome(options?: CallOptions): Promise<TransactionOutcome> {
     return this.#writes.outcome(this.#limits(options));
   }
 
-  /** Rolls back what has not ended. */
+  /** Rolls the transaction back if it is still open. */
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.state === 'active') await this.rollback();
   }

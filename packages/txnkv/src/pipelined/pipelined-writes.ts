@@ -20,19 +20,20 @@ import { readFlushed } from './own-writes.js';
 import type { FlushSettings } from './pipelined-options.js';
 import { resolveFlushed } from './resolve-flushed.js';
 
-/** What stores are told of a large transaction. */
+/** The status of a large transaction, as broadcast to the stores. */
 export interface LargeTransactionStatus {
   readonly startTs: bigint;
-  /** `minCommitTs`: it goes on, and will not commit below that time. `completed`: none of its locks is left. */
+  /** `ongoing` means that it will not commit below `minCommitTs`. `completed` means that none of its locks is left. */
   readonly state: 'ongoing' | 'committed' | 'rolledBack' | 'completed';
   /** 0n unless it has committed. */
   readonly commitTs: bigint;
   readonly minCommitTs: bigint;
 }
 
-/** Tells all stores how a transaction fares, so that readers who meet its locks there need not ask for its primary. */
+/** Broadcasts a transaction's status to all stores, so that readers of its locks need not check its primary key. */
 export type BroadcastStatus = (status: LargeTransactionStatus, limits: CallLimits) => Promise<void>;
 
+/** The components that a pipelined transaction uses. */
 export interface PipelinedComponents extends ReadComponents {
   readonly broadcast: BroadcastStatus | undefined;
 }
@@ -55,7 +56,7 @@ function memoryOf({ count, size }: MemBuffer): number {
   return size + count * entryBytes;
 }
 
-/** The writes of a pipelined transaction: those that gather, those on their way to the stores, and how it all ends. */
+/** Buffers, flushes and commits the writes of a pipelined transaction. */
 export class PipelinedWrites {
   readonly core: TransactionCore;
   readonly #components: PipelinedComponents;
@@ -94,29 +95,29 @@ export class PipelinedWrites {
     this.#gathering = this.#newBuffer();
   }
 
-  /** Flushes so far, that under way included. */
+  /** Number of flushes so far, including the one in flight. */
   get generation(): bigint {
     return this.#generation;
   }
 
-  /** Bytes of keys and values that are still here. */
+  /** Bytes of keys and values that are still buffered. */
   get buffered(): number {
     return this.#gathering.size + (this.#flushing?.size ?? 0);
   }
 
-  /** All that was written, flushed or not: a key counts once for each flush that it is in. */
+  /** Totals of all writes, flushed or not. A key counts once for each flush that contains it. */
   get written(): { readonly keys: number; readonly bytes: number } {
     const { count, size } = this.#gathering;
     return { keys: this.#flushedKeys + count, bytes: this.#flushedBytes + size };
   }
 
-  /** Throws unless it takes calls: the failure that ended it, if one has. */
+  /** Throws unless the transaction is active. If a failure ended it, throws that failure. */
   demandActive(): void {
     if (this.#failure !== undefined) throw this.#failure.error;
     this.core.demandActive();
   }
 
-  /** What was written to a key and is still here; empty: deleted. */
+  /** The buffered value of a key. An empty value is a delete. */
   local(key: Uint8Array): Uint8Array | undefined {
     return this.#gathering.get(key)?.value ?? this.#flushing?.get(key)?.value;
   }
@@ -127,7 +128,9 @@ export class PipelinedWrites {
     return first !== undefined && last !== undefined && compareBytes(first, key) <= 0 && compareBytes(key, last) <= 0;
   }
 
-  /** Key and value are kept. Resolves once there is room for more; `limits` bound that wait alone. */
+  /**
+   * Buffers a write without copying it. Resolves when the buffer has capacity again. `limits` apply only to that wait.
+   */
   put(key: Uint8Array, value: Uint8Array, limits: CallLimits): Promise<void> {
     this.#gathering.set(key, value);
     return this.#room(limits);
@@ -180,7 +183,7 @@ export class PipelinedWrites {
     }
   }
 
-  /** Drops what has not been flushed, and takes back the rest in the background. */
+  /** Discards the buffered writes, and rolls back the flushed ones in the background. */
   rollback(): void {
     if (this.core.state.kind === 'rolledBack') return;
     this.core.demandActive();
@@ -205,7 +208,7 @@ export class PipelinedWrites {
     throw new InvalidArgumentError('transaction', 'one that has ended', state.kind);
   }
 
-  /** Rolls a transaction back that nobody holds any more. */
+  /** Rolls back a transaction that was garbage-collected while open. */
   abandon(): void {
     if (this.core.state.kind === 'active') this.#giveUp();
   }

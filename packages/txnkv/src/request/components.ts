@@ -4,14 +4,14 @@ import type { Trouble } from './trouble.js';
 import type { TxnRequester } from './txn-requester.js';
 import type { TxnSettings } from './txn-settings.js';
 
-/** What requests are made with. */
+/** The components that send requests. */
 export interface RequestComponents {
   readonly requester: TxnRequester;
   readonly clock: Clock;
   readonly random: Random;
   readonly settings: TxnSettings;
-  /** Hears of obstacles; undefined: nobody will ask. */
+  /** Records the cause of each retry, if a caller needs it. */
   readonly trouble?: Trouble | undefined;
-  /** Stands around what is more than one request; undefined: nobody wants to know. */
+  /** Wraps multi-request work, if metrics or tracing are enabled. */
   readonly observe?: ObserveWork | undefined;
 }

@@ -3,36 +3,36 @@ import { copyOf } from '../arguments/bytes.js';
 
 const { Op } = kvrpcpb;
 
-/** `lock`: checked or locked without a change. */
+/** The kind of a version. `lock` means that the key was checked or locked without a change. */
 export type KeyVersionKind = 'put' | 'delete' | 'lock' | 'rollback';
 
-/** What one transaction has left of itself in a key. */
+/** A commit or rollback record of one key. */
 export interface KeyVersion {
   readonly kind: KeyVersionKind;
   readonly startTs: bigint;
-  /** Of a rollback its `startTs`. */
+  /** The commit timestamp. For a rollback it equals `startTs`. */
   readonly commitTs: bigint;
-  /** What a `put` has written; undefined: its value has been collected. */
+  /** The value of a `put`, or `undefined` if it has been garbage-collected. */
   readonly value: Uint8Array | undefined;
 }
 
-/** A transaction that holds a key. */
+/** A transaction's lock on a key. */
 export interface KeyLock {
-  /** `pessimistic`: nothing is written yet. */
+  /** The pending operation. `pessimistic` means that nothing is prewritten yet. */
   readonly kind: 'put' | 'delete' | 'lock' | 'pessimistic';
   readonly startTs: bigint;
   /** 0n for an optimistic transaction. */
   readonly forUpdateTs: bigint;
   readonly primary: Uint8Array;
-  /** How long it lives from `startTs` on, ms, unless that is prolonged. */
+  /** The TTL in milliseconds, counted from `startTs`. Heartbeats can extend it. */
   readonly ttlMs: bigint;
   readonly asyncCommit: boolean;
 }
 
-/** All that a store has of one key. */
+/** The versions and the lock that a store has for one key. */
 export interface KeyHistory {
   readonly lock: KeyLock | undefined;
-  /** The newest first. */
+  /** The versions, newest first. */
   readonly versions: readonly KeyVersion[];
 }
 

@@ -1,4 +1,4 @@
-/** Work of transactions that is more than one request, and what it has to do. */
+/** Describes transactional work that takes more than one request. */
 export type ObservedWork =
   | { readonly name: 'get' | 'batchGet' | 'lockKeys' | 'rollback'; readonly startTs: bigint }
   | {
@@ -6,17 +6,17 @@ export type ObservedWork =
       readonly name: 'commit' | 'flush';
       readonly startTs: bigint;
       readonly keys: number;
-      /** Of keys and values. */
+      /** Total size of the keys and values. */
       readonly bytes: number;
     }
   | {
-      /** Finds out what became of transactions whose locks stand in the way of a read, or of a write. */
+      /** Resolution of the locks that block a read or a write. */
       readonly name: 'resolveLocks';
-      /** Of the transaction or snapshot that met them; 0n where it does not matter. */
+      /** Start timestamp of the blocked transaction or snapshot, or 0n if it is irrelevant. */
       readonly startTs: bigint;
       readonly locks: number;
       readonly access: 'read' | 'write';
     };
 
-/** Runs `work`, once and at once, and hands on what becomes of it: for whoever measures or traces. */
+/** A wrapper for metrics and tracing. It must call `work` immediately and exactly once, and return its result. */
 export type ObserveWork = <T>(about: ObservedWork, work: () => Promise<T>) => Promise<T>;

@@ -10,19 +10,22 @@ const nothing = new Uint8Array(0);
 /** A key to lock. */
 export interface LockTarget {
   readonly key: Uint8Array;
-  /** The key has to be absent: it was inserted. */
+  /** Whether the key was inserted, and so must be absent. */
   readonly mustBeAbsent: boolean;
 }
 
-/** What a store tells about a key that it locked, or did not because it is absent. */
+/** A store's result for a key that it locked, or skipped because it is absent. */
 export interface LockFinding {
   readonly exists: boolean | undefined;
   readonly value: Uint8Array | undefined;
-  /** Of the newest version, where that is newer than the timestamp that the lock was asked for at: the lock has been taken above it. */
+  /**
+   * Commit timestamp of the latest version, if that is newer than the requested timestamp. The lock was then taken
+   * above it.
+   */
   readonly conflictTs?: bigint | undefined;
 }
 
-/** What is asked about keys while they are locked, and how they are. */
+/** What a lock request returns about its keys, and the kind of lock. */
 export interface LockQuestion {
   readonly returnValues: boolean;
   readonly checkExistence: boolean;

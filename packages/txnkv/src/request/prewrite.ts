@@ -11,20 +11,20 @@ const nothing = new Uint8Array(0);
 /** A transaction whose keys in a region are not known any more: its locks must not be resolved key by key. */
 export const unknownTxnSize = 2n ** 64n - 1n;
 
-/** How a transaction is going to be committed: what prewrite and commit requests have to carry. */
+/** The commit protocol, with the fields that its prewrite and commit requests carry. */
 export type CommitMode =
   | { readonly kind: '2pc' }
   | {
       /**
-       * - `async`: decided by the locks of all keys; the primary's lists the others.
-       * - `1pc`: prewritten and committed in one request.
+       * With `async`, the locks of all keys decide the outcome, and the primary lock lists the others. With `1pc`, one
+       * request prewrites and commits.
        */
       readonly kind: 'async' | '1pc';
-      /** Stores commit at this timestamp or later, ... */
+      /** Lowest commit timestamp that the stores may choose. */
       readonly minCommitTs: bigint;
-      /** ... and fall back to two phases where that would have to be later than this one. */
+      /** Highest commit timestamp that the stores may choose. Above it they fall back to two-phase commit. */
       readonly maxCommitTs: bigint;
-      /** Whether async commit is next where one request does not take all. */
+      /** Whether to use async commit if the writes do not fit in one request. */
       readonly asyncNext: boolean;
     };
 

@@ -6,17 +6,21 @@ import { areInterceptors, interceptorsWanted } from '@tikv-client/region-request
 import type { ContextFields, RpcInterceptor, SendOptions } from '@tikv-client/region-request';
 import type { TxnRequester } from './txn-requester.js';
 
-/** What all requests of a transaction or snapshot carry along, apart from those that end transactions of others. */
+/** Options for all requests of a transaction or snapshot, except those that resolve other transactions' locks. */
 export interface RequestSettings {
-  /** @default 'normal' */
+  /** Scheduling priority in the stores: `'low'`, `'normal'` or `'high'`. @default 'normal' */
   readonly priority?: 'low' | 'normal' | 'high' | undefined;
-  /** The resource group whose share of the cluster they use. @default the cluster's default group */
+  /** The resource group of the requests. @default the client's */
   readonly resourceGroup?: string | undefined;
-  /** A label for the stores' accounting of what work is done for; opaque to them. */
+  /** An opaque tag under which the stores account for the requests. @default none */
   readonly resourceGroupTag?: Uint8Array | undefined;
-  /** Around every attempt, inside the client's own, the first outermost. */
+  /** Wrap each attempt, inside the client's interceptors. The first is outermost. @default none */
   readonly interceptors?: readonly RpcInterceptor[] | undefined;
-  /** Further fields of every request's context. */
+  /**
+   * Further fields of each request's `Context`. `resourceControlContext.overridePriority` may be at most 16, because
+   * more crashes a store.
+   * @default none
+   */
   readonly context?: ContextFields | undefined;
 }
 

@@ -4,10 +4,10 @@ import type { Clock } from '@tikv-client/runtime';
 /** What was met longer ago is not what a call waits for now, ms. */
 const recentMs = 10_000;
 
-/** The last obstacle that the requests of one transaction have met: for whoever gives up waiting for them, to say why. */
+/** Holds the latest retry cause of a transaction's requests, so that a timeout can report it. */
 export class Trouble {
   readonly #clock: Clock;
-  /** When nobody waits any more, on the monotonic scale: what is in the way has to be known by then. */
+  /** The caller's deadline on the monotonic scale. The cause must be recorded before it. */
   readonly deadline: number;
   #latest: FailedAttempt | undefined;
 
@@ -20,7 +20,7 @@ export class Trouble {
     this.#latest = { kind, reason, time: this.#clock.now() };
   }
 
-  /** It stands in the way no more. */
+  /** Clears this cause. */
   end(reason: Error | undefined): void {
     if (reason !== undefined && this.#latest?.reason === reason) this.#latest = undefined;
   }

@@ -1,6 +1,6 @@
 import type { RegionRequester } from '@tikv-client/region-request';
 
-/** What transactions use of a `RegionRequester`. */
+/** The part of a `RegionRequester` that transactions use. */
 export interface TxnRequester extends Pick<RegionRequester, 'send' | 'start' | 'sendToRegion' | 'sendShards'> {
   readonly noting?: RegionRequester['noting'] | undefined;
   /** Without it, nothing checks that requests carry only timestamps that PD has issued. */

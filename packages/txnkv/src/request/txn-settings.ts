@@ -1,46 +1,46 @@
 import type { RedactMode } from '@tikv-client/errors';
 
-/** Numbers that a client goes by, all resolved; `TxnClientOptions` says more about each. */
+/** The settings of a transactional client, with the defaults filled in. `TxnClientOptions` describes them. */
 export interface TxnSettings {
-  /** Time of a call that names none, milliseconds. */
+  /** Default deadline of a call, in milliseconds. */
   readonly timeoutMs: number;
-  /** Longest key, bytes. */
+  /** Maximum key size, in bytes. */
   readonly maxKeyBytes: number;
-  /** Longest key and value together, bytes. */
+  /** Maximum size of a key and its value together, in bytes. */
   readonly maxEntryBytes: number;
-  /** All keys and values of one transaction, bytes. */
+  /** Maximum size of a transaction's writes, in bytes. */
   readonly maxTxnBytes: number;
   /** Largest `limit` of scans. */
   readonly maxScanLimit: number;
-  /** Pairs of one request of a scan. */
+  /** Pairs per scan request. */
   readonly scanPagePairs: number;
-  /** Keys of one request of a batch get. */
+  /** Keys per batch-get request. */
   readonly batchGetKeys: number;
-  /** Bytes of keys of one request of a batch get. */
+  /** Bytes of keys per batch-get request. */
   readonly batchGetBytes: number;
-  /** Bytes of values that a snapshot keeps for repeated reads; 0: none. */
+  /** Size of each snapshot's read cache, in bytes. 0 disables it. */
   readonly snapshotCacheBytes: number;
   /** Transactions with fewer keys in a region are resolved key by key, others by a pass over the region. */
   readonly resolveLiteThreshold: number;
-  /** Final fates of other transactions that are remembered. */
+  /** Number of cached outcomes of other transactions. */
   readonly txnStatusCacheSize: number;
-  /** Bytes and keys from which on a batch of prewrite, commit, lock or rollback is full. */
+  /** Size at which a prewrite, commit, lock or rollback request is full. */
   readonly commitBatchBytes: number;
   readonly commitBatchKeys: number;
-  /** Batches of one transaction on their way at the same time. */
+  /** Requests in flight per transaction. */
   readonly commitConcurrency: number;
-  /** A commit that writes so many keys to one region splits it first, into parts of so many bytes; 0 keys: it never does. */
+  /** A commit that writes this many keys to one region splits it first. 0 disables that. */
   readonly splitFromKeys: number;
   readonly splitBytes: number;
   /** Time to live of locks that a heartbeat renews, milliseconds. */
   readonly managedLockTtlMs: number;
   /** Age at which a transaction's heartbeat stops, milliseconds. */
   readonly maxTxnAgeMs: number;
-  /** Who waits for a single key gets its lock in turn, also when the key has changed meanwhile. */
+  /** Whether waiters for a single key get its lock in order, even if the key changed while they waited. */
   readonly fairLocking: boolean;
   /** How keys appear in errors. */
   readonly redactKeys: RedactMode;
-  /** Factor on backoff budgets. */
+  /** Multiplier of backoff budgets. */
   readonly backoffWeight: number;
 }
 

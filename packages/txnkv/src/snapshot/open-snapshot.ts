@@ -10,20 +10,22 @@ import { checkReplicaChoice } from './replica-route.js';
 import type { ReplicaChoice, SnapshotOptions } from './snapshot-options.js';
 import { Snapshot } from './snapshot.js';
 
+/** Options of `snapshot`. */
 export interface OpenSnapshotOptions extends SnapshotOptions, CallOptions {
   /**
-   * The time to read at; left out: now. `2n ** 64n - 1n` reads the newest value of single keys, without a timestamp from the
-   * placement driver and without repeatability. Only leaders serve such reads: options that choose other replicas have no effect.
+   * The timestamp to read at. `2n ** 64n - 1n` reads the latest value of single keys without a request to PD, and such
+   * reads are not repeatable. Only leaders serve them, so options that choose other replicas have no effect.
+   * @default now
    */
   readonly timestamp?: bigint | undefined;
   /**
-   * Reads at this many milliseconds ago by PD's time. The call waits for PD only if the client has received no timestamp within that
-   * time. Not with `timestamp`.
+   * Reads at this many milliseconds ago by PD's clock. The call waits for PD only if the client has received no
+   * timestamp within that time. Cannot be combined with `timestamp`.
    */
   readonly stalenessMs?: number | undefined;
   /**
-   * Reads at the newest timestamp that the client has seen, if that is at most so many milliseconds old: spares the placement driver's
-   * answer. What was committed since may be missing, own commits too. Not with `timestamp` or `stalenessMs`.
+   * Reads at the client's latest timestamp if it is at most this many milliseconds old, which saves a request to PD.
+   * Later commits may be missing, including the client's own. Cannot be combined with `timestamp` or `stalenessMs`.
    */
   readonly maxAgeMs?: number | undefined;
 }

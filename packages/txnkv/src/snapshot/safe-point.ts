@@ -3,9 +3,9 @@ import type { CallLimits, CallOptions, Clock } from '@tikv-client/runtime';
 import type { BackgroundWork } from '../lock/background-work.js';
 import { until } from '../lock/until.js';
 
-/** Where the transaction safe point comes from; PD's GC state is one. */
+/** Provides the transaction safe point. PD's GC state is the usual source. */
 export interface SafePointSource {
-  /** Reads below it may miss versions; undefined when it is not known (then nothing is refused). */
+  /** The timestamp below which reads may miss versions. If it is `undefined`, no read is rejected. */
   txnSafePoint(options?: CallOptions & { readonly deadline?: number | undefined }): Promise<bigint | undefined>;
 }
 
@@ -15,7 +15,7 @@ const refreshAfterMs = 10_000;
 const trustedMs = 90_000;
 const askMs = 5000;
 
-/** Refuses timestamps whose versions may have been collected. */
+/** Rejects timestamps whose versions may have been garbage-collected. */
 export class SafePoint {
   readonly #source: SafePointSource | undefined;
   readonly #clock: Clock;
@@ -32,14 +32,14 @@ export class SafePoint {
     this.#background = background;
   }
 
-  /** 0n before the first. */
+  /** The latest known safe point, or 0n before the first query. */
   get known(): bigint {
     return this.#known;
   }
 
   /**
-   * Throws `TxnAbortedByGcError` for a timestamp below the safe point. What was read is checked after it was read: the safe
-   * point may have passed it meanwhile. Returns a promise only when the safe point is not known well enough.
+   * Throws `TxnAbortedByGcError` for a timestamp below the safe point. Call it after a read, because the safe point may
+   * advance during the read. Returns a promise only if the cached safe point must be refreshed.
    */
   check(timestamp: bigint, limits: CallLimits): Promise<void> | undefined {
     if (this.#source === undefined) return undefined;
@@ -55,7 +55,7 @@ export class SafePoint {
     return undefined;
   }
 
-  /** As `check`, with the safe point of this moment. */
+  /** Like `check`, but always queries the current safe point. */
   async checkFresh(timestamp: bigint, limits: CallLimits): Promise<void> {
     await this.#checkSince(this.#clock.monotonic(), timestamp, limits);
   }

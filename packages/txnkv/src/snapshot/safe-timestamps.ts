@@ -1,20 +1,20 @@
 import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
 import { maxTs } from '../lock/status-query.js';
 
-/** A store that can be asked for its safe timestamp. */
+/** A store whose safe timestamp can be queried. */
 export interface SafeTimestampStore {
   readonly id: bigint;
   /** Its `zone` label. */
   readonly zone: string | undefined;
-  /** Asks the store itself. */
+  /** Queries the store directly. */
   readonly safeTs: (limits: CallLimits) => Promise<bigint>;
 }
 
-/** Where safe timestamps come from. 0 and 2^64 - 1 stand for "not known". */
+/** Provides safe timestamps. 0 and 2^64 - 1 mean unknown. */
 export interface SafeTimestampSource {
-  /** The placement driver's for the whole cluster. */
+  /** Queries PD for the whole cluster's safe timestamp. */
   readonly ofCluster: (limits: CallLimits) => Promise<bigint>;
-  /** The placement driver's by store. */
+  /** Queries PD for each store's safe timestamp. */
   readonly ofStores: (ids: readonly bigint[], limits: CallLimits) => Promise<ReadonlyMap<bigint, bigint>>;
   readonly stores: (limits: CallLimits) => Promise<readonly SafeTimestampStore[]>;
 }
@@ -23,8 +23,8 @@ export interface SafeTimestampSource {
 const roundMs = 30_000;
 
 /**
- * The timestamps up to which the stores' data is final, for the whole cluster and by zone. Nothing is asked before the first
- * question; from then on it is followed at intervals. What is known never goes back.
+ * Tracks the timestamps up to which the stores' data is final, for the whole cluster and by zone. It starts polling at
+ * first use. Its values never decrease.
  */
 export class SafeTimestamps {
   readonly #source: SafeTimestampSource;
@@ -45,7 +45,10 @@ export class SafeTimestamps {
     this.#intervalMs = intervalMs;
   }
 
-  /** Of the stores with this `zone` label, or of all; 0 as long as one of them is not known, and where there is none. */
+  /**
+   * The lowest safe timestamp of the stores with this `zone` label, or of all stores. It is 0 while any of them is
+   * unknown, and if there is no such store.
+   */
   async min(zone: string | undefined, limits: CallLimits): Promise<bigint> {
     const isKnown = this.#started && (zone === undefined || this.#zones.has(zone));
     if (zone !== undefined) this.#zones.add(zone);

@@ -19,10 +19,20 @@ import { SnapshotPrefix } from './snapshot-prefix.js';
 import { SnapshotReader } from './snapshot-reader.js';
 
 /**
- * The database at one timestamp. Every method rejects with `InvalidArgumentError` before anything is sent, with
- * `TxnAbortedByGcError` when garbage collection has passed the timestamp, with `RetriesExhaustedError` or
- * `DeadlineExceededError` (both carry the lock) when a lock stayed in the way, and otherwise as `RegionRequester.send` does.
- * Returned arrays are the caller's, to keep and to change.
+ * A read-only view of the database at one timestamp. The caller owns the arrays that it returns.
+ *
+ * Invalid arguments are rejected with `InvalidArgumentError` before anything is sent. Reads reject with
+ * `TxnAbortedByGcError` once garbage collection has passed the timestamp. A read that stays blocked by a lock rejects
+ * with `RetriesExhaustedError` or `DeadlineExceededError`, which carry that lock. Other failures are those of
+ * `RegionRequester.send`.
+ *
+ * @example
+ * ```ts
+ * const snapshot = await client.snapshot();
+ * for await (const { key, value } of snapshot.scanIterator({ prefix: 'user/' })) {
+ *   console.log(key, value);
+ * }
+ * ```
  */
 export class Snapshot {
   readonly #view: ReadView;
@@ -50,54 +60,57 @@ export class Snapshot {
     return new SnapshotPrefix(this, toBytes(prefix, 'prefix'), codec);
   }
 
-  /** The value of `key`; undefined when absent. */
+  /** Reads a key. Resolves to `undefined` if it is absent. */
   get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
     return this.#view.get(key, options);
   }
 
-  /** Values in the order of `keys`; undefined for those that are absent. */
+  /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
   batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
     return this.#view.batchGet(keys, options);
   }
 
   /**
-   * The value of `key` and when it was committed; undefined when absent. Asks the store each time, and waits until locks of
-   * committed transactions are gone. Rejects with `ServerError` where a store is too old to tell.
+   * Reads a key with its commit timestamp, or `undefined` if it is absent. It bypasses the cache, and waits until the
+   * locks of committed transactions are resolved. Rejects with `ServerError` if the store is too old to report the
+   * timestamp.
    */
   async getWithCommitTs(key: Bytes, options?: CallOptions): Promise<ValueEntry | undefined> {
     const [entry] = await this.#view.batchGetWithCommitTs([key], options);
     return entry;
   }
 
-  /** As `getWithCommitTs`, in the order of `keys`. */
+  /** Like `getWithCommitTs` for several keys, in the order of `keys`. */
   async batchGetWithCommitTs(keys: readonly Bytes[], options?: CallOptions): Promise<(ValueEntry | undefined)[]> {
     return this.#view.batchGetWithCommitTs(keys, options);
   }
 
-  /** The first pairs of the range in ascending order of keys, at most `limit`. */
+  /** Reads the first `limit` pairs of the range, in ascending key order. */
   async scan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
     return this.#view.scan(range, options, false);
   }
 
-  /** The last pairs of the range in descending order of keys, at most `limit`. */
+  /** Reads the last `limit` pairs of the range, in descending key order. */
   async reverseScan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
     return this.#view.scan(range, options, true);
   }
 
   /**
-   * The pairs of the range in ascending order of keys, all or at most `limit`, fetched a page ahead. `timeoutMs` bounds each page. Leaving the loop
-   * cancels what is under way.
+   * Iterates over the range in ascending key order, fetching one page ahead. `timeoutMs` applies to each page. Leaving
+   * the loop cancels the request in flight.
    */
   scanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
     return this.#view.iterate(range, options, false);
   }
 
-  /** As `scanIterator`, in descending order of keys. */
+  /** Like `scanIterator`, in descending key order. */
   reverseScanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
     return this.#view.iterate(range, options, true);
   }
 
-  /** Forgets what was read of these keys, or of all: they are read anew, with the same result. */
+  /**
+   * Evicts these keys, or all keys, from the read cache. Later reads query the store again and get the same results.
+   */
   cleanCache(keys?: readonly Uint8Array[]): void {
     this.#view.reader.cache?.clear(keys);
   }

@@ -20,7 +20,10 @@ export class BorrowedTimestamps {
     if (oldest !== undefined && this.#timestamps.size > maxBorrowed) this.#timestamps.delete(oldest);
   }
 
-  /** For the transaction to which PD issued `startTs`: throws `InvalidArgumentError` if another one has used it. */
+  /**
+   * Throws `InvalidArgumentError` if another transaction has used `startTs`. The transaction to which PD issued it
+   * calls this.
+   */
   demandUnused(startTs: bigint): void {
     if (this.#timestamps.size > 0 && this.#timestamps.has(startTs)) throw reuseError(startTs);
   }

@@ -3,11 +3,12 @@ import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import type { Snapshot } from './snapshot.js';
 
+/** The names of the read methods that transactions and snapshots share. */
 type Reads = 'get' | 'batchGet' | 'scan' | 'reverseScan' | 'scanIterator' | 'reverseScanIterator';
 
 /**
- * A transaction or a snapshot, for functions that read from either: `prefix` of `Transaction | Snapshot` takes no codec, since TypeScript
- * does not join the overloads of a union.
+ * The reads that transactions and snapshots share. Use it instead of `Transaction | Snapshot`, whose `prefix` takes no
+ * codec because TypeScript does not merge the overloads of a union.
  */
 export interface TxnReader extends Pick<Snapshot, Reads> {
   prefix(prefix: Bytes): PrefixReader<Uint8Array>;

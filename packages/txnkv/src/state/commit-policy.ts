@@ -1,11 +1,11 @@
-/** Which ways of committing a transaction may take, and what order it has to keep. */
+/** The commit protocols that a transaction may use, and its ordering guarantee. */
 export interface CommitPolicy {
-  /** Committed once all its locks are written; the commits of its keys follow in the background. */
+  /** Whether async commit is allowed. */
   readonly asyncCommit: boolean;
-  /** Written and committed by one request, where one takes all of it. */
+  /** Whether one-phase commit is allowed. */
   readonly onePhaseCommit: boolean;
-  /** Keeps only the order of transactions that have seen each other: spares the shorter ways their second timestamp. */
+  /** Whether only causal order is kept, which saves 1PC and async commit a timestamp request. */
   readonly causalConsistency: boolean;
-  /** What a pessimistic transaction has written without locking it is checked by the prewrite, and not locked before. */
+  /** Whether a pessimistic transaction checks its unlocked writes during the prewrite instead of locking them first. */
   readonly checkInPrewrite: boolean;
 }

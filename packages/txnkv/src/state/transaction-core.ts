@@ -6,15 +6,16 @@ import type { MemBuffer } from './membuffer/mem-buffer.js';
 import type { State, TransactionState } from './transaction-state.js';
 import { active, moved } from './transaction-state.js';
 
+/** Whether a transaction detects conflicts at commit (`optimistic`) or locks keys as it runs (`pessimistic`). */
 export type TransactionMode = 'optimistic' | 'pessimistic';
 
-/** What they throw is logged, and changes nothing. */
+/** Callbacks around a transaction's background work. Their exceptions are logged and otherwise ignored. */
 export interface LifecycleHooks {
   readonly pre?: (() => void) | undefined;
   readonly post?: (() => void) | undefined;
 }
 
-/** What a transaction is, apart from the object that users hold: the components at work share it, and outlive that object. */
+/** The state of a transaction. Its components share it, and it outlives the `Transaction` object. */
 export class TransactionCore {
   readonly startTs: bigint;
   readonly mode: TransactionMode;
@@ -22,11 +23,11 @@ export class TransactionCore {
   readonly assertionLevel: kvrpcpb.AssertionLevel;
   readonly hooks: LifecycleHooks;
   readonly policy: CommitPolicy;
-  /** The key whose record decides; chosen by the first lock or by the commit. */
+  /** The primary key, whose record decides the outcome. The first lock or the commit chooses it. */
   primary: Uint8Array | undefined;
   /** Newest timestamp that pessimistic locks were taken at; 0n before the first. */
   forUpdateTs = 0n;
-  /** The client was closed before it ended. */
+  /** Whether the client was closed while the transaction was open. */
   isClosed = false;
   #state: State = active;
   readonly #clock: Clock;
@@ -40,7 +41,7 @@ export class TransactionCore {
     hooks: LifecycleHooks;
     policy: CommitPolicy;
     clock: Clock;
-    /** Milliseconds that the start timestamp is old already. */
+    /** Age of the start timestamp when the transaction begins, in milliseconds. */
     ageMs: number;
   }) {
     this.startTs = fields.startTs;
@@ -57,7 +58,7 @@ export class TransactionCore {
     return this.#state;
   }
 
-  /** See `moved` for the steps there are. */
+  /** Changes the state. `moved` defines the allowed transitions. */
   moveTo(state: State): void {
     this.#state = moved(this.#state, state);
   }
@@ -71,12 +72,12 @@ export class TransactionCore {
     return this.#clock.monotonic() - this.#startedAt;
   }
 
-  /** Throws unless the transaction still takes calls. */
+  /** Throws unless the transaction is active. */
   demandActive(): void {
     if (this.#state.kind !== 'active') throw this.refusal;
   }
 
-  /** Why one that has ended, or is ending, takes no calls. */
+  /** The error for a call on a transaction that is no longer active. */
   get refusal(): Error {
     return this.isClosed
       ? new ClosedError('client')

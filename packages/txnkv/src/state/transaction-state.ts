@@ -1,17 +1,19 @@
-/** Where a transaction stands. What is known for certain of one that has ended is what `outcome()` tells. */
+/** The state of a transaction. `outcome()` returns the definite result of a finished one. */
 export type State =
   | { readonly kind: 'active' | 'committing' | 'rollingBack' | 'rolledBack' | 'undetermined' }
   | {
       readonly kind: 'committed';
-      /** Undefined: nothing was written, so no timestamp was needed. */
+      /** The commit timestamp, or `undefined` if nothing was written. */
       readonly commitTs: bigint | undefined;
     };
 
 /**
- * - `active`: reads, writes and locks go.
- * - `committing`, `rollingBack`: an end is under way.
- * - `committed`, `rolledBack`: ended, for certain.
- * - `undetermined`: the commit was sent and no answer came; `outcome()` finds out.
+ * The state of a transaction.
+ *
+ * - `active`: it accepts reads, writes and locks.
+ * - `committing`, `rollingBack`: a commit or rollback is in progress.
+ * - `committed`, `rolledBack`: the outcome is final.
+ * - `undetermined`: the commit got no response. Call `outcome()`.
  */
 export type TransactionState = State['kind'];
 

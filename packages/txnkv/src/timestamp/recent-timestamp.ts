@@ -3,6 +3,7 @@ import { FutureTimestampError, InvalidArgumentError } from '@tikv-client/errors'
 import type { Clock } from '@tikv-client/runtime';
 import type { TimestampOracle } from './timestamp-oracle.js';
 
+/** The deadline and cancellation signal of a timestamp request. */
 export interface TimestampLimits {
   readonly deadline: number;
   readonly signal?: AbortSignal | undefined;
@@ -14,8 +15,8 @@ const shortestWaitMs = 20;
 const renewalMs = 3000;
 
 /**
- * The newest timestamp that the client has seen. Whether a lock has expired is decided with it, so that meeting a lock costs
- * a request to the placement driver only when the one at hand is too old to tell.
+ * Caches the client's latest timestamp. Lock expiry is judged with it, so that encountering a lock needs a request to
+ * PD only if the cached timestamp is too old to decide.
  */
 export class RecentTimestamp {
   readonly #oracle: TimestampOracle;
@@ -30,12 +31,12 @@ export class RecentTimestamp {
     this.#clock = clock;
   }
 
-  /** 0n before the first. */
+  /** The latest timestamp, or 0n before the first. */
   get latest(): bigint {
     return this.#latest;
   }
 
-  /** A new timestamp from the placement driver. */
+  /** Gets a new timestamp from PD. */
   async fresh(limits: TimestampLimits): Promise<bigint> {
     const askedAt = this.#clock.monotonic();
     // Callers hand over all that their call shares; an oracle refuses what it does not know.
@@ -49,21 +50,21 @@ export class RecentTimestamp {
     return timestamp;
   }
 
-  /** The timestamp, or that of this moment where it has not come yet: nothing has happened after that. */
+  /** Returns the timestamp, or the current one if it lies in the future. */
   async notAhead(timestamp: bigint, limits: TimestampLimits): Promise<bigint> {
     if (timestamp <= this.#latest) return timestamp;
     const now = await this.fresh(limits);
     return timestamp < now ? timestamp : now;
   }
 
-  /** One that is at most two seconds old. */
+  /** Returns a timestamp that is at most two seconds old. */
   async recent(limits: TimestampLimits): Promise<bigint> {
     return this.#ageMs < staleAfterMs ? this.#latest : this.fresh(limits);
   }
 
   /**
-   * One that is at most `maxAgeMs` old, without waiting for the placement driver while there is one. Whoever keeps asking never waits:
-   * when half of that time has passed, the next one is fetched meanwhile.
+   * Returns a timestamp that is at most `maxAgeMs` old, from the cache if possible. After half that time it prefetches
+   * the next one, so frequent callers never wait.
    */
   async within(maxAgeMs: number, limits: TimestampLimits): Promise<bigint> {
     const ageMs = this.#ageMs;
@@ -83,8 +84,8 @@ export class RecentTimestamp {
   }
 
   /**
-   * The time of `agoMs` milliseconds ago, never above a timestamp that PD has issued. PD is asked only when the newest timestamp is
-   * older than that (see `within`). Throws `InvalidArgumentError` where there is no such time.
+   * Returns the timestamp of `agoMs` milliseconds ago, never above one that PD has issued. PD is queried only if the
+   * cached timestamp is older than that (see `within`). Throws `InvalidArgumentError` if there is no such time.
    */
   async stale(agoMs: number, limits: TimestampLimits): Promise<bigint> {
     const isValid = Number.isFinite(agoMs) && agoMs >= 0;
@@ -104,7 +105,7 @@ export class RecentTimestamp {
     if (now < timestamp) throw new FutureTimestampError(timestamp, now);
   }
 
-  /** One that is good enough to tell whether a lock with this start and time to live has expired. */
+  /** Returns a timestamp that is recent enough to decide whether a lock with this start and TTL has expired. */
   async forExpiry(startTs: bigint, ttlMs: bigint, limits: TimestampLimits): Promise<bigint> {
     const ageMs = this.#ageMs;
     if (ageMs >= staleAfterMs) return this.fresh(limits);
@@ -112,14 +113,14 @@ export class RecentTimestamp {
     return left > 0 && left <= ageMs ? this.fresh(limits) : this.#latest;
   }
 
-  /** Whether a lock that lives by the newest timestamp may have expired since that came. */
+  /** Whether a lock that was live at the cached timestamp may have expired since. */
   mayHaveExpired(startTs: bigint, ttlMs: bigint): boolean {
     return this.untilExpiredMs(startTs, ttlMs) <= this.#ageMs;
   }
 
   /**
-   * Milliseconds until a lock expires, as the newest timestamp tells; 0 or less when it has. Stores let it live through the last
-   * millisecond of its time: to ask them sooner would be asking in vain.
+   * Milliseconds until a lock expires according to the cached timestamp, or at most 0 if it has. Stores treat a lock as
+   * live through the last millisecond of its TTL, so an earlier check would be wasted.
    */
   untilExpiredMs(startTs: bigint, ttlMs: bigint): number {
     return extractPhysical(startTs) + Number(ttlMs) + 1 - extractPhysical(this.#latest);

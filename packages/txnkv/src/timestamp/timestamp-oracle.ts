@@ -1,7 +1,7 @@
 import type { CallOptions } from '@tikv-client/runtime';
 
-/** Where transactions get their time stamps; the PD client is one. */
+/** Provides timestamps to transactions. `PdClient` implements it. */
 export interface TimestampOracle {
-  /** A TSO value above all handed out before. */
+  /** Gets a timestamp above all that were issued before. */
   getTimestamp(options?: CallOptions & { readonly deadline?: number | undefined }): Promise<bigint>;
 }

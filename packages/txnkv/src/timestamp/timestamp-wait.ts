@@ -6,7 +6,7 @@ import { lazyBackoffer } from '../request/new-backoffer.js';
 import type { RequestComponents } from '../request/components.js';
 import type { RecentTimestamp } from './recent-timestamp.js';
 
-/** A commit waits until the placement driver hands out timestamps above `untilTs`, at most for `timeoutMs`. */
+/** A commit's wait for PD's timestamps to pass `untilTs`, for at most `timeoutMs`. */
 export interface CommitWait {
   readonly untilTs: bigint;
   readonly timeoutMs: number;

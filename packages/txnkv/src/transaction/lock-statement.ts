@@ -2,8 +2,8 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 
 /**
- * A statement of a pessimistic transaction that may have to run again, because what it read has changed under it. The locks of a run
- * stay while the next one finds out which of them it needs; so nobody gets in between.
+ * A statement of a pessimistic transaction that may be retried because its reads became outdated. The locks of one run
+ * are kept while the next run determines which it needs, so no other transaction can intervene.
  */
 export class LockStatement {
   readonly #locks: PessimisticLocks;
@@ -17,20 +17,20 @@ export class LockStatement {
     locks.beginStatement();
   }
 
-  /** Begins another run. Locks that the run before did not ask for go now. */
+  /** Begins another run, and releases the locks that the previous run did not request. */
   repeat(): void {
     this.#demandOpen();
     this.#locks.repeatStatement();
   }
 
-  /** Keeps what the last run has locked, and gives the rest back. */
+  /** Keeps the locks of the last run, and releases the rest. */
   end(): void {
     this.#demandOpen();
     this.#isOver = true;
     this.#locks.endStatement(true);
   }
 
-  /** Gives back all that the statement has locked. */
+  /** Releases all locks that the statement took. */
   cancel(): void {
     this.#demandOpen();
     this.#isOver = true;

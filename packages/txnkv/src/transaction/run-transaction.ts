@@ -11,8 +11,9 @@ import type { TransactionOptions } from './transaction-options.js';
 import { transactionOptionNames } from './transaction-options.js';
 import type { Transaction } from './transaction.js';
 
+/** Options of `runTransaction`. */
 export interface RunOptions extends CallOptions, TransactionOptions {
-  /** Attempts after the first. @default the client's */
+  /** Maximum number of retries after the first attempt. @default the client's */
   readonly maxRetries?: number | undefined;
 }
 

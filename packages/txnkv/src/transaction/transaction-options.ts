@@ -5,31 +5,39 @@ import type { LifecycleHooks, TransactionMode } from '../state/transaction-core.
 import type { RequestSettings } from '../request/request-settings.js';
 import { checkRequestSettings, requestSettingNames } from '../request/request-settings.js';
 
+/** Options that `begin` and `runTransaction` share. */
 export interface TransactionOptions extends RequestSettings {
-  /** @default 'optimistic' */
+  /** `'optimistic'` detects conflicts at commit. `'pessimistic'` can lock keys as it runs. @default 'optimistic' */
   readonly mode?: TransactionMode | undefined;
   /**
-   * How far `assertExists` and `assertNotExists` are checked: `fast` where that costs nothing, `strict` always.
+   * Whether `assertExists` and `assertNotExists` are checked. `'fast'` checks them where that is free, and `'strict'`
+   * always does.
    * @default 'off'
    */
   readonly assertionLevel?: 'off' | 'fast' | 'strict' | undefined;
-  /** Whether stores with full disks may take its writes: for what frees space. @default 'notAllowedOnFull' */
+  /**
+   * `'allowedOnAlmostFull'` or `'allowedOnAlreadyFull'` lets stores with full disks accept the writes. Use it for
+   * transactions that free space.
+   * @default 'notAllowedOnFull'
+   */
   readonly diskFullOpt?: 'notAllowedOnFull' | 'allowedOnAlmostFull' | 'allowedOnAlreadyFull' | undefined;
-  /** Committed once all its locks are written, where it is small enough for that. @default the client's `asyncCommit` */
+  /** Allows async commit, if the transaction is small enough. @default the client's */
   readonly asyncCommit?: boolean | undefined;
-  /** Written and committed by one request, where one takes all of it. @default the client's `onePhaseCommit` */
+  /** Allows one-phase commit, if the transaction fits in one request. @default the client's */
   readonly onePhaseCommit?: boolean | undefined;
   /**
-   * Keeps only the order of transactions that have seen each other, and not that of any two of which one had ended before the other was
-   * to commit: spares async and one-phase commits a timestamp. @default false
+   * Orders only transactions that have observed each other, instead of all that do not overlap in real time. This saves
+   * 1PC and async commit a timestamp request.
+   * @default false
    */
   readonly causalConsistency?: boolean | undefined;
   /**
-   * What a pessimistic transaction has written without locking it is checked for changes, and inserts for existence, when it is written to
-   * the stores, instead of being locked first: spares a request, and shows conflicts later. @default false
+   * A pessimistic transaction checks its unlocked writes for conflicts, and its inserts for existence, during the
+   * prewrite instead of locking them first. This saves a request and reports conflicts later.
+   * @default false
    */
   readonly checkInPrewrite?: boolean | undefined;
-  /** Called before and after each piece of work that goes on in the background. */
+  /** `{ pre, post }`, called around each piece of the transaction's background work. @default none */
   readonly lifecycleHooks?: LifecycleHooks | undefined;
 }
 

@@ -29,19 +29,28 @@ import type { TransactionCore, TransactionMode } from '../state/transaction-core
 import type { TransactionState } from '../state/transaction-state.js';
 import { TxnPrefix } from './txn-prefix.js';
 
-/** What one transaction is made of. */
+/** The components of one transaction. */
 export interface TransactionParts {
   readonly components: ReadComponents;
   readonly core: TransactionCore;
-  /** Undefined: it is optimistic. */
+  /** The pessimistic locks, or `undefined` in an optimistic transaction. */
   readonly locks: PessimisticLocks | undefined;
   readonly committer: Committer;
 }
 
 /**
- * One transaction, for one use. Reads see the database at `startTs` under the transaction's own writes; writes stay here until
- * `commit`. Calls on one that does not take them any more are refused with `InvalidArgumentError`; keys, values and
- * transactions over their limits with `TooLargeError`. Use `await using`, or end it with `commit` or `rollback`.
+ * A transaction with snapshot isolation. Reads see the database at `startTs` plus the transaction's own writes. Writes
+ * are buffered in the client until `commit`. End it with `commit` or `rollback`, or declare it with `await using`.
+ *
+ * Calls on a finished transaction throw `InvalidArgumentError`. Keys, values and transactions over their limits throw
+ * `TooLargeError`.
+ *
+ * @example
+ * ```ts
+ * await using txn = await client.begin();
+ * if ((await txn.get('owner')) === undefined) txn.put('owner', 'alice');
+ * await txn.commit();
+ * ```
  */
 export class Transaction {
   readonly #own: TransactionParts;
@@ -59,12 +68,12 @@ export class Transaction {
     this.#onEnd = onEnd;
   }
 
-  /** The time that reads see. */
+  /** The start timestamp, at which the transaction reads. */
   get startTs(): bigint {
     return this.#own.core.startTs;
   }
 
-  /** Set by a commit that had something to commit. */
+  /** The commit timestamp. It is `undefined` before the commit, and if there was nothing to commit. */
   get commitTs(): bigint | undefined {
     const { state } = this.#own.core;
     return state.kind === 'committed' ? state.commitTs : undefined;
@@ -83,13 +92,13 @@ export class Transaction {
     return this.#own.core.isClosed;
   }
 
-  /** The key whose record decides what became of the transaction; undefined while none has been chosen. */
+  /** The primary key, whose record decides the outcome. `undefined` until one has been chosen. */
   get primaryKey(): Uint8Array | undefined {
     const { primary } = this.#own.core;
     return primary === undefined ? undefined : copyOf(primary);
   }
 
-  /** Keys written or locked. */
+  /** Number of keys written or locked. */
   get count(): number {
     return this.#own.core.buffer.count;
   }
@@ -99,7 +108,7 @@ export class Transaction {
     return this.#own.core.buffer.size;
   }
 
-  /** The value of `key`: the transaction's own, or that of the snapshot; undefined when absent. */
+  /** Reads a key, seeing the transaction's own writes. Resolves to `undefined` if it is absent. */
   get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
     try {
       this.#own.core.demandActive();
@@ -109,29 +118,32 @@ export class Transaction {
     }
   }
 
-  /** Values in the order of `keys`; undefined for those that are absent. */
+  /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
   async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
     this.#own.core.demandActive();
     return this.#view.batchGet(keys, options);
   }
 
-  /** The first pairs of the range in ascending order of keys, at most `limit`. */
+  /** Reads the first `limit` pairs of the range, in ascending key order. */
   async scan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
     return this.#scan(range, options, false);
   }
 
-  /** The last pairs of the range in descending order of keys, at most `limit`. */
+  /** Reads the last `limit` pairs of the range, in descending key order. */
   async reverseScan(range: TxnRange, options?: SnapshotScanOptions): Promise<TxnPair[]> {
     return this.#scan(range, options, true);
   }
 
-  /** The pairs of the range in ascending order of keys, all or at most `limit`, a page ahead; writes in front of the loop are seen. */
+  /**
+   * Iterates over the range in ascending key order, fetching one page ahead. It sees the transaction's writes ahead of
+   * its position.
+   */
   scanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
     this.#own.core.demandActive();
     return whileActive(this.#own.core, this.#view.iterate(range, options, false));
   }
 
-  /** As `scanIterator`, in descending order of keys. */
+  /** Like `scanIterator`, in descending key order. */
   reverseScanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
     this.#own.core.demandActive();
     return whileActive(this.#own.core, this.#view.iterate(range, options, true));
@@ -186,27 +198,27 @@ export class Transaction {
   }
 
   /**
-   * States that `key` has a value in the database: a commit that writes or locks it fails with `AssertionFailedError` if not, as
-   * far as the transaction's `assertionLevel` demands. For finding bugs, not for control of flow.
+   * Asserts that `key` exists in the database. If the transaction writes or locks the key and it does not exist, the
+   * commit fails with `AssertionFailedError`, subject to `assertionLevel`. Use it to find bugs, not for control flow.
    */
   assertExists(key: Bytes): void {
     this.#own.core.buffer.setFlags(this.#ownKey(key), 'setAssertExist');
   }
 
-  /** States that `key` has no value in the database: see `assertExists`. */
+  /** Asserts that `key` does not exist in the database. See `assertExists`. */
   assertNotExists(key: Bytes): void {
     this.#own.core.buffer.setFlags(this.#ownKey(key), 'setAssertNotExist');
   }
 
-  /** This moment, as a point that `revertToCheckpoint` goes back to. */
+  /** Creates a savepoint for `revertToCheckpoint`. */
   checkpoint(): Checkpoint {
     this.#own.core.demandActive();
     return this.#own.core.buffer.checkpoint();
   }
 
   /**
-   * Takes back what was written, inserted and asserted since the checkpoint, as often as one likes. Locks stay. Refuses a
-   * checkpoint that was taken back itself, by going to one from before it.
+   * Reverts the writes, inserts and assertions made since the checkpoint. Locks are kept. A checkpoint can be used
+   * repeatedly, but becomes invalid after reverting to an earlier one.
    */
   revertToCheckpoint(checkpoint: Checkpoint): void {
     this.#own.core.demandActive();
@@ -214,11 +226,14 @@ export class Transaction {
   }
 
   /**
-   * Locks keys against writes of others. A pessimistic transaction asks the stores, waits for locks of others, and sees the
-   * newest values; it rejects with `KeyLockedError`, `DeadlockError` or `KeyExistsError` (keys inserted), and then none of the
-   * keys stays locked that was not before. An optimistic one only makes sure at commit that they have not changed. Locks that are
-   * `shared` keep others from writing a key, not from sharing it; `InvalidArgumentError` if they are the transaction's first, or
-   * of a key that it has written.
+   * Locks keys against other transactions' writes.
+   *
+   * A pessimistic transaction takes the locks in the stores, waits for other holders, and sees the latest values. It
+   * can reject with `KeyLockedError`, `DeadlockError` or, for inserted keys, `KeyExistsError`. The locks that the
+   * failed call took are then released. An optimistic transaction only checks at commit that the keys have not changed.
+   *
+   * `shared` locks allow other shared locks. They are rejected with `InvalidArgumentError` as a transaction's first
+   * locks, and on keys that it has written.
    */
   async lockKeys(keys: readonly Bytes[], options?: LockKeysOptions): Promise<LockedKey[]> {
     checkOptions(options, lockKeysOptionNames);
@@ -234,8 +249,8 @@ export class Transaction {
   }
 
   /**
-   * Begins a statement that may run several times, of a pessimistic transaction. `lockKeys` and the `…ForUpdate` reads belong to it until
-   * it is ended or cancelled, which has to happen before the commit.
+   * Begins a retryable statement in a pessimistic transaction. `lockKeys` and the `…ForUpdate` reads belong to the
+   * statement until it is ended or cancelled, which must happen before the commit.
    */
   beginStatement(): LockStatement {
     const { core, locks } = this.#own;
@@ -250,13 +265,15 @@ export class Transaction {
     return new LockStatement(locks, demandQuiet);
   }
 
-  /** Locks `key` and returns its newest value: the transaction's own if it has written it; undefined when absent. */
+  /**
+   * Locks `key` and reads its latest value, or the transaction's own write. Resolves to `undefined` if it is absent.
+   */
   async getForUpdate(key: Bytes, options?: LockWaitOptions): Promise<Uint8Array | undefined> {
     const [value] = await this.batchGetForUpdate([key], options);
     return value;
   }
 
-  /** As `getForUpdate`, values in the order of `keys`. */
+  /** Like `getForUpdate` for several keys, in the order of `keys`. */
   async batchGetForUpdate(keys: readonly Bytes[], options?: LockWaitOptions): Promise<(Uint8Array | undefined)[]> {
     checkOptions(options, lockWaitOptionNames);
     const targets = this.#keys(keys);
@@ -269,8 +286,8 @@ export class Transaction {
   }
 
   /**
-   * Commits. Resolved: committed. Rejected with `UndeterminedError`: ask `outcome()`. Rejected with anything else: not
-   * committed, and never will be; what it left behind is cleaned up in the background.
+   * Commits the transaction. After an `UndeterminedError`, call `outcome()`. After any other error the transaction will
+   * never commit, and its locks are cleaned up in the background.
    */
   async commit(options?: CommitOptions): Promise<CommitResult> {
     const { core, locks, committer } = this.#own;
@@ -286,7 +303,10 @@ export class Transaction {
     }
   }
 
-  /** Drops all writes and gives all locks back; lock calls under way are ended. Nothing happens to one that has ended. */
+  /**
+   * Discards all writes, cancels lock requests in flight and releases all locks. It has no effect on a finished
+   * transaction.
+   */
   async rollback(options?: CallOptions): Promise<void> {
     const { components, core, committer } = this.#own;
     if (core.state.kind === 'rolledBack') return;
@@ -308,14 +328,14 @@ export class Transaction {
   }
 
   /**
-   * What became of a transaction that has ended. After an `UndeterminedError` this asks the store that holds the primary,
-   * and waits while its lock lives (`timeoutMs` bounds that).
+   * Determines the outcome of a finished transaction. After an `UndeterminedError` it queries the primary key's store,
+   * and waits while the primary lock is live, up to `timeoutMs`.
    */
   async outcome(options?: CallOptions): Promise<TransactionOutcome> {
     return this.#own.committer.outcome(this.#limits(options));
   }
 
-  /** Rolls back what has not ended. */
+  /** Rolls the transaction back if it is still open. */
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#own.core.state.kind === 'active') await this.rollback();
   }

@@ -17,6 +17,7 @@ export const keyFlags = Object.freeze({
 /** Flags that tell of the world outside the buffer: taking writes back does not undo a lock. */
 export const persistentFlags = keyFlags.locked | keyFlags.lockedValueExists | keyFlags.lockedShared;
 
+/** The bits that one flag operation sets and clears. */
 interface FlagChange {
   readonly set: number;
   readonly clear: number;
@@ -25,7 +26,7 @@ interface FlagChange {
 const change = (set: number, clear = 0): FlagChange => Object.freeze({ set, clear });
 const f = keyFlags;
 
-/** Changes of flags, each a meaning that may touch several bits. */
+/** The named operations on a key's flags. One operation can change several bits. */
 export const flagOps = Object.freeze({
   setPresumeNotExists: change(f.presumeNotExists),
   deletePresumeNotExists: change(0, f.presumeNotExists),
@@ -40,6 +41,7 @@ export const flagOps = Object.freeze({
   setAssertNotExist: change(f.assertNotExist, f.assertExist),
 });
 
+/** The name of an operation in `flagOps`. */
 export type FlagOp = keyof typeof flagOps;
 
 /** Flags after the changes, one after the other. */

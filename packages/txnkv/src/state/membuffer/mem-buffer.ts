@@ -4,27 +4,28 @@ import { applyFlagOps, persistentFlags } from './key-flags.js';
 import { SortedNodes } from './sorted-nodes.js';
 import type { KeyBounds } from '../../arguments/key-bounds.js';
 
+/** Size limits of a transaction's write buffer. */
 export interface MemBufferLimits {
-  /** Longest key, bytes. */
+  /** Maximum key size, in bytes. */
   readonly maxKeyBytes: number;
-  /** Longest key and value together, bytes. */
+  /** Maximum size of a key and its value together, in bytes. */
   readonly maxEntryBytes: number;
-  /** All keys and values together, bytes. */
+  /** Maximum size of all keys and values, in bytes. */
   readonly maxTxnBytes: number;
 }
 
-/** A key of the buffer. */
+/** An entry of the write buffer. */
 export interface MemEntry {
   readonly key: Uint8Array;
-  /** Undefined: only flags. Empty: the key is deleted. */
+  /** The value. It is empty for a delete, and `undefined` if the entry has only flags. */
   readonly value: Uint8Array | undefined;
   /** Bits of `keyFlags`. */
   readonly flags: number;
 }
 
-/** A point of one transaction that its writes can be taken back to. */
+/** A savepoint to which a transaction's writes can be reverted. */
 export interface Checkpoint {
-  /** How much could be undone when it was taken. */
+  /** Length of the undo log when the checkpoint was taken. */
   readonly position: number;
 }
 
@@ -46,9 +47,8 @@ interface Undo extends MemEntry {
 export const tombstone: Uint8Array = new Uint8Array(0);
 
 /**
- * The writes of a transaction, in the order of keys, and points to take them back to. What is taken back are values and flags,
- * but for the flags that tell of locks held: these are true whatever the transaction makes of its writes. Iterators see writes
- * made while they run, in front of them.
+ * A transaction's write buffer, in key order, with checkpoints. Reverting restores values and flags, except the flags
+ * that record held locks. Iterators see writes that are made ahead of their position.
  */
 export class MemBuffer {
   readonly #limits: MemBufferLimits;
@@ -64,7 +64,7 @@ export class MemBuffer {
     this.#limits = limits;
   }
 
-  /** Keys, those with flags alone included. */
+  /** Number of keys, including those with only flags. */
   get count(): number {
     return this.#nodes.size;
   }
@@ -74,22 +74,22 @@ export class MemBuffer {
     return this.#bytes;
   }
 
-  /** Changes whenever a key comes or goes; changed values show in the entries at hand. */
+  /** A counter that changes whenever a key is added or removed. Changed values are visible in existing entries. */
   get version(): number {
     return this.#nodes.version;
   }
 
-  /** How often writes have been taken back. */
+  /** How often writes have been reverted. */
   get reverts(): number {
     return this.#reverts;
   }
 
-  /** The entry of a key; undefined when the transaction knows nothing about it. */
+  /** The entry of a key, or `undefined` if there is none. */
   get(key: Uint8Array): MemEntry | undefined {
     return this.#nodes.find(key);
   }
 
-  /** Flags of a key; 0 when the transaction knows nothing about it. */
+  /** The flags of a key, or 0 if it has no entry. */
   flags(key: Uint8Array): number {
     return this.#nodes.find(key)?.flags ?? 0;
   }
@@ -108,7 +108,9 @@ export class MemBuffer {
     this.#write(key, tombstone, ops);
   }
 
-  /** Changes flags alone; a key that is not there gets an entry without a value, and one of which nothing is left goes. */
+  /**
+   * Changes only a key's flags. It creates an entry without a value if needed, and removes an entry that becomes empty.
+   */
   setFlags(key: Uint8Array, ...ops: FlagOp[]): void {
     if (key.length > this.#limits.maxKeyBytes) throw this.#keyTooLarge(key);
     const node = this.#change(key);
@@ -116,7 +118,7 @@ export class MemBuffer {
     this.#dropEmpty(node);
   }
 
-  /** The present state as a point that `revertToCheckpoint` goes back to, any number of times. */
+  /** Creates a checkpoint, which `revertToCheckpoint` can return to any number of times. */
   checkpoint(): Checkpoint {
     const newest = this.#checkpoints.at(-1);
     // Nothing has changed since.
@@ -126,7 +128,7 @@ export class MemBuffer {
     return checkpoint;
   }
 
-  /** Takes back what was written since the checkpoint, and the checkpoints taken since. */
+  /** Reverts the writes made since the checkpoint, and invalidates later checkpoints. */
   revertToCheckpoint(checkpoint: Checkpoint): void {
     const index = this.#checkpoints.lastIndexOf(checkpoint);
     if (index < 0) {
@@ -137,17 +139,17 @@ export class MemBuffer {
     while (this.#log.length > checkpoint.position) this.#undo(this.#log.pop() as Undo);
   }
 
-  /** Keys written, from `start` on and below `end`, in order. */
+  /** Iterates over the written keys of the range, in order. */
   *iterate(range: KeyBounds, reverse = false): Generator<MemEntry, void, undefined> {
     for (const node of this.#nodes.range(range.start, range.end, reverse)) if (node.value !== undefined) yield node;
   }
 
-  /** All entries in order, those with flags alone too; for use before the next change. */
+  /** All entries in order, including those with only flags. The result is valid until the next change. */
   entries(): readonly MemEntry[] {
     return this.#nodes.all();
   }
 
-  /** Lets the values go; keys and flags stay. There is no way back to a checkpoint then. */
+  /** Frees the values, and keeps the keys and flags. Checkpoints can no longer be used. */
   discardValues(): void {
     this.#log.length = 0;
     this.#checkpoints.length = 0;
