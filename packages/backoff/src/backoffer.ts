@@ -14,8 +14,9 @@ import type { BackoffKind } from './kinds.js';
 
 const maxInt32 = 2 ** 31 - 1;
 
+/** Options of a `Backoffer`. */
 export interface BackofferOptions {
-  /** Sleep that the operation may spend, ms, before `weight`; 0 and below: no limit. */
+  /** Total sleep budget in milliseconds, before `weight` is applied. 0 or less means no limit. */
   readonly maxSleepMs: number;
   /** Whether `weight` applies to `maxSleepMs`. @default true */
   readonly weighted?: boolean | undefined;
@@ -23,28 +24,32 @@ export interface BackofferOptions {
   readonly weight?: number | undefined;
   /** Base of the kind `txnLockFast`, ms. @default 10 */
   readonly lockFastMs?: number | undefined;
-  /** Asked after every sleep; any value but 0 ends the operation with `InterruptedError`. @default never */
+  /**
+   * A kill flag that is read after each sleep. Any value but 0 fails the operation with `InterruptedError`.
+   * @default never
+   */
   readonly killed?: (() => number) | undefined;
 }
 
+/** The clock, randomness and limits that a `Backoffer` works with. */
 export interface BackofferDeps {
   readonly clock: Clock;
   readonly random: Random;
-  /** Ends a sleep, and with it the operation. */
+  /** Cancels a sleep, and with it the operation. */
   readonly signal?: AbortSignal | undefined;
-  /** Ends sleeps too, with its reason: for a signal that lives longer than the operation. */
+  /** A second cancellation signal, for one that outlives the operation. */
   readonly closing?: AbortSignal | undefined;
   /** Absolute deadline of the user's call, on `clock.monotonic()`'s scale. @default Infinity */
   readonly deadline?: number | undefined;
-  /** What is retried, for the error when time is up: `raw get`. @default 'backoff' and the kind */
+  /** Name of the operation in a timeout error, such as `raw get`. @default 'backoff' and the kind */
   readonly operation?: string | undefined;
-  /** Told of every sleep, after it, for metrics and execution details. Forks and clones inherit it. */
+  /** Called after each sleep, for metrics and execution details. Forks and clones inherit it. */
   readonly onSleep?: ((kind: BackoffKind, sleptMs: number, reason: Error) => void) | undefined;
 }
 
 /**
- * Retries of one operation: each failure is answered by a sleep on the curve of its kind, until the budget, the deadline or
- * the caller's signal ends it. One per user call; parallel parts of the call use forks.
+ * Paces the retries of one operation. Each failure causes a sleep on the backoff curve of its kind, until the budget,
+ * the deadline or the caller's signal ends the operation. Use one per call, and forks for its parallel parts.
  */
 export class Backoffer {
   /** Budget after the weight, ms. */
@@ -77,16 +82,21 @@ export class Backoffer {
   }
 
   /**
-   * Sleeps as `kind` demands, because of `reason`. Throws, in this order of checks: the `ClusterMismatchError` that is, or
-   * caused, the reason; `signal.reason`; the reason itself (noop backoffers); `RetriesExhaustedError` when the budget is spent
-   * (the reason itself when no kind can be blamed); `DeadlineExceededError`, at once, when the sleep would reach the deadline;
-   * `signal.reason` again when aborted during the sleep, which then charges nothing; `InterruptedError` after the sleep.
+   * Sleeps on the curve of `kind`, and records `reason`. It throws the first of these that applies:
+   *
+   * 1. A `ClusterMismatchError` that is, or caused, the reason.
+   * 2. `signal.reason`, if the signal is aborted.
+   * 3. The reason itself, in a no-op backoffer.
+   * 4. `RetriesExhaustedError` if the budget is spent, or the reason itself if no kind can be blamed.
+   * 5. `DeadlineExceededError`, without sleeping, if the sleep would reach the deadline.
+   * 6. `signal.reason`, if the signal is aborted during the sleep, which is then not charged.
+   * 7. `InterruptedError`, after the sleep.
    */
   backoff(kind: BackoffKind, reason: Error): Promise<void> {
     return this.backoffWithMax(kind, Infinity, reason);
   }
 
-  /** As `backoff`, but this sleep takes at most `maxMs`; what is charged is the clamped sleep. Negative: no clamp. */
+  /** Like `backoff`, but sleeps and charges at most `maxMs`. A negative value means no limit. */
   async backoffWithMax(kind: BackoffKind, maxMs: number, reason: Error): Promise<void> {
     throwIfFatal(reason);
     const { closing } = this.#deps;
@@ -134,14 +144,17 @@ export class Backoffer {
     return new DeadlineExceededError({ what, attempts: this.#account.attempts() });
   }
 
-  /** Same signal, same numbers, own curves that start anew. */
+  /** Creates a copy with the same signal and totals, whose curves restart. */
   clone(): Backoffer {
     const clone = this.#copy(this.#deps);
     clone.#parent = this.#parent;
     return clone;
   }
 
-  /** A child for one part of the operation: own cancellation below this one's, same numbers, own curves that start anew. */
+  /**
+   * Creates a child for one part of the operation. It has the same totals, restarted curves, and its own cancellation
+   * below this one's.
+   */
   fork(): Backoffer {
     const controller = new AbortController();
     const { signal } = followSignals(this.signal, controller.signal);
@@ -151,7 +164,7 @@ export class Backoffer {
     return fork;
   }
 
-  /** Cancels a fork and its own forks; does nothing on a backoffer that is none. */
+  /** Cancels a fork and its descendants. It has no effect on a backoffer that is not a fork. */
   cancel(reason?: unknown): void {
     this.#controller?.abort(reason);
   }
@@ -168,7 +181,7 @@ export class Backoffer {
     }
   }
 
-  /** Starts curves and totals anew; the history of failures stays. */
+  /** Restarts the curves and totals, and keeps the history of failures. */
   reset(): void {
     this.#curves.clear();
     this.#account.reset();
@@ -180,7 +193,7 @@ export class Backoffer {
     this.maxSleepMs = weighted(maxSleepMs, this.#options);
   }
 
-  /** All sleep, ms. */
+  /** Total sleep, in milliseconds. */
   get totalSleepMs(): number {
     return this.#account.totalMs;
   }

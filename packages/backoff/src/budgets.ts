@@ -1,6 +1,6 @@
 import type { BackofferOptions } from './backoffer.js';
 
-/** What one kind of operation may spend: pass it to `new Backoffer` with the caller's variables. */
+/** The backoff budget of one kind of operation. Pass it to `new Backoffer` with the caller's own options. */
 export type BackoffBudget = Pick<BackofferOptions, 'maxSleepMs' | 'weighted'>;
 
 const budget = (maxSleepMs: number, weighted = true): BackoffBudget => Object.freeze({ maxSleepMs, weighted });
@@ -35,17 +35,17 @@ export const backoffBudgets = Object.freeze({
   raw: budget(20_000),
   regionCachePreload: budget(20_000),
   updateBuckets: budget(20_000, false),
-  /** For ever, in effect. */
+  /** Effectively unlimited. */
   batchStream: budget(2 ** 31 - 1, false),
   commitWait: budget(1_000, false),
 });
 
-/** Splitting at `keys` keys. */
+/** The budget for splitting regions at `keys` keys. */
 export function splitRegionsBudget(keys: number): BackoffBudget {
   return budget(Math.min(20_000 * keys, 120_000));
 }
 
-/** Reloading the whole region cache every `intervalSeconds`. */
+/** The budget for reloading the whole region cache every `intervalSeconds`. */
 export function fullRefreshBudget(intervalSeconds: number): BackoffBudget {
   return budget(intervalSeconds * 1_000);
 }

@@ -1,8 +1,8 @@
 import type { RetryReason } from '@tikv-client/errors';
 
 /**
- * How a curve is blurred: `none` sleeps exactly `v = min(cap, base · 2^attempt)`; `full` uniformly below `v`; `equal` between
- * `v / 2` and `v`; `decorrelated` between the base and three times the last sleep.
+ * How a backoff curve is randomised. `none` sleeps exactly `v = min(cap, base · 2^attempt)`. `full` is uniform below
+ * `v`, and `equal` between `v / 2` and `v`. `decorrelated` is between the base and three times the last sleep.
  */
 export type Jitter = 'none' | 'full' | 'equal' | 'decorrelated';
 
@@ -13,13 +13,13 @@ export interface BackoffKind {
   readonly baseMs: number;
   readonly capMs: number;
   readonly jitter: Jitter;
-  /** What a spent budget is blamed on when this kind slept longest. */
+  /** The reason that `RetriesExhaustedError` reports if this kind slept longest. */
   readonly reason: RetryReason;
   /** Label of the histogram that its sleeps go to; empty for none. */
   readonly label: string;
   /** The base is the `lockFastMs` of the backoffer. */
   readonly usesLockFastBase?: boolean | undefined;
-  /** Its sleep does not count against the budget until it has taken this much in all, ms. */
+  /** Sleep of this kind does not count against the budget until it totals this many milliseconds. */
   readonly excludedUpToMs?: number | undefined;
 }
 

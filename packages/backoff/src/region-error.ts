@@ -2,13 +2,16 @@ import { RegionError } from '@tikv-client/errors';
 import type { Backoffer } from './backoffer.js';
 import { backoffKinds } from './kinds.js';
 
-/** What the decision needs to know of an `errorpb.Error`. */
+/** The fields of an `errorpb.Error` that decide whether to back off. */
 export interface RegionErrorShape {
   readonly message?: string | undefined;
   readonly epochNotMatch?: { readonly currentRegions: readonly unknown[] } | undefined;
 }
 
-/** An EpochNotMatch without regions: made up by the sender when no replica was left to try, never sent by a store. */
+/**
+ * Whether the error is an EpochNotMatch without regions. The sender synthesises one when no replica is left to try, and
+ * stores never send one.
+ */
 export function isFakeRegionError(regionError: RegionErrorShape | undefined): boolean {
   return regionError?.epochNotMatch !== undefined && regionError.epochNotMatch.currentRegions.length === 0;
 }

@@ -1,16 +1,16 @@
-/** Sends a request and gives its response. */
+/** Sends a request and resolves to its response. */
 export type Next<Req, Res> = (request: Req) => Promise<Res>;
 
-/** A layer around a request function: it may look, change, retry, answer by itself or fail. */
+/** A layer around a request function. It can observe, change, retry or fail a request, or respond itself. */
 export interface Interceptor<Req, Res> {
-  /** Identifies the layer: in a chain, a later interceptor of the same name takes the place of the earlier. */
+  /** Identifies the layer. In a chain, a later interceptor replaces an earlier one of the same name. */
   readonly name: string;
   intercept(request: Req, next: Next<Req, Res>): Promise<Res>;
 }
 
 /** Several interceptors as one: the first is outermost. */
 export interface InterceptorChain<Req, Res> extends Interceptor<Req, Res> {
-  /** The members, outermost first; chains among the arguments have been taken apart. */
+  /** The members, outermost first, with nested chains flattened. */
   readonly interceptors: readonly Interceptor<Req, Res>[];
   /** The members around `next`, built once: cheaper than `intercept` when many requests follow. */
   wrap(next: Next<Req, Res>): Next<Req, Res>;

@@ -1,21 +1,22 @@
 import { Latches } from './latches.js';
 import type { LatchesOptions, Lock } from './latches.js';
 
+/** Options of a `LatchScheduler`. */
 export interface LatchSchedulerOptions extends LatchesOptions {
-  /** Locks that may wait at one time; one more is refused with `RangeError`. @default 100_000 */
+  /** Maximum number of waiting locks. More are rejected with `RangeError`. @default 100_000 */
   readonly maxWaiting?: number | undefined;
-  /** Released keys are cleared out when the commit timestamps have moved on by this much, ms, ... @default 60_000 */
+  /** Released keys are evicted whenever commit timestamps have advanced by this many milliseconds. @default 60_000 */
   readonly recycleEveryMs?: number | undefined;
-  /** ... or after this many releases. @default 50_000 */
+  /** Released keys are also evicted after this many releases. @default 50_000 */
   readonly recycleEveryReleases?: number | undefined;
 }
 
 /** Latches held (or found stale) until `release`. */
 export interface LatchGuard {
   readonly startTs: bigint;
-  /** A key was committed after `startTs`: do not go on, release and start again. */
+  /** Whether a key was committed after `startTs`. If so, release the guard and restart the transaction. */
   readonly isStale: boolean;
-  /** Gives the latches back and wakes those who wait for them. `commitTs`: when the keys were committed, if they were. Idempotent. */
+  /** Releases the latches and wakes their waiters. Pass `commitTs` if the keys were committed. Idempotent. */
   release(commitTs?: bigint): void;
 }
 
@@ -24,7 +25,7 @@ interface Waiter {
   readonly settle: () => void;
 }
 
-/** `Latches` for callers that wait, with cancellation. No timers: old keys are cleared out as releases come in. */
+/** An asynchronous, cancellable interface to `Latches`. It has no timers: old keys are evicted during releases. */
 export class LatchScheduler {
   readonly #latches: Latches;
   readonly #maxWaiting: number;
@@ -41,7 +42,7 @@ export class LatchScheduler {
     this.#recycleEveryReleases = options.recycleEveryReleases ?? 50_000;
   }
 
-  /** Locks that wait. */
+  /** Number of waiting locks. */
   get waiting(): number {
     return this.#waiters.size;
   }

@@ -1,9 +1,10 @@
 import { compareKeys, hashKey } from './key.js';
 
+/** Options of `Latches`. */
 export interface LatchesOptions {
   /** Slots that keys are spread over; rounded up to a power of two. @default 2048 */
   readonly slots?: number | undefined;
-  /** Keys in one slot from which on an acquire clears out the expired ones. @default 5 */
+  /** Number of keys in a slot at which an acquire evicts the expired ones. @default 5 */
   readonly recycleAt?: number | undefined;
   /** How long a released key remembers its last commit, measured by the physical part of timestamps, ms. @default 120_000 */
   readonly expireMs?: number | undefined;
@@ -31,7 +32,7 @@ export class Lock {
     this.slots = slots;
   }
 
-  /** A key has been committed by a transaction that this one cannot have seen: it has to start again. */
+  /** Whether a key was committed after this transaction began, so that it must restart. */
   get isStale(): boolean {
     return this.stale;
   }
@@ -58,9 +59,9 @@ interface Slot {
 const logicalBits = 18n;
 
 /**
- * Latches on keys, taken in key order so that no two locks can wait for each other, and handed over in order of arrival. Each key
- * remembers its latest commit for a while: a lock that began before it is stale, which tells a transaction of a write conflict
- * before it has sent anything. Pure and synchronous; `LatchScheduler` is the face for callers that wait.
+ * Local latches on keys. They are taken in key order, which prevents deadlocks, and granted in arrival order. Each key
+ * remembers its latest commit for a while, so a transaction that began before it detects the write conflict without a
+ * request. The class is pure and synchronous. `LatchScheduler` adds waiting.
  */
 export class Latches {
   readonly #slots: Slot[];
@@ -108,8 +109,8 @@ export class Latches {
   }
 
   /**
-   * Gives back all that the lock holds; `commitTs` is what its keys remember (nothing without it). Returns the locks that got a
-   * latch through this: call `acquire` for each of them, in order.
+   * Releases the lock's latches, and records `commitTs` on its keys if given. Returns the locks that were granted a
+   * latch. Call `acquire` for each, in order.
    */
   release(lock: Lock, commitTs = 0n): Lock[] {
     const woken: Lock[] = [];
@@ -120,7 +121,7 @@ export class Latches {
     return woken;
   }
 
-  /** Takes a waiting lock out of its queue and gives back what it holds; otherwise as `release`. */
+  /** Removes a waiting lock from its queue, and releases its latches like `release`. */
   withdraw(lock: Lock): Lock[] {
     const waiting = this.#slots[lock.slots[lock.held] ?? -1]?.waiting;
     const place = waiting?.indexOf(lock) ?? -1;

@@ -36,7 +36,7 @@ import { ResourceGroupCalls } from './part/resource-groups.js';
 import { regionOf, regionsOf } from './region-answer.js';
 import { TsoStreams } from './tso/tso-streams.js';
 
-/** What `createPdClient` works with; all default to the system's. */
+/** Dependencies of `createPdClient`. Each defaults to the system's. */
 export interface PdClientDeps {
   readonly transport?: MinimalTransport | undefined;
   readonly clock?: Clock | undefined;
@@ -45,9 +45,10 @@ export interface PdClientDeps {
 }
 
 /**
- * Connects to a PD cluster: asks every endpoint which cluster it belongs to. Endpoints that do not answer are tolerated as long
- * as one does. Rejects with `ConfigError` (a bad option), `ClusterMismatchError` (endpoints of two clusters), `PdError`
- * `unreachable` (nobody answered within `timeoutMs`), or the signal's reason.
+ * Connects to a PD cluster, and checks that all endpoints belong to it. One responding endpoint is enough.
+ * @throws ConfigError for an invalid option
+ * @throws ClusterMismatchError if the endpoints belong to different clusters
+ * @throws PdError of kind `unreachable` if no endpoint responds in time
  */
 export async function createPdClient(
   options: PdClientOptions,

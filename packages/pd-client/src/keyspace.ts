@@ -2,12 +2,12 @@ import { InvalidArgumentError, PdError } from '@tikv-client/errors';
 import { keyspacepb } from '@tikv-client/kvproto';
 import type { pdpb } from '@tikv-client/kvproto';
 
-/** In PD's words; only an enabled keyspace is to be read or written. */
+/** The state of a keyspace, as PD names it. Only an enabled keyspace may be read or written. */
 export type KeyspaceState = 'ENABLED' | 'DISABLED' | 'ARCHIVED' | 'TOMBSTONE' | 'UNKNOWN';
 
 /** A keyspace of an API v2 cluster. */
 export interface Keyspace {
-  /** In the prefix of every key: below 2^24. */
+  /** The id that prefixes every key. It is below 2^24. */
   readonly id: number;
   readonly name: string;
   readonly state: KeyspaceState;

@@ -4,63 +4,63 @@ import type { AddressMap, AddressMapper, ChannelOptions, ChannelTls } from '@tik
 import type { BreakerSettings, RegionBreakerOptions } from './region-breaker.js';
 import { resolveBreaker } from './region-breaker.js';
 
-/** Settings of `createPdClient`. */
+/** Options of `createPdClient`. Times are in milliseconds. */
 export interface PdClientOptions {
   /**
-   * `host:port` or `http(s)://host:port` of one or more members of one cluster; the others are found. A list, or one text with
-   * commas between them.
+   * One or more members of a cluster, as `host:port` or `http(s)://host:port`, in an array or a comma-separated string.
+   * The other members are discovered.
    */
   readonly endpoints: string | readonly string[];
-  /** Authorities, certificate and key; left out: plain text connections. */
+  /** CA certificates, client certificate and key. @default plain text */
   readonly tls?: ChannelTls | undefined;
   /**
    * Maps the addresses of members, `endpoints` included, to reachable ones. Only the TCP destination changes: `members()`, forwarding
    * headers, `:authority` and the name that TLS verifies remain as advertised. @default no mapping
    */
   readonly addressMap?: AddressMap | undefined;
-  /** Time for a call that brings no deadline of its own, and for `createPdClient`, in milliseconds. @default 15,000 */
+  /** Default deadline of a PD call, and of connecting to a cluster that responds. At least 1. @default 15,000 */
   readonly timeoutMs?: number | undefined;
   /**
-   * How long `createPdClient` tries while no member answers at all, in milliseconds; a `timeoutMs` or `deadline` of its call goes
-   * before. A program that starts before its cluster needs more. @default 5,000
+   * How long `createPdClient` tries while no member responds. A `timeoutMs` or `deadline` of that call overrides it.
+   * Raise it for a program that starts before its cluster.
+   * @default 5,000
    */
   readonly startTimeoutMs?: number | undefined;
-  /** Time for one attempt of a call at one member, in milliseconds; the call goes on with the next. @default 3,000 */
+  /** Timeout of one attempt at one member, and of silence on a timestamp stream. 1 to 600,000. @default 3,000 */
   readonly attemptTimeoutMs?: number | undefined;
-  /** Time for one member to answer GetMembers, in milliseconds. @default 1,000 */
+  /** Timeout of one `GetMembers`. 1 to 600,000. @default 1,000 */
   readonly memberTimeoutMs?: number | undefined;
-  /** Members are asked for anew so often, in milliseconds, and whenever the leader fails. @default 60,000 */
+  /** Interval of the periodic member refresh, which also runs when the leader fails. At least 100. @default 60,000 */
   readonly memberRefreshMs?: number | undefined;
-  /** Least time between two rounds of GetMembers, in milliseconds, however many calls fail. @default 100 */
+  /** Shortest interval between member refreshes. 1 to 60,000. @default 100 */
   readonly memberRefreshPauseMs?: number | undefined;
-  /** Most timestamps in one request to PD, 1 to 131,072. @default 10,000 */
+  /** Timestamps per request. 1 to 131,072. @default 10,000 */
   readonly maxTsoBatchSize?: number | undefined;
-  /** Most TSO requests without an answer, 1 to 1,024. @default 64 */
+  /** Timestamp requests in flight. 1 to 1,024. @default 64 */
   readonly maxTsoBatchesInFlight?: number | undefined;
-  /** Most `getTimestamp(s)` calls that wait, 1 to 1,000,000; more are refused with `PdError`. @default 100,000 */
+  /** Calls waiting for a timestamp. More fail with `PdError`. 1 to 1,000,000. @default 100,000 */
   readonly maxTsoQueue?: number | undefined;
-  /** Streams that timestamps are asked for over at a time, 1 to 16: more where the way to PD is long. @default 1 */
+  /** Concurrent timestamp streams. More help when the round trip to PD is long. 1 to 16. @default 1 */
   readonly tsoStreams?: number | undefined;
-  /** Timestamps are asked for through followers, too, which ask the leader for many clients at once. @default false */
+  /** Also requests timestamps through followers, which batch the requests of many clients. @default false */
   readonly tsoFollowers?: boolean | undefined;
-  /** `RequestHeader.caller_component`. @default 'tikv-client' */
+  /** Sent as `caller_component` in each request header. @default 'tikv-client' */
   readonly callerComponent?: string | undefined;
-  /**
-   * Questions about regions go to followers, too, which takes load off the leader; what one of them does not know, or not yet, the
-   * leader is asked. @default false
-   */
+  /** Also sends region lookups to followers, falling back to the leader. @default false */
   readonly followerReads?: boolean | undefined;
-  /** While the leader cannot be reached, followers pass calls on to it. @default false */
+  /** Sends calls through a follower while the leader is unreachable. @default false */
   readonly forwarding?: boolean | undefined;
   /**
-   * Holds questions about regions back while too many of them fail, and asks again after a pause: thousands of clients that all ask
-   * keep an overloaded PD down. Calls wait meanwhile, within their deadlines. @default never
+   * A circuit breaker for region lookups, which keeps thousands of clients from holding down an overloaded PD. While it
+   * is open, calls wait within their deadlines.
+   * @default off
    */
   readonly regionBreaker?: RegionBreakerOptions | undefined;
   /** Keepalive and limits of every connection. */
   readonly channel?: ChannelOptions | undefined;
 }
 
+/** `PdClientOptions` with the defaults filled in and the endpoints normalised. */
 export type PdClientSettings = Omit<
   { readonly [K in keyof PdClientOptions]-?: Exclude<PdClientOptions[K], undefined> },
   'tls' | 'endpoints' | 'regionBreaker' | 'addressMap'

@@ -2,7 +2,10 @@ import type { ClusterMismatchError, PdError } from '@tikv-client/errors';
 import type { metapb, pdpb, resource_manager } from '@tikv-client/kvproto';
 import type { Keyspace, KeyspaceState } from './keyspace.js';
 
-/** Settings of one call to PD. The earlier of `deadline` and `timeoutMs` counts; without both the client's `timeoutMs`. */
+/**
+ * Options of one PD call. The earlier of `deadline` and `timeoutMs` applies, and without either the client's
+ * `timeoutMs`.
+ */
 export interface PdCallOptions {
   /** Absolute deadline on the clock's monotonic scale, in milliseconds. */
   readonly deadline?: number | undefined;
@@ -21,15 +24,17 @@ export interface RegionInfo {
   readonly buckets: metapb.Buckets | undefined;
 }
 
+/** Options of region lookups. */
 export interface RegionCallOptions extends PdCallOptions {
-  /** Asks for the region's buckets too. @default false */
+  /** Also requests the region's buckets. @default false */
   readonly needBuckets?: boolean | undefined;
-  /** Only the leader is asked, whatever `followerReads` says: a follower may lag behind it. @default false */
+  /** Queries only the leader even with `followerReads`, because a follower may lag. @default false */
   readonly leaderOnly?: boolean | undefined;
 }
 
+/** Options of `batchScanRegions`. */
 export interface BatchScanOptions extends RegionCallOptions {
-  /** Demands that the answer has no hole; PD refuses with `REGIONS_NOT_CONTAIN_ALL_KEY_RANGE` otherwise. @default false */
+  /** Requires a result without gaps. PD otherwise fails with `REGIONS_NOT_CONTAIN_ALL_KEY_RANGE`. @default false */
   readonly containAllKeyRange?: boolean | undefined;
 }
 
@@ -39,6 +44,7 @@ export interface PdKeyRange {
   readonly endKey: Uint8Array;
 }
 
+/** A member of the PD cluster. */
 export interface PdMember {
   readonly name: string;
   readonly memberId: bigint;
@@ -46,9 +52,13 @@ export interface PdMember {
   readonly isLeader: boolean;
 }
 
-/** `ready`: the leader is known. `leaderless`: PD answers without a leader. `unreachable`: no member answered last time. */
+/**
+ * The state of PD: `ready` if the leader is known, `leaderless` if members respond without one, and `unreachable` if
+ * none responded to the last attempt.
+ */
 export type PdHealth = 'ready' | 'leaderless' | 'unreachable' | 'closed';
 
+/** A service safe point to register, move or remove. */
 export interface UpdateServiceGcSafePointArgs {
   readonly serviceId: string;
   /** Seconds; zero or less removes the service's safe point. */
@@ -56,10 +66,11 @@ export interface UpdateServiceGcSafePointArgs {
   readonly safePoint: bigint;
 }
 
+/** Result of `advanceTxnSafePoint`. */
 export interface AdvanceTxnSafePointResult {
   readonly oldTxnSafePoint: bigint;
   readonly newTxnSafePoint: bigint;
-  /** What keeps the safe point back; empty when nothing does. */
+  /** Describes what held the safe point back. Empty if nothing did. */
   readonly blockerDescription: string;
 }
 
@@ -67,59 +78,70 @@ export interface AdvanceTxnSafePointResult {
 export interface GcBarrier {
   readonly id: string;
   readonly timestamp: bigint;
-  /** Seconds that it holds; undefined: until it is removed. */
+  /** TTL in seconds. Without it, the barrier lasts until it is removed. */
   readonly ttlSeconds?: bigint | undefined;
 }
 
-/** Whose versions a barrier keeps. Nothing set: those that lie in no keyspace, or all where the cluster has one GC. */
+/**
+ * The data that a barrier protects. By default that is data outside keyspaces, or all data if the cluster has unified
+ * GC.
+ */
 export interface GcBarrierScope {
-  /** A keyspace with a GC of its own. */
+  /** Protects one keyspace that has keyspace-level GC. */
   readonly keyspaceId?: number | undefined;
-  /** All of the cluster, keyspaces included. @default false */
+  /** Protects the whole cluster, including all keyspaces. @default false */
   readonly everywhere?: boolean | undefined;
 }
 
-/** For backups and readers of old versions. Older PDs know `updateServiceGcSafePoint` instead, and answer `unimplemented`. */
+/**
+ * GC barriers, for backups and readers of old versions. Older PDs fail with `unimplemented`, and offer
+ * `updateServiceGcSafePoint` instead.
+ */
 export interface GcBarriers {
-  /** Makes a barrier or moves the one of this id. PD refuses one below the transaction safe point. */
+  /** Creates a barrier, or moves the one with this id. PD rejects a timestamp below the transaction safe point. */
   set(barrier: GcBarrier, scope?: GcBarrierScope, options?: PdCallOptions): Promise<GcBarrier>;
-  /** Resolves to what was there. */
+  /** Removes a barrier, and resolves to it if it existed. */
   remove(id: string, scope?: GcBarrierScope, options?: PdCallOptions): Promise<GcBarrier | undefined>;
   list(scope?: GcBarrierScope, options?: PdCallOptions): Promise<GcBarrier[]>;
 }
 
-/** Keyspaces are made by PD's configuration; here they are looked up and moved through their states. */
+/** Lists keyspaces and changes their state. Keyspaces are created through PD's configuration. */
 export interface Keyspaces {
   byName(name: string, options?: PdCallOptions): Promise<Keyspace | undefined>;
   byId(id: number, options?: PdCallOptions): Promise<Keyspace | undefined>;
-  /** From this id on, at most `limit`; 0: all. */
+  /** Lists keyspaces from `startId`, at most `limit`. A limit of 0 lists all. */
   list(startId?: number, limit?: number, options?: PdCallOptions): Promise<Keyspace[]>;
-  /** PD refuses what is no step from the present state, and any for `DEFAULT`. */
+  /** Changes a keyspace's state. PD rejects invalid transitions, and any change to `DEFAULT`. */
   setState(id: number, state: KeyspaceState, options?: PdCallOptions): Promise<Keyspace>;
 }
 
-/** A share of the cluster: what its requests cost is counted in request units, and limited. */
+/** A resource group: a share of the cluster, whose requests are metered and limited in request units. */
 export interface ResourceGroup {
   readonly name: string;
-  /** What its clients may use together, from 1 to 2,147,483,647. */
+  /** Combined rate limit of the group's clients, from 1 to 2,147,483,647. */
   readonly unitsPerSecond: number;
   /**
-   * More than that while the cluster has it to spare: `unlimited`, or `moderated`, somewhat more. @default 'no'
+   * Whether the group may exceed its rate while the cluster has spare capacity: `unlimited`, or within limits if
+   * `moderated`.
+   * @default 'no'
    */
   readonly burstable?: 'no' | 'moderated' | 'unlimited' | undefined;
-  /** Whose requests stores serve first, from 1 to 16. @default 8 */
+  /** Scheduling priority in the stores, from 1 to 16. @default 8 */
   readonly priority?: number | undefined;
-  /** Last parts of the request sources whose work goes on in the background: stores hold it back, and it is not metered here. */
+  /**
+   * Suffixes of the request sources that count as background work. Stores throttle that work, and the client does not
+   * meter it.
+   */
   readonly backgroundJobs?: readonly string[] | undefined;
 }
 
-/** Where a group belongs. */
+/** The keyspace that a resource group belongs to. */
 export interface ResourceGroupScope {
-  /** Left out: what lies in no keyspace. */
+  /** The keyspace's id. Omit it for groups outside keyspaces. */
   readonly keyspaceId?: number | undefined;
 }
 
-/** What one client of a group has used since it asked last, and what it needs. */
+/** A client's consumption since its last token request, and its need for the next period. */
 export interface TokenRequest {
   readonly group: string;
   /** Request units that it will need in the next period. */
@@ -127,24 +149,24 @@ export interface TokenRequest {
   readonly used: resource_manager.Consumption;
 }
 
-/** Request units that a client may use: at once, or spread over `overMs`. */
+/** Request units granted to a client, either immediately or spread over `overMs`. */
 export interface TokenGrant {
   readonly group: string;
   readonly units: number;
-  /** 0: at once. */
+  /** The period over which the units become available. 0 means immediately. */
   readonly overMs: number;
   /** Whether there is a limit at all. */
   readonly isLimited: boolean;
 }
 
-/** Who asks for tokens, and how often. */
+/** The identity of a client that requests tokens, and its request period. */
 export interface TokenClient extends ResourceGroupScope {
   /** Unique among the clients of the cluster. */
   readonly clientId: bigint;
   readonly periodMs: number;
 }
 
-/** What requests cost, in request units: what PD is configured to differ in from the usual. */
+/** The prices, in request units, that PD's configuration overrides. */
 export interface RequestUnitCosts {
   readonly read?: number;
   readonly readBatch?: number;
@@ -152,66 +174,75 @@ export interface RequestUnitCosts {
   readonly write?: number;
   readonly writeBatch?: number;
   readonly writeByte?: number;
-  /** Of a millisecond that a store works at a read. */
+  /** Cost of one millisecond of a store's processing time for a read. */
   readonly workMs?: number;
 }
 
+/** Manages the resource groups stored in PD. */
 export interface ResourceGroups {
   list(scope?: ResourceGroupScope, options?: PdCallOptions): Promise<ResourceGroup[]>;
-  /** Undefined when there is none. `default` is always there. */
+  /** Loads a group, or resolves to `undefined` if it does not exist. `default` always exists. */
   get(name: string, scope?: ResourceGroupScope, options?: PdCallOptions): Promise<ResourceGroup | undefined>;
-  /** Makes a group, or puts it in the place of the one of this name. */
+  /** Creates a group, or replaces the one with this name. */
   put(group: ResourceGroup, scope?: ResourceGroupScope, options?: PdCallOptions): Promise<void>;
-  /** `PdError` `entryNotFound` when there is none. */
+  /** Removes a group. Rejects with a `PdError` of kind `entryNotFound` if it does not exist. */
   remove(name: string, scope?: ResourceGroupScope, options?: PdCallOptions): Promise<void>;
   unitCosts(options?: PdCallOptions): Promise<RequestUnitCosts>;
-  /** For clients that meter what they send: see `resourceControl` of `tikv-client`. Groups that are gone are left out. */
+  /**
+   * Requests tokens, for clients that meter their requests (`resourceControl` in `tikv-client`). The result omits
+   * groups that no longer exist.
+   */
   acquireTokens(requests: readonly TokenRequest[], client: TokenClient, options?: PdCallOptions): Promise<TokenGrant[]>;
 }
 
+/** Result of splitting regions through PD. */
 export interface SplitResult {
   readonly regionIds: readonly bigint[];
-  /** How many of the splits were done in time, in percent. */
+  /** Percentage of the splits that finished in time. */
   readonly finishedPercent: number;
 }
 
+/** The status of a PD scheduling operator. */
 export type OperatorStatus = 'success' | 'timeout' | 'cancelled' | 'replaced' | 'running' | 'unknown';
 
-/** The last thing that PD did, or does, with a region. */
+/** PD's current or most recent scheduling operator on a region. */
 export interface RegionOperator {
   readonly regionId: bigint;
-  /** PD's word: `scatter-region`. */
+  /** PD's name for the operator, such as `scatter-region`. */
   readonly description: string;
   readonly kind: string;
   readonly status: OperatorStatus;
 }
 
-/** Work on regions that PD sees to. Keys are encoded, as regions have them. */
+/** Region operations that PD carries out. Keys must be encoded like region boundaries. */
 export interface RegionOperations {
   /**
    * Splits regions at these keys, which nothing checks. In transactional or API v2 data an unencoded key makes both regions unusable
    * until they are merged. `admin.splitRegions` of `tikv-client` encodes keys for you.
    */
   split(keys: readonly Uint8Array[], options?: PdCallOptions): Promise<SplitResult>;
-  /** Spreads regions over the stores, those of one `group` apart from others. Resolves to the ids that were not. */
+  /**
+   * Scatters regions over the stores, balancing each `group` separately. Resolves to the ids of the regions that could
+   * not be scattered.
+   */
   scatter(regionIds: readonly bigint[], group?: string, options?: PdCallOptions): Promise<bigint[]>;
-  /** Undefined when there was none lately. */
+  /** The region's latest operator, or `undefined` if there was none recently. */
   operator(regionId: bigint, options?: PdCallOptions): Promise<RegionOperator | undefined>;
 }
 
 /** A client of one PD cluster. */
 export interface PdClient {
   readonly clusterId: bigint;
-  /** A timestamp above every one handed out before, by this client or another. */
+  /** Gets a timestamp above all that PD has issued to any client. */
   getTimestamp(options?: PdCallOptions): Promise<bigint>;
   /** `count` timestamps in increasing order (1 to 1,000,000). */
   getTimestamps(count: number, options?: PdCallOptions): Promise<bigint[]>;
 
-  /** A timestamp before which no member of PD goes back: with timestamp services of their own, the lowest of them. */
+  /** Gets the lowest current timestamp of all timestamp services. No member will issue an earlier one. */
   getMinTimestamp(options?: PdCallOptions): Promise<bigint>;
-  /** The timestamp that readers outside of the cluster have agreed on; 0n: none. */
+  /** Gets the timestamp that external readers have agreed on, or 0n if none is set. */
   getExternalTimestamp(options?: PdCallOptions): Promise<bigint>;
-  /** It only moves forward, and not into the future; PD refuses the rest. */
+  /** Sets the external timestamp. PD rejects one that moves backwards or lies in the future. */
   setExternalTimestamp(timestamp: bigint, options?: PdCallOptions): Promise<void>;
 
   /** The region that holds `key`; undefined when PD knows none. */
@@ -221,7 +252,10 @@ export interface PdClient {
   getRegionById(id: bigint, options?: RegionCallOptions): Promise<RegionInfo | undefined>;
   /** At most `limit` regions from the one that holds `startKey` on, up to `endKey` (empty: no end). */
   scanRegions(startKey: Uint8Array, endKey: Uint8Array, limit: number, options?: PdCallOptions): Promise<RegionInfo[]>;
-  /** At most `limit` regions that touch any of the sorted ranges. A PD that lacks the call is asked range by range. */
+  /**
+   * Loads at most `limit` regions that overlap any of the sorted ranges. On a PD without this RPC, it scans each range
+   * separately.
+   */
   batchScanRegions(ranges: readonly PdKeyRange[], limit: number, options?: BatchScanOptions): Promise<RegionInfo[]>;
 
   /** Undefined when PD does not know the store or has removed it. */
@@ -229,7 +263,10 @@ export interface PdClient {
   /** All stores, those that were removed excepted. */
   getAllStores(options?: PdCallOptions): Promise<metapb.Store[]>;
 
-  /** Versions below it may be gone. `getGcState` tells of the transaction safe point, which goes before it. */
+  /**
+   * Gets the GC safe point, below which versions may be gone. `getGcState` also reports the transaction safe point,
+   * which runs ahead of it.
+   */
   getGcSafePoint(options?: PdCallOptions): Promise<bigint>;
   /**
    * Moves the GC safe point forward; resolves to the one in force, which may be later. Rejects with `FutureTimestampError` for a
@@ -242,8 +279,9 @@ export interface PdClient {
   getKeyspaceGcSafePoints?(options?: PdCallOptions): Promise<{ keyspaceId: number; safePoint: bigint }[]>;
   getGcState(keyspaceId?: number, options?: PdCallOptions): Promise<pdpb.GCState | undefined>;
   /**
-   * `keyspaceId`: of a keyspace with a GC of its own (`getGcState(id)` says `isKeyspaceLevelGc`); left out: the cluster's, also
-   * with a PD from before GC states.
+   * Advances the transaction safe point, below which reads are rejected. `keyspaceId` names a keyspace with
+   * keyspace-level GC (see `isKeyspaceLevelGc` in `getGcState`). Without it, the cluster's safe point moves, also on a
+   * PD that predates GC states.
    */
   advanceTxnSafePoint(target: bigint, keyspaceId?: number, options?: PdCallOptions): Promise<AdvanceTxnSafePointResult>;
   /** Lets stores collect versions below; at most the transaction safe point. Resolves to the GC safe point in force. */
@@ -256,12 +294,12 @@ export interface PdClient {
   readonly gcBarriers: GcBarriers;
   readonly operations: RegionOperations;
   readonly resourceGroups: ResourceGroups;
-  /** Whether followers may answer questions about regions: then the answer can be older than what is known. */
+  /** Whether followers may serve region lookups, whose results can then be outdated. */
   readonly readsFollowers: boolean;
 
-  /** Asks for the members anew and returns them. */
+  /** Queries PD for its current members. */
   members(options?: PdCallOptions): Promise<PdMember[]>;
-  /** What the last contact with PD showed; asks nobody. */
+  /** PD's state as of the last contact. Reading it sends no request. */
   readonly health: PdHealth;
   /** Why PD could not be asked the last time; undefined while `health` is `ready`. */
   readonly trouble: PdError | ClusterMismatchError | undefined;
@@ -272,6 +310,7 @@ export interface PdClient {
   close(): void;
 }
 
+/** The current state of a PD client, for debugging. */
 export interface PdClientSnapshot {
   readonly clusterId: bigint;
   readonly health: PdHealth;

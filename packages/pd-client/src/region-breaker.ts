@@ -1,19 +1,20 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
 
-/** When questions about regions are held back for a while, so that an overloaded PD recovers. */
+/** Options of the circuit breaker that pauses region lookups so that an overloaded PD can recover. */
 export interface RegionBreakerOptions {
-  /** Percentage of questions without an answer (unreachable, too late, too many) from which on the rest is held back, 1 to 100. */
+  /** Percentage of failed lookups (unreachable, timed out or rate-limited) at which the breaker opens. 1 to 100. */
   readonly failurePercent: number;
-  /** So long questions are counted before it is judged, in milliseconds, at least 100. @default 10,000 */
+  /** Length of the window in which failures are counted. At least 100. @default 10,000 */
   readonly windowMs?: number | undefined;
   /** Fewer questions within a window tell nothing, at least 1. @default 100 */
   readonly leastCalls?: number | undefined;
-  /** So long nothing is asked, in milliseconds, at least 1; then a few questions go out to see. @default 10,000 */
+  /** How long the breaker stays open before it sends probes. At least 1. @default 10,000 */
   readonly pauseMs?: number | undefined;
-  /** Questions that have to be answered then, one after the other, before all go out again, at least 1. @default 1 */
+  /** Consecutive successful probes that close the breaker. At least 1. @default 1 */
   readonly probes?: number | undefined;
 }
 
+/** `RegionBreakerOptions` with the defaults filled in. */
 export type BreakerSettings = { readonly [K in keyof RegionBreakerOptions]-?: number };
 
 /** client-go's, but for the share: there none is set, and nothing is ever held back. */

@@ -1,16 +1,16 @@
 import type { metapb } from '@tikv-client/kvproto';
 
-/** Bounds of one metadata lookup. Without a deadline the loader's own timeout applies. */
+/** Limits of one metadata lookup. Without a deadline, the loader's own timeout applies. */
 export interface LoadOptions {
   /** Absolute, milliseconds on the monotonic scale of the clock. */
   readonly deadline?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly timeoutMs?: number | undefined;
-  /** Nobody who may lag behind is asked. @default false */
+  /** Queries only PD's leader, because followers may lag. @default false */
   readonly leaderOnly?: boolean | undefined;
 }
 
-/** A region as the placement driver knows it. */
+/** A region as PD reports it. */
 export interface RegionInfo {
   readonly meta: metapb.Region;
   /** Absent while no leader has reported. */
@@ -26,13 +26,13 @@ export interface LoadRange {
   readonly endKey: Uint8Array;
 }
 
-/** Where regions and stores come from. `PdClient` fits it; a keyspace wraps it to map keys. */
+/** Loads regions and stores. `PdClient` implements it, and a keyspace wraps it to map keys. */
 export interface RegionLoader {
   /** Why lookups may be failing right now, if anything is known. */
   readonly trouble?: Error | undefined;
-  /** Whether answers may come from members that lag behind. @default false */
+  /** Whether responses may come from PD followers, which can lag. @default false */
   readonly readsFollowers?: boolean | undefined;
-  /** The region that holds `key`; undefined when the placement driver knows none. */
+  /** Loads the region that holds `key`. Resolves to `undefined` if PD knows none. */
   getRegion(key: Uint8Array, options?: LoadOptions): Promise<RegionInfo | undefined>;
   /** The region that ends at or before the region of `key`. */
   getPrevRegion(key: Uint8Array, options?: LoadOptions): Promise<RegionInfo | undefined>;

@@ -1,34 +1,42 @@
 import { ConfigError } from '@tikv-client/errors';
 
+/** Options of a region cache. Times are in milliseconds. */
 export interface RegionCacheOptions {
-  /** Life of a region that nobody asks for; each access renews it. @default 600000 */
+  /** How long an unused region stays cached. @default 600000 */
   readonly regionTtlMs?: number | undefined;
-  /** Random part added to each life, so that regions do not expire together. @default 60000 */
+  /** Random addition to that TTL, so that regions do not expire together. May be 0. @default 60000 */
   readonly regionTtlJitterMs?: number | undefined;
-  /** Most regions kept. @default 1000000 */
+  /** Maximum number of cached regions. @default 1000000 */
   readonly maxRegions?: number | undefined;
-  /** Pause between rounds of the collector; 0 turns it off. @default 1000 */
+  /** Interval between eviction rounds. 0 disables eviction. @default 1000 */
   readonly collectIntervalMs?: number | undefined;
-  /** Regions the collector looks at in one round. @default 50 */
+  /** Regions examined per eviction round. @default 50 */
   readonly collectRegions?: number | undefined;
-  /** All regions are fetched at the start and so often; 0: each when it is needed. @default 0 */
+  /**
+   * Loads all regions at startup and at this interval, instead of evicting. 0 loads each region on demand.
+   * @default 0
+   */
   readonly refreshIntervalMs?: number | undefined;
-  /** Regions asked for at once when many keys wait for unknown regions. @default 128 */
+  /** Regions loaded at once when many keys are waiting. @default 128 */
   readonly scanRegions?: number | undefined;
-  /** Time of one lookup at the placement driver. @default 3000 */
+  /** Timeout of one lookup in PD. @default 3000 */
   readonly loadTimeoutMs?: number | undefined;
-  /** A miss waits for a lookup that is under way only if it began no longer ago; else it starts another. @default 500 */
+  /** A cache miss joins a lookup in flight only if that lookup is younger than this. @default 500 */
   readonly joinLookupMs?: number | undefined;
-  /** Time of one probe of a store. @default 1000 */
+  /** Timeout of one store probe. @default 1000 */
   readonly probeTimeoutMs?: number | undefined;
-  /** Pause between probes of a store that is not reachable. @default 1000 */
+  /** Interval between probes of a store that is down. @default 1000 */
   readonly recoveryIntervalMs?: number | undefined;
-  /** Longest pause until the address of such a store is asked for again; pauses grow up to it. @default 5000 */
+  /**
+   * Longest interval between lookups of a down store's address. The first intervals are 0, 1, 2 and 4 s.
+   * @default 5000
+   */
   readonly resolveIntervalMs?: number | undefined;
-  /** How often stores in doubt are looked up. @default 15000 */
+  /** Interval between lookups of stores whose state is in doubt. @default 15000 */
   readonly checkIntervalMs?: number | undefined;
 }
 
+/** `RegionCacheOptions` with the defaults filled in. */
 export type ResolvedRegionCacheOptions = { readonly [K in keyof RegionCacheOptions]-?: number };
 
 const defaults: ResolvedRegionCacheOptions = {
@@ -49,7 +57,7 @@ const defaults: ResolvedRegionCacheOptions = {
 
 const mayBeZero: ReadonlySet<string> = new Set(['collectIntervalMs', 'regionTtlJitterMs', 'refreshIntervalMs']);
 
-/** Fills the defaults in; a value that is not a number in its bounds is a `ConfigError`. */
+/** Validates the options and fills in the defaults. @throws ConfigError for an invalid value */
 export function resolveRegionCacheOptions(options: RegionCacheOptions = {}): ResolvedRegionCacheOptions {
   const resolved: Record<string, number> = { ...defaults };
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {

@@ -17,26 +17,28 @@ import { resolveRegionCacheOptions } from './region-cache-options.js';
 import type { HealthQuestion, LivenessProbe, StoreSnapshot } from './store/store-cache.js';
 import { StoreCache } from './store/store-cache.js';
 
+/** Dependencies of `createRegionCache`. */
 export interface RegionCacheDeps {
   readonly loader: RegionLoader;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Absent: every store counts as reachable. */
+  /** Probes stores. Without it, every store counts as reachable. */
   readonly probe?: LivenessProbe | undefined;
-  /** Absent: what stores say in passing counts, and nobody asks them. */
+  /** Queries a store's slow score. Without it, only the feedback in batch responses is used. */
   readonly askHealth?: HealthQuestion | undefined;
 }
 
-/** Bounds of one caller's wait for a region. Lookups are shared, so each caller brings its own. */
+/** Limits of one caller's wait for a region. Lookups are shared, so each caller has its own limits. */
 export interface LocateOptions {
   /** Absolute, on the monotonic scale of the clock. */
   readonly deadline: number;
   readonly signal?: AbortSignal | undefined;
-  /** Called after a lookup failed: waits and returns to try again, or throws to give up. Absent: the failure is thrown. */
+  /** Called after a failed lookup. It resolves to retry, or rejects to give up. Without it, the failure is thrown. */
   readonly retry?: ((reason: Error) => Promise<void>) | undefined;
 }
 
+/** The current state of a region cache, for debugging. */
 export interface RegionCacheSnapshot {
   readonly regions: number;
   readonly lookupsInFlight: number;
@@ -52,8 +54,8 @@ export interface KeyGroup {
 }
 
 /**
- * Regions and stores of one cluster. Hits are answered at once and without a promise (`tryLocate`); misses wait for one
- * shared lookup per range of unknown keys.
+ * Caches the regions and stores of one cluster. `tryLocate` serves hits synchronously. Misses in the same unknown range
+ * share one lookup.
  */
 export class RegionCache {
   readonly stores: StoreCache;
@@ -94,7 +96,9 @@ export class RegionCache {
     return this.#abort.signal;
   }
 
-  /** The cached region that holds `key`; undefined on a miss. Never asks anybody. `now`: of the clock, where the caller knows it. */
+  /**
+   * The cached region that holds `key`, or `undefined` on a miss. It sends no request. Pass `now` to save a clock read.
+   */
   tryLocate(key: Uint8Array, now = this.#clock.monotonic()): Region | undefined {
     return this.index.locate(keyToLatin1(key), now);
   }
@@ -126,7 +130,7 @@ export class RegionCache {
     );
   }
 
-  /** From the cache, else from the placement driver. */
+  /** Finds a region by id, in the cache or else in PD. */
   async locateById(id: bigint, options: LocateOptions): Promise<Region> {
     for (;;) {
       const hit = this.index.byId(id, this.#clock.monotonic());
@@ -152,7 +156,10 @@ export class RegionCache {
     }
   }
 
-  /** The regions that meet any of the sorted ranges, ascending and each once; unknown parts are asked for in bulk. */
+  /**
+   * Finds the regions that overlap any of the sorted ranges, in ascending order and without duplicates. Misses are
+   * loaded in bulk.
+   */
   async batchLocate(ranges: readonly LoadRange[], options: LocateOptions): Promise<Region[]> {
     await this.#fillGaps(ranges, options);
     const found: Region[] = [];
@@ -165,8 +172,8 @@ export class RegionCache {
   }
 
   /**
-   * Positions of `keys` by region, in the order of first appearance. `enter` is asked once per region entered; false leaves
-   * that region's keys out.
+   * Groups the indexes of `keys` by region, in order of first appearance. `enter` is called once per region, and
+   * returns `false` to omit that region's keys.
    */
   async groupKeysByRegion(
     keys: readonly Uint8Array[],
@@ -187,7 +194,7 @@ export class RegionCache {
     return [...groups].map(([region, indexes]) => ({ region, indexes }));
   }
 
-  /** As `locateKey`; on a miss the regions that follow are fetched too, for callers that walk through the keys. */
+  /** Like `locateKey`, but a miss also prefetches the following regions. */
   async locateForScan(key: Uint8Array, options: LocateOptions): Promise<Region> {
     return this.#locateForScan(key, options);
   }
@@ -197,12 +204,12 @@ export class RegionCache {
     return this.#lookups.all(options);
   }
 
-  /** A store has told of newer buckets than the entry has: the region is looked up again behind its users' backs. */
+  /** Reloads the region in the background, after a store has reported a newer bucket version. */
   refreshBuckets(region: Region, version: bigint): void {
     if ((region.buckets?.version ?? 0n) < version && !this.#closed) void this.#lookups.byId(region.id);
   }
 
-  /** The id of the store that the placement driver takes for the region's leader; undefined when it does not say. Never rejects. */
+  /** Queries PD for the store id of the region's leader. Resolves to `undefined` if PD reports none. Never rejects. */
   askForLeader(region: Region): Promise<bigint | undefined> {
     return this.#lookups.leaderOf(region.id);
   }
@@ -223,8 +230,8 @@ export class RegionCache {
   }
 
   /**
-   * Takes in the regions of an EpochNotMatch answer. The store that answered is presumed to lead them; buckets of the old
-   * entry are kept. The old entry is invalid afterwards, unless exactly it is among them.
+   * Caches the regions of an EpochNotMatch error. The responding store is presumed to lead them, and the old entry's
+   * buckets are kept. The old entry is invalidated unless that exact version is among them.
    */
   async onEpochNotMatch(region: Region, storeId: bigint, current: readonly metapb.Region[]): Promise<void> {
     let same = false;
@@ -248,7 +255,7 @@ export class RegionCache {
     if (!same) this.invalidate(region, 'epochNotMatch');
   }
 
-  /** The store has newer buckets than the entry. */
+  /** Updates the entry with the newer buckets that a store reported. */
   onBucketVersionNotMatch(region: Region, version: bigint, keys: readonly Uint8Array[]): void {
     if ((region.buckets?.version ?? 0n) >= version) return;
     const buckets: metapb.Buckets = {

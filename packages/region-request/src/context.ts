@@ -2,28 +2,28 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import type { Region, Replica, Target } from '@tikv-client/region-cache';
 import type { ContextFields } from './send-options.js';
 
-/** What every request of one client carries besides its region. */
+/** The context fields that all requests of a client share. */
 export interface ContextBase {
   readonly clusterId: bigint;
   readonly apiVersion: kvrpcpb.APIVersion;
   readonly keyspaceId?: number | undefined;
-  /** Whom stores charge in their metrics. */
+  /** The label under which stores count the requests in their metrics. */
   readonly requestSource?: string | undefined;
-  /** Whose quota and priority counts in the stores. */
+  /** The resource group whose quota and priority apply. */
   readonly resourceGroup?: string | undefined;
 }
 
-/** What differs from one attempt to the next. */
+/** The context fields that differ between attempts. */
 export interface AttemptContext {
   readonly maxExecutionDurationMs: number;
   readonly retry: boolean;
   readonly replicaRead: boolean;
   readonly staleRead: boolean;
-  /** 0: the store may let the request wait as long as it likes. */
+  /** Maximum queueing time in the store, in milliseconds. 0 means no limit. */
   readonly busyThresholdMs: number;
-  /** In front of the request's source, if it has one: which replica was meant, now and at first. */
+  /** Prefix of the request source. It names the replica type of this attempt and of the first. */
   readonly way: string;
-  /** The caller's own. */
+  /** Fields supplied by the caller. */
   readonly fields: ContextFields | undefined;
 }
 
@@ -45,12 +45,12 @@ const usualAttempt: Omit<AttemptContext, 'maxExecutionDurationMs'> = {
 };
 
 /**
- * `kvrpcpb.Context`s. Usual first attempts on one replica share one object: it depends on nothing else, and the objects of a hot path are
- * what it costs.
+ * Builds `kvrpcpb.Context` objects. Ordinary first attempts on one replica share an object, which saves an allocation
+ * on the hot path.
  */
 export class Contexts {
   readonly #template: kvrpcpb.Context;
-  /** The usual time for an attempt. */
+  /** The default attempt timeout, in milliseconds. */
   readonly usualMs: number;
   readonly #shared = new WeakMap<Replica, kvrpcpb.Context>();
 
@@ -66,7 +66,7 @@ export class Contexts {
     });
   }
 
-  /** Of a first attempt on the leader that has nothing special about it. */
+  /** The shared context of an ordinary first attempt on the leader. */
   usual(region: Region, replica: Replica): kvrpcpb.Context {
     let context = this.#shared.get(replica);
     if (context === undefined) {

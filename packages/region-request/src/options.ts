@@ -2,39 +2,43 @@ import { ConfigError } from '@tikv-client/errors';
 import type { RedactMode } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
+/** Options of `createRegionRequester`. */
 export interface RegionRequesterOptions {
-  /** Sent with every request; a store of another cluster refuses it. */
+  /** The cluster id, sent with every request. A store of another cluster rejects the request. */
   readonly clusterId: bigint;
   /** `kvrpcpb.APIVersion` of every request. @default 0 (V1) */
   readonly apiVersion?: kvrpcpb.APIVersion | undefined;
   /**
-   * Longest wait for the answer to one attempt. A call whose deadline is nearer gives an attempt at most half of what is
-   * left, but not less than a second, so that a connection that went silent leaves time for another one. Attempts that must
-   * not be repeated get all that is left, up to 30 s. @default 5000
+   * Timeout of one attempt, in milliseconds. Near the deadline an attempt gets at most half of the remaining time, but
+   * at least a second, so that a silent connection leaves time for a retry. An attempt that must not be repeated gets
+   * all the remaining time, up to 30 s.
+   * @default 5000
    */
   readonly attemptTimeoutMs?: number | undefined;
-  /** Backoff budget of one call before the weight. @default 20000 */
+  /** Backoff budget of a call in milliseconds, before `backoffWeight` is applied. @default 20000 */
   readonly maxBackoffMs?: number | undefined;
-  /** Factor on the budget. @default 2 */
+  /** Multiplier of the backoff budget. @default 2 */
   readonly backoffWeight?: number | undefined;
-  /** Batches of one call that are on their way at the same time. @default 16 */
+  /** Requests in flight per multi-key call. @default 16 */
   readonly batchConcurrency?: number | undefined;
-  /** While the store of a region's leader cannot be reached, other stores pass requests on to it. @default false */
+  /** Sends requests through another store while the leader's store is unreachable. @default false */
   readonly forwarding?: boolean | undefined;
-  /** Names who asks, in the metrics of stores: `external_shop`. Those of a call go before. @default none */
+  /** Labels the client in the stores' metrics, such as `external_shop`. A call can override it. @default none */
   readonly requestSource?: string | undefined;
-  /** Where the client is, as the label `zone` of stores has it: traffic is counted by whether it stays there. @default nowhere */
+  /** The client's zone, which traffic metrics compare with the stores' `zone` label. @default none */
   readonly zone?: string | undefined;
-  /** The resource group of all requests: stores schedule by its priority. @default the stores' `default` */
+  /** The resource group of all requests. Stores schedule by its priority. @default the stores' `default` group */
   readonly resourceGroup?: string | undefined;
-  /** How words of stores that may hold keys appear in errors: see `RedactMode`. @default 'off' */
+  /** How stores' messages that may contain keys appear in errors. @default 'off' */
   readonly redactKeys?: RedactMode | undefined;
 }
 
+/** `RegionRequesterOptions` with the defaults filled in. */
 export type ResolvedRegionRequesterOptions = {
   readonly [K in keyof RegionRequesterOptions]-?: Exclude<RegionRequesterOptions[K], undefined>;
 };
 
+/** Validates the options and fills in the defaults. @throws ConfigError for an unknown option or an invalid value */
 export function resolveRegionRequesterOptions(options: RegionRequesterOptions): ResolvedRegionRequesterOptions {
   const resolved: ResolvedRegionRequesterOptions = {
     clusterId: options.clusterId,
@@ -65,12 +69,12 @@ export function resolveRegionRequesterOptions(options: RegionRequesterOptions): 
   return resolved;
 }
 
-/** No attempt waits longer, whatever the deadline (client-go: the read timeout of raw requests). */
+/** Upper limit of an attempt's timeout, whatever the deadline. It is client-go's read timeout for raw requests. */
 export const longestAttemptMs = 30_000;
 /** An attempt is not cut shorter than this for the sake of the next one. */
 const shortestCutMs = 1000;
 
-/** How long an attempt may take with `restMs` until the call's deadline. */
+/** Computes an attempt's timeout, with `restMs` left until the call's deadline. */
 export function attemptTimeout(restMs: number, usualMs: number, repeatable: boolean): number {
   if (!repeatable) return Math.min(restMs, longestAttemptMs);
   return Math.min(restMs, usualMs, Math.max(restMs / 2, shortestCutMs));

@@ -1,17 +1,20 @@
 import type { errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import type { Region } from '@tikv-client/region-cache';
 
-/** Every request to a region has a context. */
+/** A request to a region, which always has a context. */
 export interface RegionRequest {
   context?: kvrpcpb.Context | undefined;
 }
 
-/** Every answer of a region may be a region error instead. */
+/** A response from a region, which may be a region error. */
 export interface RegionResponse {
   readonly regionError?: errorpb.Error | undefined;
 }
 
-/** A request, or what makes it once the region is known. `items`: how many values to ask for, of those in `SendOptions.items`. */
+/**
+ * A request, or a function that builds it once the region is known. `items` is how many of `SendOptions.items` to
+ * request.
+ */
 export type RequestFor<Req> = Req | ((region: Region, items: number) => Req);
 
 /** What one attempt sends. `isFirst`: nobody else can hold the request yet. */
@@ -29,9 +32,16 @@ export function requestWith<Req extends RegionRequest>(
   return request;
 }
 
-/** Turns the answer into the result of the call; what it throws is the call's failure. `items`: how many values were asked for. */
+/**
+ * Converts a response to the call's result. An exception fails the call. `items` is the number of values that were
+ * requested.
+ */
 export type ReadResponse<Res, T> = (response: Res, region: Region, items: number) => T;
 
-/** The region did not serve the request and the cache has been put right: the keys have to be grouped anew. */
+/**
+ * The result of `sendToRegion` when the region has changed. The cache has been updated, and the caller must group its
+ * keys again.
+ */
 export const regroup: unique symbol = Symbol('regroup');
+/** The type of `regroup`. */
 export type Regroup = typeof regroup;

@@ -21,29 +21,32 @@ import { resolveRegionRequesterOptions } from './options.js';
 import type { ShardJob } from './shard/shard-job.js';
 import { runShards } from './shard/shard-job.js';
 
+/** Dependencies of `createRegionRequester`. */
 export interface RegionRequesterDeps {
   readonly cache: RegionCache;
   readonly rpc: RequesterRpc;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Around every attempt, the first outermost. */
+  /** Wrap each attempt. The first is outermost. */
   readonly interceptors?: readonly RpcInterceptor[] | undefined;
   /** Consulted before every attempt, and may delay it. */
   readonly admission?: Admission | undefined;
-  /** A span for every attempt. */
+  /** Gets a span for each attempt. */
   readonly tracer?: Tracer | undefined;
-  /** Durations of attempts and backoffs, region errors and retries. */
+  /** Gets the durations of attempts and backoffs, and counts of region errors and retries. */
   readonly meter?: Meter | undefined;
-  /** Maps requests and replies to a keyspace. */
+  /** Maps requests and responses to a keyspace. */
   readonly codec?: RequestCodec | undefined;
-  /** Told of every region error before it is dealt with. */
+  /** Called for each region error, before it is handled. */
   readonly onRegionError?: ((kind: RegionErrorKind, storeId: bigint) => void) | undefined;
-  /** Told of every backoff after it. */
+  /** Called after each backoff. */
   readonly onBackoff?: ((kind: BackoffKind, sleptMs: number) => void) | undefined;
 }
 
-/** Sends requests to the regions that own their keys, through splits, moves of leaders, failures and busy stores. */
+/**
+ * Sends requests to the regions that own their keys, retrying across splits, leader changes, failures and busy stores.
+ */
 export class RegionRequester {
   readonly #parts: RequesterParts;
 
@@ -76,16 +79,18 @@ export class RegionRequester {
     return this.#parts.cache;
   }
 
-  /** Calls that have begun and not ended, whatever they wait for. */
+  /** Number of calls in progress, including those that are waiting. */
   get inFlight(): number {
     return this.#parts.running.calls;
   }
 
   /**
-   * Sends one request to the region of `options.key` until it is served, and resolves to what `read` makes of the answer.
-   * The request object is taken over: its context is filled in. A function makes the request for the region that will serve
-   * it. Rejects with `DeadlineExceededError`, `RetriesExhaustedError`, `UndeterminedError`, `RegionError` (kinds that no retry
-   * heals), `ServerError`, `BodyMissingError`, `ClosedError`, or `signal.reason`.
+   * Sends one request to the region of `options.key`, retrying until it is served, and resolves to the result of
+   * `read`. It fills in the context of the request object. A function can build the request for the region that will
+   * serve it.
+   *
+   * Rejects with `DeadlineExceededError`, `RetriesExhaustedError`, `UndeterminedError`, a `RegionError` that a retry
+   * cannot fix, `ServerError`, `BodyMissingError`, `ClosedError` or `signal.reason`.
    */
   send<Req extends RegionRequest, Res extends RegionResponse, T>(
     command: Command<Req, Res>,
@@ -98,7 +103,7 @@ export class RegionRequester {
     });
   }
 
-  /** As `send`, with callbacks: for callers that make the promise themselves. Never throws. */
+  /** Like `send`, with callbacks, for callers that create the promise themselves. Never throws. */
   start<Req extends RegionRequest, Res extends RegionResponse, T>(
     command: Command<Req, Res>,
     request: RequestFor<Req>,
@@ -119,8 +124,8 @@ export class RegionRequester {
   }
 
   /**
-   * Sends one request to a region in exactly the state that the caller grouped its keys by. Resolves to `regroup` when the
-   * region did not serve it and the keys have to be located again (after the backoff that is due); else as `send`.
+   * Like `send`, for the exact region version by which the caller grouped its keys. If that region has changed, it
+   * resolves to `regroup` after any due backoff.
    */
   sendToRegion<Req extends RegionRequest, Res extends RegionResponse, T>(
     command: Command<Req, Res>,
@@ -133,7 +138,7 @@ export class RegionRequester {
     });
   }
 
-  /** Sends many items in batches by region, count and bytes: see `ShardJob`. */
+  /** Sends many items in batches by region, count and size. See `ShardJob`. */
   async sendShards(job: ShardJob): Promise<void> {
     const { running } = this.#parts;
     running.calls += 1;
@@ -189,7 +194,7 @@ function both<A, B>(
   };
 }
 
-/** A requester over a region cache and the stores' connections. It holds nothing that has to be closed. */
+/** Creates a requester on top of a region cache and store connections. It needs no closing. */
 export function createRegionRequester(options: RegionRequesterOptions, deps: RegionRequesterDeps): RegionRequester {
   return new RegionRequester(options, deps);
 }

@@ -13,7 +13,7 @@ import type { RequestCodec } from './codec/request-codec.js';
 /** What a requester uses of a `StoreRpc`. Without `obstacle`, errors do not report why a store is unreachable. */
 export interface RequesterRpc extends Omit<StoreRpc, 'obstacle'>, Partial<Pick<StoreRpc, 'obstacle'>> {}
 
-/** What the calls of one requester share. */
+/** The components that the calls of one requester share. */
 export interface RequesterParts {
   readonly cache: RegionCache;
   readonly rpc: RequesterRpc;
@@ -29,6 +29,6 @@ export interface RequesterParts {
   readonly onBackoff: ((kind: BackoffKind, sleptMs: number, reason: Error) => void) | undefined;
   readonly onRetried: ((retries: number) => void) | undefined;
   readonly onStaleRead: ((hit: boolean) => void) | undefined;
-  /** Calls that have begun and not ended. */
+  /** Number of calls in progress. */
   readonly running: { calls: number };
 }

@@ -5,7 +5,7 @@ import type { CallLimits } from '@tikv-client/runtime';
 import type { RouteOptions } from './decide/select-options.js';
 import type { RpcInterceptor } from './interceptors/intercepted.js';
 
-/** What a caller may put into the `kvrpcpb.Context` of its requests. */
+/** The fields of `kvrpcpb.Context` that a caller may set. */
 export type ContextFields = Partial<
   Pick<
     kvrpcpb.Context,
@@ -28,14 +28,15 @@ export type ContextFields = Partial<
 >;
 
 /**
- * What a store writes into its own trace of a request with a `traceId`; put them together with `|` as `traceControlFlags`. `immediateLog`:
- * at once, and not only where the request was slow.
+ * Flags that select what a store records in its own trace of a request with a `traceId`. Combine them with `|` as
+ * `traceControlFlags`. `immediateLog` logs the trace even if the request was not slow.
  */
 export const traceFlags = Object.freeze({ immediateLog: 1n, requests: 2n, writeDetails: 4n, readDetails: 8n });
 
 /**
- * Decides whether an attempt may be sent. Undefined: it may. A promise holds the attempt back until it resolves, and the gate is then
- * asked again; a rejection fails the call. `request.context` is that of the attempt, and keys have no keyspace prefix yet.
+ * Decides whether an attempt may be sent. Returning `undefined` allows it. A promise delays the attempt until it
+ * resolves, and the gate is then called again. A rejection fails the call. `request.context` is that of the attempt,
+ * and keys have no keyspace prefix yet.
  */
 export type RequestGate = (
   command: { readonly name: string },
@@ -43,15 +44,17 @@ export type RequestGate = (
   limits: CallLimits,
 ) => Promise<void> | undefined;
 
-/** Settings of one request. Exactly one of `key` and `region` is set. */
+/** Options of one request. Exactly one of `key` and `region` is set. */
 export interface SendOptions extends RouteOptions {
   /** The request goes to the region of this key, wherever that moves. */
   readonly key?: Uint8Array | undefined;
   /** The request goes to the region of the key just before `key` (reverse scans); `key` must not be empty. */
   readonly before?: boolean | undefined;
-  /** The caller walks on through the regions that follow: on a miss many are looked up at once. Not with `before`. */
+  /**
+   * Prefetches the following regions on a cache miss, for callers that scan forwards. Cannot be combined with `before`.
+   */
   readonly ahead?: boolean | undefined;
-  /** The request goes to this region in this state; when it is gone the call resolves to `regroup`. */
+  /** Sends the request to this version of the region. If it has changed, the call resolves to `regroup`. */
   readonly region?: Region | undefined;
   /** Absolute, on the monotonic scale of the clock. Bounds lookups, attempts and backoffs together. */
   readonly deadline: number;
@@ -62,8 +65,9 @@ export interface SendOptions extends RouteOptions {
    */
   readonly repeatable?: boolean | undefined;
   /**
-   * The request decides what its caller has to know the truth of, as the commit of a primary does. It is repeated like any other, but
-   * a call that fails while an attempt may have been carried out unheard ends in `UndeterminedError`. @default false
+   * Marks a request that decides an outcome, such as the commit of a primary key. It is retried normally, but if the
+   * call fails after an attempt with an unknown outcome, it fails with `UndeterminedError`.
+   * @default false
    */
   readonly decisive?: boolean | undefined;
   /**
@@ -72,8 +76,8 @@ export interface SendOptions extends RouteOptions {
    */
   readonly onUnheard?: (() => void) | undefined;
   /**
-   * For reads of values: how many the answer may have. With `key`, a request that is made by a function is told how many to ask for
-   * at once, by what the region's values have been like; with `region` they are all asked for.
+   * For reads of values: the maximum number in the response. With `key`, a request function receives how many to
+   * request at once, based on the region's recent value sizes. With `region`, all are requested.
    */
   readonly items?: number | undefined;
   /** Consulted before every attempt. `RegionRequester.gated` sets it. */
@@ -83,15 +87,15 @@ export interface SendOptions extends RouteOptions {
   /** Name of the operation in errors. @default the command's name */
   readonly operation?: string | undefined;
   /**
-   * How long an attempt of this call waits while nothing moves. A read with less than 30 s goes on to the next replica then, at once;
-   * when none has answered in time it goes on with the requester's. @default the requester's, and 500 ms for the first attempt
-   * of a stale or follower read that another replica can serve
+   * Inactivity timeout of an attempt, in milliseconds. Below 30 s, a read then moves to the next replica without a
+   * backoff. Once all replicas have timed out, the requester's timeout applies.
+   * @default the requester's, and 500 for the first attempt of a stale or follower read that another replica can serve
    */
   readonly attemptTimeoutMs?: number | undefined;
-  /** Called for the backoffer at the first obstacle; calls that share one share its budget. */
+  /** Returns the backoffer, when the first retry needs it. Calls that share a backoffer share its budget. */
   readonly backoffer?: (() => Backoffer) | undefined;
   /** Fields of the context, the same for every attempt. */
   readonly context?: ContextFields | undefined;
-  /** Inside the requester's own. */
+  /** Wraps each attempt, inside the requester's own interceptors. */
   readonly interceptors?: RpcInterceptor | undefined;
 }

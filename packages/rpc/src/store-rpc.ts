@@ -3,19 +3,19 @@ import type { Command, kvrpcpb } from '@tikv-client/kvproto';
 import type { ChannelState } from '@tikv-client/transport';
 
 /**
- * `large`: the answer travels by itself, over a connection for such answers. `unsure`: in the frames of a stream of its kind, which
- * ends, and with it the requests on it, if an answer is too long after all. Neither takes more than 32 MiB: what is longer is refused
- * when it begins (`RpcError.tooLarge`).
+ * Expected size of a response. A `large` one is sent alone, on a connection for large responses. An `unsure` one shares
+ * a stream with others of its kind, and if it turns out too large, that stream and its requests fail. Both are limited
+ * to 32 MiB, and a larger response is rejected as it begins (`RpcError.tooLarge`).
  */
 export type AnswerSize = 'small' | 'unsure' | 'large';
 
-/** Bytes of messages as they are encoded, without what frames and connections add. */
+/** Encoded sizes of messages, without framing overhead. */
 export interface MessageBytes {
   sent: number;
   received: number;
 }
 
-/** Settings of one request to a store. */
+/** Options of one request to a store. */
 export interface SendOptions {
   /**
    * Deadline on the clock's monotonic scale, in milliseconds. It ends the request even if data is still being

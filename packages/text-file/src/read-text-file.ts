@@ -5,6 +5,7 @@ import { normalizeSpaces } from './spaces.js';
 import type { Syntax } from './syntax.js';
 import { TextFileError } from './text-file-error.js';
 
+/** Options of `readTextFile`. */
 export interface TextFileOptions {
   /** The size limit. At most this many bytes and one more are read, even from a pipe or device. */
   readonly maxBytes: number;

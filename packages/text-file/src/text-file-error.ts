@@ -1,3 +1,4 @@
+/** The reason why a file could not be read as text. */
 export type TextFileErrorKind = 'unreadable' | 'too-large' | 'encoding' | 'too-deep';
 
 /** A place in a text. Both numbers start at 1, and the column counts UTF-16 code units. */

@@ -22,7 +22,10 @@ export function codecOf<T>(fns: MessageFns<T>, limits?: DecodeLimits): Codec<T> 
   };
 }
 
-/** A decoder whose `bytes` fields are copies out of the input, as `AnswerMemory` makes them: for answers that are handed on to callers. Absent ones are one empty array. */
+/**
+ * Creates a decoder that copies `bytes` fields out of the input, for responses that are returned to callers. Absent
+ * fields share one empty array.
+ */
 export function copyingDecoder<T>(fns: MessageFns<T>): Codec<T>['decode'] {
   return (input) => fns.decode(new BinaryReader(input, defaultDecodeLimits, true));
 }

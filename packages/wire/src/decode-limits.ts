@@ -1,4 +1,4 @@
-/** What a reader accepts before it gives up with a `WireError` whose reason is `limit`. */
+/** Limits of a reader. Exceeding one throws a `WireError` with the reason `limit`. */
 export interface DecodeLimits {
   /** Longest input, in bytes. Default 256 MiB. */
   readonly maxBytes: number;
@@ -8,6 +8,7 @@ export interface DecodeLimits {
   readonly maxValues: number;
 }
 
+/** The limits that apply unless a reader is given others. */
 export const defaultDecodeLimits: DecodeLimits = {
   maxBytes: 256 * 1024 * 1024,
   maxDepth: 100,

@@ -2,6 +2,7 @@ import { codecOf } from './codec.js';
 import type { Codec } from './codec.js';
 import type { MessageFns } from './message-fns.js';
 
+/** Whether an RPC streams its requests, its responses, both or neither. */
 export type MethodKind = 'unary' | 'serverStream' | 'clientStream' | 'bidi';
 
 /** One RPC of a service: what client and server need to speak it. */
@@ -13,6 +14,7 @@ export interface Method<Req, Res> {
   readonly response: Codec<Res>;
 }
 
+/** Defines an RPC by its path, kind and message types. */
 export function method<Req, Res>(
   kind: MethodKind,
   path: string,

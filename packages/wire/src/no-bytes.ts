@@ -1,2 +1,2 @@
-/** The empty byte string, shared: there is nothing in it to change. */
+/** A shared empty byte string. */
 export const noBytes: Uint8Array = new Uint8Array(0);

@@ -1,8 +1,8 @@
 import { BinaryReader } from './reader.js';
 
 /**
- * The first fields of a protobuf message, as far as they are numbers: the value of field 1 comes first, 0 for what is not written. All else
- * is passed over, so that a long message costs little.
+ * Reads the first `count` fields of a protobuf message as numbers, starting with field 1 and using 0 for absent ones.
+ * It skips everything else, so a long message is cheap.
  */
 export function numberFields(message: Uint8Array, count: number): bigint[] {
   const fields = Array.from({ length: count }, () => 0n);

@@ -1,6 +1,9 @@
 const brand: unique symbol = Symbol.for('@tikv-client/wire/WireError');
 
-/** `truncated`: the input ends inside a field. `malformed`: no protobuf. `limit`: a decode limit was passed. `range`: a number does not fit the field it is written to. */
+/**
+ * The cause of a `WireError`. `truncated`: the input ends inside a field. `malformed`: the input is not protobuf.
+ * `limit`: a decode limit was exceeded. `range`: a number does not fit its field.
+ */
 export type WireErrorReason = 'truncated' | 'malformed' | 'limit' | 'range';
 
 /** Thrown by readers and by every generated `decode` on bad input, and by writers on numbers that do not fit. */
@@ -9,7 +12,7 @@ export class WireError extends Error {
   readonly code = 'WIRE';
   readonly [brand] = true;
   readonly reason: WireErrorReason;
-  /** Where in the input the trouble was noticed, in bytes; absent when writing. */
+  /** Byte offset in the input at which the error was found. Absent when writing. */
   readonly offset: number | undefined;
 
   constructor(reason: WireErrorReason, message: string, offset?: number) {

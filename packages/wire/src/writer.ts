@@ -72,4 +72,5 @@ Object.assign(BigintWriter.prototype, {
   },
 });
 
+/** Constructor of the protobuf writer. */
 export const BinaryWriter = BigintWriter as unknown as { new (): BinaryWriter; readonly prototype: BinaryWriter };

@@ -6,8 +6,9 @@ const noKey: Uint8Array = new Uint8Array(0);
 const everything: LoadRange = { startKey: noKey, endKey: noKey };
 
 /**
- * Every region that touches the range, or all, in key order, `atOnce` at a time. Throws `PdError` where the leader of the placement driver
- * has a hole; it is asked where another member has one, which may lag behind.
+ * Iterates over the regions that overlap the range, or all regions, in key order and `atOnce` at a time. If a PD
+ * follower's list has a gap, the leader is queried.
+ * @throws PdError if the leader's list has a gap
  */
 export async function* allRegions(
   loader: Pick<RegionLoader, 'scanRegions'>,

@@ -2,8 +2,8 @@ import type { metapb } from '@tikv-client/kvproto';
 import type { RegionVerId } from './region.js';
 
 /**
- * What the regions of an EpochNotMatch answer say about ours: nothing (`empty`), that the store lags behind (`ahead`: retry
- * there), or news (`newer`).
+ * Compares our region version with those in an EpochNotMatch error. `empty` means that the error has none, `ahead` that
+ * the store lags and should be retried, and `newer` that ours is outdated.
  */
 export function compareEpochs(ours: RegionVerId, current: readonly metapb.Region[]): 'empty' | 'ahead' | 'newer' {
   if (current.length === 0) return 'empty';

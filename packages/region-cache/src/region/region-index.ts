@@ -8,8 +8,9 @@ import { isEpochStale } from './region.js';
 type BTreeClass = typeof sortedBtree;
 const BTree: BTreeClass = (sortedBtree as unknown as { readonly default?: BTreeClass }).default ?? sortedBtree;
 
+/** Options of a `RegionIndex`. */
 export interface RegionIndexOptions {
-  /** Life of an entry that is not accessed. */
+  /** TTL of an entry that is not accessed. */
   readonly ttlMs: number;
   /** Added to each expiry, uniform in [0, ttlJitterMs). */
   readonly ttlJitterMs: number;
@@ -17,16 +18,16 @@ export interface RegionIndexOptions {
   readonly maxRegions: number;
 }
 
-/** What became of a region that was offered to the index. */
+/** Result of inserting a region into the index. */
 export type InsertResult =
   | { readonly inserted: true; readonly displaced: readonly Region[] }
   | { readonly inserted: false; readonly refused: 'olderVersion' | 'overlapsNewer'; readonly by: Region };
 
 /**
- * Regions by key and by id. Pure: time comes in as `now` (milliseconds on the monotonic scale), randomness as `Random`.
+ * Indexes regions by key and by id. It is pure: callers pass the monotonic time as `now`, and randomness as `Random`.
  *
- * Invalid entries stay until something newer displaces them: their boundaries tell which keys one reload will answer, and
- * the reason of their end tells where the successor starts.
+ * An invalid entry stays until a newer one replaces it. Its boundaries show which keys one reload will cover, and its
+ * invalidation reason shows where the successor starts.
  */
 export class RegionIndex {
   readonly #options: RegionIndexOptions;
@@ -79,8 +80,8 @@ export class RegionIndex {
   }
 
   /**
-   * The widest range around `key` about which nothing certain is known: the range of the unusable entry that covers it, or
-   * the gap between its neighbours. Concurrent misses within one such range wait for one lookup.
+   * The widest range around `key` with no usable entry: the range of the invalid entry that covers it, or the gap
+   * between its neighbours. Concurrent misses in that range share one lookup.
    */
   unknownRange(key: string): { readonly start: string; readonly end: string } {
     const below = this.#floor(key);
@@ -90,8 +91,8 @@ export class RegionIndex {
   }
 
   /**
-   * Takes a region in. Refused when the same region is known with a newer version or configuration, or when it overlaps a
-   * region with a newer version. Older overlapping entries are removed.
+   * Inserts a region and removes older overlapping entries. It is rejected if the same region is cached with a newer
+   * version or configuration, or if it overlaps a region with a newer version.
    */
   insert(region: Region, now: number): InsertResult {
     const known = this.#byId.get(region.id);
@@ -129,7 +130,7 @@ export class RegionIndex {
     if (this.#last === region) this.#last = undefined;
   }
 
-  /** The region is not handed out any more; the first reason stays. */
+  /** Marks the region as unusable. The first reason is kept. */
   invalidate(region: Region, reason: InvalidReason): void {
     if (region.invalidReason === 'ok') region.invalidReason = reason;
     if (this.#last === region) this.#last = undefined;

@@ -4,7 +4,7 @@ import type { Store } from '../store/store.js';
 import type { InvalidReason } from './invalid-reason.js';
 import { keyToLatin1 } from './key-order.js';
 
-/** Identity of one state of a region: all three numbers together. */
+/** Identifies one version of a region by its id and both epoch numbers. */
 export interface RegionVerId {
   readonly id: bigint;
   readonly confVer: bigint;
@@ -30,6 +30,7 @@ export interface SyncFlags {
   reloadReady: boolean;
 }
 
+/** Constructor fields of a `Region`. */
 export interface RegionParts {
   readonly meta: metapb.Region;
   readonly replicas: readonly Replica[];
@@ -58,10 +59,10 @@ export class Region {
   readonly downPeers: readonly metapb.Peer[];
   readonly pendingPeers: readonly metapb.Peer[];
   leader: number;
-  /** The replica whose store has passed requests on to the leader's, while that could not be reached. */
+  /** The replica whose store has been forwarding requests while the leader's store is unreachable. */
   proxy: Replica | undefined = undefined;
   buckets: metapb.Buckets | undefined;
-  /** About how long the values are that it has answered with lately, in bytes; 0: not known. Kept by whoever reads. */
+  /** Approximate size of recently read values in bytes, or 0 if unknown. Readers update it. */
   valueBytes = 0;
   invalidReason: InvalidReason = 'ok';
   /** On the monotonic scale of the clock; set when the index takes the region in. */
@@ -113,7 +114,7 @@ export class Region {
     return key >= this.start && (this.end === '' || key < this.end);
   }
 
-  /** As `contains`, for a key that is not at hand as text. */
+  /** Like `contains`, for a key in bytes. */
   holds(key: Uint8Array): boolean {
     return compareBytes(key, this.startKey) >= 0 && (this.endKey.length === 0 || compareBytes(key, this.endKey) < 0);
   }
@@ -147,6 +148,7 @@ export function isEpochStale(replica: Replica): boolean {
   return replica.store.failEpoch !== replica.storeEpoch;
 }
 
+/** Whether two identifiers name the same version of the same region. */
 export function sameVerId(a: RegionVerId, b: RegionVerId): boolean {
   return a.id === b.id && a.confVer === b.confVer && a.version === b.version;
 }

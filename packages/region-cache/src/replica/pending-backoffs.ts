@@ -1,12 +1,12 @@
 import type { RegionBackoff } from '../verdict/verdict.js';
 
-/** A backoff owed to a store: slept when the selector returns to it or has nowhere else to go. */
+/** A deferred backoff for a store. It is slept when the selector returns to that store or has no other candidate. */
 export interface PendingBackoff {
   readonly kind: RegionBackoff;
   readonly reason: Error;
 }
 
-/** How long the first sleep of a kind is, to find the largest debt. */
+/** Returns the first sleep of a backoff kind, which ranks deferred backoffs. */
 export type BackoffBase = (kind: RegionBackoff) => number;
 
 /** What is owed to the stores of a region by one request that went on without a pause. */

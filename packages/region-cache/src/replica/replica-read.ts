@@ -3,21 +3,21 @@ import type { metapb } from '@tikv-client/kvproto';
 /** Which replica serves a read (client-go: kv.ReplicaReadType). Writes always go to the leader. */
 export type ReplicaRead = 'leader' | 'follower' | 'mixed' | 'learner' | 'preferLeader';
 
-/** What a request asks of the selector. */
+/** A request's requirements for replica selection. */
 export interface SelectOptions {
-  /** @default 'leader' */
+  /** Which kind of replica serves the read. @default 'leader' */
   readonly replicaRead?: ReplicaRead | undefined;
-  /** What is final at a replica is good enough; where that is not enough the leader is asked. Goes before `replicaRead`. */
+  /** Accepts a replica's final data, and falls back to the leader. It overrides `replicaRead`. */
   readonly staleRead?: boolean | undefined;
-  /** The request does not write. */
+  /** Whether the request is read-only. */
   readonly read: boolean;
   /** Replicas on stores with all these labels score higher. Empty: every store matches. */
   readonly matchLabels?: readonly metapb.StoreLabel[] | undefined;
   readonly matchStores?: readonly bigint[] | undefined;
-  /** Never a replica that is not the leader. */
+  /** Selects only the leader. */
   readonly leaderOnly?: boolean | undefined;
   /** Replicas whose store announced a longer wait are avoided; 0: no limit. */
   readonly busyThresholdMs?: number | undefined;
-  /** Where the leader's store cannot be reached, another one may pass the request on. @default false */
+  /** Lets another store forward the request while the leader's store is unreachable. @default false */
   readonly forwarding?: boolean | undefined;
 }

@@ -9,19 +9,20 @@ import { scoreReplica } from './score.js';
 import type { TrialFlag } from './trial.js';
 import { Trial } from './trial.js';
 
-/** Attempts per replica while the leader is sought, and time they may take together (client-go: locate, replica selector). */
+/** Maximum attempts per replica while seeking the leader, as in client-go's replica selector. */
 export const leaderAttempts = 10;
+/** Maximum total time of those attempts, in milliseconds. */
 export const leaderAttemptedMs = 50_000;
 
 /** Where the next attempt goes. */
 export interface Target {
   readonly index: number;
   readonly replica: Replica;
-  /** Ask the replica to serve the read itself (`Context.replica_read`). */
+  /** Whether the replica serves the read itself (`Context.replica_read`). */
   readonly replicaRead: boolean;
-  /** Take what is final there (`Context.stale_read`). @default false */
+  /** Whether it is a stale read (`Context.stale_read`). @default false */
   readonly staleRead?: boolean | undefined;
-  /** The store that passes the request on, where this client cannot reach the replica's own. */
+  /** The replica whose store forwards the request, if the target's store is unreachable. */
   readonly proxy?: Replica | undefined;
 }
 
@@ -36,8 +37,8 @@ interface Contest {
 type Choice = Pick<Target, 'index' | 'replica'>;
 
 /**
- * Chooses the replica for each attempt of one request on one region. Pure: it reads the region and its stores and is told
- * the outcomes; it neither sends nor waits.
+ * Chooses the replica for each attempt of one request on one region. It is pure: it reads the state of the region and
+ * its stores, and the caller reports each outcome.
  */
 export class ReplicaSelector {
   readonly region: Region;
@@ -77,18 +78,18 @@ export class ReplicaSelector {
     return target;
   }
 
-  /** An attempt was made without asking `next` (the first one, where the leader is an obvious choice). */
+  /** Counts an attempt made without calling `next`, such as a first attempt on the leader. */
   countAttempt(index: number): void {
     this.#attempts += 1;
     this.#trial(index).attempts += 1;
   }
 
-  /** An attempt ended: what it took counts against the time a replica may use. */
+  /** Charges a finished attempt's duration to its replica. */
   spent(index: number, elapsedMs: number): void {
     this.#trial(index).attemptedMs += elapsedMs;
   }
 
-  /** Whether this replica has given this kind of error before. */
+  /** Whether this replica has returned this kind of error before. */
   hasGiven(index: number, kind: RegionErrorKind): boolean {
     return this.#trial(index).errors.includes(kind);
   }
@@ -101,7 +102,7 @@ export class ReplicaSelector {
     return false;
   }
 
-  /** The kinds of errors that a replica gave, the first one first. */
+  /** The kinds of errors that a replica has returned, oldest first. */
   errorsOf(index: number): readonly RegionErrorKind[] {
     return this.#trial(index).errors;
   }
@@ -110,17 +111,20 @@ export class ReplicaSelector {
     return this.#trial(index).attempts;
   }
 
-  /** Another than the leader answered although the leader was never asked. */
+  /** Whether another replica responded while the leader has not been tried. */
   leaderUntried(index: number): boolean {
     return index !== this.region.leader && this.attempts(this.region.leader) === 0;
   }
 
-  /** The longest wait that the next store should have, ms; 0 once all have more, or without a wish. */
+  /**
+   * The busy threshold for the next attempt, in milliseconds. It is 0 if none was requested, or once all stores exceed
+   * it.
+   */
   get busyThresholdMs(): number {
     return this.#busyThresholdMs;
   }
 
-  /** Whether a busy answer is the second in a row from the same leader; at most once per selector. */
+  /** Whether this is the second consecutive busy response from the same leader. True at most once per selector. */
   isLeaderBusyAgain(index: number): boolean {
     if (!this.#countsAsLeader(index) || this.#probed || this.region.replicas.length < 2) return false;
     return this.#busyLeader === index && this.#busyCount >= 1;
@@ -138,8 +142,9 @@ export class ReplicaSelector {
   /** @deprecated Pass `estimated` instead of the time. */
   canFastRetry(index: number, now: number): boolean;
   /**
-   * Whether to go on without a pause after a busy answer of `index`: unless the leader is sought and has to be asked again anyway.
-   * `estimated`: the store said how long it will be busy, which a request with a busy threshold does not wait for.
+   * Whether to retry without a backoff after a busy response from `index`. That is not so if the leader is required and
+   * must be retried anyway. `estimated` means that the store reported its wait, which a request with a busy threshold
+   * does not wait out.
    */
   canFastRetry(index: number, estimated: boolean): boolean;
   canFastRetry(index: number, estimated: boolean | number): boolean {
@@ -155,7 +160,9 @@ export class ReplicaSelector {
     if (flag === 'suspect') this.#probed = true;
   }
 
-  /** A hint named `index` as the leader and its store is reachable: the request goes on as one for the leader, if it can. */
+  /**
+   * Follows a leader hint to `index`, whose store is reachable. The request continues as a leader request if it can.
+   */
   adoptLeader(index: number): void {
     const trial = this.#trial(index);
     trial.remove('notLeader');
@@ -169,8 +176,8 @@ export class ReplicaSelector {
   }
 
   /**
-   * Only the leader can serve this after all: it is asked next, whatever the request wished for. `survive`: even if the region has
-   * been invalidated meanwhile, once.
+   * Sends the next attempt to the leader, whatever the request's preference. With `survive`, it does so once even if
+   * the region has been invalidated.
    */
   turnToLeader(survive: boolean): void {
     this.#strategy = 'leader';
@@ -187,22 +194,22 @@ export class ReplicaSelector {
     this.#debts.owe(storeId, pending);
   }
 
-  /** The debt due on returning to a store. */
+  /** Removes and returns the deferred backoff of a store. */
   takePending(storeId: bigint): PendingBackoff | undefined {
     return this.#debts.take(storeId);
   }
 
-  /** The largest debt, due when no candidate is left. */
+  /** Removes and returns the largest deferred backoff, which is due when no candidate is left. */
   takeLargestPending(base: BackoffBase): PendingBackoff | undefined {
     return this.#debts.takeLargest(base);
   }
 
-  /** Whether running out of candidates says that the region itself is stale (a caller's short timeout does not). */
+  /** Whether running out of candidates means that the region is stale. A caller's short timeout does not mean that. */
   get exhaustionInvalidates(): boolean {
     return !this.#trials.some((trial) => trial.has('deadline'));
   }
 
-  /** The leader's store cannot be reached, and no other store could pass requests on to it. */
+  /** Whether the leader's store is unreachable and no other store could forward requests to it. */
   get proxiesFailed(): boolean {
     return this.#proxiesFailed;
   }

@@ -5,6 +5,7 @@ import type { ReplicaRead, SelectOptions } from './replica-read.js';
 /** Weights of the mixed strategy, the most important first (client-go: locate, replica score). */
 export const score = { notSlow: 16, labelMatches: 8, preferLeader: 4, normalPeer: 2, notAttempted: 1 } as const;
 
+/** The facts about a replica that `scoreReplica` uses. */
 export interface ScoreFacts {
   readonly isLeader: boolean;
   readonly attempts: number;

@@ -1,6 +1,6 @@
 import type { RegionErrorKind } from '@tikv-client/errors';
 
-/** What can be held against a replica, for the rest of one request on one region. */
+/** A mark against a replica that lasts for the rest of one request on one region. */
 export type TrialFlag =
   /** It said that it does not lead. */
   | 'notLeader'

@@ -2,8 +2,8 @@
 const longestMs = 30_000;
 
 /**
- * How long a store is waited for. One that is busy for longer than an attempt takes would be sent the same over and over, which keeps it
- * busy, and never be heard: so each attempt that is given up lets the next ones take twice as long.
+ * A store's adaptive attempt timeout. Retrying on a store that is busy for longer than the timeout would keep it busy
+ * without ever getting a response, so each timeout doubles the next one.
  */
 export class Patience {
   #leastMs = 0;
@@ -13,17 +13,17 @@ export class Patience {
     return this.#leastMs > 0;
   }
 
-  /** The time of an attempt that usually takes `usualMs` at most. */
+  /** The timeout for an attempt whose default timeout is `usualMs`. */
   of(usualMs: number): number {
     return Math.max(usualMs, this.#leastMs);
   }
 
-  /** An attempt has been given up unanswered after so long. */
+  /** Records an attempt that timed out after `waitedMs`. */
   gaveUp(waitedMs: number): void {
     this.#leastMs = Math.max(this.#leastMs, Math.min(longestMs, 2 * waitedMs));
   }
 
-  /** A store that answers in half of the usual time is not busy any more. */
+  /** Records a response. One that takes at most half of the default timeout resets the timeout. */
   answered(tookMs: number, usualMs: number): void {
     if (tookMs <= usualMs / 2) this.#leastMs = 0;
   }

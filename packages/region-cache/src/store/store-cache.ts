@@ -3,24 +3,29 @@ import type { RegionLoader } from '../loader.js';
 import type { Liveness } from './store.js';
 import { Store } from './store.js';
 
-/** Asks whether the store at an address serves. `StoreRpc.liveness` fits. Never rejects. */
+/** Checks whether the store at an address is serving. `StoreRpc.liveness` implements it. Never rejects. */
 export type LivenessProbe = (address: string, deadline?: number) => Promise<Liveness>;
-/** Asks the store at an address how slow it is, from 1 to 100; undefined when it does not say. Never rejects. */
+/**
+ * Queries the slow score of the store at an address, from 1 to 100. Resolves to `undefined` if it reports none. Never
+ * rejects.
+ */
 export type HealthQuestion = (address: string) => Promise<number | undefined>;
 
+/** Options of a `StoreCache`. */
 export interface StoreCacheOptions {
-  /** Time of one probe. */
+  /** Timeout of one probe. */
   readonly probeTimeoutMs: number;
-  /** Pause between probes of a store that is not reachable. */
+  /** Interval between probes of a store that is down. */
   readonly recoveryIntervalMs: number;
-  /** Longest pause until the address of such a store is asked for again; shorter ones come before. */
+  /** Longest interval between lookups of a down store's address. The first intervals are shorter. */
   readonly resolveIntervalMs: number;
   /** How often stores marked for a check are looked up, and slow marks fade. */
   readonly checkIntervalMs: number;
-  /** Time of one lookup of a store. */
+  /** Timeout of one store lookup. */
   readonly loadTimeoutMs: number;
 }
 
+/** The current state of one store, for debugging. */
 export interface StoreSnapshot {
   readonly id: bigint;
   readonly address: string;
@@ -30,7 +35,7 @@ export interface StoreSnapshot {
   readonly slow: boolean;
 }
 
-/** All stores of a cluster as this client knows them: one object per id, resolved on first use, probed while they fail. */
+/** Caches the stores of a cluster, one object per id. Each is resolved on first use, and probed while it is failing. */
 export class StoreCache {
   readonly #options: StoreCacheOptions;
   readonly #loader: RegionLoader;
@@ -81,8 +86,8 @@ export class StoreCache {
   }
 
   /**
-   * Whether the placement driver has to be asked about a store that it has just named as the home of a region: one that it had not
-   * known may have come back to it, as after a placement driver was set up anew.
+   * Whether a store that PD just listed in a region must be looked up again. A store that PD did not know can reappear,
+   * for example after PD was rebuilt.
    */
   isInDoubt({ state, buriedAt }: Store): boolean {
     if (state !== 'tombstone') return state === 'unresolved';
@@ -90,8 +95,8 @@ export class StoreCache {
   }
 
   /**
-   * Asks for the store's address; callers of one store share one lookup. Resolves to false when the store has no usable
-   * address (removed, or the lookup failed, which leaves the state as it was).
+   * Looks up the store's address. Concurrent callers share one lookup. Resolves to `false` if the store was removed, or
+   * if the lookup failed, which leaves its state unchanged.
    */
   async resolve(store: Store): Promise<boolean> {
     let lookup = this.#resolving.get(store.id);
@@ -102,7 +107,7 @@ export class StoreCache {
     return lookup;
   }
 
-  /** All stores the placement driver lists, with their current addresses. */
+  /** Loads all stores from PD, with their current addresses. */
   async refreshAll(options: { readonly deadline?: number; readonly signal?: AbortSignal } = {}): Promise<Store[]> {
     const metas = await this.#loader.getAllStores(options);
     return metas.map((meta) => {
@@ -120,9 +125,9 @@ export class StoreCache {
   }
 
   /**
-   * A request to the store failed: probes it and, unless it is reachable, raises its epoch (which makes every region on it be
-   * looked up again) and starts the recovery loop. `keepRegions`: one that cannot be reached keeps its regions, as others will pass
-   * requests on to it.
+   * Probes a store after a failed request. Unless it is reachable, this raises its fail epoch, which forces a reload of
+   * its regions, and starts the recovery loop. With `keepRegions` the regions stay cached, because other stores will
+   * forward requests.
    */
   async probeAfterFailure(store: Store, deadline: number, keepRegions = false): Promise<Liveness> {
     if (this.#probe === undefined || store.state !== 'resolved') {
@@ -154,7 +159,7 @@ export class StoreCache {
     this.#startChecker();
   }
 
-  /** A store said how slow it is, from 1 to 100. */
+  /** Records the slow score that a store reported, from 1 to 100. */
   reported(storeId: bigint, slowScore: number): void {
     const store = this.#stores.get(storeId);
     if (store === undefined) return;

@@ -8,20 +8,23 @@ const reportLifeMs = 15_000;
 /** By what an old word loses, per ms. */
 const decay = 20 / 60_000;
 
-/** Whether a store is slow: by what its requests take, and by what it says of itself. Pure: time comes in as `now`, monotonic ms. */
+/**
+ * Decides whether a store is slow, from measured latency and from the store's own score. It is pure: callers pass the
+ * monotonic time in milliseconds.
+ */
 export class StoreHealth {
-  /** Such a store scores lower as a replica. */
+  /** Whether the store is slow, which lowers the score of its replicas. */
   isSlow = false;
   #timings = new LatencyScore();
   #reported = lowestScore;
   #reportedAt: number | undefined;
 
-  /** The score that the store gave itself last, decayed. */
+  /** The store's last reported score, after decay. */
   get reported(): number {
     return this.#reported;
   }
 
-  /** The score by what its requests take. */
+  /** The score from measured latency. */
   get measured(): number {
     return this.#timings.value;
   }
@@ -31,19 +34,19 @@ export class StoreHealth {
     return this.#reported > lowestScore || this.#timings.value > lowestScore;
   }
 
-  /** A request took so long. */
+  /** Records a request's latency. */
   record(ms: number): void {
     this.#timings.record(ms);
     this.#settle();
   }
 
-  /** It refused work without a word on how long it will be busy, or failed. */
+  /** Records that the store failed, or rejected work without an estimated wait. */
   markSlow(): void {
     this.#timings.value = highestScore;
     this.#settle();
   }
 
-  /** The store says how slow it is, from 1 to 100. */
+  /** Records the store's own slow score, from 1 to 100. */
   report(score: number, now: number): void {
     if (score === this.#reported) {
       if (score > lowestScore) this.#reportedAt = now;
@@ -55,12 +58,12 @@ export class StoreHealth {
     this.#settle();
   }
 
-  /** Whether a store that was not well has been silent for so long that it should be asked. */
+  /** Whether an unhealthy store has been silent long enough to be queried. */
   wantsReport(now: number): boolean {
     return this.#reported > lowestScore && this.#reportedAt !== undefined && now - this.#reportedAt >= reportLifeMs;
   }
 
-  /** Ends an interval of measuring; a word that is old by now counts less. */
+  /** Ends a measurement interval, and decays an old reported score. */
   tick(now: number): void {
     this.#timings.tick();
     if (this.wantsReport(now)) {
@@ -70,7 +73,7 @@ export class StoreHealth {
     this.#settle();
   }
 
-  /** It is another process now. */
+  /** Forgets everything, because the store has restarted. */
   reset(): void {
     this.#timings = new LatencyScore();
     this.#reported = lowestScore;

@@ -3,8 +3,8 @@ import { Patience } from './patience.js';
 import { StoreHealth } from './store-health.js';
 
 /**
- * What is known of a store's address: `unresolved` until the placement driver has been asked, `needCheck` when it has to be
- * asked again, `tombstone` when it says that there is no such store.
+ * The state of a store's address: `unresolved` before the first lookup in PD, `needCheck` if it must be looked up
+ * again, and `tombstone` if PD reports that the store does not exist.
  */
 export type StoreState = 'unresolved' | 'resolved' | 'needCheck' | 'tombstone';
 
@@ -23,9 +23,9 @@ export class Store {
   /** Raised by each failure: every cached region that was built before is looked up again when it is used next. */
   failEpoch = 0;
   readonly health = new StoreHealth();
-  /** When the placement driver said last that there is no such store. */
+  /** When PD last reported that the store does not exist. */
   buriedAt = -Infinity;
-  /** When the youngest request that the store has answered was sent: silence since then is telling. */
+  /** When the most recent request that got a response was sent. Only silence after that indicates a problem. */
   answeredSentAt = -Infinity;
   readonly patience = new Patience();
   #estimatedWaitMs = 0;
@@ -35,7 +35,7 @@ export class Store {
     this.id = id;
   }
 
-  /** Such a store scores lower as a replica. */
+  /** Whether the store is slow, which lowers the score of its replicas. */
   get slow(): boolean {
     return this.health.isSlow;
   }
@@ -46,7 +46,7 @@ export class Store {
     else this.health.reset();
   }
 
-  /** Takes over what the placement driver says; returns whether the address or the labels differ from before. */
+  /** Updates the store from PD's metadata. Returns whether its address or labels changed. */
   resolve(meta: metapb.Store): boolean {
     const changed = this.address !== meta.address || !sameLabels(this.labels, meta.labels);
     if (this.state === 'tombstone') {
@@ -62,7 +62,7 @@ export class Store {
     return changed;
   }
 
-  /** `now`: on the monotonic scale of the clock. Without it, the store stays a tombstone and PD is not asked again. */
+  /** Marks the store as a tombstone at the monotonic time `now`. Without `now`, PD is never queried for it again. */
   bury(now = Infinity): void {
     this.state = 'tombstone';
     this.buriedAt = now;

@@ -33,6 +33,7 @@ const byText: ReadonlyArray<readonly [text: RegExp, kind: RegionErrorKind]> = [
   [/key .* is (?:not in|out of) (?:the )?\[?region/i, 'keyNotInRegion'],
 ];
 
+/** The kind of a region error, from the field that is set. */
 export function regionErrorKind(error: errorpb.Error): RegionErrorKind {
   for (const [field, kind] of byField) {
     if (error[field] !== undefined) return kind;

@@ -1,7 +1,7 @@
 import type { RegionErrorKind } from '@tikv-client/errors';
 import type { InvalidReason } from '../region/invalid-reason.js';
 
-/** Backoff kinds that a region error can ask for (names of the backoff package). */
+/** The backoff kinds that a region error can require, by their names in the `backoff` package. */
 export type RegionBackoff =
   | 'regionMiss'
   | 'regionScheduling'
@@ -19,7 +19,7 @@ export type RegionBackoff =
  */
 export type Action = 'retryHere' | 'nextReplica' | 'handUp' | 'fail';
 
-/** Notes for selector, cache and connections that go with a verdict. */
+/** A side effect of a verdict on the selector, the cache or the connections. */
 export type Effect =
   | 'switchLeader'
   | 'flagNotLeader'
@@ -37,9 +37,13 @@ export type Effect =
   | 'storeNeedCheck'
   | 'closeAddress';
 
+/** The decision on how to handle a region error. */
 export interface Verdict {
   readonly action: Action;
-  /** Slept before the action. With the effect `pendingBackoff` it is owed to the store instead and slept on return to it. */
+  /**
+   * The backoff to sleep before the action. With the effect `pendingBackoff`, it is deferred until the selector returns
+   * to the store.
+   */
   readonly backoff?: RegionBackoff | undefined;
   readonly invalidate?: InvalidReason | undefined;
   readonly effects?: readonly Effect[] | undefined;
@@ -53,17 +57,22 @@ export interface VerdictFacts {
   readonly repeated: boolean;
   /** The attempt was a replica read or stale read on a replica that is not the leader. */
   readonly replicaRead: boolean;
-  /** The presumed leader has not been asked by this selector, and another replica answered. */
+  /** Whether another replica responded while this selector has not tried the presumed leader. */
   readonly leaderUntried: boolean;
   /** The caller set a read timeout shorter than the usual one. */
   readonly shortTimeout: boolean;
-  /** EpochNotMatch: no regions in the answer, ours is ahead of the store's, or the answer is news. */
+  /**
+   * For EpochNotMatch: whether the error has no regions, our version is ahead of the store's, or the store's is newer.
+   */
   readonly epoch: 'empty' | 'ahead' | 'newer';
   /** ServerIsBusy: the request's time ran out, the store announced a wait, or neither. */
   readonly busy: 'plain' | 'deadline' | 'estimate';
   /** ServerIsBusy: another replica can serve the request. */
   readonly fastRetry: boolean;
-  /** ServerIsBusy from the leader a second time within this selector: it may be a leader no more. */
+  /**
+   * Whether this is the second ServerIsBusy from the leader within this selector, which suggests that it lost
+   * leadership.
+   */
   readonly suspect: boolean;
   /** Whether sending the request twice has the effect of sending it once. */
   readonly idempotent: boolean;
@@ -182,7 +191,7 @@ export const verdictTable: readonly VerdictRow[] = [
   { kind: 'unknown', verdict: { action: 'nextReplica' } },
 ];
 
-/** What to do about a region error. */
+/** Decides how to handle a region error. */
 export function regionErrorVerdict(kind: RegionErrorKind, facts: VerdictFacts): Verdict {
   const row = verdictTable.find((one) => one.kind === kind && (one.when === undefined || matches(facts, one.when)));
   if (row === undefined) throw new Error(`no verdict for region error ${kind}`);

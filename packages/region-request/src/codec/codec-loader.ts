@@ -6,9 +6,9 @@ import type { LoadOptions, LoadRange, RegionInfo, RegionLoader } from '@tikv-cli
 import { withRange } from './create-request-codec.js';
 
 /**
- * A loader that speaks of regions in the user's keys: keys are encoded for the placement driver, borders are decoded and cut
- * to the keyspace. Regions outside it do not exist. Borders that are no encoded keys are a `ConfigError`: raw data of API v1
- * splits regions anywhere, and then there is no reading its regions otherwise.
+ * Wraps a loader so that it works with user keys. It encodes keys for PD, decodes region boundaries and clips them to
+ * the keyspace, and hides regions outside it. A boundary that cannot be decoded is a `ConfigError`: raw data under API
+ * v1 splits regions at unencoded keys.
  */
 export function codecLoader(loader: RegionLoader, codec: KeyspaceCodec): RegionLoader {
   const decode = (info: RegionInfo): RegionInfo | undefined => decodeInfo(info, codec);

@@ -14,9 +14,9 @@ interface CommandMappers {
 }
 
 /**
- * Maps requests and replies by the key fields that the command table names; how is compiled at the first request of each
- * command. Under API v2 every key is mapped, under v1 only the borders of regions in region errors. A reply with a key that
- * the codec cannot decode is a `ServerError`.
+ * Creates a codec that maps the key fields named in the command table. Each command's mapping is compiled on first use.
+ * API v2 maps every key, and v1 only the region boundaries in region errors. A response with an undecodable key is a
+ * `ServerError`.
  */
 export function createRequestCodec(keyspaceCodec: KeyspaceCodec): RequestCodec {
   return new TableCodec(keyspaceCodec);

@@ -1,22 +1,24 @@
 import type { metapb } from '@tikv-client/kvproto';
 import type { Region, Replica, ReplicaRead, SelectOptions, Target } from '@tikv-client/region-cache';
 
-/** Who may serve a read. */
+/** Options that choose the replica for a read. */
 export interface RouteOptions {
-  /** @default 'leader' */
+  /** Which kind of replica serves the read. @default 'leader' */
   readonly replicaRead?: ReplicaRead | undefined;
   /**
-   * A replica may answer with what is final there, which is all up to the time stamp of the read or nothing; the leader is asked
-   * next. Reads only. @default false
+   * Lets a replica serve the read if its data is final up to the read's timestamp. Otherwise the leader is tried next.
+   * Reads only.
+   * @default false
    */
   readonly staleRead?: boolean | undefined;
-  /** Replicas on stores with all these labels are preferred, where not only the leader may serve. */
+  /** Prefers replicas on stores that have all these labels. It has no effect on leader reads. */
   readonly matchLabels?: readonly metapb.StoreLabel[] | undefined;
-  /** The same for stores by id. */
+  /** Prefers replicas on the stores with these ids. It has no effect on leader reads. */
   readonly matchStores?: readonly bigint[] | undefined;
   /**
-   * A store that would make the read wait longer refuses it, and a replica on another one serves it; when all are that busy the leader
-   * does. In milliseconds; reads only. @default none
+   * A store rejects a read that would queue for longer than this many milliseconds, and another replica serves it. If
+   * all are that busy, the leader does. Reads only.
+   * @default none
    */
   readonly busyThresholdMs?: number | undefined;
 }

@@ -5,13 +5,16 @@ import { mayBeApplied } from '../decide/may-be-applied.js';
 import type { Abandonment, InterceptorWait, InterceptorWaits } from './interceptor-wait.js';
 import type { RpcCall } from './rpc-call.js';
 
-/** Looks at, changes or replaces one attempt. */
+/** Observes, changes or replaces one attempt of a request. */
 export type RpcInterceptor = Interceptor<RpcCall, unknown>;
 
-/** What an argument with interceptors must be. */
+/** Describes a valid list of interceptors, for error messages. */
 export const interceptorsWanted = 'an array of interceptors, { name, intercept(call, next) }';
 
-/** Functions alone are none: a name is what one replaces another by. */
+/**
+ * Whether a value is a list of interceptors. Bare functions do not count, because interceptors replace each other by
+ * name.
+ */
 export function areInterceptors(value: unknown): value is readonly RpcInterceptor[] {
   return (
     Array.isArray(value) &&

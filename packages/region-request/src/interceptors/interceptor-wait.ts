@@ -1,15 +1,15 @@
 import { DeadlineWheel, shareSignal } from '@tikv-client/runtime';
 import type { Clock, DeadlineHandle } from '@tikv-client/runtime';
 
-/** What ended a wait for interceptors before they did. */
+/** The reason why a call stopped waiting for its interceptors. */
 export type Abandonment = 'deadline' | 'aborted' | 'closed';
 
 /** The store connections end attempts at the deadline, in steps of this many ms; whoever passes their error on goes first. */
 const slackMs = 10;
 
 /**
- * Attempts that are in the hands of interceptors. These may be the user's and may never settle: each wait ends with the deadline
- * of its call, its signal, or the client. One timer for all.
+ * Tracks attempts that are inside interceptors. A user's interceptor may never settle, so each wait ends at the call's
+ * deadline, on its signal, or when the client closes. All waits share one timer.
  */
 export class InterceptorWaits {
   readonly #clock: Clock;
@@ -42,7 +42,10 @@ export class InterceptorWaits {
     this.#wheel?.remove(wait.handle);
   }
 
-  /** Abandons in the next turn: a request that is cancelled too tells first whether it was sent. */
+  /**
+   * Abandons the wait in the next event-loop iteration, so that a cancelled request can first report whether it was
+   * sent.
+   */
   abandonSoon(wait: InterceptorWait, why: Abandonment): void {
     this.#clock.nextTurn(() => wait.abandon(why));
   }
@@ -64,10 +67,10 @@ export class InterceptorWaits {
   }
 }
 
-/** One attempt that is in the hands of interceptors. */
+/** One attempt that is inside the interceptors. */
 export class InterceptorWait {
   handle: DeadlineHandle = -1;
-  /** Whether a store may have carried the request out, and whoever made the call has not heard of it. */
+  /** Whether a store may have applied the request without the caller knowing. */
   unheard = false;
   readonly #waits: InterceptorWaits;
   readonly #signal: AbortSignal | undefined;
@@ -84,12 +87,12 @@ export class InterceptorWait {
     this.#onAbandoned = onAbandoned;
   }
 
-  /** The caller has been told how it ended: nothing may be sent for it any more. */
+  /** Whether the call has already ended, after which nothing may be sent for it. */
   get abandoned(): boolean {
     return this.#state === 'abandoned';
   }
 
-  /** The interceptors are through; false when nobody waits for them any more. */
+  /** Marks the interceptors as finished. Returns `false` if the wait was already abandoned. */
   settle(): boolean {
     if (this.#state !== 'open') return false;
     this.#end('settled');

@@ -20,7 +20,7 @@ export interface RequestMetrics {
   readonly onStaleRead: (hit: boolean) => void;
 }
 
-/** client-go's, so that dashboards made for it show these clients too. */
+/** Prefix of the metric names. It is client-go's, so that its dashboards also show this client. */
 export const metricPrefix = 'tikv_client_go_';
 const prefix = metricPrefix;
 // client-go's buckets: 0.5 ms doubled 20 times; and its steps of retry times.

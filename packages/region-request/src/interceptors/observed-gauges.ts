@@ -5,18 +5,19 @@ import { metricPrefix } from './metrics.js';
 
 type Observe = (value: number, labels?: Attributes) => void;
 
+/** The components that `observeGauges` reads. */
 export interface GaugeSources {
-  /** Those that there are by now: each kind of data has its own. */
+  /** Returns the current region caches, one for each kind of data in use. */
   readonly caches: () => readonly RegionCache[];
   readonly rpc: Pick<StoreRpc, 'debugSnapshot'>;
-  /** Ends the gauges. */
+  /** Unregisters the gauges when aborted. */
   readonly closing: AbortSignal;
 }
 
 /** client-go's numbers for `store_liveness_state`. */
 const liveness = { reachable: 0, unreachable: 1, unknown: 2 } as const;
 
-/** What is looked at when somebody collects, and costs nothing before. */
+/** Registers gauges that are read only when metrics are collected. */
 export function observeGauges(meter: Meter, { caches, rpc, closing }: GaugeSources): void {
   const gauge = (name: string, description: string, look: (observe: Observe) => void): void => {
     const instrument = meter.createObservableGauge(`${metricPrefix}${name}`, { description });

@@ -9,12 +9,13 @@ import type { RpcCall } from './rpc-call.js';
 import { mergeWork, workOf } from './store-work.js';
 import type { StoreWork } from './store-work.js';
 
-/** Attempts of one command, and the time that they took together. */
+/** The number and total duration of one command's attempts. */
 export interface CommandStats {
   readonly attempts: number;
   readonly durationMs: number;
 }
 
+/** The slowest attempt that `RequestStats` has seen, with the store's work for it. */
 export interface SlowestAttempt extends StoreWork {
   readonly command: string;
   readonly storeId: bigint;
@@ -22,10 +23,11 @@ export interface SlowestAttempt extends StoreWork {
   readonly durationMs: number;
 }
 
+/** The totals that `RequestStats` has collected. */
 export interface RequestStatsSnapshot extends StoreWork {
-  /** What requests and answers took, as they are encoded. */
+  /** Encoded sizes of the requests and responses. */
   readonly traffic: Readonly<MessageBytes>;
-  /** The part of it that went to stores in other zones than the client's, and came from there. */
+  /** The part of `traffic` that was exchanged with stores outside the client's zone. */
   readonly crossZoneTraffic: Readonly<MessageBytes>;
   readonly commands: Readonly<Record<string, CommandStats>>;
   /** Kinds of region errors, and gRPC status numbers as `rpc 14`. */
@@ -39,8 +41,8 @@ interface Answer {
 }
 
 /**
- * What became of requests, and what stores did for them. An interceptor: give it to a transaction or a snapshot to learn what that
- * costs, or to a client for all.
+ * An interceptor that counts attempts, errors, traffic and the stores' work. Pass it to a transaction or snapshot to
+ * measure that alone, or to a client to measure everything.
  */
 export class RequestStats implements RpcInterceptor {
   readonly name = 'request-stats';

@@ -2,16 +2,16 @@ import type { Command } from '@tikv-client/kvproto';
 import type { Region, Target } from '@tikv-client/region-cache';
 import type { MessageBytes } from '@tikv-client/rpc';
 
-/** Where one attempt goes. */
+/** The destination of one attempt. */
 export interface RpcTarget {
   readonly storeId: bigint;
   readonly address: string;
   readonly regionId: bigint;
-  /** How many the region has: what is written goes to all of them. */
+  /** Number of replicas of the region, each of which receives every write. */
   readonly replicas: number;
-  /** The store at `address`, where that one passes the request on. */
+  /** Id of the store at `address`, if that store forwards the request. */
   readonly via?: bigint | undefined;
-  /** Whether the store at `address` is in another zone than the client; undefined: one of them does not say where it is. */
+  /** Whether the store at `address` is outside the client's zone. `undefined` if either zone is unknown. */
   readonly crossZone?: boolean | undefined;
 }
 
@@ -29,14 +29,14 @@ export function rpcTarget({ id, replicas }: Region, { replica, proxy }: Target, 
   };
 }
 
-/** One attempt as interceptors see it: `next` resolves to the store's answer, region errors included. */
+/** One attempt, as interceptors see it. `next` resolves to the store's response, which may be a region error. */
 export interface RpcCall {
   readonly target: RpcTarget;
   readonly command: Command<unknown, unknown>;
   readonly request: unknown;
   /** 1 for the first attempt of a call. */
   readonly attempt: number;
-  /** What the attempt takes: complete once `next` has settled. */
+  /** Encoded sizes of the request and response. They are complete once `next` has settled. */
   readonly traffic?: Readonly<MessageBytes> | undefined;
   /** Issued for this attempt by the requester's `admission`. */
   readonly permit?: Permit | undefined;

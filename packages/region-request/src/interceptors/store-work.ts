@@ -1,35 +1,38 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
-/** What stores say of their work, added up: see `kvrpcpb.ExecDetailsV2`. Left out: nobody said so. */
+/** Totals of the work that stores report in `kvrpcpb.ExecDetailsV2`. A field is absent if no store reported it. */
 export interface StoreWork {
   readonly scan?: Partial<kvrpcpb.ScanDetailV2> | undefined;
   readonly time?: Partial<kvrpcpb.TimeDetailV2> | undefined;
   readonly write?: Partial<kvrpcpb.WriteDetail> | undefined;
-  /** How reads fared in the stores' thread pools. */
+  /** Scheduling statistics of reads in the stores' thread pools. */
   readonly pool?: PoolWork | undefined;
 }
 
-/** One kind of thing that tasks did or waited for. */
+/** Summary of one quantity over thread-pool tasks. */
 export interface PoolMeasure {
   readonly total: bigint;
   readonly most: bigint;
   readonly least: bigint;
-  /** How many there were. */
+  /** Number of samples. */
   readonly samples: bigint;
 }
 
-/** Tasks in the stores' thread pools: a request is one, which runs in turns until it is done. Times in nanoseconds. */
+/**
+ * Statistics of tasks in the stores' thread pools. Each request is a task that is polled until it is done. Times are in
+ * nanoseconds.
+ */
 export interface PoolWork {
-  /** Turns of each task. */
+  /** Polls per task. */
   readonly polls: PoolMeasure;
-  /** How often tasks were put into the queue. */
+  /** How often each task was queued. */
   readonly dispatches: PoolMeasure;
   readonly wallNanos: PoolMeasure;
   readonly queueWaitNanos: PoolMeasure;
   readonly wakeWaitNanos: PoolMeasure;
   readonly pollCpuNanos: PoolMeasure;
   readonly pollWallNanos: PoolMeasure;
-  /** Turns of others that tasks let go first. No samples: the stores' queues are not fair ones. */
+  /** Slices of other tasks that a task waited for. There are no samples if the stores' queues are not fair. */
   readonly turnsWaited: PoolMeasure;
 }
 
@@ -55,7 +58,7 @@ export function mergeWork(a: StoreWork, b: StoreWork): StoreWork {
   return pool === undefined ? merged : { ...merged, pool };
 }
 
-/** `undefined` where there was nothing to measure. */
+/** The mean of a measure, or `undefined` if it has no samples. */
 export function meanOf({ total, samples }: PoolMeasure): number | undefined {
   return samples === 0n ? undefined : Number(total) / Number(samples);
 }

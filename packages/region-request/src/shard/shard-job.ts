@@ -8,7 +8,7 @@ import { newBackoffer } from '../new-backoffer.js';
 import { regroup } from '../region-message.js';
 import type { RequesterParts } from '../requester-parts.js';
 
-/** What the batches of one job share in their calls. */
+/** The options that all batches of one job pass to their calls. */
 export interface BatchContext {
   readonly region: Region;
   readonly deadline: number;
@@ -19,9 +19,9 @@ export interface BatchContext {
 }
 
 /**
- * Many items that travel in batches: items of one region, at most `maxItems` and `maxBytes` (a larger item travels alone).
- * Requests are made only when their turn comes, so that memory beyond the items themselves is bounded by `concurrency`
- * batches and one open batch per region.
+ * Many items to send in batches. A batch holds items of one region, up to `maxItems` and `maxBytes`, and a larger item
+ * is sent alone. Requests are built lazily, so the extra memory is bounded by `concurrency` batches plus one open batch
+ * per region.
  */
 export interface ShardJob {
   readonly count: number;
@@ -31,17 +31,23 @@ export interface ShardJob {
   readonly skip?: ((index: number) => boolean) | undefined;
   readonly maxItems: number;
   readonly maxBytes: number;
-  /** The answers have a value for each item: one request asks for as many as its region's values allow. @default false */
+  /**
+   * Whether responses have a value for each item. Batches are then sized by the region's recent value sizes.
+   * @default false
+   */
   readonly readsValues?: boolean | undefined;
-  /** @default the requester's `batchConcurrency` */
+  /** Batches in flight. @default the requester's `batchConcurrency` */
   readonly concurrency?: number | undefined;
   readonly deadline: number;
   readonly signal?: AbortSignal | undefined;
-  /** A batch that fails ends no other: all are sent, and the first failure is thrown after the last. @default false */
+  /** Sends all batches even if one fails, and then throws the first failure. @default false */
   readonly independent?: boolean | undefined;
-  /** Made once, for all batches together; each goes on with its own curves when it is grouped anew. @default the requester's budget */
+  /**
+   * Creates the backoffer that all batches share. Each regrouped batch continues on its own backoff curves.
+   * @default the requester's budget
+   */
   readonly newBackoffer?: ((signal: AbortSignal | undefined) => Backoffer) | undefined;
-  /** Sends one batch; `regroup` (as `sendToRegion` resolves to it) makes its items be located again. */
+  /** Sends one batch. If it resolves to `regroup`, as `sendToRegion` does, the items are located again. */
   readonly send: (indexes: readonly number[], context: BatchContext) => Promise<unknown>;
 }
 
