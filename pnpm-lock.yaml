@@ -1052,6 +1052,9 @@ importers:
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../text-file
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../transport

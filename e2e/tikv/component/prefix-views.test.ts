@@ -135,13 +135,13 @@ describe('a view of what is stored under a prefix', () => {
       'codec must be an object with encode and decode, as json() makes',
     );
     expect(() => view.prefix('')).toThrow('prefix must be');
-    await expect(view.get(5 as never)).rejects.toThrow('key must be a string, got 5');
+    await expect(view.get(5 as never)).rejects.toThrow('key must be a string, got a number');
     await expect(view.scan({ limit: -1 })).rejects.toThrow('limit must be');
     await expect(view.scan({ nonsense: 1 } as never)).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
     await simulated.run(raw.put('x/bad', 'no json'));
     await expect(simulated.run(view.get('bad'))).rejects.toThrow('the value is not JSON');
-    await expect(simulated.run(raw.prefix('x/', bigint()).get('bad'))).rejects.toThrow('no whole number');
+    await expect(simulated.run(raw.prefix('x/', bigint()).get('bad'))).rejects.toThrow('not an integer');
     await simulated.run(raw.put(Uint8Array.of(0x79, 0xff), 'v'));
-    await expect(simulated.run(raw.prefix('y').scan())).rejects.toThrow('no UTF-8 text');
+    await expect(simulated.run(raw.prefix('y').scan())).rejects.toThrow('not valid UTF-8');
   });
 });

@@ -1,17 +1,23 @@
 /**
- * Bytes are not what the encoding allows. Thrown by every decoder here; repeating the request that brought them does not help.
+ * The bytes are not valid in their encoding. Every decoder throws it. Retrying the request that returned them does not help.
  */
 export class DecodeError extends Error {
   static {
     this.prototype.name = 'DecodeError';
   }
   readonly code = 'DECODE';
-  /** Whose value it is, where a view of a prefix read it. For code that asks: neither inspection nor JSON shows it, as it may be private. */
+  /** The text key of the value that a view could not decode. It may be private, so inspection and JSON leave it out. */
   declare readonly key?: string;
+  /** As `key`, for a view with tuple keys. */
+  declare readonly tupleKey?: readonly unknown[];
 
-  constructor(message?: string, options: { readonly key?: string; readonly cause?: unknown } = {}) {
+  constructor(
+    message?: string,
+    options: { readonly key?: string; readonly tupleKey?: readonly unknown[]; readonly cause?: unknown } = {},
+  ) {
     super(message, 'cause' in options ? { cause: options.cause } : undefined);
     if (options.key !== undefined) Object.defineProperty(this, 'key', { value: options.key });
+    if (options.tupleKey !== undefined) Object.defineProperty(this, 'tupleKey', { value: options.tupleKey });
   }
 }
 

@@ -64,6 +64,18 @@ export {
   untilExpiredMs,
 } from './timestamp.js';
 export { PrefixView } from './prefix/prefix-view.js';
-export type { EntryRange, PairSource, PrefixEntry } from './prefix/prefix-view.js';
+export type {
+  EntryRange,
+  KeyBounds,
+  PairSource,
+  PrefixEntry,
+  TupleLayout,
+  TuplePrefix,
+  ViewCodec,
+} from './prefix/prefix-view.js';
+export { tuple } from './tuple/tuple-codec.js';
+export type { TupleCodec, TupleHead, TupleKey, TupleTail, TupleType } from './tuple/tuple-codec.js';
+export { decodeTuple, encodeTuple } from './tuple/tuple-format.js';
+export type { TupleElement } from './tuple/tuple-format.js';
 export { bigint, bytesAsTheyAre, json, text } from './prefix/value-codec.js';
 export type { ValueCodec } from './prefix/value-codec.js';

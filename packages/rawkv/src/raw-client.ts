@@ -1,5 +1,5 @@
 import { bytesAsTheyAre, copyBytes } from '@tikv-client/codec';
-import type { ValueCodec } from '@tikv-client/codec';
+import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
@@ -325,13 +325,14 @@ export class RawClient {
   }
 
   /**
-   * What is stored under a prefix, with keys relative to it and values of one type: `raw.prefix('user/', json<User>())`. Without a
-   * codec values are bytes. Any number of views may look at the same data; making one costs nothing.
+   * Returns a typed view of the data under a prefix: `raw.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
+   * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
   prefix(prefix: Bytes): RawPrefix<Uint8Array>;
+  prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): RawPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;
-  prefix(prefix: Bytes, codec: ValueCodec<unknown> = bytesAsTheyAre): RawPrefix<unknown> {
-    return new RawPrefix(this, toBytes(prefix, 'prefix'), codec);
+  prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
+    return new RawPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
   }
 
   /** Computes the checksum of the range in the default column family. Regions are read in sequence. */

@@ -1,5 +1,14 @@
 import { PrefixView } from '@tikv-client/codec';
-import type { PairSource, ValueCodec } from '@tikv-client/codec';
+import type {
+  PairSource,
+  TupleHead,
+  TupleKey,
+  TupleLayout,
+  TuplePrefix,
+  TupleTail,
+  ValueCodec,
+  ViewCodec,
+} from '@tikv-client/codec';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { Bytes } from './arguments/bytes.js';
 import type { RawRange } from './arguments/range.js';
@@ -17,56 +26,65 @@ interface RawPairs extends PairSource<RawCallOptions> {
   deleteRange(range: RawRange, options?: RawCallOptions): Promise<void>;
 }
 
-/** Raw data under a prefix, with values of one type: see `RawClient.prefix`. */
-export class RawPrefix<V> extends PrefixView<V, RawCallOptions> {
+/** A typed view of the raw data under a prefix. See `RawClient.prefix`. */
+export class RawPrefix<V, K = string> extends PrefixView<V, RawCallOptions, K> {
   readonly #raw: RawPairs;
 
   /** Use `RawClient.prefix`. */
-  constructor(raw: RawPairs, prefix: Uint8Array, codec: ValueCodec<V>) {
+  constructor(raw: RawPairs, prefix: Uint8Array | TuplePrefix, codec: ViewCodec<V>) {
     super(raw, prefix, codec, InvalidArgumentError.of);
     this.#raw = raw;
   }
 
-  async put(key: string, value: V, options?: RawPutOptions): Promise<void> {
-    await this.#raw.put(this.keyOf(key), this.codec.encode(value), options);
+  /** Writes the value of a key. */
+  async put(key: K, value: V, options?: RawPutOptions): Promise<void> {
+    await this.#raw.put(this.keyOf(key), this.encodeValue(value), options);
   }
 
   /**
-   * Sets a key to what `change` makes of its newest value, in one atomic step, and resolves to the value after it: see
-   * `RawClient.update`. Where `change` returns undefined the value stays as it is.
+   * Atomically replaces the value of a key with the result of `change`, and resolves to the new value. If `change` returns undefined,
+   * the value is left unchanged. See `RawClient.update`.
    */
   async update(
-    key: string,
+    key: K,
     change: (value: V | undefined) => V | undefined,
     options?: RawPutOptions,
   ): Promise<V | undefined> {
     if (typeof change !== 'function') throw InvalidArgumentError.of('change', 'a function', change);
+    const storedKey = this.keyOf(key);
     const stored = await this.#raw.update(
-      this.keyOf(key),
+      storedKey,
       (value) => {
-        const changed = change(this.decodeValue(key, value));
+        const changed = change(this.decodeValueAt(storedKey, value));
         // As JSON a promise would be an empty object.
         if (changed instanceof Promise) throw new InvalidArgumentError('change', 'a function that returns at once');
-        return changed === undefined ? undefined : this.codec.encode(changed);
+        return changed === undefined ? undefined : this.encodeValue(changed);
       },
       options,
     );
-    return this.decodeValue(key, stored);
+    return this.decodeValueAt(storedKey, stored);
   }
 
-  async delete(key: string, options?: RawCallOptions): Promise<void> {
+  /** Deletes a key. */
+  async delete(key: K, options?: RawCallOptions): Promise<void> {
     await this.#raw.delete(this.keyOf(key), options);
   }
 
-  /** Removes everything under the prefix, region by region. */
+  /** Deletes every key under the prefix, region by region. */
   async deleteAll(options?: RawCallOptions): Promise<void> {
     await this.#raw.deleteRange(this.range, options);
   }
 
-  /** What is stored under a longer prefix; its values are of the same type unless it has a codec of its own. */
-  prefix(prefix: string): RawPrefix<V>;
-  prefix<W>(prefix: string, codec: ValueCodec<W>): RawPrefix<W>;
-  prefix(prefix: string, codec?: ValueCodec<unknown>): RawPrefix<unknown> {
-    return new RawPrefix<unknown>(this.#raw, this.longerPrefix(prefix), codec ?? this.codec);
+  /**
+   * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
+   * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
+   */
+  prefix<const Head extends TupleHead<K>>(prefix: Head): RawPrefix<V, TupleTail<K, Head>>;
+  prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): RawPrefix<W, TupleTail<K, Head>>;
+  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): RawPrefix<W, L>;
+  prefix(prefix: K & string): RawPrefix<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): RawPrefix<W>;
+  prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
+    return new RawPrefix(this.#raw, this.longerPrefix(prefix), this.nestedCodec(prefix, codec));
   }
 }

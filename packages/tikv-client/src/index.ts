@@ -1,4 +1,6 @@
 // TiKV client for Node: raw key-value, transactions, PD, health and diagnostics.
+export { parseConnectionUrl } from './connection-url.js';
+export type { ConnectionUrlOptions } from './connection-url.js';
 export { resolveTikvClientOptions } from './options.js';
 export type { ApiVersion, ResolvedTikvClientOptions, TikvClientOptions } from './options.js';
 export { TikvClient, createTikvClient } from './tikv-client.js';
@@ -181,5 +183,18 @@ export type {
   MinimalTransport,
   Transport,
 } from '@tikv-client/transport';
-export { bigint, DecodeError, json, text } from '@tikv-client/codec';
-export type { EntryRange, PrefixEntry, ValueCodec } from '@tikv-client/codec';
+export { bigint, DecodeError, decodeTuple, encodeTuple, json, text, tuple } from '@tikv-client/codec';
+export type {
+  EntryRange,
+  KeyBounds,
+  PrefixEntry,
+  TupleCodec,
+  TupleElement,
+  TupleHead,
+  TupleKey,
+  TupleLayout,
+  TuplePrefix,
+  TupleTail,
+  TupleType,
+  ValueCodec,
+} from '@tikv-client/codec';

@@ -13,13 +13,17 @@ import type { TxnClientOptions } from '@tikv-client/txnkv';
 import { resolveTxnClientOptions } from '@tikv-client/txnkv';
 import type { AddressMap, ChannelOptions, ChannelTls } from '@tikv-client/transport';
 import { resolveAddressMap, settleChannelOptions } from '@tikv-client/transport';
+import { expandConnectionUrl } from './connection-url.js';
 
 /** TiKV's API version. `v1` has no TTL, `v1ttl` has TTL but only raw data, and `v2` has both TTL and keyspaces. */
 export type ApiVersion = 'v1' | 'v1ttl' | 'v2';
 
 /** Options of `createTikvClient`. Times are in milliseconds. */
 export interface TikvClientOptions {
-  /** `host:port` of one or more members of the placement driver; the others are found. A list, or one text with commas between them. */
+  /**
+   * The `host:port` of one or more PD members, as an array or separated by commas. The client discovers the others. It can also be a
+   * connection URL, such as `tikv://pd1,pd2?keyspace=shop`, whose parameters are merged with the other options.
+   */
   readonly pd: string | readonly string[];
   /**
    * The cluster's API version: `'v1'`, `'v1ttl'` or `'v2'`. If it is given and the stores run another version,
@@ -153,9 +157,10 @@ const tlsFields = new Set(['ca', 'cert', 'key', 'serverName']);
  * Validates all options, including nested ones, and fills in the defaults.
  * @throws ConfigError that names the option
  */
-export function resolveTikvClientOptions(options: TikvClientOptions): ResolvedTikvClientOptions {
+export function resolveTikvClientOptions(given: TikvClientOptions | string): ResolvedTikvClientOptions {
+  const options = expandConnectionUrl(given) as TikvClientOptions;
   if (typeof options !== 'object' || options === null || Array.isArray(options))
-    throw new ConfigError('options', "must be an object, as { pd: '127.0.0.1:2379' }");
+    throw new ConfigError('options', "must be an object, as { pd: '127.0.0.1:2379' }, or a tikv:// URL");
   refuseUnknown(options, known, '');
   const resolved: Record<string, unknown> = { ...options };
   for (const [name, [byDefault, lowest]] of Object.entries(numbers)) {

@@ -378,7 +378,8 @@ export class TikvClient {
 }
 
 /**
- * Connects to a TiKV cluster. `callOptions` apply only to connecting, and its `timeoutMs` overrides that of `options`.
+ * Connects to a TiKV cluster, given options or a connection URL such as `tikv://pd1,pd2?keyspace=shop`.
+ * `callOptions` apply only to connecting, and its `timeoutMs` overrides that of `options`.
  *
  * @example
  * ```ts
@@ -391,7 +392,7 @@ export class TikvClient {
  * @throws PdError or DeadlineExceededError if no PD member responds in time
  */
 export async function createTikvClient(
-  options: TikvClientOptions,
+  options: TikvClientOptions | string,
   deps: TikvClientDeps = {},
   callOptions?: CallOptions,
 ): Promise<TikvClient> {

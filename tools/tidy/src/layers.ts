@@ -32,13 +32,14 @@ export const layers: Readonly<Record<string, Layer>> = {
   transport: { layer: 'base', mayImport: ['runtime', 'wire', 'errors', 'http2'] },
 
   rpc: client('transport', 'kvproto'),
-  'pd-client': client('transport', 'kvproto'),
+  'pd-client': client('transport', 'kvproto', 'etcd-proto'),
   'region-cache': client('kvproto'),
   'region-request': client('region-cache', 'rpc', 'kvproto'),
   'resource-control': client('region-request', 'kvproto'),
   rawkv: client('region-request', 'kvproto'),
   txnkv: client('region-request', 'kvproto'),
   'tikv-client': client(
+    'text-file',
     'kvproto',
     'transport',
     'rpc',

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bigint, json, text } from './value-codec.js';
 import { DecodeError } from '../decode-error.js';
+import { tuple } from '../tuple/tuple-codec.js';
 import { PrefixView } from './prefix-view.js';
 import type { PairSource } from './prefix-view.js';
 
@@ -76,6 +77,45 @@ describe('a view of a prefix', () => {
   });
 });
 
+describe('a view with tuple keys', () => {
+  test('returns exactly the keys between any bounds, in pages, in both directions', async () => {
+    const key = tuple('string', 'integer');
+    const keys = fc.tuple(piece, fc.integer({ min: -2, max: 2 }));
+    const bounds = fc.option(fc.oneof(keys, fc.tuple(piece)), { nil: undefined });
+    type Bound = readonly [string, number?];
+    const compare = (a: Bound, b: Bound): number =>
+      Buffer.compare(bytes(a[0]), bytes(b[0])) || (a[1] ?? -9) - (b[1] ?? -9);
+    await fc.assert(
+      fc.asyncProperty(
+        fc.uniqueArray(keys, { selector: String, minLength: 5, maxLength: 15 }),
+        fc.record({ start: bounds, end: bounds, reverse: fc.boolean(), limit: fc.integer({ min: 1, max: 4 }) }),
+        async (all, options) => {
+          const stored = all.map((one) => ({ key: Buffer.concat([bytes('p'), key.encode(one)]), value: bytes('v') }));
+          const view = new PrefixView<string, object, readonly [string, number]>(
+            sourceOf(stored),
+            bytes('p'),
+            { key, value: text() },
+            refuse,
+          );
+          const { start, end, reverse, limit } = options;
+          const expected = all
+            .filter((one) => (!start || compare(one, start) >= 0) && (!end || compare(one, end) < 0))
+            .toSorted(compare);
+          const paged: (readonly [string, number])[] = [];
+          for (let count = limit; count === limit;) {
+            const page = await view.scan({ ...options, after: paged.at(-1) });
+            paged.push(...page.map((entry) => entry.key));
+            count = page.length;
+          }
+          expect(paged).toEqual(reverse ? expected.toReversed() : expected);
+          expect(await view.count({ start, end })).toBe(expected.length);
+        },
+      ),
+      { seed: 8, numRuns: 200 },
+    );
+  });
+});
+
 describe('how a view reads', () => {
   const stored = Array.from({ length: 5 }, (_, i) => ({ key: bytes(`p/${i}`), value: bytes(`${i}`) }));
   const strangers = ['o', 'p', 'p0'].map((key) => ({ key: bytes(key), value: bytes('foreign') }));
@@ -97,6 +137,9 @@ describe('how a view reads', () => {
     [{ limit: 1000, after: '3', timeoutMs: 5 }, 'scan', { limit: 1000, timeoutMs: 5 }, ['4']],
     [{ limit: 2, reverse: true, after: '3' }, 'reverseScan', { limit: 2 }, ['2', '1']],
     [{ limit: 1001, after: '1' }, 'scanIterator', {}, ['2', '3', '4']],
+    [{ start: '1', end: '3' }, 'scanIterator', {}, ['1', '2']],
+    [{ start: '2', after: '0' }, 'scanIterator', {}, ['2', '3', '4']],
+    [{ end: '2', after: '4', reverse: true }, 'reverseScanIterator', {}, ['1', '0']],
     [{ reverse: true }, 'reverseScanIterator', {}, ['4', '3', '2', '1', '0']],
   ])('entries by %j come from %s', async (options, name, passed, keys) => {
     const { view, calls } = watched();
@@ -148,6 +191,21 @@ describe('values', () => {
     );
   });
 
+  test.each([
+    [new Map(), 'got a Map'],
+    [{ a: [{ tags: new Set([1]) }] }, 'got a Set in member "tags"'],
+    [[1n], 'got a bigint in member "0"'],
+    [{ toJSON: () => new Map() }, 'got a Map'],
+  ])('that JSON would lose are rejected', (value, problem) => {
+    expect(() => json().encode(value)).toThrow(problem);
+  });
+
+  test('with a Date, toJSON or undefined members are stored as JSON.stringify writes them', () => {
+    const set = Object.assign(new Set([1]), { toJSON: () => [1] });
+    const value = { at: new Date(0), set, absent: undefined, list: [undefined] };
+    expect(json().encode(value)).toBe('{"at":"1970-01-01T00:00:00.000Z","set":[1],"list":[null]}');
+  });
+
   test('that do not decode name their key, for code that asks and not for logs', async () => {
     const pairs = [
       { key: bytes('p/fine'), value: bytes('1') },
@@ -156,7 +214,7 @@ describe('values', () => {
     const own = { encode: String, decode: () => assert.fail('own words') };
     for (const [codec, words] of [
       [json(), 'the value is not JSON'],
-      [own, 'the codec refuses the value'],
+      [own, 'the codec rejected the value'],
     ] as const) {
       const view = new PrefixView(sourceOf(pairs), bytes('p/'), codec, refuse);
       const reads = [view.get('secret'), view.batchGet(['secret', 'fine']), view.scan({ reverse: true })];
@@ -173,8 +231,8 @@ describe('values', () => {
 
   test.each([
     [json(), '{', 'not JSON'],
-    [bigint(), '1.5', 'no whole number'],
-    [bigint(), '', 'no whole number'],
+    [bigint(), '1.5', 'not an integer'],
+    [bigint(), '', 'not an integer'],
   ])('of another kind are refused without being quoted', (codec, stored, problem) => {
     expect(() => codec.decode(bytes(stored))).toThrow(problem);
     expect(() => codec.decode(Uint8Array.of(0xff))).toThrow(/JSON|UTF-8/);

@@ -1,8 +1,13 @@
-import { concatBytes } from '../bytes.js';
+import { concatBytes, copyBytes, compareBytes } from '../bytes.js';
 import { DecodeError } from '../decode-error.js';
-import { nextKey, prefixNext } from '../key-range.js';
-import { decodeText } from './value-codec.js';
+import { EncodeError } from '../encode-error.js';
+import { isEmptyRange, nextKey } from '../key-range.js';
+import { areTupleTypes, tupleCodec } from '../tuple/tuple-codec.js';
+import type { TupleCodec, TupleHead, TupleKey } from '../tuple/tuple-codec.js';
+import { bytesAsTheyAre } from './value-codec.js';
 import type { ValueCodec } from './value-codec.js';
+import { encodeRootPrefix, textKeys, tupleKeys } from './view-keys.js';
+import type { ViewKeys } from './view-keys.js';
 
 interface Pair {
   readonly key: Uint8Array;
@@ -25,136 +30,224 @@ export interface PairSource<Options extends object> {
   reverseScanIterator(range: Range, options?: Options & { readonly keyOnly?: boolean }): AsyncIterable<Pair>;
 }
 
-/** Which entries of a view, and in which order. */
-export interface EntryRange {
-  /** Goes on after this key, which need not exist: with the last key of a page, the next page. @default from the first on */
-  readonly after?: string | undefined;
-  /** Most entries. @default all */
+/** The codecs of a view with tuple keys. */
+export interface TupleLayout<K extends TupleKey, V> {
+  /** The shape of the keys, made by `tuple`. */
+  readonly key: TupleCodec<K>;
+  /** The codec of the values. @default bytes */
+  readonly value?: ValueCodec<V> | undefined;
+}
+
+/** A tuple under which a view with tuple keys is stored. Give integers as `bigint`s. */
+export type TuplePrefix = readonly (string | bigint | boolean | Uint8Array)[];
+
+/** A half-open range of a view's keys. With tuple keys, a bound may be just the leading elements of a key. */
+export interface KeyBounds<K = string> {
+  /** The inclusive lower bound, also in a reverse scan. @default the first key */
+  readonly start?: K | TupleHead<K> | undefined;
+  /** The exclusive upper bound, also in a reverse scan. Keys that begin with it are excluded too. @default past the last key */
+  readonly end?: K | TupleHead<K> | undefined;
+}
+
+/** Selects entries of a view, and their order. */
+export interface EntryRange<K = string> extends KeyBounds<K> {
+  /** Continues after this key, which need not exist. Pass the last key of a page to get the next page. */
+  readonly after?: K | undefined;
+  /** The maximum number of entries. @default all */
   readonly limit?: number | undefined;
-  /** In descending order of keys; `after` is then above the first one. @default false */
+  /** Returns keys in descending order, so `after` continues below its key. @default false */
   readonly reverse?: boolean | undefined;
 }
 
-export interface PrefixEntry<V> {
-  /** Without the prefix. */
-  readonly key: string;
+/** A key of a view and its decoded value. */
+export interface PrefixEntry<V, K = string> {
+  /** The key, without the view's prefix. */
+  readonly key: K;
   readonly value: V;
 }
 
 /** Makes the error for a bad argument. */
 export type RefuseArgument = (field: string, limit: string, got: unknown) => Error;
 
-/** A page as large as this is read in one request; more is streamed. */
+/** The second argument of `prefix`. */
+export type ViewCodec<V> = ValueCodec<V> | TupleLayout<TupleKey, V>;
+
+/** A `limit` up to this is read with one scan call. More is streamed. */
 const onePage = 1000;
 
 /**
- * What is stored under a prefix, with keys relative to it and values of one type. It holds no state: as many as one likes may look
- * at the same data. Keys are text.
+ * A view of the data under a key prefix. Its keys are relative to the prefix, and are text or tuples. Its values have one type. A view
+ * has no state, so any number of views can cover the same data.
  */
-export class PrefixView<V, Options extends object> {
+export class PrefixView<V, Options extends object, K = string> {
   readonly #source: PairSource<Options>;
   readonly #prefix: Uint8Array;
+  readonly #keys: ViewKeys;
   protected readonly codec: ValueCodec<V>;
   readonly #refuse: RefuseArgument;
 
-  /** Made by `prefix` of a client, transaction or snapshot. */
-  constructor(source: PairSource<Options>, prefix: Uint8Array, codec: ValueCodec<V>, refuse: RefuseArgument) {
-    if (prefix.length === 0) throw refuse('prefix', 'at least 1 byte long', '');
-    if (typeof codec?.encode !== 'function' || typeof codec.decode !== 'function') {
-      throw refuse('codec', 'an object with encode and decode, as json() makes', codec);
-    }
+  /** Use `prefix` of a client, transaction or snapshot. */
+  constructor(
+    source: PairSource<Options>,
+    prefix: Uint8Array | TuplePrefix,
+    codec: ViewCodec<V>,
+    refuse: RefuseArgument,
+  ) {
     this.#source = source;
-    this.#prefix = prefix;
-    this.codec = codec;
     this.#refuse = refuse;
+    if (prefix.length === 0) throw refuse('prefix', 'at least 1 byte long', '');
+    if (isLayout(codec)) {
+      const unknown = Object.keys(codec).find((name) => name !== 'key' && name !== 'value');
+      if (unknown !== undefined) throw refuse('codec', 'an object with only key and value', unknown);
+      if (!areTupleTypes(codec.key?.types)) throw refuse('codec.key', 'a codec made by tuple()', codec.key);
+      this.#keys = tupleKeys(codec.key.types);
+      this.codec = codec.value === undefined ? (bytesAsTheyAre as ValueCodec<V>) : codec.value;
+    } else {
+      if (isTuple(prefix)) throw refuse('prefix', 'a Uint8Array or a string, unless the keys are tuples', prefix);
+      this.#keys = textKeys;
+      this.codec = codec;
+    }
+    if (!isValueCodec(this.codec)) {
+      throw refuse('codec', 'an object with encode and decode, as json() makes', this.codec);
+    }
+    this.#prefix = isTuple(prefix) ? this.#encoding(() => encodeRootPrefix(prefix)) : prefix;
   }
 
-  /** All keys of the view. */
+  /** The range of stored keys that the view covers. */
   get range(): Range {
-    return { start: this.#prefix.slice(), end: prefixNext(this.#prefix) };
+    return { start: copyBytes(this.#prefix), end: this.#keys.endOf(this.#prefix) };
   }
 
-  /** The value of a key; undefined when there is none. */
-  async get(key: string, options?: Options): Promise<V | undefined> {
-    return this.decodeValue(key, await this.#source.get(this.keyOf(key), options));
+  /** Reads the value of a key. Resolves to undefined if the key is absent. */
+  async get(key: K, options?: Options): Promise<V | undefined> {
+    const stored = this.keyOf(key);
+    return this.decodeValueAt(stored, await this.#source.get(stored, options));
   }
 
-  /** One value per key, in the order of the keys. */
-  async batchGet(keys: readonly string[], options?: Options): Promise<(V | undefined)[]> {
-    const names = Array.from(keys);
-    const values = await this.#source.batchGet(
-      names.map((key) => this.keyOf(key)),
-      options,
-    );
-    return names.map((key, index) => this.decodeValue(key, values[index]));
+  /** Reads one value per key, in the order of `keys`. */
+  async batchGet(keys: readonly K[], options?: Options): Promise<(V | undefined)[]> {
+    const stored = Array.from(keys, (key) => this.keyOf(key));
+    const values = await this.#source.batchGet(stored, options);
+    return stored.map((key, index) => this.decodeValueAt(key, values[index]));
   }
 
-  /** The entries as a list, in ascending order of keys. */
-  async scan(options?: Options & EntryRange): Promise<PrefixEntry<V>[]> {
-    const entries: PrefixEntry<V>[] = [];
+  /** Reads the selected entries into an array, in the order of their keys. */
+  async scan(options?: Options & EntryRange<K>): Promise<PrefixEntry<V, K>[]> {
+    const entries: PrefixEntry<V, K>[] = [];
     for await (const entry of this.scanIterator(options)) entries.push(entry);
     return entries;
   }
 
-  /** The entries one by one, however many. Leaving the loop ends what is under way. */
-  async *scanIterator(options?: Options & EntryRange): AsyncGenerator<PrefixEntry<V>, void, undefined> {
-    for await (const { key, value } of this.#pairs(options, false)) {
-      const name = decodeText(key.subarray(this.#prefix.length));
-      yield { key: name, value: this.#decode(name, value) };
+  /** Streams the selected entries. Leaving the loop cancels the requests in flight. */
+  async *scanIterator(options?: Options & EntryRange<K>): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
+    for await (const pair of this.#pairs(options, false)) {
+      yield { key: this.decodeKey(pair.key), value: this.decodeValueAt(pair.key, pair.value) as V };
     }
   }
 
-  [Symbol.asyncIterator](): AsyncGenerator<PrefixEntry<V>, void, undefined> {
+  [Symbol.asyncIterator](): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
     return this.scanIterator();
   }
 
-  /** How many entries there are. Reads every key, and no values. */
-  async count(options?: Options & EntryRange): Promise<number> {
+  /** Counts the selected entries. It reads every key, but no values. */
+  async count(options?: Options & EntryRange<K>): Promise<number> {
     let count = 0;
     for await (const _pair of this.#pairs(options, true)) count += 1;
     return count;
   }
 
-  /** The stored key of a key of this view. */
-  protected keyOf(key: string): Uint8Array {
-    if (typeof key !== 'string') throw this.#refuse('key', 'a string', key);
-    return concatBytes(this.#prefix, Buffer.from(key));
+  /** The stored key for a key of this view. */
+  protected keyOf(key: K): Uint8Array {
+    return this.#stored(() => this.#keys.encode(key, 'key'));
   }
 
-  /** What is stored for a key, as a value of the view; undefined where nothing is. */
-  protected decodeValue(key: string, value: Uint8Array | undefined): V | undefined {
-    return value === undefined ? undefined : this.#decode(key, value);
+  /** The key of this view for a stored key in its range. Throws `DecodeError`. */
+  protected decodeKey(stored: Uint8Array): K {
+    return this.#keys.decode(stored.subarray(this.#prefix.length)) as K;
   }
 
-  #decode(key: string, value: Uint8Array): V {
+  /** The range of stored keys between two bounds. It is empty if `start` is not below `end`. */
+  protected rangeOf({ start, end }: KeyBounds<K>): Range {
+    const all = this.range;
+    return {
+      start: start === undefined ? all.start : this.#stored(() => this.#keys.encodeBound(start, 'options.start')),
+      end: end === undefined ? all.end : this.#stored(() => this.#keys.encodeBound(end, 'options.end')),
+    };
+  }
+
+  /** Encodes a value for storage. */
+  protected encodeValue(value: V): Uint8Array | string {
+    return this.#encoding(() => this.codec.encode(value));
+  }
+
+  /** Decodes the stored value of a key. Undefined stays undefined. */
+  protected decodeValue(key: K, value: Uint8Array | undefined): V | undefined {
+    return this.#decode(value, () => key);
+  }
+
+  /** As `decodeValue`, for a stored key. Callers can change an array that they passed as a key, so reads keep the stored form. */
+  protected decodeValueAt(stored: Uint8Array, value: Uint8Array | undefined): V | undefined {
+    return this.#decode(value, () => this.decodeKey(stored));
+  }
+
+  /** The stored prefix of a nested view. */
+  protected longerPrefix(more: string | TupleKey): Uint8Array {
+    return this.#stored(() => this.#keys.encodePrefix(more));
+  }
+
+  /** The codecs of the view nested under `more`, which `longerPrefix` has accepted. */
+  protected nestedCodec(more: string | TupleKey, given: ViewCodec<unknown> | undefined): ViewCodec<unknown> {
+    const { tuple } = this.#keys;
+    if (tuple === undefined) return given ?? this.codec;
+    return { key: tupleCodec(tuple.types.slice(more.length)), value: (given ?? this.codec) as ValueCodec<unknown> };
+  }
+
+  #stored(encode: () => Uint8Array): Uint8Array {
+    return concatBytes(this.#prefix, this.#encoding(encode));
+  }
+
+  #encoding<T>(encode: () => T): T {
     try {
-      return this.codec.decode(value);
+      return encode();
     } catch (error) {
-      const message = error instanceof DecodeError ? error.message : 'the codec refuses the value';
-      throw new DecodeError(`${message} (\`key\` of this error says whose)`, { key, cause: error });
+      throw error instanceof EncodeError ? this.#refuse(error.field, error.limit, error.got) : error;
     }
   }
 
-  /** The start of all keys of a view inside this one. */
-  protected longerPrefix(more: string): Uint8Array {
-    if (typeof more !== 'string' || more === '') throw this.#refuse('prefix', 'a string that is not empty', more);
-    return this.keyOf(more);
+  #decode(value: Uint8Array | undefined, keyOf: () => K): V | undefined {
+    if (value === undefined) return undefined;
+    try {
+      return this.codec.decode(value);
+    } catch (cause) {
+      const message = cause instanceof DecodeError ? cause.message : 'the codec rejected the value';
+      const key = keyOf();
+      if (typeof key === 'string') throw new DecodeError(`${message} (see \`key\` of this error)`, { key, cause });
+      throw new DecodeError(`${message} (see \`tupleKey\` of this error)`, { tupleKey: key as TupleKey, cause });
+    }
   }
 
-  async *#pairs(options: (Options & EntryRange) | undefined, keyOnly: boolean): AsyncGenerator<Pair, void, undefined> {
-    const { after, limit = Infinity, reverse = false, ...rest } = options ?? ({} as Options & EntryRange);
+  /** The part of the bounds that is left after the key `after`. */
+  #remaining(bounds: KeyBounds<K>, after: K | undefined, reverse: boolean): Range {
+    const { start, end } = this.rangeOf(bounds);
+    if (after === undefined) return { start, end };
+    const last = this.#stored(() => this.#keys.encode(after, 'options.after'));
+    if (reverse) return { start, end: end.length > 0 && compareBytes(end, last) < 0 ? end : last };
+    return { start: compareBytes(start, last) > 0 ? start : nextKey(last), end };
+  }
+
+  async *#pairs(
+    options: (Options & EntryRange<K>) | undefined,
+    keyOnly: boolean,
+  ): AsyncGenerator<Pair, void, undefined> {
+    const { start, end, after, limit = Infinity, reverse = false, ...rest } = options ?? ({} as EntryRange<K>);
     if (limit !== Infinity && !(Number.isInteger(limit) && limit >= 0)) {
       throw this.#refuse('limit', 'a whole number of at least 0', limit);
     }
     if ('keyOnly' in rest && rest.keyOnly !== undefined) {
       throw this.#refuse('options.keyOnly', 'left out: entries have values, and count reads none', rest.keyOnly);
     }
-    if (limit === 0) return;
-    const range = this.range;
-    if (after !== undefined) {
-      if (reverse) Object.assign(range, { end: this.keyOf(after) });
-      else Object.assign(range, { start: nextKey(this.keyOf(after)) });
-    }
+    const range = this.#remaining({ start, end }, after, reverse);
+    if (limit === 0 || isEmptyRange({ startKey: range.start, endKey: range.end })) return;
     const own = rest as unknown as Options;
     if (limit <= onePage && !keyOnly) {
       const page = { ...own, limit };
@@ -170,4 +263,18 @@ export class PrefixView<V, Options extends object> {
       if (left === 0) return;
     }
   }
+}
+
+function isValueCodec(codec: unknown): boolean {
+  const { encode, decode } = (codec ?? {}) as Partial<ValueCodec<unknown>>;
+  return typeof encode === 'function' && typeof decode === 'function';
+}
+
+/** A custom value codec may have a member called `key`, as one that encrypts does. */
+function isLayout<V>(codec: ViewCodec<V>): codec is TupleLayout<TupleKey, V> {
+  return typeof codec === 'object' && codec !== null && 'key' in codec && !isValueCodec(codec);
+}
+
+function isTuple(prefix: Uint8Array | TuplePrefix): prefix is TuplePrefix {
+  return Array.isArray(prefix);
 }

@@ -1,46 +1,70 @@
+import { types } from 'node:util';
 import { DecodeError } from '../decode-error.js';
+import { EncodeError } from '../encode-error.js';
 
-/** How values of one type are stored. One of your own is an object with these two functions. */
+/** Converts values of one type to and from bytes. A custom codec is any object with these two functions. */
 export interface ValueCodec<V> {
+  /** Encodes a value. A string is stored as UTF-8. */
   encode(value: V): Uint8Array | string;
-  /** Throws for bytes that hold no such value. */
+  /** Decodes a value. Throws if the bytes do not hold one. */
   decode(bytes: Uint8Array): V;
 }
 
-/** Values as JSON. What comes back is taken for a `V` as it is; JSON has no dates and no numbers of 64 bits. */
+/**
+ * Stores values as JSON. Decoded values are not validated against `V`.
+ *
+ * A `Map`, `Set` or `bigint` at any depth is rejected, unless it has a `toJSON` method. Everything else follows `JSON.stringify`: a
+ * `Date` is read back as a string, and `undefined` members are dropped.
+ */
 export function json<V = unknown>(): ValueCodec<V> {
   return {
-    encode: (value) => JSON.stringify(value),
+    encode: (value) => JSON.stringify(value, rejectUnsupported),
     decode: (bytes) => {
       try {
         return JSON.parse(decodeText(bytes)) as V;
       } catch {
-        // The parser's own words quote the value.
+        // The parser's message quotes the value.
         throw new DecodeError('the value is not JSON');
       }
     },
   };
 }
 
-/** Values as UTF-8 text. */
+/** A replacer, so it sees each value after `toJSON`. `JSON.stringify` would silently store a `Map` or `Set` as `{}`. */
+function rejectUnsupported(name: string, value: unknown): unknown {
+  const unsupported = unsupportedKind(value);
+  if (unsupported === undefined) return value;
+  const [kind, remedy] = unsupported;
+  const place = name === '' ? '' : ` in member ${JSON.stringify(name)}`;
+  throw new EncodeError('value', `representable as JSON (convert a ${kind} with ${remedy})`, `a ${kind}${place}`);
+}
+
+function unsupportedKind(value: unknown): readonly [kind: string, remedy: string] | undefined {
+  if (typeof value === 'bigint') return ['bigint', 'String()'];
+  if (typeof value !== 'object' || value === null || !(Symbol.toStringTag in value)) return undefined;
+  if (types.isMap(value)) return ['Map', 'Object.fromEntries()'];
+  return types.isSet(value) ? ['Set', 'Array.from()'] : undefined;
+}
+
+/** Stores strings as UTF-8. */
 export function text(): ValueCodec<string> {
   return { encode: (value) => value, decode: decodeText };
 }
 
-/** Whole numbers of any size in decimal digits, so that other programs and people can read them. */
+/** Stores integers of any size as decimal digits, so that other programs and people can read them. */
 export function bigint(): ValueCodec<bigint> {
   return {
-    // Whole numbers of the other kind are taken as well; BigInt refuses the rest.
+    // BigInt also accepts a whole `number`, and throws for a fraction.
     encode: (value) => BigInt(value).toString(),
     decode: (bytes) => {
       const digits = decodeText(bytes);
-      if (!/^-?\d+$/.test(digits)) throw new DecodeError('the value is no whole number');
+      if (!/^-?\d+$/.test(digits)) throw new DecodeError('the value is not an integer');
       return BigInt(digits);
     },
   };
 }
 
-/** Values as they are. */
+/** Stores bytes unchanged. */
 export const bytesAsTheyAre: ValueCodec<Uint8Array> = {
   encode: (value) => value,
   decode: (value) => value,
@@ -52,6 +76,6 @@ export function decodeText(bytes: Uint8Array): string {
   try {
     return utf8.decode(bytes);
   } catch {
-    throw new DecodeError('the bytes are no UTF-8 text');
+    throw new DecodeError('the bytes are not valid UTF-8');
   }
 }

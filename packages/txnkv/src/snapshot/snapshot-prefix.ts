@@ -1,22 +1,37 @@
 import { PrefixView } from '@tikv-client/codec';
-import type { PairSource, ValueCodec } from '@tikv-client/codec';
+import type {
+  PairSource,
+  TupleHead,
+  TupleKey,
+  TupleLayout,
+  TuplePrefix,
+  TupleTail,
+  ValueCodec,
+  ViewCodec,
+} from '@tikv-client/codec';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 
-/** What a snapshot has under a prefix, with values of one type: see `Snapshot.prefix`. */
-export class SnapshotPrefix<V> extends PrefixView<V, CallOptions> {
+/** A typed view of a snapshot's data under a prefix. See `Snapshot.prefix`. */
+export class SnapshotPrefix<V, K = string> extends PrefixView<V, CallOptions, K> {
   readonly #snapshot: PairSource<CallOptions>;
 
   /** Use `Snapshot.prefix`. */
-  constructor(snapshot: PairSource<CallOptions>, prefix: Uint8Array, codec: ValueCodec<V>) {
+  constructor(snapshot: PairSource<CallOptions>, prefix: Uint8Array | TuplePrefix, codec: ViewCodec<V>) {
     super(snapshot, prefix, codec, InvalidArgumentError.of);
     this.#snapshot = snapshot;
   }
 
-  /** What is stored under a longer prefix; its values are of the same type unless it has a codec of its own. */
-  prefix(prefix: string): SnapshotPrefix<V>;
-  prefix<W>(prefix: string, codec: ValueCodec<W>): SnapshotPrefix<W>;
-  prefix(prefix: string, codec?: ValueCodec<unknown>): SnapshotPrefix<unknown> {
-    return new SnapshotPrefix<unknown>(this.#snapshot, this.longerPrefix(prefix), codec ?? this.codec);
+  /**
+   * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
+   * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
+   */
+  prefix<const Head extends TupleHead<K>>(prefix: Head): SnapshotPrefix<V, TupleTail<K, Head>>;
+  prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): SnapshotPrefix<W, TupleTail<K, Head>>;
+  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): SnapshotPrefix<W, L>;
+  prefix(prefix: K & string): SnapshotPrefix<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): SnapshotPrefix<W>;
+  prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
+    return new SnapshotPrefix(this.#snapshot, this.longerPrefix(prefix), this.nestedCodec(prefix, codec));
   }
 }

@@ -1,5 +1,5 @@
 import { bytesAsTheyAre } from '@tikv-client/codec';
-import type { ValueCodec } from '@tikv-client/codec';
+import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
@@ -51,13 +51,17 @@ export class Snapshot {
   }
 
   /**
-   * What it has under a prefix, with keys relative to it and values of one type: `snapshot.prefix('user/', json<User>())`. Without a codec
-   * values are bytes.
+   * Returns a typed view of the data under a prefix: `snapshot.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
+   * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
   prefix(prefix: Bytes): SnapshotPrefix<Uint8Array>;
+  prefix<K extends TupleKey, V = Uint8Array>(
+    prefix: Bytes | TuplePrefix,
+    layout: TupleLayout<K, V>,
+  ): SnapshotPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): SnapshotPrefix<V>;
-  prefix(prefix: Bytes, codec: ValueCodec<unknown> = bytesAsTheyAre): SnapshotPrefix<unknown> {
-    return new SnapshotPrefix(this, toBytes(prefix, 'prefix'), codec);
+  prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
+    return new SnapshotPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
   }
 
   /** Reads a key. Resolves to `undefined` if it is absent. */

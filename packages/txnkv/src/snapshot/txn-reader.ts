@@ -1,4 +1,12 @@
-import type { PrefixView, ValueCodec } from '@tikv-client/codec';
+import type {
+  PrefixView,
+  TupleHead,
+  TupleKey,
+  TupleLayout,
+  TuplePrefix,
+  TupleTail,
+  ValueCodec,
+} from '@tikv-client/codec';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import type { Snapshot } from './snapshot.js';
@@ -12,11 +20,22 @@ type Reads = 'get' | 'batchGet' | 'scan' | 'reverseScan' | 'scanIterator' | 'rev
  */
 export interface TxnReader extends Pick<Snapshot, Reads> {
   prefix(prefix: Bytes): PrefixReader<Uint8Array>;
+  prefix<K extends TupleKey, V = Uint8Array>(
+    prefix: Bytes | TuplePrefix,
+    layout: TupleLayout<K, V>,
+  ): PrefixReader<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): PrefixReader<V>;
 }
 
-/** What a transaction or a snapshot has under a prefix. */
-export interface PrefixReader<V> extends PrefixView<V, CallOptions> {
-  prefix(prefix: string): PrefixReader<V>;
-  prefix<W>(prefix: string, codec: ValueCodec<W>): PrefixReader<W>;
+/** A read-only typed view of a transaction or a snapshot. */
+export interface PrefixReader<V, K = string> extends PrefixView<V, CallOptions, K> {
+  /**
+   * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
+   * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
+   */
+  prefix<const Head extends TupleHead<K>>(prefix: Head): PrefixReader<V, TupleTail<K, Head>>;
+  prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): PrefixReader<W, TupleTail<K, Head>>;
+  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): PrefixReader<W, L>;
+  prefix(prefix: K & string): PrefixReader<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): PrefixReader<W>;
 }

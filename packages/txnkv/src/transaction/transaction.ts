@@ -1,5 +1,5 @@
 import { bytesAsTheyAre } from '@tikv-client/codec';
-import type { ValueCodec } from '@tikv-client/codec';
+import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
 import { InvalidArgumentError, KeyExistsError } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
@@ -150,13 +150,14 @@ export class Transaction {
   }
 
   /**
-   * What it sees and writes under a prefix, with keys relative to it and values of one type: `txn.prefix('user/', json<User>())`. Without a codec
-   * values are bytes.
+   * Returns a typed view of the data under a prefix: `txn.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
+   * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
   prefix(prefix: Bytes): TxnPrefix<Uint8Array>;
+  prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): TxnPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): TxnPrefix<V>;
-  prefix(prefix: Bytes, codec: ValueCodec<unknown> = bytesAsTheyAre): TxnPrefix<unknown> {
-    return new TxnPrefix(this, toBytes(prefix, 'prefix'), codec);
+  prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
+    return new TxnPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
   }
 
   /** Writes a value of at least one byte. Key and value are copied. */

@@ -1,5 +1,14 @@
 import { PrefixView } from '@tikv-client/codec';
-import type { PairSource, ValueCodec } from '@tikv-client/codec';
+import type {
+  PairSource,
+  TupleHead,
+  TupleKey,
+  TupleLayout,
+  TuplePrefix,
+  TupleTail,
+  ValueCodec,
+  ViewCodec,
+} from '@tikv-client/codec';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
@@ -14,39 +23,41 @@ interface TxnPairs extends PairSource<CallOptions> {
   getForUpdate(key: Bytes, options?: LockWaitOptions): Promise<Uint8Array | undefined>;
 }
 
-/** What a transaction sees and writes under a prefix, with values of one type: see `Transaction.prefix`. */
-export class TxnPrefix<V> extends PrefixView<V, CallOptions> {
+/** A typed view of a transaction's data under a prefix. See `Transaction.prefix`. */
+export class TxnPrefix<V, K = string> extends PrefixView<V, CallOptions, K> {
   readonly #txn: TxnPairs;
 
   /** Use `Transaction.prefix`. */
-  constructor(txn: TxnPairs, prefix: Uint8Array, codec: ValueCodec<V>) {
+  constructor(txn: TxnPairs, prefix: Uint8Array | TuplePrefix, codec: ViewCodec<V>) {
     super(txn, prefix, codec, InvalidArgumentError.of);
     this.#txn = txn;
   }
 
-  /** As `Transaction.put`: nothing is sent before the commit. */
-  put(key: string, value: V): void;
-  put(key: string, value: V, options?: unknown): void {
+  /** Writes the value of a key. Nothing is sent before the commit. */
+  put(key: K, value: V): void;
+  put(key: K, value: V, options?: unknown): void {
     refuseOptions(options);
-    this.#txn.put(this.keyOf(key), this.codec.encode(value));
+    this.#txn.put(this.keyOf(key), this.encodeValue(value));
   }
 
-  /** As `put` of a key that must be absent: the transaction fails with `KeyExistsError` otherwise. */
-  insert(key: string, value: V): void;
-  insert(key: string, value: V, options?: unknown): void {
+  /** Writes a key that must be absent. If it exists, the transaction fails with `KeyExistsError`. */
+  insert(key: K, value: V): void;
+  insert(key: K, value: V, options?: unknown): void {
     refuseOptions(options);
-    this.#txn.insert(this.keyOf(key), this.codec.encode(value));
+    this.#txn.insert(this.keyOf(key), this.encodeValue(value));
   }
 
-  delete(key: string): void;
-  delete(key: string, options?: unknown): void {
+  /** Deletes a key. Nothing is sent before the commit. */
+  delete(key: K): void;
+  delete(key: K, options?: unknown): void {
     refuseOptions(options);
     this.#txn.delete(this.keyOf(key));
   }
 
-  /** Locks a key, which takes a pessimistic transaction, and reads its newest value. */
-  async getForUpdate(key: string, options?: LockWaitOptions): Promise<V | undefined> {
-    return this.decodeValue(key, await this.#txn.getForUpdate(this.keyOf(key), options));
+  /** Locks a key and reads its newest value. The transaction must be pessimistic. */
+  async getForUpdate(key: K, options?: LockWaitOptions): Promise<V | undefined> {
+    const stored = this.keyOf(key);
+    return this.decodeValueAt(stored, await this.#txn.getForUpdate(stored, options));
   }
 
   /** Deletes every key that the transaction sees under the prefix, one by one: each counts towards its size. */
@@ -56,10 +67,16 @@ export class TxnPrefix<V> extends PrefixView<V, CallOptions> {
     for (const key of keys) this.#txn.delete(key);
   }
 
-  /** What is stored under a longer prefix; its values are of the same type unless it has a codec of its own. */
-  prefix(prefix: string): TxnPrefix<V>;
-  prefix<W>(prefix: string, codec: ValueCodec<W>): TxnPrefix<W>;
-  prefix(prefix: string, codec?: ValueCodec<unknown>): TxnPrefix<unknown> {
-    return new TxnPrefix<unknown>(this.#txn, this.longerPrefix(prefix), codec ?? this.codec);
+  /**
+   * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
+   * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
+   */
+  prefix<const Head extends TupleHead<K>>(prefix: Head): TxnPrefix<V, TupleTail<K, Head>>;
+  prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): TxnPrefix<W, TupleTail<K, Head>>;
+  prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): TxnPrefix<W, L>;
+  prefix(prefix: K & string): TxnPrefix<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): TxnPrefix<W>;
+  prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
+    return new TxnPrefix(this.#txn, this.longerPrefix(prefix), this.nestedCodec(prefix, codec));
   }
 }

@@ -1,0 +1,25 @@
+/** A key or value that its codec cannot encode. Views report it as the client's `InvalidArgumentError`. */
+export class EncodeError extends TypeError {
+  /** The part that is wrong, such as `key[1]`. */
+  readonly field: string;
+  /** What is allowed, in words. */
+  readonly limit: string;
+  /** What was given, in words. It never quotes the data. */
+  readonly got: string;
+
+  constructor(field: string, limit: string, got: string) {
+    super(`${field} must be ${limit}, got ${got}`);
+    this.field = field;
+    this.limit = limit;
+    this.got = got;
+  }
+}
+
+/** Names the type of a value for an error message, without quoting the value. */
+export function typeName(value: unknown): string {
+  if (value === null || value === undefined) return `the value ${value}`;
+  if (Array.isArray(value)) return `an array of length ${value.length}`;
+  if (typeof value !== 'object') return `a ${typeof value}`;
+  const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  return tag === 'Object' ? 'an object' : `an object (${tag})`;
+}
