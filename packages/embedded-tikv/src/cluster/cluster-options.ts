@@ -74,6 +74,18 @@ export interface EmbeddedClusterOptions {
   readonly maxLockWaiters?: number | undefined;
   /** Bytes of pessimistic locks that a leader keeps in memory only; beyond, and with 0 always, they are written. @default 512 KiB */
   readonly maxMemoryLockBytes?: number | undefined;
+  /** How often a store sends resolved timestamps to change feeds, in ms (`cdc.min-ts-interval`). @default 1000, at least 1 */
+  readonly cdcResolvedTsIntervalMs?: number | undefined;
+  /**
+   * Bytes of change events that one store queues for slow consumers (`cdc.sink-memory-quota`). When the quota is used up,
+   * a region that is written to ends all its registrations. @default 512 MiB, at least 1024
+   */
+  readonly cdcMemoryQuotaBytes?: number | undefined;
+  /**
+   * Under API v2, how far the timestamps of raw writes and all resolved timestamps are behind PD's, in ms
+   * (`causal-ts.alloc-ahead-buffer`). @default 3000
+   */
+  readonly rawTimestampLagMs?: number | undefined;
 }
 
 export interface ResolvedClusterOptions {
@@ -104,6 +116,9 @@ export interface ResolvedClusterOptions {
   readonly wakeUpDelayMs: number;
   readonly maxLockWaiters: number;
   readonly maxMemoryLockBytes: number;
+  readonly cdcResolvedTsIntervalMs: number;
+  readonly cdcMemoryQuotaBytes: number;
+  readonly rawTimestampLagMs: number;
 }
 
 const optionNames = {
@@ -133,6 +148,9 @@ const optionNames = {
   wakeUpDelayMs: true,
   maxLockWaiters: true,
   maxMemoryLockBytes: true,
+  cdcResolvedTsIntervalMs: true,
+  cdcMemoryQuotaBytes: true,
+  rawTimestampLagMs: true,
   version: true,
 } satisfies Record<keyof EmbeddedClusterOptions, true>;
 
@@ -223,6 +241,9 @@ export function resolveClusterOptions(
     wakeUpDelayMs: integer('wakeUpDelayMs', wakeUpDelayMs, 20, 0, 60_000),
     maxLockWaiters: integer('maxLockWaiters', maxLockWaiters, 65_536, 1, 2 ** 24),
     maxMemoryLockBytes: integer('maxMemoryLockBytes', maxMemoryLockBytes, 512 * 1024, 0, 2 ** 30),
+    cdcResolvedTsIntervalMs: integer('cdcResolvedTsIntervalMs', options.cdcResolvedTsIntervalMs, 1000, 1, 3_600_000),
+    cdcMemoryQuotaBytes: integer('cdcMemoryQuotaBytes', options.cdcMemoryQuotaBytes, 512 * mebibyte, 1024, 2 ** 40),
+    rawTimestampLagMs: integer('rawTimestampLagMs', options.rawTimestampLagMs, 3000, 0, 3_600_000),
   };
 }
 

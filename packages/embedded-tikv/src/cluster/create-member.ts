@@ -48,6 +48,7 @@ export function createMember(id: bigint, resolved: ResolvedClusterOptions, deps:
       splitKeys: resolved.splitKeys,
       labels: resolved.storeLabels[Number(id) - 1] ?? {},
       safeTsIntervalMs: resolved.safeTsIntervalMs,
+      cdc: { resolvedTsIntervalMs: resolved.cdcResolvedTsIntervalMs, memoryQuotaBytes: resolved.cdcMemoryQuotaBytes },
       peers: {
         electionTimeoutMs: resolved.electionTimeoutMs,
         maxEntryBytes,
@@ -62,6 +63,7 @@ export function createMember(id: bigint, resolved: ResolvedClusterOptions, deps:
         maxLockWaiters: resolved.maxLockWaiters,
         maxPeerMemoryLockBytes: resolved.maxMemoryLockBytes,
         maxStoreMemoryLockBytes: 100 * 1024 * 1024,
+        rawTimestampLagMs: resolved.rawTimestampLagMs,
         seededBugs,
       },
     },

@@ -19,17 +19,23 @@ export interface Applied {
 
 const written: Applied = Object.freeze({});
 
-/** Carries out a command that was proposed under the region's present version. Every replica comes to the same. */
+/**
+ * Applies a command that was proposed under the region's present version. Every replica gets the same result.
+ *
+ * @param beforeWrite Called with the batch of an accepted write, before `data` changes.
+ */
 export function applyCommand(
   region: metapb.Region,
   data: MemoryEngine,
   command: RegionCommand,
   seededBugs: PeerSeededBugs,
+  beforeWrite?: (batch: WriteBatch) => void,
 ): Applied {
   switch (command.kind) {
     case 'write': {
       const refused = refuseBatch(command.write.batch, region);
       if (refused !== undefined) return { refused };
+      beforeWrite?.(command.write.batch);
       data.write(command.write);
       return written;
     }

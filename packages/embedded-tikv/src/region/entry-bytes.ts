@@ -1,5 +1,6 @@
 import type { WriteBatch } from '@tikv-client/engine';
 import type { metapb } from '@tikv-client/kvproto';
+import { tombstoneFamily } from './region-command.js';
 
 /** The size of a write as TiKV's `RaftCmdRequest`, to which its limit on a Raft entry applies. */
 export function entryBytes(batch: WriteBatch, { id, regionEpoch }: metapb.Region, peer: metapb.Peer): number {
@@ -7,6 +8,7 @@ export function entryBytes(batch: WriteBatch, { id, regionEpoch }: metapb.Region
   let bytes = field(integerField(id) + field(integerField(peer.id) + integerField(peer.storeId)) + field(epoch));
   for (const operation of batch.operations) {
     const { family } = operation;
+    if (family === tombstoneFamily) continue;
     let body = family === 'default' && operation.kind !== 'deleteRange' ? 0 : field(family.length);
     if (operation.kind === 'deleteRange') body += field(operation.start.length) + field(operation.end.length);
     else body += field(operation.key.length) + (operation.kind === 'put' ? field(operation.value.length) : 0);

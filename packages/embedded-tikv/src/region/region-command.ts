@@ -8,6 +8,9 @@ import type { NewRegionIds } from './split-region.js';
 /** Column families of a store, as TiKV names them. */
 export const columnFamilies = ['default', 'lock', 'write'] as const;
 
+/** Where a store keeps the timestamps of raw deletions under API v2. TiKV keeps them as versions in `default`. */
+export const tombstoneFamily = 'tombstone';
+
 /** What a region's log carries. `version` is that of the epoch under which the command was proposed. */
 export type RegionCommand =
   | { readonly kind: 'write'; readonly version: bigint; readonly write: MemoryBatch }

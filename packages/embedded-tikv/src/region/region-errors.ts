@@ -66,6 +66,11 @@ export const regionErrors = {
     });
   },
 
+  /** Ends the change feeds of a region. `currentRegions` has the parts of a split, and is empty for a step of a merge. */
+  rangeChanged(currentRegions: readonly metapb.Region[]): errorpb.Error {
+    return errorpb.Error.fromPartial({ epochNotMatch: { currentRegions: [...currentRegions] } });
+  },
+
   keyNotInRegion(key: Uint8Array, region: metapb.Region): errorpb.Error {
     return errorpb.Error.fromPartial({
       message: keyNotInRegionText(key, region),

@@ -21,6 +21,7 @@ import { refuseProposal } from './refuse-proposal.js';
 import { entryBytes } from './entry-bytes.js';
 import type { CommandDone, RegionCommand, RegionState } from './region-command.js';
 import { regionErrors } from './region-errors.js';
+import type { RegionObserver } from './region-observer.js';
 import { userSpanOf } from './region-range.js';
 import type { KeySpan } from './region-range.js';
 import { everythingIn, isWithin } from './merge-region.js';
@@ -40,6 +41,8 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   readonly appliedReads = new AppliedReads();
   readonly safeTs = new SafeTs();
   readonly deposal = new Deposal();
+  /** Set while the region has a change feed here. */
+  observer: RegionObserver | undefined;
   #region: metapb.Region;
   #userSpan: KeySpan | undefined;
   #peer: metapb.Peer;
@@ -261,6 +264,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
 
   /** The store went down: callers get no answer, the role is gone, log and data stay. */
   stop(): void {
+    this.observer?.interrupted(regionErrors.regionNotFound(this.#region.id));
     this.#proposals.abandon();
     this.deposal.abandon();
     this.#parked.take();
@@ -290,6 +294,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
 
   apply(entry: LogEntry<RegionCommand>): void {
     const refused = entry.data === undefined ? undefined : this.#applyCommand(entry.data, entry.index);
+    if (refused !== undefined) this.observer?.interrupted(refused);
     this.#proposals.applied(entry.index, entry.term, refused);
     this.#reached(entry.index);
     if (entry.data?.kind !== 'write') this.#announcements.expedite(entry.index);
@@ -318,7 +323,11 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.#contact.seen();
     if (this.replica.leader === undefined) this.#contact.missed(this.#host.now());
     if (this.replica.isLeader) this.#hasLed = true;
-    else this.#transfer = undefined;
+    else {
+      const next = this.leaderPeer ?? this.#region.peers.find(({ storeId }) => storeId === this.#transfer?.to);
+      this.observer?.interrupted(regionErrors.notLeader(this.#region.id, next));
+      this.#transfer = undefined;
+    }
     if (this.refusesAsLeader) for (const read of this.#parked.take()) read.refuse(this.#notLeader());
     this.#host.roleChanged(this);
     this.#host.changed(this);
@@ -362,13 +371,17 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
 
   #applyCommand(command: RegionCommand, index: number): errorpb.Error | undefined {
     if (command.version !== this.#version) return this.#epochNotMatch(undefined);
-    const applied = applyCommand(this.#region, this.#data, command, this.#options.seededBugs);
+    const { observer } = this;
+    const beforeWrite = observer && ((batch: WriteBatch): void => observer.applying(batch, index));
+    const applied = applyCommand(this.#region, this.#data, command, this.#options.seededBugs, beforeWrite);
     if (applied.refused !== undefined) return applied.refused;
     if (applied.state === undefined) {
       if (this.replica.isLeader) this.#host.wrote(this);
       return undefined;
     }
     this.#adopt(applied.state);
+    const parts = applied.born === undefined ? [] : [...applied.born, applied.state];
+    observer?.interrupted(regionErrors.rangeChanged(parts.map(({ region }) => region)));
     if (command.kind === 'merge') {
       this.safeTs.restart(index);
       this.#host.absorbed(this);

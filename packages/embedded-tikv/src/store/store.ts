@@ -3,7 +3,7 @@ import type { errorpb, kvrpcpb, metapb } from '@tikv-client/kvproto';
 import type { Clock, Random } from '@tikv-client/runtime';
 import type { LinkedStore, StoreLinks } from './store-links.js';
 import type { StorageMode } from './storage-mode.js';
-import { columnFamilies } from '../region/region-command.js';
+import { columnFamilies, tombstoneFamily } from '../region/region-command.js';
 import type { CommandDone, RegionState } from '../region/region-command.js';
 import { regionErrors } from '../region/region-errors.js';
 import { RegionPeer } from '../region/region-peer.js';
@@ -41,6 +41,7 @@ export interface StoreOptions {
   readonly labels: Readonly<Record<string, string>>;
   /** How often the safe time stamps of regions led here move, in ms. */
   readonly safeTsIntervalMs: number;
+  readonly cdc: { readonly resolvedTsIntervalMs: number; readonly memoryQuotaBytes: number };
   readonly peers: PeerOptions;
   readonly txn: TxnOptions;
 }
@@ -437,5 +438,5 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
 }
 
 function emptyData(): RegionState['data'] {
-  return createMemoryEngine({ families: columnFamilies });
+  return createMemoryEngine({ families: [...columnFamilies, tombstoneFamily] });
 }

@@ -48,6 +48,22 @@ export interface Release {
   /** What a store does by default when a request would raise `max_ts` above its limit. With `none` it accepts the timestamp. */
   readonly onInvalidMaxTs: 'none' | 'error' | 'panic';
 
+  /**
+   * Stores serve `EventFeedV2`, read `deregister`, and accept a region under several request ids on one stream.
+   * Otherwise every request is a registration, and must have the same `ticdc_version` as the first.
+   */
+  readonly hasEventFeedV2: boolean;
+  /** The CDC service reads `start_key` and `end_key`. Otherwise it sends the whole region. */
+  readonly filtersFeedByRange: boolean;
+  /** Only locks in a registration's range hold back its resolved timestamp. Otherwise all locks in the region do. */
+  readonly resolvesFeedByRange: boolean;
+  /** The CDC service sends an empty row for the commit of a key that was only locked. */
+  readonly sendsEmptyFeedRows: boolean;
+  /** The CDC service reports an exhausted memory quota as `congested`. Otherwise it reports `region_not_found`. */
+  readonly reportsCongestion: boolean;
+  /** The CDC service rejects registrations with `server_is_busy` while too many incremental scans are pending. */
+  readonly limitsPendingScans: boolean;
+
   /** PD serves the resource manager, and stores read the resource group of a request. */
   readonly hasResourceControl: boolean;
   /** PD reports a missing resource group with an error code. Otherwise the text is "resource group not found". */
@@ -106,6 +122,12 @@ const v6_5: Release = {
   hasCompareAndDelete: false,
   reportsRuV2: false,
   onInvalidMaxTs: 'none',
+  hasEventFeedV2: false,
+  filtersFeedByRange: false,
+  resolvesFeedByRange: false,
+  sendsEmptyFeedRows: false,
+  reportsCongestion: false,
+  limitsPendingScans: false,
   hasResourceControl: false,
   hasResourceGroupErrorCodes: false,
   hasKeyspaceResourceGroups: false,
@@ -132,6 +154,7 @@ const v7_1: Release = {
   ...v6_5,
   name: '7.1',
   version: '7.1.6',
+  filtersFeedByRange: true,
   checksForUpdateTsConstraints: true,
   checksBusyThreshold: true,
   hasResourceControl: true,
@@ -145,6 +168,7 @@ const v7_5: Release = {
   ...v7_1,
   name: '7.5',
   version: '7.5.7',
+  hasEventFeedV2: true,
   hasBatchUnitCosts: true,
   hasTxnStatusCache: true,
   hasKeyspaceSafePoints: true,
@@ -161,6 +185,7 @@ const v8_1: Release = {
   ...v7_5,
   name: '8.1',
   version: '8.1.2',
+  limitsPendingScans: true,
   rollsBackWithoutKeys: true,
   scansMemoryLocks: true,
   attachesHealthFeedback: true,
@@ -181,6 +206,9 @@ const v8_5: Release = {
   returnsCommitTs: true,
   heartbeatPushesMinCommitTs: true,
   onInvalidMaxTs: 'error',
+  resolvesFeedByRange: true,
+  sendsEmptyFeedRows: true,
+  reportsCongestion: true,
   hasBatchedRegionQueries: true,
   reportsFailedScatters: true,
   tsoSaveIntervalMs: 5000,

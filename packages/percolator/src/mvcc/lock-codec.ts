@@ -148,7 +148,15 @@ export function startTsOfWritingLock(bytes: Uint8Array): bigint | undefined {
   return view.getBigUint64(flagsSize);
 }
 
-/** The same of any stored lock; of shared ones that of the oldest. */
+/** `startTs` of a stored put or delete lock, or `undefined` for any other kind. */
+export function startTsOfDataLock(bytes: Uint8Array): bigint | undefined {
+  if (isSharedLocks(bytes)) return undefined;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const kind = kinds[view.getUint16(0) & kindBits];
+  return kind === 'put' || kind === 'delete' ? view.getBigUint64(flagsSize) : undefined;
+}
+
+/** `startTs` of any stored lock; of shared ones that of the oldest. */
 export function startTsOfLock(bytes: Uint8Array): bigint | undefined {
   const at = isSharedLocks(bytes) ? flagsSize + lengthSize + flagsSize : flagsSize;
   return at + uint64Size > bytes.length ? undefined : readUint64(bytes, at);

@@ -1,5 +1,6 @@
 import { healthHandlers, HealthStatuses, StatusCode, StatusError } from '@tikv-client/transport';
 import type { Handlers, ServerCall, StreamHandler, UnaryHandler } from '@tikv-client/transport';
+import { ChangeDataService } from '../../cdc/change-data-service.js';
 import type { FaultTable } from '../../faults/fault-table.js';
 import { BatchStream } from './batch-stream.js';
 import { debugHandlers } from './debug-handlers.js';
@@ -12,8 +13,8 @@ import type { Store } from '../../store/store.js';
 export type FindNeighbour = (address: string) => Store | undefined;
 
 /**
- * `tikvpb.Tikv` as one store serves it: every command unary, and BatchCommands; and what of `debugpb.Debug` there is. Calls that name another store in their metadata are
- * passed on to it.
+ * The gRPC services of one store: `tikvpb.Tikv` (every command unary, and BatchCommands), `cdcpb.ChangeData` and a
+ * part of `debugpb.Debug`. A call of `tikvpb.Tikv` that names another store in its metadata is forwarded to that store.
  */
 export function storeHandlers(store: Store, faults: FaultTable, findNeighbour: FindNeighbour): Handlers {
   const unary: Record<string, UnaryHandler> = {};
@@ -38,7 +39,7 @@ export function storeHandlers(store: Store, faults: FaultTable, findNeighbour: F
   const health = healthHandlers(new HealthStatuses());
   return {
     unary: { ...health.unary, ...debugHandlers(store), ...unary },
-    stream: { ...health.stream, '/tikvpb.Tikv/BatchCommands': batch },
+    stream: { ...health.stream, ...new ChangeDataService(store).handlers(), '/tikvpb.Tikv/BatchCommands': batch },
   };
 }
 

@@ -3,8 +3,8 @@ import type { StorageMode } from '../../store/storage-mode.js';
 
 /**
  * A raw key as the engine has it: the client's bytes, or under API v2 their memcomparable form, in which the borders of
- * regions are there. A copy in any case: a request's bytes are views into its frame. (A real store appends a timestamp and
- * keeps deleted versions; nobody sees more than the newest.)
+ * regions are there. A copy in any case: a request's bytes are views into its frame. A real store appends a timestamp and
+ * keeps older versions. No request can read those, so this store keeps the newest, with its timestamp in the value.
  */
 export function rawEngineKey(mode: StorageMode, key: Uint8Array): Uint8Array {
   return mode === 'V2' ? encodeBytes(key) : Buffer.from(key);

@@ -10,8 +10,8 @@ import { byPanic, byRegion, byStorage, errorPair, otherRefusal } from '../refusa
 import type { Refusal } from '../refusal.js';
 import { crc64 } from './crc64.js';
 import { rawEngineBound, rawEngineKey, rawUserKey } from './raw-key.js';
-import { decodeRawValue } from './raw-value.js';
-import type { RawValue } from './raw-value.js';
+import { decodeRawValue } from '../../store/raw-value.js';
+import type { RawValue } from '../../store/raw-value.js';
 
 const empty = new Uint8Array();
 

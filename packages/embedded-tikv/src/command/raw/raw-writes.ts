@@ -1,6 +1,5 @@
 import { WriteBatch } from '@tikv-client/engine';
-import { kvrpcpb } from '@tikv-client/kvproto';
-import type { errorpb } from '@tikv-client/kvproto';
+import type { errorpb, kvrpcpb } from '@tikv-client/kvproto';
 import type { CommandDone } from '../../region/region-command.js';
 import { regionErrors } from '../../region/region-errors.js';
 import { RegionPeer } from '../../region/region-peer.js';
@@ -21,11 +20,11 @@ import { byPanic, byRegion } from '../refusal.js';
 import type { Refusal, Refuse } from '../refusal.js';
 import { rawEngineBound, rawEngineKey } from './raw-key.js';
 import { pointGet } from './raw-reads.js';
-import { encodeRawValue } from './raw-value.js';
+import { encodeRawValue } from '../../store/raw-value.js';
 import { rawWritePanic } from './raw-write-panic.js';
+import { writeRaw } from './write-raw.js';
 
 const empty = new Uint8Array();
-const { AllowedOnAlmostFull } = kvrpcpb.DiskFullOpt;
 
 interface WriteResponse {
   regionError: errorpb.Error | undefined;
@@ -156,7 +155,7 @@ export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.Ra
         if (regionError === undefined) answer(true);
         else refuseAndRelease(byRegion(regionError));
       };
-      peer.write(batch, AllowedOnAlmostFull, written, release);
+      writeRaw(store, peer, batch, written, release);
     };
     readRegion(store, context, run, refuseAndRelease);
   });
@@ -226,7 +225,7 @@ function propose(
   const found = store.locate(context, order);
   if (!(found instanceof RegionPeer)) return done(found);
   const unsynced = stamp === 'timestamp' ? maxTsError(store, found) : undefined;
-  if (unsynced === undefined) found.write(batch, AllowedOnAlmostFull, done, lost);
+  if (unsynced === undefined) writeRaw(store, found, batch, done, lost);
   else done(unsynced);
 }
 

@@ -4,7 +4,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import { checkBusy, checkTxnKeyMode } from '../admission.js';
 import type { CommandHandler } from '../read-region.js';
 import { byPanic, byRegion } from '../refusal.js';
-import { columnFamilies, refuseBatch } from '../../region/region-command.js';
+import { columnFamilies, refuseBatch, tombstoneFamily } from '../../region/region-command.js';
 import { RegionPeer } from '../../region/region-peer.js';
 
 /**
@@ -63,6 +63,7 @@ export const unsafeDestroyRange: CommandHandler<
 
 function rangeDeletion(startKey: Uint8Array, endKey: Uint8Array): WriteBatch {
   const batch = new WriteBatch();
-  for (const family of columnFamilies) batch.deleteRange(encodeBytes(startKey), encodeBytes(endKey), family);
+  for (const family of [...columnFamilies, tombstoneFamily])
+    batch.deleteRange(encodeBytes(startKey), encodeBytes(endKey), family);
   return batch;
 }

@@ -2,13 +2,14 @@ import type { EngineRange } from '@tikv-client/engine';
 import { gc } from '@tikv-client/percolator';
 import type { Clock } from '@tikv-client/runtime';
 import type { RegionPeer } from '../../region/region-peer.js';
+import { collectTombstones } from './collect-tombstones.js';
 
 /** How often TiKV asks PD for the safe point. */
 const pollIntervalMs = 10_000;
 /** Records examined in one step. */
 const stepRecords = 512;
-/** Regions that one tick passes as long as there is nothing to drop in them. */
-const stepRegions = 256;
+/** Steps that one tick takes as long as they find nothing to drop. A region needs two: versions and tombstones. */
+const maxIdleSteps = 512;
 
 export interface VersionGcDeps {
   readonly clock: Clock;
@@ -55,7 +56,7 @@ export class VersionGc {
       this.#sweptBelow = this.#safePoint;
       this.#round = this.#sweep({});
     }
-    for (let regions = 0; regions < stepRegions && this.#step(); regions += 1);
+    for (let steps = 0; steps < maxIdleSteps && this.#step(); steps += 1);
   }
 
   /** Drops all that can be dropped in a range of encoded keys, yielding to the event loop between steps. */
@@ -70,13 +71,14 @@ export class VersionGc {
     const safePoint = this.#safePoint;
     if (safePoint === 0n) return;
     for (const peer of Array.from(this.#deps.peers())) {
-      for (let { start } = range, isDone = false; !isDone;) {
-        const { batch, next } = gc({ reader: peer.data }, { ...range, start }, safePoint, stepRecords);
-        if (!batch.isEmpty) peer.data.write(batch);
-        start = next;
-        isDone = next === undefined;
-        yield isDone && batch.isEmpty;
-      }
+      for (const collect of [gc, collectTombstones])
+        for (let { start } = range, isDone = false; !isDone;) {
+          const { batch, next } = collect({ reader: peer.data }, { ...range, start }, safePoint, stepRecords);
+          if (!batch.isEmpty) peer.data.write(batch);
+          start = next;
+          isDone = next === undefined;
+          yield isDone && batch.isEmpty;
+        }
     }
   }
 

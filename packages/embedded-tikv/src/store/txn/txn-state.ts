@@ -3,6 +3,7 @@ import type { RegionPeer } from '../../region/region-peer.js';
 import { GuardedLocks } from './concurrency/guarded-locks.js';
 import { MaxTs } from './concurrency/max-ts.js';
 import { MaxTsSync } from './concurrency/max-ts-sync.js';
+import { RawTimestamps } from './concurrency/raw-timestamps.js';
 import { TxnStatusCache } from './concurrency/txn-status-cache.js';
 import { DeadlockDetector } from './deadlock/deadlock-detector.js';
 import { MemoryLocks } from './memory-locks/memory-locks.js';
@@ -20,6 +21,8 @@ export interface TxnOptions {
   readonly maxPeerMemoryLockBytes: number;
   /** The same for a store. */
   readonly maxStoreMemoryLockBytes: number;
+  /** How far the timestamps of raw writes under API v2 are behind PD's, in ms. */
+  readonly rawTimestampLagMs: number;
   readonly seededBugs: TxnSeededBugs;
 }
 
@@ -36,6 +39,7 @@ export class TxnState {
   readonly options: TxnOptions;
   readonly maxTs = new MaxTs();
   readonly guarded = new GuardedLocks();
+  readonly rawTimestamps: RawTimestamps;
   readonly committed: TxnStatusCache;
   readonly memoryLocks: MemoryLocks;
   readonly waits: LockWaits;
@@ -48,6 +52,10 @@ export class TxnState {
     const { clock } = deps;
     this.options = options;
     this.#deps = deps;
+    this.rawTimestamps = new RawTimestamps(options.rawTimestampLagMs, {
+      now: () => clock.monotonic(),
+      timestamp: deps.timestamp,
+    });
     this.committed = new TxnStatusCache(() => clock.monotonic());
     this.memoryLocks = new MemoryLocks({
       maxPeerBytes: options.maxPeerMemoryLockBytes,
@@ -95,6 +103,7 @@ export class TxnState {
     const ts = this.#deps.timestamp();
     if (ts === undefined) return;
     this.maxTs.raise(ts);
+    this.rawTimestamps.skipTo(ts);
     this.#sync.synced(peer);
   }
 

@@ -1,0 +1,6 @@
+// What only the embedded cluster needs. This entry point has no compatibility promise.
+export { appliedChanges } from './changes/applied-changes.js';
+export { changeRow } from './changes/change-row.js';
+export { resolvedTsOf } from './changes/resolved-ts.js';
+export { scanChanges } from './changes/scan-changes.js';
+export type { ChangePage } from './changes/scan-changes.js';
