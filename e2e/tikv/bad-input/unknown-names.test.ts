@@ -163,6 +163,6 @@ describe('a misspelt name is refused, not passed over', () => {
     ['createEtcdClient', () => createEtcdClient({ endpoints: 'localhost:1', logger: console } as never)],
   ])('what %s works with is told its place when it comes among the options', async (_name, create) => {
     const begin = async (): Promise<unknown> => create();
-    await expect(begin()).rejects.toThrow('logger: is no option: it belongs in the second argument, as { logger: … }');
+    await expect(begin()).rejects.toThrow('logger: is not an option: pass it in the second argument, as { logger: … }');
   });
 });

@@ -60,7 +60,7 @@ describe('a client that never reaches its PD', () => {
     const made = simulated.timed(() => createTikvClient({ pd: ['nobody:2379'] }, { clock, transport, logger }));
     const { error, tookMs } = await made;
     expect((error as Error).message).toMatch(
-      /^PD nobody:2379: connection refused \(no member answers after 5.0 s; startTimeoutMs/,
+      /^PD nobody:2379: connection refused \(no member responded after 5.0 s; startTimeoutMs/,
     );
     expect(tookMs).toBeLessThanOrEqual(5100);
     expect(lines[0]).toMatch(/^0 cannot connect \{ address: 'nobody:2379', reason: 'connection refused' \}/);

@@ -83,7 +83,7 @@ describe('a view of what is stored under a prefix', () => {
     expect(await run(view.update('ada', () => undefined))).toEqual({ name: 'ada', age: 21 });
     expect(await run(view.update('bob', (user) => user))).toBeUndefined();
     const late = view.update('ada', (async () => older()) as never);
-    await expect(run(late)).rejects.toThrow('change must be a function that returns at once');
+    await expect(run(late)).rejects.toThrow('change must be a synchronous function');
     await expect(view.update('ada', 5 as never)).rejects.toThrow('change must be a function');
     expect(await run(view.get('ada'))).toEqual({ name: 'ada', age: 21 });
     expect(await run(raw.prefix('n/', bigint()).update('visits', (visits = 0n) => visits + 1n))).toBe(1n);

@@ -230,7 +230,7 @@ export const scenarios: readonly Scenario[] = [
   { name: 'pipelined flush', command: 'KvFlush', aim: aboutOthers, act: pipelined, goal: 'committed' },
   { name: 'pipelined flush of the primary', command: 'KvFlush', aim: aboutPrimary, act: pipelined, goal: 'committed' },
   { name: 'commit of flushes', command: 'KvCommit', aim: any, act: pipelined, goal: 'committed' },
-  { name: 'resolve of flushed locks', command: 'KvResolveLock', aim: any, act: pipelined, goal: 'committed' },
+  { name: 'resolution of flushed locks', command: 'KvResolveLock', aim: any, act: pipelined, goal: 'committed' },
   { name: 'fair lock', command: 'KvPessimisticLock', aim: aboutOthers, act: lockEach, goal: 'committed' },
   {
     name: 'fair lock of the primary',

@@ -333,9 +333,9 @@ describe('statements that run again', () => {
       expect(() => optimistic.beginStatement()).toThrow('pessimistic');
       const txn = await client.begin(pessimistic);
       const statement = txn.beginStatement();
-      expect(() => txn.beginStatement()).toThrow('without an open statement');
+      expect(() => txn.beginStatement()).toThrow('free of open statements (call end() or cancel() first)');
       txn.put('a', '1');
-      expect((await failure(txn.commit())).message).toContain('without an open statement');
+      expect((await failure(txn.commit())).message).toContain('free of open statements (call end() or cancel() first)');
       statement.end();
       await txn.commit();
     }));

@@ -104,7 +104,7 @@ describe('client-go: integration_tests/ticlient_test.go', () => {
         };
         await put(client, { b1: '1', b2: '2', b3: '3' });
         expect(await values(client, 'b1', 'b2', 'b3')).toEqual(['1', '2', '3']);
-        expect(setup.warnings).toContain('regions were not split before a large commit');
+        expect(setup.warnings).toContain('could not split regions before a large commit');
       },
       { txn: { splitFromKeys: 3, splitBytes: 1 } },
     ));

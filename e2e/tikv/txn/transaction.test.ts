@@ -384,7 +384,7 @@ describe('transactions that nobody ends', () => {
         await setup.sleep(1);
         collect();
       }
-      expect(setup.warnings).toEqual(['a transaction was garbage-collected before its end: commit it or roll it back']);
+      expect(setup.warnings).toEqual(['an open transaction was garbage-collected: commit it or roll it back']);
       await setup.until(() => setup.locks().length === 0, 1000);
       expect(client.txn.debugSnapshot().heartbeats).toBe(0);
     }));

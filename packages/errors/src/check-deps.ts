@@ -21,7 +21,7 @@ export function checkDeps<Deps extends object>(deps: Deps, names: Readonly<Recor
   }
   for (const name of Object.keys(given)) {
     if (!Object.hasOwn(names, name)) {
-      throw new ConfigError(`deps.${name}`, `is not known; there are ${Object.keys(names).join(', ')}`);
+      throw new ConfigError(`deps.${name}`, `is not a known dependency; use one of ${Object.keys(names).join(', ')}`);
     }
   }
   for (const [name, wanted] of Object.entries(methods)) {

@@ -221,7 +221,7 @@ export class StoreLimitError extends TikvError {
   readonly limit: number;
 
   constructor(address: string, limit: number, options?: TikvErrorOptions) {
-    super('STORE_LIMIT', `${limit} requests are in flight to ${address}, the limit`, options);
+    super('STORE_LIMIT', `the limit of ${limit} requests in flight to ${address} is reached`, options);
     this.address = address;
     this.limit = limit;
   }
@@ -242,7 +242,7 @@ export class ThrottledError extends TikvError {
   readonly units: number;
 
   constructor(resourceGroup: string, units: number, options?: TikvErrorOptions) {
-    const message = `resource group ${resourceGroup} has no ${Math.ceil(units)} request units to spend, and none in sight`;
+    const message = `resource group ${resourceGroup} is out of request units and will not get the ${Math.ceil(units)} needed in time`;
     super('THROTTLED', message, options);
     this.resourceGroup = resourceGroup;
     this.units = units;

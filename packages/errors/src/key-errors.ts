@@ -322,6 +322,6 @@ export class TxnAbortedError extends KeyError {
   declare readonly code: 'KEY_TXN_ABORTED';
 
   constructor(message: string, options?: TikvErrorOptions) {
-    super('KEY_TXN_ABORTED', `TiKV aborts the transaction: ${message}`, options);
+    super('KEY_TXN_ABORTED', `TiKV aborted the transaction: ${message}`, options);
   }
 }

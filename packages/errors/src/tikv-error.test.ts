@@ -65,7 +65,7 @@ const tree: readonly [errors.TikvError, string, TikvErrorCode, string][] = [
     'TOO_LARGE',
     'the entry is too large: 9 bytes, the limit is 8 (txn.maxEntryBytes)',
   ],
-  [new errors.FutureTimestampError(9n, 8n), 'FutureTimestampError', 'FUTURE_TIMESTAMP', 'at most 8 can be read at'],
+  [new errors.FutureTimestampError(9n, 8n), 'FutureTimestampError', 'FUTURE_TIMESTAMP', 'the latest allowed is 8'],
   [
     new errors.TxnAbortedByGcError(7n, 8n),
     'TxnAbortedByGcError',
@@ -74,7 +74,7 @@ const tree: readonly [errors.TikvError, string, TikvErrorCode, string][] = [
   ],
   [new errors.CommitTsLagError(5n, 7n), 'CommitTsLagError', 'COMMIT_TS_LAG', '5 is not above 7'],
   [new errors.StoreLimitError('s:1', 10), 'StoreLimitError', 'STORE_LIMIT', '10 requests'],
-  [new errors.ThrottledError('web', 1.5), 'ThrottledError', 'THROTTLED', 'resource group web has no 2 request units'],
+  [new errors.ThrottledError('web', 1.5), 'ThrottledError', 'THROTTLED', 'resource group web is out of request units'],
   [
     new errors.ServerError({ message: 'ttl is not enabled', command: 'RawPut' }),
     'ServerError',

@@ -46,7 +46,7 @@ export class FutureTimestampError extends TikvError {
   readonly limit: bigint;
 
   constructor(timestamp: bigint, limit: bigint, options?: TikvErrorOptions) {
-    super('FUTURE_TIMESTAMP', `timestamp ${timestamp} is from the future: at most ${limit} can be read at`, options);
+    super('FUTURE_TIMESTAMP', `timestamp ${timestamp} is from the future: the latest allowed is ${limit}`, options);
     this.timestamp = timestamp;
     this.limit = limit;
   }

@@ -26,9 +26,9 @@ export class ConfigError extends TikvError {
    */
   static unknown(this: void, field: string, known: Iterable<string>, deps: object = {}): ConfigError {
     if (Object.hasOwn(deps, field)) {
-      return new ConfigError(field, `is no option: it belongs in the second argument, as { ${field}: … }`);
+      return new ConfigError(field, `is not an option: pass it in the second argument, as { ${field}: … }`);
     }
-    return new ConfigError(field, `is not an option; there are ${[...known].join(', ')}`);
+    return new ConfigError(field, `is not an option; use one of ${[...known].join(', ')}`);
   }
 }
 

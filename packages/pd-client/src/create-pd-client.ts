@@ -87,8 +87,8 @@ async function discover(
     const limit = () => (directory.heard ? deadline : Math.min(deadline, started + startTimeoutMs));
     const unreachable = (): PdError => {
       const seconds = ((clock.monotonic() - started) / 1000).toFixed(1);
-      const what = directory.heard ? 'the cluster is not ready' : 'no member answers';
-      const advice = directory.heard ? '' : '; startTimeoutMs sets how long to wait for the first answer';
+      const what = directory.heard ? 'the cluster is not ready' : 'no member responded';
+      const advice = directory.heard ? '' : '; startTimeoutMs sets how long to wait for the first response';
       const message = `${what} after ${seconds} s${advice}`;
       const cause = directory.lastFailure;
       const text = cause instanceof PdError ? cause.text : cause.message;

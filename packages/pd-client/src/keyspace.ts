@@ -41,9 +41,9 @@ export function scopeOf(keyspaceId = nullKeyspaceId): pdpb.KeyspaceScope {
  * identity: taking either for keyspace 0 would mix up data.
  */
 export function keyspaceOf(meta: keyspacepb.KeyspaceMeta | undefined): Keyspace {
-  if (meta === undefined) throw malformed('the answer holds no keyspace');
+  if (meta === undefined) throw malformed('the response has no keyspace');
   const { keyspace, name, state, config } = meta;
-  if (keyspace?.$case === 'keyspaceIdentity') throw malformed(`keyspace ${name} has an identity of API v3`);
+  if (keyspace?.$case === 'keyspaceIdentity') throw malformed(`keyspace ${name} uses API v3, which is not supported`);
   // PD leaves the zero of DEFAULT out.
   const id = keyspace?.id ?? 0;
   if (id > maxKeyspaceId) throw malformed(`keyspace ${name} has the id ${id}, which is more than ${maxKeyspaceId}`);

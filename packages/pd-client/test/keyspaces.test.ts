@@ -32,7 +32,7 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     [
       'TestNewCodecV2RejectsKeyspaceIdentity: nor is an identity of API v3',
       { keyspace: { $case: 'keyspaceIdentity' as const, keyspaceIdentity: { namespaceId: 1, keyspaceId: 2 } } },
-      /identity/,
+      /API v3/,
     ],
     [
       'TestNewCodecV2: an id beyond 24 bits is refused',

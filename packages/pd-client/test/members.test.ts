@@ -39,7 +39,7 @@ describe('connecting', () => {
   test('the address of a store is told to be no placement driver', async () => {
     const { pd, connect } = await createWorld(1);
     pd.failures.set('GetMembers', new StatusError(StatusCode.UNIMPLEMENTED, 'unknown service pdpb.PD'));
-    await expect(connect({ timeoutMs: 2000 })).rejects.toThrow(/pd-0:2379.*no placement driver is served there/);
+    await expect(connect({ timeoutMs: 2000 })).rejects.toThrow(/pd-0:2379.*the server at this address is not PD/);
   });
 
   test('rejects an endpoint with credentials without printing it', async () => {

@@ -172,7 +172,7 @@ test('questions about regions are held back while PD fails them, wait meanwhile,
   const ended = await run(Promise.allSettled(many));
   const asked = pd.count('GetRegion');
   expect(ended.every(({ status }) => status === 'rejected')).toBe(true);
-  await expect(run(client.getRegion(key('e'), { timeoutMs: 1000 }))).rejects.toThrow('held back');
+  await expect(run(client.getRegion(key('e'), { timeoutMs: 1000 }))).rejects.toThrow('are paused');
   expect(pd.count('GetRegion')).toBe(asked);
   // Others are not.
   expect(await run(client.getStore(1n))).toMatchObject({ id: 1n });

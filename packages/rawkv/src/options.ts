@@ -80,7 +80,7 @@ export function resolveRawClientOptions(options: RawClientOptions = {}): Resolve
     const wanted = typeof defaults[name as keyof RawClientOptions];
     if (typeof value !== wanted) throw new ConfigError(`raw.${name}`, `must be a ${wanted}`);
     if (typeof value === 'number' && name !== 'timeoutMs' && !Number.isInteger(value)) {
-      throw new ConfigError(`raw.${name}`, 'must be a whole number of at least 1');
+      throw new ConfigError(`raw.${name}`, 'must be an integer of at least 1');
     }
     if (typeof value === 'number' && (!Number.isFinite(value) || value < 1)) {
       throw new ConfigError(`raw.${name}`, 'must be at least 1');

@@ -244,7 +244,7 @@ export class RawClient {
       checkNames(swap, 'swap', swapNames);
       // Left out by mistake it would mean "must be absent".
       if (!('previous' in swap))
-        throw new InvalidArgumentError('swap.previous', 'given; undefined if the key must be absent');
+        throw new InvalidArgumentError('swap.previous', 'set, to undefined if the key must be absent');
       const request: kvrpcpb.RawCASRequest = {
         context: undefined,
         key: bytes,
@@ -307,7 +307,7 @@ export class RawClient {
       (value) => {
         const changed: unknown = change(value);
         if (changed === undefined) return undefined;
-        if (changed instanceof Promise) throw new InvalidArgumentError('change', 'a function that returns at once');
+        if (changed instanceof Promise) throw new InvalidArgumentError('change', 'a synchronous function');
         return toValue(changed, 'the changed value', bytes.length, maxEntryBytes);
       },
       limits,

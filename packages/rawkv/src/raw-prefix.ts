@@ -57,7 +57,7 @@ export class RawPrefix<V, K = string> extends PrefixView<V, RawCallOptions, K> {
       (value) => {
         const changed = change(this.decodeValueAt(storedKey, value));
         // As JSON a promise would be an empty object.
-        if (changed instanceof Promise) throw new InvalidArgumentError('change', 'a function that returns at once');
+        if (changed instanceof Promise) throw new InvalidArgumentError('change', 'a synchronous function');
         return changed === undefined ? undefined : this.encodeValue(changed);
       },
       options,

@@ -345,7 +345,7 @@ export class RegionCache {
   }
 
   readonly #trouble = (): Error =>
-    this.#loader.trouble ?? new PdError({ kind: 'unreachable', message: 'no answer to the lookup yet' });
+    this.#loader.trouble ?? new PdError({ kind: 'unreachable', message: 'no response to the lookup yet' });
 
   /** Whoever knows all regions anew in time needs no collector. */
   async #keepFresh(): Promise<void> {
@@ -353,7 +353,7 @@ export class RegionCache {
     try {
       await this.loadAll({ deadline: this.#clock.monotonic() + refreshIntervalMs });
     } catch (error) {
-      if (!this.#closed) this.#logger.warn('not all regions could be fetched', { error });
+      if (!this.#closed) this.#logger.warn('could not load all regions', { error });
     }
     if (this.#closed) return;
     this.#collector = this.#clock.setTimer(refreshIntervalMs, () => void this.#keepFresh());

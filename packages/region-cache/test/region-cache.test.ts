@@ -132,7 +132,7 @@ describe('coalesced lookups', () => {
     const late = await clock.runUntil(early);
     expect(late).toBeInstanceOf(DeadlineExceededError);
     expect((late as DeadlineExceededError).attempts.map((attempt) => attempt.reason.message)).toEqual([
-      'PD: no answer to the lookup yet',
+      'PD: no response to the lookup yet',
     ]);
     expect(await clock.runUntil(gone)).toBe(reason);
     expect((await clock.runUntil(patient))?.id).toBe(1n);

@@ -60,6 +60,6 @@ export class LeaderWatch {
     if (this.#isOver || leader === undefined || leader === storeId || leader === leftFor) return;
     this.successor = leader;
     cache.invalidate(region, 'other');
-    this.signal.abort(new Error(`store ${leader} leads region ${region.id} now`));
+    this.signal.abort(new Error(`store ${leader} is now the leader of region ${region.id}`));
   }
 }

@@ -217,7 +217,10 @@ export class ResourceControl implements RpcInterceptor, Admission {
         );
       }
     } catch (error) {
-      this.#deps.logger.warn('PD grants no request units: each group has its rate for itself meanwhile', { error });
+      this.#deps.logger.warn(
+        'PD is not granting request units: until it does, this client uses the full rate of each group',
+        { error },
+      );
       for (const { account } of due) account.unanswered(this.#now());
     }
     for (const { limiter } of due) limiter.serve();
@@ -249,7 +252,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
     try {
       account.settings = (await this.#deps.groups.get(account.settings.name, this.#limits())) ?? account.settings;
     } catch (error) {
-      this.#deps.logger.debug('a resource group could not be read again', { error });
+      this.#deps.logger.debug('could not reload a resource group', { error });
     }
   }
 

@@ -104,7 +104,7 @@ export class StoreConnection implements RequestHolder {
       request.wheelHandle = wheel.add(Math.min(request.deadline, now + request.silenceMs / 2), request);
       return;
     }
-    const text = now < request.deadline ? 'no answer came' : deadlineText;
+    const text = now < request.deadline ? 'no response' : deadlineText;
     const message = this.connected ? text : this.#deps.transport.explain(this.#place.address, text);
     this.#leave(request, StatusCode.DEADLINE_EXCEEDED, message);
   }
@@ -268,7 +268,7 @@ export class StoreConnection implements RequestHolder {
     } catch (cause) {
       const stream = this.#stream;
       this.#onEnd({ code: StatusCode.INTERNAL, message: `malformed BatchCommandsResponse: ${textOf(cause)}` });
-      stream?.cancel('malformed answer');
+      stream?.cancel('malformed response');
     }
     // Answers make room for those that had to wait.
     if (this.#queue.size > 0) this.#schedule();
@@ -337,7 +337,7 @@ export class StoreConnection implements RequestHolder {
   }
 
   #malformed(command: AnyCommand, cause: unknown): RpcError {
-    return this.#error(StatusCode.INTERNAL, `malformed answer to ${command.name}: ${textOf(cause)}`, true, cause);
+    return this.#error(StatusCode.INTERNAL, `malformed response to ${command.name}: ${textOf(cause)}`, true, cause);
   }
 
   #error(status: StatusCode, message: string, sent: boolean, cause?: unknown): RpcError {

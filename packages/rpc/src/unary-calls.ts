@@ -103,14 +103,14 @@ export class UnaryCalls {
     try {
       decoded = command.response.decode(response);
     } catch (cause) {
-      const text = `malformed answer to ${command.name}: ${textOf(cause)}`;
+      const text = `malformed response to ${command.name}: ${textOf(cause)}`;
       return done(failureAt(place, StatusCode.INTERNAL, text, true, cause), undefined);
     }
     done(undefined, decoded);
   }
 }
 
-const silence: Status = { code: StatusCode.DEADLINE_EXCEEDED, message: 'nothing came any more' };
+const silence: Status = { code: StatusCode.DEADLINE_EXCEEDED, message: 'the response stalled' };
 
 /** Ends a call once nothing has moved on its connection for `silenceMs`. */
 class Watch implements Watched {

@@ -7,7 +7,7 @@ export function checkOptionNames(options: unknown, names: readonly string[]): vo
   if (!isRecord(options)) throw InvalidArgumentError.of('options', `an object with ${names.join(', ')}`, options);
   for (const name of Object.keys(options)) {
     if (!names.includes(name)) {
-      throw new InvalidArgumentError(`options.${name}`, `left out: only ${names.join(', ')} are known`);
+      throw new InvalidArgumentError(`options.${name}`, `omitted: the known options are ${names.join(', ')}`);
     }
   }
 }

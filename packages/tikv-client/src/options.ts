@@ -206,7 +206,7 @@ function checkKeyspace({ apiVersion, keyspace, raw }: TikvClientOptions): void {
   }
   if (keyspace !== undefined && apiVersion !== 'v2') throw new ConfigError('keyspace', "needs apiVersion 'v2'");
   if (apiVersion === 'v2' && raw?.columnFamily !== undefined && raw.columnFamily !== '') {
-    throw new ConfigError('raw.columnFamily', 'does not go with API v2, which has no column families');
+    throw new ConfigError('raw.columnFamily', 'cannot be used with API v2, which has no column families');
   }
 }
 

@@ -330,7 +330,7 @@ export class TikvClient {
   #openTxn(): { readonly mode: ModeRequester; readonly client: TxnClient } {
     if (this.#closed !== undefined) throw new ClosedError('client');
     if (this.apiVersion === 'v1ttl') {
-      throw new ConfigError('apiVersion', "is 'v1ttl': stores with TTL under API v1 take raw data only");
+      throw new ConfigError('apiVersion', "is 'v1ttl': under API v1 with TTL, stores accept raw data only");
     }
     const { timeoutMs, redactKeys, backoffWeight, txn } = this.#options;
     const { clock, random, logger } = this.#parts.cacheDeps;

@@ -158,7 +158,7 @@ describe('resolving the locks of a range', () => {
       command === 'KvCheckTxnStatus' ? { lockTtl: 1n } : undefined,
     );
     await expect(on.run(resolveLocks(on.components, everything, 50n, on.limits()))).rejects.toThrow(
-      'transaction 5 could not be ended: it is alive',
+      'could not resolve transaction 5: it is alive',
     );
   });
 });

@@ -56,7 +56,7 @@ export class BinaryReader {
 
   /** Ends what `open` began; a field that ran over the end is malformed. */
   close(end: number): void {
-    if (this.pos !== end) throw new WireError('malformed', 'a field runs over the end of its message', this.pos);
+    if (this.pos !== end) throw new WireError('malformed', 'a field extends past the end of its message', this.pos);
     this.depth--;
   }
 
@@ -94,7 +94,7 @@ export class BinaryReader {
         this.advance(4);
         return;
       default:
-        throw new WireError('malformed', `wire type ${tag & 7} out of place`, this.pos);
+        throw new WireError('malformed', `unexpected wire type ${tag & 7}`, this.pos);
     }
   }
 
@@ -290,7 +290,7 @@ export class BinaryReader {
     for (;;) {
       const tag = this.uint32();
       if ((tag & 7) === 4) {
-        if (tag >>> 3 !== number) throw new WireError('malformed', 'a group ends that was not begun', this.pos);
+        if (tag >>> 3 !== number) throw new WireError('malformed', 'a group end has no matching start', this.pos);
         this.depth--;
         return;
       }

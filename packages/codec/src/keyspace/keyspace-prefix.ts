@@ -62,5 +62,5 @@ export function codecV1ExcludePrefixes(): Uint8Array[] {
 function assertV2Key(key: Uint8Array): void {
   const [mode] = key;
   const known = mode === modePrefixes.raw || mode === modePrefixes.txn;
-  if (key.length < keyspacePrefixLength || !known) throw new DecodeError('not a key of API v2');
+  if (key.length < keyspacePrefixLength || !known) throw new DecodeError('not an API v2 key');
 }

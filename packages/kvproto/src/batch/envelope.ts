@@ -128,7 +128,8 @@ function decodeEnvelope(input: Uint8Array, visit: BatchVisitor): BatchResponseTr
       case requestIds: {
         const end = reader.delimited();
         while (reader.pos < end) ids.push(reader.compactUint64());
-        if (reader.pos !== end) throw new WireError('malformed', 'an id runs over the end of the ids', reader.pos);
+        if (reader.pos !== end)
+          throw new WireError('malformed', 'an id extends past the end of the id list', reader.pos);
         break;
       }
       case 0x10:
@@ -169,6 +170,6 @@ function visitPart(reader: BinaryReader, id: BatchId, visit: BatchVisitor): void
       reader.pos = to;
     } else reader.skip(tag);
   }
-  if (reader.pos !== end) throw new WireError('malformed', 'a command runs over the end of its part', reader.pos);
+  if (reader.pos !== end) throw new WireError('malformed', 'a command extends past the end of its part', reader.pos);
   visit(id, number, reader.view(from, to));
 }

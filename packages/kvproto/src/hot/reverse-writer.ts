@@ -84,7 +84,7 @@ export class ReverseWriter {
       this.wideInteger(value);
       return;
     }
-    if (!Number.isSafeInteger(value) || value < 0) throw new WireError('range', `${value} is no id below 2^53`);
+    if (!Number.isSafeInteger(value) || value < 0) throw new WireError('range', `${value} is not an id below 2^53`);
     this.reserve(10);
     if (value < 0x1_0000_0000) this.varint(value);
     else this.varint64(value >>> 0, Math.floor(value / 0x1_0000_0000));

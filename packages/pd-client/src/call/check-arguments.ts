@@ -33,7 +33,7 @@ export function checkKey(field: string, value: unknown): void {
 /** Zero and less is none, as in PD. */
 export function checkLimit(value: unknown): void {
   if (typeof value === 'number' && Number.isInteger(value) && Math.abs(value) <= largestLimit) return;
-  throw InvalidArgumentError.of('limit', `a whole number up to ${largestLimit}`, value);
+  throw InvalidArgumentError.of('limit', `an integer up to ${largestLimit}`, value);
 }
 
 export function checkRanges(ranges: unknown): void {
@@ -61,7 +61,7 @@ export function checkServicePoint(args: UpdateServiceGcSafePointArgs): void {
   checkTimestamp('safePoint', args.safePoint, 0n);
   const seconds: unknown = args.ttlSeconds;
   if (typeof seconds !== 'bigint' || BigInt.asIntN(64, seconds) !== seconds) {
-    throw InvalidArgumentError.of('ttlSeconds', 'a bigint of 64 bits', seconds);
+    throw InvalidArgumentError.of('ttlSeconds', 'a 64-bit bigint', seconds);
   }
 }
 
@@ -74,7 +74,10 @@ export function checkNames(
   if (!isRecord(value)) throw InvalidArgumentError.of(field, `an object with ${Object.keys(names).join(', ')}`, value);
   for (const name of Object.keys(value)) {
     if (!Object.hasOwn(names, name)) {
-      throw new InvalidArgumentError(`${field}.${name}`, `left out: only ${Object.keys(names).join(', ')} are known`);
+      throw new InvalidArgumentError(
+        `${field}.${name}`,
+        `omitted: the known names are ${Object.keys(names).join(', ')}`,
+      );
     }
   }
 }

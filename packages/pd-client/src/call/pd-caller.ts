@@ -247,7 +247,7 @@ export class PdCaller {
 }
 
 function heldBack(): PdError {
-  const message = 'questions about regions are held back, as too many of them have failed (regionBreaker)';
+  const message = 'region lookups are paused because too many of them failed (regionBreaker)';
   return new PdError({ kind: 'unreachable', message }, { trace: false });
 }
 
@@ -268,7 +268,7 @@ function askOnce(
     onEnd(status) {
       if (isAnswered) return;
       const isOk = status.code === StatusCode.OK;
-      done(isOk ? { code: StatusCode.UNAVAILABLE, message: 'the stream ended without an answer' } : status, undefined);
+      done(isOk ? { code: StatusCode.UNAVAILABLE, message: 'the stream ended without a response' } : status, undefined);
     },
   });
   stream.send(request);
@@ -296,7 +296,7 @@ function outcomeOf<Req, Res extends WithHeader>(
   try {
     response = method.response.decode(bytes ?? new Uint8Array(0));
   } catch (cause) {
-    const message = `malformed answer to ${nameOf(method)}`;
+    const message = `malformed response to ${nameOf(method)}`;
     return {
       verdict: { kind: 'refuse', reason: new PdError({ kind: 'malformedResponse', message, endpoint }, { cause }) },
       status,

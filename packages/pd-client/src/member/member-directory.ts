@@ -10,7 +10,7 @@ import type { PdClientSettings } from '../options.js';
 import type { PdHealth, PdMember } from '../pd-client.js';
 
 /** Stores serve other methods on their ports, and so does etcd. */
-const noPd = 'no placement driver is served there';
+const noPd = 'the server at this address is not PD';
 
 export interface DirectoryDeps {
   readonly transport: MinimalTransport;
@@ -277,7 +277,7 @@ export class MemberDirectory {
     return new Promise((resolve) => {
       const fail = (failure: PdError | ClusterMismatchError): void => {
         this.#lastFailure = failure;
-        logger.debug('PD member gave no members', { endpoint: address, error: failure });
+        logger.debug('could not get the member list from a PD member', { endpoint: address, error: failure });
         resolve(undefined);
       };
       const channel = this.channel(address);
@@ -300,7 +300,7 @@ export class MemberDirectory {
         } catch (cause) {
           fail(
             new PdError(
-              { kind: 'malformedResponse', message: 'malformed answer to GetMembers', endpoint: address },
+              { kind: 'malformedResponse', message: 'malformed response to GetMembers', endpoint: address },
               { cause },
             ),
           );

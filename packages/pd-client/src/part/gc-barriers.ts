@@ -29,7 +29,7 @@ export class GcBarrierCalls implements GcBarriers {
     checkId(barrierId);
     checkTimestamp('barrier.timestamp', barrierTs, 0n);
     if (typeof ttlSeconds !== 'bigint' || ttlSeconds < 1n || ttlSeconds > forEver) {
-      throw InvalidArgumentError.of('barrier.ttlSeconds', `a bigint from 1 to ${forEver}, or left out`, ttlSeconds);
+      throw InvalidArgumentError.of('barrier.ttlSeconds', `a bigint from 1 to ${forEver}, or omitted`, ttlSeconds);
     }
     const fields = { barrierId, barrierTs, ttlSeconds };
     const { newBarrierInfo } = await (scope.everywhere === true

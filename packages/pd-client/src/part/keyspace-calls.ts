@@ -26,7 +26,7 @@ export class KeyspaceCalls implements Keyspaces {
 
   async list(startId = 0, limit = 0, options?: PdCallOptions): Promise<Keyspace[]> {
     idOf(startId);
-    if (!Number.isInteger(limit) || limit < 0) throw InvalidArgumentError.of('limit', 'a whole number', limit);
+    if (!Number.isInteger(limit) || limit < 0) throw InvalidArgumentError.of('limit', 'an integer', limit);
     const fields = { startKeyspace: { $case: 'startId' as const, startId }, limit };
     const { keyspaces } = await this.#caller.call(keyspaceMethods.GetAllKeyspaces, fields, options);
     return keyspaces.map(keyspaceOf);
@@ -54,5 +54,5 @@ function isUnknown(error: PdError): boolean {
 
 function idOf(id: unknown): { readonly $case: 'id'; readonly id: number } {
   if (typeof id === 'number' && Number.isInteger(id) && id >= 0 && id <= maxId) return { $case: 'id', id };
-  throw InvalidArgumentError.of('id', `a whole number from 0 to ${maxId}`, id);
+  throw InvalidArgumentError.of('id', `an integer from 0 to ${maxId}`, id);
 }

@@ -189,7 +189,7 @@ function settingsOf(group: ResourceGroup): resource_manager.ResourceGroup {
 
 function whole(name: string, value: unknown, most: number): void {
   if (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= most) return;
-  throw InvalidArgumentError.of(name, `a whole number from 1 to ${most}`, value);
+  throw InvalidArgumentError.of(name, `an integer from 1 to ${most}`, value);
 }
 
 function groupOf({ name, priority, rUSettings, backgroundSettings }: resource_manager.ResourceGroup): ResourceGroup {
@@ -210,7 +210,7 @@ function costsOf(config: Uint8Array | undefined): RequestUnitCosts {
   try {
     text = JSON.parse(new TextDecoder().decode(config));
   } catch (cause) {
-    throw new PdError({ kind: 'malformedResponse', message: `${configPath} is no JSON` }, { cause });
+    throw new PdError({ kind: 'malformedResponse', message: `${configPath} is not valid JSON` }, { cause });
   }
   const costs = (text as { readonly 'request-unit'?: Readonly<Record<string, unknown>> } | null)?.['request-unit'];
   const found = Object.entries(costNames).map(([name, its]) => [name, costs?.[its]] as const);

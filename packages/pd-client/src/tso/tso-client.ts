@@ -110,7 +110,7 @@ export class TsoClient {
     });
     directory.onLeaderChange((leader) => {
       if (this.#connection.kind !== 'open' || this.#connection.endpoint === leader) return;
-      this.#moveTo(resting, 'another member leads');
+      this.#moveTo(resting, 'the leader changed');
       this.#schedule();
     });
   }
@@ -225,7 +225,7 @@ export class TsoClient {
         this.#open(now);
         return;
       }
-      this.#moveTo(resting, 'nobody waits');
+      this.#moveTo(resting, 'no call is waiting');
     } catch (error) {
       // A pause ends with an error for reasons that no repetition heals.
       if (isOver()) return;
@@ -298,14 +298,14 @@ export class TsoClient {
     try {
       response = pdpb.TsoResponse.decode(message);
     } catch (cause) {
-      return refuse('malformed answer to Tso', cause);
+      return refuse('malformed response to Tso', cause);
     }
     const verdict = judgeHeader(response.header, endpoint);
     if (verdict !== undefined) return this.#afterFailure(verdict, endpoint);
     const [batch] = batches;
     const { timestamp } = response;
     if (batch === undefined || timestamp === undefined || response.count !== batch.count) {
-      return refuse(`answer to Tso does not fit: asked for ${batch?.count ?? 0}, got ${response.count}`);
+      return refuse(`unexpected response to Tso: requested ${batch?.count ?? 0} timestamps, got ${response.count}`);
     }
     batches.shift();
     const floor = floors.shift();
@@ -323,7 +323,7 @@ export class TsoClient {
       highest.raise(this.#guard.last);
       this.#calls.deliver(batch, first, step);
     } catch (error) {
-      logger.error('PD handed out timestamps that must not be used', { endpoint, error });
+      logger.error('PD issued invalid timestamps', { endpoint, error });
       this.#calls.refuse(batch, error);
       // An old leader is one way to get here.
       if (error instanceof TimestampFallbackError) void directory.refresh();

@@ -64,7 +64,10 @@ export class WaitingCalls {
     signal?.throwIfAborted();
     const { clock, maxWaiting, late } = this.#options;
     if (this.#size >= maxWaiting) {
-      throw new PdError({ kind: 'unknown', message: `${maxWaiting} calls wait for timestamps, the limit` });
+      throw new PdError({
+        kind: 'unknown',
+        message: `the limit of ${maxWaiting} calls waiting for timestamps is reached (maxTsoQueue)`,
+      });
     }
     if (deadline <= clock.monotonic()) throw late();
     const call: WaitingCall = {

@@ -28,6 +28,6 @@ export function checkNames(value: unknown, field: string, names: ReadonlySet<str
   if (!isRecord(value)) throw InvalidArgumentError.of(field, `an object with ${[...names].join(', ')}`, value);
   for (const name of Object.keys(value)) {
     if (!names.has(name))
-      throw new InvalidArgumentError(`${field}.${name}`, `left out: only ${[...names].join(', ')} are known`);
+      throw new InvalidArgumentError(`${field}.${name}`, `omitted: the known names are ${[...names].join(', ')}`);
   }
 }

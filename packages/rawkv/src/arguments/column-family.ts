@@ -14,7 +14,7 @@ export function toColumnFamily(family: unknown, write: RawWrite | undefined): st
   if (typeof family !== 'string') throw new InvalidArgumentError('columnFamily', 'a string', typeof family);
   if (write !== undefined && fatalFamilies[write].includes(family)) {
     const reason = `TiKV keeps transaction records in '${family}', and a raw ${write} there can crash the store`;
-    const limit = `'default' or left out (${reason}; deleteRange removes existing data safely)`;
+    const limit = `'default' or omitted (${reason}; deleteRange removes existing data safely)`;
     throw new InvalidArgumentError('columnFamily', limit, `'${family}'`);
   }
   return family;

@@ -29,7 +29,7 @@ export function toRange(range: unknown, field = 'range'): KeyBounds {
   }
   for (const name of names) {
     if (name !== 'start' && name !== 'end')
-      throw new InvalidArgumentError(`${field}.${name}`, 'left out: a range has start and end, or prefix alone');
+      throw new InvalidArgumentError(`${field}.${name}`, 'omitted: a range has start and end, or only prefix');
   }
   const given: { readonly start?: unknown; readonly end?: unknown } = range;
   const start = given.start === undefined ? none : toBytes(given.start, `${field}.start`);

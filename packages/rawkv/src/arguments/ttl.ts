@@ -7,10 +7,10 @@ export function toTtl(value: unknown, field: string, enabled: boolean): bigint {
   if (value === undefined) return 0n;
   const seconds = typeof value === 'number' && Number.isSafeInteger(value) ? BigInt(value) : value;
   if (typeof seconds !== 'bigint' || seconds < 0n || seconds > largest) {
-    throw new InvalidArgumentError(field, 'a whole number of seconds, at least 0', shown(value));
+    throw new InvalidArgumentError(field, 'an integer number of seconds, at least 0', shown(value));
   }
   if (seconds > 0n && !enabled) {
-    const advice = 'left out: API v1 without TTL (storage.enable-ttl of the stores) keeps values for ever';
+    const advice = 'omitted: API v1 without TTL cannot expire keys (see storage.enable-ttl in the stores)';
     throw new InvalidArgumentError(field, advice, shown(value));
   }
   return seconds;

@@ -43,7 +43,7 @@ export function toScanPlan(
 export function toScanLimit(options: RawScanOptions | undefined, maxScanLimit: number): number {
   const limit: unknown = options?.limit ?? maxScanLimit;
   if (typeof limit !== 'number' || !Number.isInteger(limit) || limit < 1 || limit > maxScanLimit) {
-    throw InvalidArgumentError.of('limit', `a whole number from 1 to ${maxScanLimit} (raw.maxScanLimit)`, limit);
+    throw InvalidArgumentError.of('limit', `an integer from 1 to ${maxScanLimit} (raw.maxScanLimit)`, limit);
   }
   return limit;
 }
@@ -52,7 +52,7 @@ export function toScanLimit(options: RawScanOptions | undefined, maxScanLimit: n
 export function toMostPairs(options: RawIterateOptions | undefined): number {
   const most: unknown = options?.limit ?? Infinity;
   if (typeof most !== 'number' || !(most === Infinity || Number.isInteger(most)) || most < 1) {
-    throw InvalidArgumentError.of('limit', 'a whole number of at least 1', most);
+    throw InvalidArgumentError.of('limit', 'an integer of at least 1', most);
   }
   return most;
 }

@@ -154,6 +154,7 @@ async function* pages(
 }
 
 function toPair({ error, key, value }: kvrpcpb.KvPair): RawPair {
-  if (error !== undefined) throw rawError('RawScan', error.abort === '' ? 'the store refused a pair' : error.abort);
+  if (error !== undefined)
+    throw rawError('RawScan', error.abort === '' ? 'the store returned an error for a key' : error.abort);
   return { key, value: ownValue(value) };
 }

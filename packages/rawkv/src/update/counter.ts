@@ -4,8 +4,7 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 export function readCounter(value: Uint8Array | undefined): bigint {
   if (value === undefined) return 0n;
   const text = Buffer.from(value).toString('latin1');
-  if (!/^-?\d+$/.test(text))
-    throw new InvalidArgumentError('key', 'one whose value is a whole number in decimal digits');
+  if (!/^-?\d+$/.test(text)) throw new InvalidArgumentError('key', 'a key whose value is a decimal integer');
   return BigInt(text);
 }
 
@@ -17,5 +16,5 @@ export function writeCounter(count: bigint): Uint8Array {
 export function toStep(by: unknown): bigint {
   if (typeof by === 'bigint') return by;
   if (typeof by === 'number' && Number.isSafeInteger(by)) return BigInt(by);
-  throw InvalidArgumentError.of('by', 'a whole number', by);
+  throw InvalidArgumentError.of('by', 'an integer', by);
 }

@@ -23,7 +23,7 @@ export async function* allRegions(
     if (!isWhole(page, start))
       page = await loader.scanRegions(start, endKey, atOnce, { ...options(), leaderOnly: true });
     if (!isWhole(page, start)) {
-      throw new PdError({ kind: 'regionNotFound', message: 'the placement driver does not know all regions' });
+      throw new PdError({ kind: 'regionNotFound', message: "PD's list of regions has a gap" });
     }
     yield page;
     start = page.at(-1)?.meta.endKey ?? noKey;

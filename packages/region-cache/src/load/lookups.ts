@@ -168,7 +168,7 @@ export class Lookups {
     }
     // Asked again at once it would most likely say the same.
     if (!region.contains(keyToLatin1(key)))
-      throw noRegion(`the answer is region ${region.id}, which does not hold the key`);
+      throw noRegion(`PD returned region ${region.id}, which does not hold the key`);
     return region;
   }
 

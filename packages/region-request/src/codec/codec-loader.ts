@@ -50,10 +50,10 @@ function decodeInfo(info: RegionInfo, codec: KeyspaceCodec): RegionInfo | undefi
   } catch (error) {
     if (error instanceof KeyOutOfBoundError) return undefined;
     if (!(error instanceof DecodeError)) throw error;
-    const found = `does not fit the cluster: the borders of region ${meta.id} are not those of ${codec.mode} data`;
+    const found = `does not match the cluster: the boundaries of region ${meta.id} are not those of ${codec.mode} data`;
     const problem =
       codec.mode === 'txn'
-        ? `${found}. Raw and transactional data need a cluster or keyspace each; regions for the latter are split by admin.splitRegions of a client`
+        ? `${found}. Keep raw and transactional data in separate clusters or keyspaces, and split transactional regions with admin.splitRegions`
         : found;
     throw new ConfigError('apiVersion', problem, { cause: error });
   }

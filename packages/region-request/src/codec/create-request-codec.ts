@@ -70,7 +70,7 @@ class TableCodec implements RequestCodec {
       return map(response, false) as Res;
     } catch (error) {
       if (!isUndecodable(error)) throw error;
-      const message = `the reply has a key that cannot be decoded: ${error.message}`;
+      const message = `the response has a key that cannot be decoded: ${error.message}`;
       throw new ServerError({ command: command.name, message }, { cause: error });
     }
   }

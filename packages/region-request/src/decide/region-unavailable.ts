@@ -30,5 +30,5 @@ function problemOf({ store, storeEpoch }: Replica, errors: readonly string[], ob
     return `cannot be reached${obstacle === undefined ? '' : `: ${obstacle}`}`;
   }
   if (errors.length > 0) return `answered ${errors.join(', ')}`;
-  return store.failEpoch === storeEpoch ? 'does not lead it' : 'has failed since the region was looked up';
+  return store.failEpoch === storeEpoch ? 'is not the leader' : 'has failed since the region was looked up';
 }

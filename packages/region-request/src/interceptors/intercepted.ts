@@ -51,7 +51,8 @@ export function startIntercepted(
       if (wait.settle()) end.settled(undefined, answer, wait.unheard);
     },
     (error: unknown) => {
-      if (wait.settle()) end.settled(error ?? new Error('an interceptor threw nothing'), undefined, wait.unheard);
+      if (wait.settle())
+        end.settled(error ?? new Error('an interceptor threw undefined or null'), undefined, wait.unheard);
     },
   );
 }

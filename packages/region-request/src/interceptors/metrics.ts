@@ -46,25 +46,27 @@ export function requestMetrics(meter: Meter, clock: Clock): RequestMetrics {
   const requestSeconds = meter.createHistogram(`${prefix}request_seconds`, { ...seconds, description: 'Attempts' });
   const backoffSeconds = meter.createHistogram(`${prefix}backoff_seconds`, {
     ...seconds,
-    description: 'Sleeps between attempts',
+    description: 'Backoff between attempts',
   });
   const retryTimes = meter.createHistogram(`${prefix}request_retry_times`, {
     ...retries,
-    description: 'Retries of calls that had any',
+    description: 'Retries per retried call',
   });
   const regionErrors = meter.createCounter(`${prefix}region_err_total`, { description: 'Region errors' });
-  const rpcErrors = meter.createCounter(`${prefix}rpc_err_total`, { description: 'Attempts without an answer' });
+  const rpcErrors = meter.createCounter(`${prefix}rpc_err_total`, { description: 'Attempts without a response' });
   const overLimit = meter.createCounter(`${prefix}get_store_limit_token_error`, {
-    description: 'Attempts that found too many under way to their store',
+    description: "Attempts rejected by a store's limit of requests in flight",
   });
   const netSeconds = meter.createHistogram(`${prefix}rpc_net_latency_seconds`, {
     ...seconds,
-    description: 'What attempts took beyond the time of their stores',
+    description: "Attempt latency beyond the store's processing time",
   });
-  const forwarded = meter.createCounter(`${prefix}forward_request_counter`, { description: 'Attempts through others' });
+  const forwarded = meter.createCounter(`${prefix}forward_request_counter`, {
+    description: 'Attempts forwarded through another store',
+  });
   const readBytes = meter.createHistogram(`${prefix}read_request_bytes`, {
     ...bytes,
-    description: 'Reads with their answers',
+    description: 'Sizes of read requests and responses',
   });
   const staleBytes = meter.createCounter(`${prefix}stale_read_bytes`, { unit: 'By', description: 'Stale reads' });
   const staleAttempts = meter.createCounter(`${prefix}stale_read_req_counter`, { description: 'Stale reads by zone' });

@@ -35,12 +35,20 @@ export function observeGauges(meter: Meter, { caches, rpc, closing }: GaugeSourc
       for (const [id, number] of worst) observe(number, { store: id.toString() });
     });
   ofStores('store_liveness_state', '0 reachable, 1 unreachable, 2 unknown', (store) => liveness[store.liveness]);
-  ofStores('store_slow_score', 'By what requests take: 1 healthy, from 80 on slow', ({ health }) => health.measured);
-  ofStores('feedback_slow_score', 'By its own word: 1 healthy, from 80 on slow', ({ health }) => health.reported);
-  gauge('region_cache_regions', 'Regions that are known', (observe) =>
+  ofStores(
+    'store_slow_score',
+    'Slow score from measured latency: 1 is healthy, 80 or more is slow',
+    ({ health }) => health.measured,
+  );
+  ofStores(
+    'feedback_slow_score',
+    'Slow score reported by the store: 1 is healthy, 80 or more is slow',
+    ({ health }) => health.reported,
+  );
+  gauge('region_cache_regions', 'Cached regions', (observe) =>
     observe(caches().reduce((sum, { index }) => sum + index.size, 0)),
   );
-  gauge('batch_pending_requests', 'Requests without an answer', (observe) => {
+  gauge('batch_pending_requests', 'Requests waiting for a response', (observe) => {
     for (const { address, connections, unaryInFlight } of rpc.debugSnapshot().stores) {
       const waiting = connections.reduce((sum, { queued, inFlight }) => sum + queued + inFlight, unaryInFlight);
       observe(waiting, { target: address });

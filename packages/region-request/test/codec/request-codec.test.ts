@@ -264,7 +264,7 @@ describe('what cannot be decoded', () => {
     const stranger = Uint8Array.from([0x72, 9, 9, 9, 0x6b]);
     const bad = (): unknown => response(commands.RawScan, { kvs: [{ key: stranger }] });
     expect(bad).toThrow(ServerError);
-    expect(bad).toThrow(/^RawScan: the reply has a key that cannot be decoded/);
+    expect(bad).toThrow(/^RawScan: the response has a key that cannot be decoded/);
   });
 
   test('keyNotInRegion never is: it only says where to look', () => {

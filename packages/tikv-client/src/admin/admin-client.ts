@@ -121,12 +121,14 @@ export class AdminClient {
   async unsafeDestroyRange(range: TxnRange, options: AdminRangeOptions = {}): Promise<void> {
     checkOptionNames(options, ['data', ...callOptionNames]);
     const { startKey, endKey } = toKeyRange(range);
-    if (startKey.length === 0) throw new InvalidArgumentError('range.start', 'given: a range to destroy has both ends');
-    if (endKey.length === 0) throw new InvalidArgumentError('range.end', 'given: a range to destroy has both ends');
+    if (startKey.length === 0)
+      throw new InvalidArgumentError('range.start', 'set: a range to destroy needs both start and end');
+    if (endKey.length === 0)
+      throw new InvalidArgumentError('range.end', 'set: a range to destroy needs both start and end');
     const codec = this.#codec(options);
     if (codec.mode === 'raw' && codec.apiVersion !== 'v2') {
       const limit =
-        'that of transactions, or raw data of API v2: raw keys of v1 are stored in another form. Use raw.deleteRange';
+        'transactional, or raw under API v2, because API v1 stores raw keys in another form. Use raw.deleteRange';
       throw new InvalidArgumentError('options.data', limit, 'raw');
     }
     const command = commands.UnsafeDestroyRange;
@@ -179,7 +181,7 @@ export class AdminClient {
     checkOptionNames(options, ['data', 'threads', 'bottommost', ...callOptionNames]);
     const { threads = 8, bottommost = 'default' } = options;
     if (!Number.isInteger(threads) || threads < 1 || threads > mostThreads) {
-      throw InvalidArgumentError.of('options.threads', `a whole number from 1 to ${mostThreads}`, threads);
+      throw InvalidArgumentError.of('options.threads', `an integer from 1 to ${mostThreads}`, threads);
     }
     if (!Object.hasOwn(bottommostLevels, bottommost)) {
       throw InvalidArgumentError.of('options.bottommost', "'skip', 'default' or 'force'", bottommost);
@@ -276,7 +278,8 @@ export class AdminClient {
       const stores = await this.#parts.pd.getAllStores({ deadline, signal });
       const storeId = region?.leader?.storeId ?? region?.meta.peers[0]?.storeId;
       const store = stores.find(({ id }) => id === storeId);
-      if (store === undefined) throw new PdError({ kind: 'regionNotFound', message: `there is no region ${regionId}` });
+      if (store === undefined)
+        throw new PdError({ kind: 'regionNotFound', message: `region ${regionId} does not exist` });
       const command = debugCommands.GetRegionProperties;
       const { props } = await askStore(this.#parts, store, command, { regionId }, limits).catch((error: unknown) => {
         if (!(error instanceof RpcError && error.message.includes('all CFs are empty'))) throw error;

@@ -29,7 +29,7 @@ export async function findTransaction(
     const { found, next } = await requester.send(
       commands.MvccGetByStartTs,
       { context: undefined, startTs },
-      { ...limits, key: from, ahead: from !== startKey, operation: 'search for a transaction', attemptTimeoutMs },
+      { ...limits, key: from, ahead: from !== startKey, operation: 'transaction search', attemptTimeoutMs },
       ({ error, key, info }, region) => {
         if (error !== '') throw new ServerError({ command: 'MvccGetByStartTs', message: error });
         const written = key.length === 0 ? undefined : { key: copyBytes(key), ...keyHistoryOf(info) };

@@ -57,7 +57,7 @@ export async function splitRegionsAt(
       return requester.sendToRegion(
         commands.SplitRegion,
         request,
-        { ...target, operation: 'split of regions' },
+        { ...target, operation: 'region split' },
         ({ regions }) => {
           for (const { id } of regions) if (id !== region.id) made.add(id);
           // The next requests go to the parts, and need not hear first that the region is gone.

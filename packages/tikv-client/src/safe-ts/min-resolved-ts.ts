@@ -7,7 +7,7 @@ export interface MinResolvedTs {
 /** Reads an answer of `/pd/api/v1/min-resolved-ts`. Its numbers have 64 bits: `JSON.parse` would round them. */
 export function parseMinResolvedTs(body: string): MinResolvedTs {
   const minimum = /"min_resolved_ts"\s*:\s*(\d+)/.exec(body)?.[1];
-  if (minimum === undefined) throw new Error('the placement driver names no resolved timestamp');
+  if (minimum === undefined) throw new Error('PD reported no resolved timestamp');
   const stores = new Map<bigint, bigint>();
   const listed = /"stores_min_resolved_ts"\s*:\s*\{([^}]*)\}/.exec(body)?.[1] ?? '';
   for (const [, id = '', ts = ''] of listed.matchAll(/"(\d+)"\s*:\s*(\d+)/g)) stores.set(BigInt(id), BigInt(ts));

@@ -46,7 +46,7 @@ function safeTsStore({ rpc }: SafeTsParts, { id, address, peerAddress, labels }:
       new Promise((resolve, reject) => {
         const request = { keyRange: { startKey: noKey, endKey: noKey } };
         rpc.send(at, commands.GetStoreSafeTS, request, { deadline, signal }, (error, response) => {
-          if (response === undefined) reject(error ?? new Error('no answer'));
+          if (response === undefined) reject(error ?? new Error('no response'));
           else resolve(response.safeTs);
         });
       }),
@@ -61,7 +61,7 @@ async function askPd({ pd, http, clock }: SafeTsParts, target: string, limits: C
   const urls = members.toSorted((a, b) => Number(b.isLeader) - Number(a.isLeader)).flatMap((one) => one.clientUrls);
   const bounds = { deadline: Math.min(deadline, clock.monotonic() + longestMs), signal };
   const ask = async (running: AbortSignal): Promise<MinResolvedTs> => {
-    let failure: unknown = new Error('the placement driver names no member');
+    let failure: unknown = new Error('PD reported no members');
     for (const url of urls) {
       try {
         return parseMinResolvedTs(await http(url.replace(/\/$/, '') + target, running));
@@ -72,5 +72,5 @@ async function askPd({ pd, http, clock }: SafeTsParts, target: string, limits: C
     }
     throw failure;
   };
-  return runWithin(ask, clock, bounds, () => new Error('out of time'));
+  return runWithin(ask, clock, bounds, () => new Error('timed out'));
 }

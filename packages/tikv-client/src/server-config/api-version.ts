@@ -47,17 +47,17 @@ export async function askApiVersion(
         .map(async (store) => {
           const config = await get(`${tls ? 'https' : 'http'}://${store.statusAddress}/config`, asking);
           const version = apiVersionOf(config);
-          if (version === undefined) throw new Error('the configuration names no API version');
+          if (version === undefined) throw new Error("the store's configuration has no API version");
           return version;
         }),
     );
   };
   try {
     const limits = { deadline: clock.monotonic() + timeoutMs, signal };
-    return await runWithin(ask, clock, limits, () => new Error('out of time'));
+    return await runWithin(ask, clock, limits, () => new Error('timed out'));
   } catch (error) {
     signal?.throwIfAborted();
-    logger.info('the API version of the cluster could not be asked', { error });
+    logger.info('could not detect the API version of the cluster', { error });
     return undefined;
   } finally {
     answered.abort();

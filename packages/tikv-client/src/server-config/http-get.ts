@@ -26,7 +26,7 @@ export function systemHttpGet(tls: ChannelTls | undefined): HttpGet {
         let size = 0;
         response.on('data', (chunk: Uint8Array) => {
           size += chunk.length;
-          if (size > longestBody) request.destroy(new Error('the answer is too long'));
+          if (size > longestBody) request.destroy(new Error('the response is too large'));
           else chunks.push(chunk);
         });
         response.on('error', reject);

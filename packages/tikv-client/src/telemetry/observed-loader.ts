@@ -32,11 +32,11 @@ export class ObservedLoader implements RegionLoader {
   constructor(loader: RegionLoader, { meter, tracer, clock }: LoaderObservers) {
     this.#loader = loader;
     const count = meter?.createCounter(`${metricPrefix}region_cache_operations_total`, {
-      description: 'Questions about regions and stores',
+      description: 'Region and store lookups',
     });
     const seconds = meter?.createHistogram(`${metricPrefix}load_region_cache_seconds`, {
       ...lookupSeconds,
-      description: 'What they took',
+      description: 'Duration of region and store lookups',
     });
     const measured = async <T>(lookup: Lookup, work: () => Promise<T>): Promise<T> => {
       const start = clock.monotonic();

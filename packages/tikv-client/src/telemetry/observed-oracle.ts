@@ -10,7 +10,7 @@ export function observedOracle(
   meter: Meter,
   clock: Pick<Clock, 'monotonic'>,
 ): TimestampOracle {
-  const description = 'Waits for timestamps of the placement driver';
+  const description = 'Time spent waiting for timestamps from PD';
   const seconds = meter.createHistogram(`${metricPrefix}ts_future_wait_seconds`, { ...callSeconds, description });
   return {
     getTimestamp: async (options) => {

@@ -16,9 +16,9 @@ export class ObservedRawClient extends RawClient {
   constructor(options: RawClientOptions, deps: RawClientDeps, meter: Meter) {
     super(options, deps);
     this.#clock = deps.clock;
-    const seconds = { ...callSeconds, description: 'Calls of raw data' };
+    const seconds = { ...callSeconds, description: 'Duration of raw calls' };
     this.#seconds = meter.createHistogram(`${metricPrefix}rawkv_cmd_seconds`, seconds);
-    const bytes = { ...entryBytes, description: 'Keys and values that were put one by one' };
+    const bytes = { ...entryBytes, description: 'Sizes of the keys and values of single puts' };
     this.#bytes = meter.createHistogram(`${metricPrefix}rawkv_kv_size_bytes`, bytes);
   }
 

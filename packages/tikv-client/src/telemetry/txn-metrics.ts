@@ -19,19 +19,27 @@ export function txnMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>): Obser
   const histogram = (name: string, options: object, description: string) =>
     meter.createHistogram(metricPrefix + name, { ...options, description });
   const counter = (name: string, description: string) => meter.createCounter(metricPrefix + name, { description });
-  const calls = histogram('txn_cmd_duration_seconds', callSeconds, 'Calls of transactions and snapshots');
-  const keysWritten = histogram('txn_write_kv_num', writtenKeys, 'Keys of a transaction that has committed');
-  const bytesWritten = histogram('txn_write_size_bytes', writtenBytes, 'Their keys and values');
+  const calls = histogram('txn_cmd_duration_seconds', callSeconds, 'Duration of transaction and snapshot calls');
+  const keysWritten = histogram('txn_write_kv_num', writtenKeys, 'Keys per committed transaction');
+  const bytesWritten = histogram(
+    'txn_write_size_bytes',
+    writtenBytes,
+    'Bytes of keys and values per committed transaction',
+  );
   const commits = {
-    '2pc': counter('commit_txn_counter', 'Commits in two phases, and all that failed'),
-    async: counter('async_commit_txn_counter', 'Commits by their locks'),
-    '1pc': counter('one_pc_txn_counter', 'Commits in one phase'),
+    '2pc': counter('commit_txn_counter', 'Two-phase commits, and all failed commits'),
+    async: counter('async_commit_txn_counter', 'Async commits'),
+    '1pc': counter('one_pc_txn_counter', 'One-phase commits'),
   };
-  const conflicts = counter('txn_write_conflict_counter', 'Writes that others were ahead of');
-  const flushSeconds = histogram('pipelined_flush_duration', callSeconds, 'Flushes of pipelined transactions');
-  const flushKeys = histogram('pipelined_flush_len', writtenKeys, 'Their keys');
-  const flushBytes = histogram('pipelined_flush_size', writtenBytes, 'Their keys and values');
-  const resolutions = counter('lock_resolver_actions_total', 'What was done about locks of others');
+  const conflicts = counter('txn_write_conflict_counter', 'Write conflicts');
+  const flushSeconds = histogram('pipelined_flush_duration', callSeconds, 'Duration of pipelined flushes');
+  const flushKeys = histogram('pipelined_flush_len', writtenKeys, 'Keys per pipelined flush');
+  const flushBytes = histogram(
+    'pipelined_flush_size',
+    writtenBytes,
+    'Bytes of keys and values per committed transaction',
+  );
+  const resolutions = counter('lock_resolver_actions_total', 'Lock resolver actions');
   return async (about, work) => {
     const start = clock.monotonic();
     const seconds = (): number => (clock.monotonic() - start) / 1000;

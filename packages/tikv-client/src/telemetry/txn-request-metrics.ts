@@ -14,12 +14,12 @@ const assertionTypes: Readonly<Record<number, string>> = {
 /** Counts what transactions ask stores for besides reads and writes, by client-go's names and labels. */
 export function txnRequestMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>): RpcInterceptor {
   const counter = (name: string, description: string) => meter.createCounter(metricPrefix + name, { description });
-  const actions = counter('lock_resolver_actions_total', 'What was done about locks of others');
-  const onePhase = counter('one_pc_txn_counter', 'Commits in one phase');
-  const assertions = counter('prewrite_assertion_count', 'Keys that were written, by what was asserted of them');
+  const actions = counter('lock_resolver_actions_total', 'Lock resolver actions');
+  const onePhase = counter('one_pc_txn_counter', 'One-phase commits');
+  const assertions = counter('prewrite_assertion_count', 'Prewritten keys, by assertion');
   const beats = meter.createHistogram(`${metricPrefix}txn_heart_beat`, {
     ...callSeconds,
-    description: 'Heartbeats of locks',
+    description: 'Lock heartbeats',
   });
   const act = (type: string): void => actions.add(1, { type });
 

@@ -7,7 +7,7 @@ export const scanOptionNames: ReadonlySet<string> = new Set([...callOptionNames,
 export function refuseOptions(given: unknown): void {
   if (!isRecord(given)) return;
   for (const name of Object.keys(given)) {
-    throw new InvalidArgumentError(`options.${name}`, 'left out: writes of transactions take no options');
+    throw new InvalidArgumentError(`options.${name}`, 'omitted: writes in a transaction take no options');
   }
 }
 
@@ -17,7 +17,7 @@ export function checkOptions(options: unknown, names: ReadonlySet<string>): void
   if (!isRecord(options)) throw InvalidArgumentError.of('options', `an object with ${[...names].join(', ')}`, options);
   for (const name of Object.keys(options)) {
     if (!names.has(name)) {
-      throw new InvalidArgumentError(`options.${name}`, `left out: only ${[...names].join(', ')} are known`);
+      throw new InvalidArgumentError(`options.${name}`, `omitted: the known options are ${[...names].join(', ')}`);
     }
   }
 }

@@ -19,7 +19,7 @@ export function toLocksOptions(
   checkOptions(options, names);
   const { maxTs, limit = maxScanLimit } = options;
   if (!Number.isInteger(limit) || limit < 1 || limit > maxScanLimit) {
-    throw InvalidArgumentError.of('limit', `a whole number from 1 to ${maxScanLimit}`, limit);
+    throw InvalidArgumentError.of('limit', `an integer from 1 to ${maxScanLimit}`, limit);
   }
   return { maxTs: maxTs === undefined ? undefined : checkTimestamp('maxTs', maxTs), limit };
 }

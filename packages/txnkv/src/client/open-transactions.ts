@@ -94,7 +94,7 @@ export class OpenTransactions {
     this.#old.delete(core);
     if (core.state.kind !== 'active') return;
     const { startTs, mode, buffer } = core;
-    this.#logger.warn('a transaction was garbage-collected before its end: commit it or roll it back', {
+    this.#logger.warn('an open transaction was garbage-collected: commit it or roll it back', {
       startTs,
       mode,
       keys: buffer.count,

@@ -147,7 +147,7 @@ export function resolveTxnClientOptions(options: TxnClientOptions = {}): Resolve
 function checkNumber(name: string, value: number): void {
   const least = mayBeZero.has(name) ? 0 : 1;
   if (!mayBeFraction.has(name) && !Number.isInteger(value)) {
-    throw new ConfigError(`txn.${name}`, `must be a whole number of at least ${least}`);
+    throw new ConfigError(`txn.${name}`, `must be an integer of at least ${least}`);
   }
   if (!Number.isFinite(value) || value < least) throw new ConfigError(`txn.${name}`, `must be at least ${least}`);
 }

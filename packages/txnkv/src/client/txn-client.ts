@@ -168,7 +168,7 @@ export class TxnClient {
     const settings = resolveTransactionOptions(options);
     const maxRetries: unknown = options?.maxRetries ?? this.#options.maxRetries;
     if (typeof maxRetries !== 'number' || !Number.isInteger(maxRetries) || maxRetries < 0) {
-      throw InvalidArgumentError.of('options.maxRetries', 'a whole number of at least 0', maxRetries);
+      throw InvalidArgumentError.of('options.maxRetries', 'an integer of at least 0', maxRetries);
     }
     const limits = this.#limits(options);
     const trouble = new Trouble(this.#components.clock, limits.deadline);
@@ -321,7 +321,7 @@ export class TxnClient {
     checkOptions(options, callOptionNames);
     const { background, clock } = this.#components;
     const limits = resolveCall(clock, options, Infinity, InvalidArgumentError.of);
-    await until(background.idle(), 'work in the background', clock, limits);
+    await until(background.idle(), 'background work', clock, limits);
   }
 
   /**

@@ -100,8 +100,8 @@ async function attemptPrimary(
         }
         throw new InvalidArgumentError(
           'commitTs',
-          'within an hour of what the primary demands',
-          `${expired.attemptedCommitTs}, demanded ${expired.minCommitTs}`,
+          "within an hour of the primary lock's minimum commit timestamp",
+          `${expired.attemptedCommitTs} with a minimum of ${expired.minCommitTs}`,
         );
       }
       if (error !== undefined) throw keyErrorOf(error, redactKeys);

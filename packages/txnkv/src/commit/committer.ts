@@ -161,7 +161,7 @@ export class Committer {
     const { state } = core;
     if (state.kind === 'committed') return jsonReady({ kind: 'committed', commitTs: state.commitTs });
     if (state.kind === 'rolledBack') return { kind: 'rolledBack' };
-    throw new InvalidArgumentError('transaction', 'one that has ended', state.kind);
+    throw new InvalidArgumentError('transaction', 'committed or rolled back first', state.kind);
   }
 
   #learn(outcome: TransactionOutcome): void {
@@ -273,7 +273,7 @@ export class Committer {
         rollbackKeys(this.#components, this.#core, keys, { deadline, signal }),
       );
     } else if (locks !== undefined && locks.count > 0) {
-      void this.#inBackground('release of locks', async (signal) => locks.releaseAll({ deadline, signal }));
+      void this.#inBackground('lock release', async (signal) => locks.releaseAll({ deadline, signal }));
     }
   }
 

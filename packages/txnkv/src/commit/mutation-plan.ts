@@ -66,7 +66,11 @@ export function planMutations(entries: Iterable<MemEntry>, options: PlanOptions)
 /** Throws for a transaction that only shares keys: none of them can decide what becomes of it. */
 export function demandOwnPrimary({ mutations, primary }: MutationPlan): void {
   if (primary >= 0 || !mutations.some(({ op }) => op === Op.SharedLock)) return;
-  throw new InvalidArgumentError('transaction', 'with a primary key that it does not share', 'one of shared locks');
+  throw new InvalidArgumentError(
+    'transaction',
+    'given an exclusive lock or a write to use as its primary key',
+    'only shared locks',
+  );
 }
 
 /** Whether a mutation leaves a lock, and so has to be committed or rolled back. */

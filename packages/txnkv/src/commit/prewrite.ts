@@ -191,7 +191,7 @@ export class Prewrite {
     const mayBeCommitted = this.#unheard !== undefined;
     // Of checks alone nothing would be missing if one failed (see `shorterWays`): its primary knows what became of it.
     if (mayBeCommitted && !this.#plan.mutations.every(leavesLock)) {
-      throw new Error('its region was split before it could say whether it has committed');
+      throw new Error('the region was split before it reported whether the transaction committed');
     }
     this.#mode = mode.asyncNext || mayBeCommitted ? { ...mode, kind: 'async' } : twoPhase;
   }

@@ -46,7 +46,7 @@ async function split(
     if (borders.length > 0) await splitRegions(borders, limits);
   } catch (error) {
     signal?.throwIfAborted();
-    logger.warn('regions were not split before a large commit', { error });
+    logger.warn('could not split regions before a large commit', { error });
   }
 }
 

@@ -67,7 +67,7 @@ function readMemoryLock(
   return requester.send(
     commands.KvCheckTxnStatus,
     { ...request, verifyIsPrimary: false },
-    { ...limits, key, operation: 'history of a key' },
+    { ...limits, key, operation: 'key history' },
     ({ lockInfo }) => lockInfo,
   );
 }

@@ -49,7 +49,7 @@ export async function resolveLocks(
       const outcome = await requester.sendToRegion(
         commands.KvResolveLock,
         resolveManyLocksRequest(Array.from(fates, ([startTs, fate]) => [startTs, commitTsOf(fate)] as const)),
-        { ...context, region: found.region, operation: 'resolve of locks', attemptTimeoutMs: scanTimeoutMs },
+        { ...context, region: found.region, operation: 'lock resolution', attemptTimeoutMs: scanTimeoutMs },
         (response) => {
           if (response.error !== undefined) throw keyErrorOf(response.error, settings.redactKeys);
         },

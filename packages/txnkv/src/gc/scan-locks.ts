@@ -51,7 +51,7 @@ export async function scanRegionLocks(
     const found = await requester.send(
       commands.KvScanLock,
       (region) => scanLockRequest({ start, end: earlierEnd(end, region.endKey) }, maxTs, limit),
-      { ...context, key: start, ahead: true, operation: 'scan of locks', attemptTimeoutMs: scanTimeoutMs },
+      { ...context, key: start, ahead: true, operation: 'lock scan', attemptTimeoutMs: scanTimeoutMs },
       ({ error, locks }, region): FoundLocks | Error => {
         if (error !== undefined) return keyErrorOf(error, settings.redactKeys);
         const isLastShared = (locks.at(-1)?.sharedLockInfos.length ?? 0) > 0;

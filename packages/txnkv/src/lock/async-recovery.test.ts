@@ -35,7 +35,7 @@ describe('what secondaries say about an async-commit transaction', () => {
     expect(() => two.add({ locks: [], commitTs: 14n }, 1)).toThrow('commit timestamps 13 and 14');
     expect(() => two.add({ locks: [], commitTs: 0n }, 1)).toThrow('commit timestamps 13 and 0');
     const below = new AsyncRecovery(5n, 10n);
-    expect(() => below.add({ locks: [], commitTs: 9n }, 1)).toThrow('committed at 9, below the demanded 10');
+    expect(() => below.add({ locks: [], commitTs: 9n }, 1)).toThrow('committed at 9, below the required 10');
     const strange = new AsyncRecovery(5n, 10n);
     expect(() => strange.add({ locks: [lock(11n, { lockVersion: 6n })], commitTs: 0n }, 1)).toThrow('transaction 6');
   });

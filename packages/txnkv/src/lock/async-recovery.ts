@@ -41,7 +41,7 @@ export class AsyncRecovery {
       throw this.#contradiction(`commit timestamps ${this.#commitTs} and ${commitTs}`);
     }
     if (!this.#missing && commitTs > 0n && commitTs < this.#commitTs) {
-      throw this.#contradiction(`committed at ${commitTs}, below the demanded ${this.#commitTs}`);
+      throw this.#contradiction(`committed at ${commitTs}, below the required ${this.#commitTs}`);
     }
     this.#missing = true;
     this.#commitTs = commitTs;

@@ -73,7 +73,7 @@ describe('background work', () => {
     expect(held.warnings).toEqual([]);
     await held.clock.advance(1);
     await closed;
-    expect(held.warnings).toEqual(['close abandons background work that does not end']);
+    expect(held.warnings).toEqual(['close abandoned background work that did not stop']);
     expect(held.fields).toEqual([{ abandoned: 3, tasks: 'deaf, dumb' }]);
   });
 

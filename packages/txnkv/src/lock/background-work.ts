@@ -70,7 +70,7 @@ export class BackgroundWork {
     const abandoned = this.#running.size;
     if (abandoned === 0) return;
     const tasks = [...new Set(this.#running.values())].join(', ');
-    this.#logger.warn('close abandons background work that does not end', { abandoned, tasks });
+    this.#logger.warn('close abandoned background work that did not stop', { abandoned, tasks });
   }
 
   #stopHeartbeats(): void {

@@ -78,7 +78,7 @@ export class Heartbeat {
   stop(): void {
     this.#components.background.heartbeats.delete(this);
     this.#beating?.timer?.cancel();
-    this.#beating?.abort?.abort(new Error('the heartbeat has ended'));
+    this.#beating?.abort?.abort(new Error('the heartbeat was stopped'));
     this.#beating = undefined;
   }
 
@@ -86,7 +86,9 @@ export class Heartbeat {
     const { clock, background, logger } = this.#components;
     beating.timer = clock.setTimer(beating.lifeMs / beatsPerLife, () => {
       if (background.tryStart('heartbeat', async (closing) => this.#beat(beating, closing))) return;
-      logger.warn('no room for a heartbeat', { startTs: this.#core.startTs });
+      logger.warn('heartbeat not started: too many background tasks (txn.maxBackgroundTasks)', {
+        startTs: this.#core.startTs,
+      });
       this.#schedule(beating);
     });
     beating.timer.unref();
@@ -96,7 +98,7 @@ export class Heartbeat {
     const { logger, settings } = this.#components;
     const { startTs, ageMs } = this.#core;
     if (ageMs > settings.maxTxnAgeMs) {
-      logger.warn('transaction too old, its locks are left to expire', { startTs, ageMs });
+      logger.warn('transaction is older than txn.maxTxnAgeMs: its locks will expire', { startTs, ageMs });
       this.stop();
       return;
     }

@@ -55,7 +55,7 @@ export class LockCleaner {
             commitTsOf(status),
             indexes.map((index) => keys[index] ?? nothing),
           ),
-          { ...batch, operation: 'resolve of locks' },
+          { ...batch, operation: 'lock resolution' },
           (response) => this.#check(response.error),
         ),
     });
@@ -73,7 +73,7 @@ export class LockCleaner {
       this.#components.requester.send(
         commands.KvResolveLock,
         () => resolveLockRequest(startTs, commitTsOf(status), []),
-        { ...context, key, operation: 'resolve of a region' },
+        { ...context, key, operation: 'lock resolution in a region' },
         (response, region) => {
           this.#check(response.error);
           return region;
@@ -134,7 +134,7 @@ export class LockCleaner {
   /** Whoever comes second waits for the first, within its own time; when that fails (its time may have been short) the next one does the work. */
   async #once(name: string, context: ResolveContext, work: () => Promise<Region>): Promise<Region> {
     const { clock, trouble } = this.#components;
-    const late = (): Error => new DeadlineExceededError({ what: 'clean-up of locks', attempts: trouble?.attempts });
+    const late = (): Error => new DeadlineExceededError({ what: 'lock clean-up', attempts: trouble?.attempts });
     for (let other = this.#underWay.get(name); other !== undefined; other = this.#underWay.get(name)) {
       const done = other.catch(() => undefined);
       const region = await waitWithin(done, clock, context, late);

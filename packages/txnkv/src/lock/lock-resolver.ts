@@ -141,7 +141,7 @@ export class LockResolver {
         const question = { primary, startTs, callerStartTs: 0n, currentTs: maxTs };
         const status = known ?? (await this.#decide(question, context));
         if (!isFinal(status)) {
-          throw new ServerError({ message: `transaction ${startTs} could not be ended: it is ${status.kind}` });
+          throw new ServerError({ message: `could not resolve transaction ${startTs}: it is ${status.kind}` });
         }
         fates.set(startTs, status);
       }
@@ -285,10 +285,10 @@ export class LockResolver {
       return;
     }
     const { background } = this.#components;
-    if (background.tryStart('clean-up of locks', async (signal) => work(this.#backgroundContext(signal)))) return;
+    if (background.tryStart('lock clean-up', async (signal) => work(this.#backgroundContext(signal)))) return;
     await work(run.context).catch((error: unknown) => {
       run.context.signal?.throwIfAborted();
-      this.#components.logger.warn('clean-up of locks failed', { error });
+      this.#components.logger.warn('lock clean-up failed', { error });
     });
   }
 
@@ -347,7 +347,7 @@ export class LockResolver {
         return requester.sendToRegion(
           commands.KvCheckSecondaryLocks,
           checkSecondaryLocksRequest(startTs, keys),
-          { ...batch, operation: 'check of secondaries' },
+          { ...batch, operation: 'secondary lock check' },
           (response) => {
             if (response.error !== undefined) throw keyErrorOf(response.error, settings.redactKeys);
             recovery.add(response, keys.length);

@@ -109,7 +109,7 @@ describe('client-go: txnkv/txnlock/lock_resolver_test.go', () => {
     expect(cache.get(1n)).toEqual({ kind: 'committed', commitTs: 101n });
     cache.save(1n, { kind: 'committed', commitTs: 101n });
     expect(() => cache.save(1n, { kind: 'rolledBack' })).toThrow(
-      'transaction 1 is said to be rolled back but was committed at 101 before',
+      'transaction 1 is reported as rolled back but was committed at 101 before',
     );
     expect(() => cache.save(2n, { kind: 'committed', commitTs: 103n })).toThrow('committed at 103');
     cache.save(4n, { kind: 'rolledBack' });

@@ -24,7 +24,7 @@ export class StatusCache {
     if (known !== undefined) {
       if (fate(known) === fate(status)) return;
       throw new ServerError({
-        message: `transaction ${startTs} is said to be ${fate(status)} but was ${fate(known)} before`,
+        message: `transaction ${startTs} is reported as ${fate(status)} but was ${fate(known)} before`,
       });
     }
     this.#fates.set(startTs, status);

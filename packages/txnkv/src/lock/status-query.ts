@@ -60,7 +60,7 @@ export class StatusQuery {
     const status = await requester.send(
       commands.KvCheckTxnStatus,
       checkTxnStatusRequest(question),
-      { ...context, key: primary, operation: 'check of a transaction' },
+      { ...context, key: primary, operation: 'transaction status check' },
       (response): TxnStatus | 'notFound' => {
         const { error } = response;
         if (error?.txnNotFound !== undefined) return 'notFound';

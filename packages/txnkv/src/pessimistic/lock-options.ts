@@ -77,7 +77,7 @@ export function resolveLockWish(options: LockKeysOptions | undefined, nowMs: num
   const lockOnlyIfExists = flag('lockOnlyIfExists');
   const shared = flag('shared');
   // Stores lock shared keys whether or not they exist.
-  if (shared && lockOnlyIfExists) throw new InvalidArgumentError('options.shared', 'without lockOnlyIfExists');
+  if (shared && lockOnlyIfExists) throw new InvalidArgumentError('options.shared', 'used without lockOnlyIfExists');
   return {
     // A store that is to lock existing keys only tells by the values which they were.
     returnValues: flag('returnValues') || lockOnlyIfExists,

@@ -42,7 +42,7 @@ export class LockReleases {
   }
 
   async #over(limits: CallLimits): Promise<void> {
-    await until(this.#last, 'release of the locks of a call that failed', this.#components.clock, limits);
+    await until(this.#last, 'lock release after a failed call', this.#components.clock, limits);
   }
 
   get awaited(): number {
@@ -76,7 +76,7 @@ export class LockReleases {
     };
     const before = this.#last;
     this.#last = new Promise<void>((resolve) => {
-      const started = background.tryStart('release of locks', async (signal) => {
+      const started = background.tryStart('lock release', async (signal) => {
         try {
           await before;
           await release(signal);

@@ -65,11 +65,7 @@ export class PessimisticLocks {
   /** Throws if the transaction holds only a shared lock on the key. */
   demandUnshared(field: string, key: Uint8Array): void {
     if (this.#held.size === 0 || this.#held.get(textOf(key))?.shared !== true) return;
-    throw new InvalidArgumentError(
-      field,
-      'not shared with other transactions',
-      'one that was locked with shared: true',
-    );
+    throw new InvalidArgumentError(field, 'a key without a shared lock', 'a key that was locked with shared: true');
   }
 
   /** Whether locking an inserted key failed because it exists. The next write to it is then not an insert. */
@@ -132,7 +128,11 @@ export class PessimisticLocks {
     const core = this.#core;
     for (const { key } of targets) {
       if (core.buffer.get(key)?.value === undefined) continue;
-      throw new InvalidArgumentError('keys', 'unwritten where they are to be shared', 'one that was written');
+      throw new InvalidArgumentError(
+        'keys',
+        'keys that the transaction has not written, for shared locks',
+        'a written key',
+      );
     }
     const isOwn = ({ key }: LockTarget): boolean => this.#held.get(textOf(key))?.shared === false;
     const own = targets.filter(isOwn);
@@ -140,8 +140,8 @@ export class PessimisticLocks {
     if (shared.length > 0 && core.primary === undefined) {
       throw new InvalidArgumentError(
         'options.shared',
-        'for keys locked after one that is locked without it',
-        'the first lock',
+        'used only after the transaction has taken an exclusive lock',
+        'a shared first lock',
       );
     }
     if (shared.length > 0) await this.#components.demandSharedLocks?.(limits);

@@ -52,7 +52,7 @@ export function resolvePipelinedOptions(options: PipelinedOptions = {}): FlushSe
   for (const name of ['flushKeys', 'flushBytes', 'maxBufferedBytes'] as const) {
     const value: unknown = options[name] ?? defaults[name];
     if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 1) {
-      throw InvalidArgumentError.of(`options.${name}`, 'a whole number of at least 1', value);
+      throw InvalidArgumentError.of(`options.${name}`, 'an integer of at least 1', value);
     }
     settings[name] = value;
   }

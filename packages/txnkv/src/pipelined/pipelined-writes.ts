@@ -205,7 +205,7 @@ export class PipelinedWrites {
     const { state } = core;
     if (state.kind === 'committed') return jsonReady({ kind: 'committed', commitTs: state.commitTs });
     if (state.kind === 'rolledBack') return { kind: 'rolledBack' };
-    throw new InvalidArgumentError('transaction', 'one that has ended', state.kind);
+    throw new InvalidArgumentError('transaction', 'committed or rolled back first', state.kind);
   }
 
   /** Rolls back a transaction that was garbage-collected while open. */
@@ -261,7 +261,7 @@ export class PipelinedWrites {
   async #waitForRoom(limits: CallLimits): Promise<void> {
     const { clock, trouble } = this.#components;
     while (this.#flush !== undefined && this.#isFull) {
-      await until(this.#flush, 'room for more writes (this one is kept)', clock, limits, trouble);
+      await until(this.#flush, 'buffer space for further writes (this write is kept)', clock, limits, trouble);
     }
     if (this.#failure !== undefined) throw this.#failure.error;
   }
@@ -321,7 +321,7 @@ export class PipelinedWrites {
       const large: LargeTransaction = {
         onLost: (error) => this.#lost(error),
         onBeat: (minCommitTs) =>
-          this.#inBackground('news of a transaction', (signal) => this.#tell({ minCommitTs }, signal)),
+          this.#inBackground('transaction status broadcast', (signal) => this.#tell({ minCommitTs }, signal)),
       };
       this.#heartbeat.start(chosen.key, { large });
       rest = mutations.filter((mutation) => mutation !== chosen);
@@ -369,13 +369,15 @@ export class PipelinedWrites {
     const { startTs } = this.core;
     const status = { startTs, state: 'ongoing', commitTs: 0n, minCommitTs: 0n, ...news } as const;
     await broadcast?.(status, { deadline: deadlineAfter(clock, broadcastMs), signal }).catch((error: unknown) =>
-      logger.warn('stores were not told of a transaction', { startTs, error }),
+      logger.warn('could not broadcast the status of a transaction', { startTs, error }),
     );
   }
 
   #inBackground(name: string, task: (signal: AbortSignal) => Promise<void>): void {
     const { background, logger } = this.#components;
     if (background.tryStart(name, task)) return;
-    logger.warn(`no room for the ${name}: whoever meets its locks ends them`, { startTs: this.core.startTs });
+    logger.warn(`${name} skipped: too many background tasks; other transactions will resolve the locks`, {
+      startTs: this.core.startTs,
+    });
   }
 }

@@ -37,7 +37,7 @@ export async function resolveFlushed(
         key,
         ahead: true,
         attemptTimeoutMs,
-        operation: 'resolve of flushed locks',
+        operation: 'resolution of flushed locks',
         backoffer: lazyBackoffer(components, budget, limits),
       },
       ({ error }, region) => {

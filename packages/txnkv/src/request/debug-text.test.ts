@@ -59,7 +59,7 @@ describe('client-go: error/error_test.go', () => {
     expect(keyErrorOf(plain, 'off').cause).toBeUndefined();
     expect(keyErrorOf(detailed, 'on')).toMatchObject({
       code: 'KEY_RETRYABLE',
-      cause: { message: `what the store holds: ${debugTextOf(detailed, 'on')}` },
+      cause: { message: `the store reported: ${debugTextOf(detailed, 'on')}` },
     });
   });
 });

@@ -65,7 +65,7 @@ export function keyErrorOf(error: kvrpcpb.KeyError, redact: RedactMode): Error {
 /** What the store tells of the key, as the cause. */
 function detailsOf(error: kvrpcpb.KeyError, redact: RedactMode): { readonly cause?: Error } {
   const text = debugTextOf(error, redact);
-  return text === undefined ? {} : { cause: new Error(`what the store holds: ${text}`) };
+  return text === undefined ? {} : { cause: new Error(`the store reported: ${text}`) };
 }
 
 /** The error for a lock that cannot be waited for any longer. */

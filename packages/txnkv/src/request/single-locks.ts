@@ -10,7 +10,7 @@ export function singleLocks(lock: kvrpcpb.LockInfo): readonly kvrpcpb.LockInfo[]
     return lock.sharedLockInfos.map((inner) => (inner.key.length === 0 ? { ...inner, key: lock.key } : inner));
   }
   if (lock.lockType === kvrpcpb.Op.SharedLock) {
-    throw new ServerError({ message: 'a shared lock without the locks of those who share it' });
+    throw new ServerError({ message: 'the store reported a shared lock without its holders' });
   }
   return [lock];
 }

@@ -91,18 +91,18 @@ async function timestampOf(
   limits: CallLimits,
 ): Promise<bigint | undefined> {
   if (staleRead === true && timestamp === maxTs) {
-    throw new InvalidArgumentError('timestamp', 'a time that has passed, for stale reads', String(timestamp));
+    throw new InvalidArgumentError('timestamp', 'in the past for a stale read', String(timestamp));
   }
   if (maxAgeMs !== undefined) {
     if (timestamp !== undefined || stalenessMs !== undefined) {
-      throw new InvalidArgumentError('maxAgeMs', 'absent where there is a timestamp or stalenessMs', String(maxAgeMs));
+      throw new InvalidArgumentError('maxAgeMs', 'omitted if timestamp or stalenessMs is set', String(maxAgeMs));
     }
     if (!(maxAgeMs > 0)) throw new InvalidArgumentError('maxAgeMs', 'a number above 0', String(maxAgeMs));
     return timestamps.within(maxAgeMs, limits);
   }
   if (stalenessMs === undefined) return timestamp;
   if (timestamp !== undefined) {
-    throw new InvalidArgumentError('stalenessMs', 'absent where there is a timestamp', String(stalenessMs));
+    throw new InvalidArgumentError('stalenessMs', 'omitted if timestamp is set', String(stalenessMs));
   }
   return timestamps.stale(stalenessMs, limits);
 }
@@ -168,10 +168,10 @@ function checkSnapshotOptions(options: OpenSnapshotOptions): void {
 /** The leader is not told of the time of such a read elsewhere, and could commit a write under way before it: half of it would be seen. */
 function checkReadOfLeader(options: OpenSnapshotOptions): void {
   const { replicaRead = 'leader' } = options;
-  const limit = "'leader' with isolation RCCheckTS, which other replicas do not keep";
+  const limit = "'leader' with isolation RCCheckTS, which only leaders support";
   if (replicaRead !== 'leader') throw InvalidArgumentError.of('replicaRead', limit, replicaRead);
   for (const name of elsewhere) {
     if (options[name] === undefined || options[name] === false) continue;
-    throw InvalidArgumentError.of(name, 'absent with isolation RCCheckTS, which only leaders keep', options[name]);
+    throw InvalidArgumentError.of(name, 'omitted with isolation RCCheckTS, which only leaders support', options[name]);
   }
 }

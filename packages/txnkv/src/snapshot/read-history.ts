@@ -14,7 +14,7 @@ export function readHistory(components: RequestComponents, key: Uint8Array, limi
   return components.requester.send(
     commands.MvccGetByKey,
     mvccGetByKeyRequest(key),
-    { ...limits, key, backoffer, operation: 'history of a key' },
+    { ...limits, key, backoffer, operation: 'key history' },
     ({ error, info }) => {
       if (error !== '') throw new ServerError({ command: 'MvccGetByKey', message: error });
       return jsonReady(keyHistoryOf(info));

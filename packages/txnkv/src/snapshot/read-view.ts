@@ -120,7 +120,7 @@ export class ReadView {
     this.#limits(options, scanOptionNames);
     const most: unknown = options?.limit ?? Infinity;
     if (typeof most !== 'number' || !(most === Infinity || Number.isInteger(most)) || most < 1) {
-      throw InvalidArgumentError.of('limit', 'a whole number of at least 1', most);
+      throw InvalidArgumentError.of('limit', 'an integer of at least 1', most);
     }
     const abort = new AbortController();
     const end = (): void => abort.abort(new Error('the iteration has ended'));
@@ -192,7 +192,7 @@ export class ReadView {
     const { maxScanLimit } = this.#components.settings;
     const limit: unknown = options?.limit ?? maxScanLimit;
     if (typeof limit !== 'number' || !Number.isInteger(limit) || limit < 1 || limit > maxScanLimit) {
-      throw InvalidArgumentError.of('limit', `a whole number from 1 to ${maxScanLimit} (txn.maxScanLimit)`, limit);
+      throw InvalidArgumentError.of('limit', `an integer from 1 to ${maxScanLimit} (txn.maxScanLimit)`, limit);
     }
     return limit;
   }

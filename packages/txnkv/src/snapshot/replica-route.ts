@@ -26,7 +26,11 @@ export class ReplicaRoutes {
     if (adjusted === undefined) return this.ofRange(locked);
     if (!isRecord(adjusted)) {
       const limit = 'a function that returns replicaRead, matchLabels and busyThresholdMs, or undefined';
-      throw new InvalidArgumentError('replicaReadAdjuster', limit, `one that returns ${describeValue(adjusted)}`);
+      throw new InvalidArgumentError(
+        'replicaReadAdjuster',
+        limit,
+        `a function that returns ${describeValue(adjusted)}`,
+      );
     }
     checkReplicaChoice(adjusted, 'replicaReadAdjuster().');
     return routeOf(adjusted);
@@ -49,7 +53,7 @@ export function checkReplicaChoice(choice: ReplicaChoice, owner = ''): void {
   }
   if (!isRecord(matchLabels)) throw InvalidArgumentError.of(`${owner}matchLabels`, 'an object', matchLabels);
   if (!Number.isInteger(busyThresholdMs) || busyThresholdMs < 1 || busyThresholdMs > maxUint32) {
-    const limit = `a whole number from 1 to ${maxUint32}`;
+    const limit = `an integer from 1 to ${maxUint32}`;
     throw InvalidArgumentError.of(`${owner}busyThresholdMs`, limit, busyThresholdMs);
   }
 }

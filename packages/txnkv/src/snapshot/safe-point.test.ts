@@ -68,7 +68,7 @@ describe('the safe point', () => {
     void known.check(60n, limits(60_000));
     const second = known.check(60n, limits());
     await expect(clock.runUntil(Promise.resolve(second))).rejects.toThrow(
-      'deadline exceeded: look-up of the GC safe point at the placement driver',
+      'deadline exceeded: GC safe point lookup in PD',
     );
   });
 });

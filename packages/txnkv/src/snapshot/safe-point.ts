@@ -47,7 +47,7 @@ export class SafePoint {
     if (now - this.#heardAt >= trustedMs) return this.#checkSince(now - trustedMs, timestamp, limits);
     if (now - this.#heardAt >= refreshAfterMs && now - this.#askedAt >= refreshAfterMs / 10) {
       this.#askedAt = now;
-      this.#background.tryStart('look-up of the safe point', async (signal) =>
+      this.#background.tryStart('safe point lookup', async (signal) =>
         this.#refresh({ deadline: now + askMs, signal }),
       );
     }
@@ -66,7 +66,7 @@ export class SafePoint {
    */
   async #checkSince(since: number, timestamp: bigint, limits: CallLimits): Promise<void> {
     while (this.#asking !== undefined) {
-      await until(this.#asking, 'look-up of the GC safe point at the placement driver', this.#clock, limits);
+      await until(this.#asking, 'GC safe point lookup in PD', this.#clock, limits);
       if (this.#heardAt > since) {
         this.#refuse(timestamp);
         return;

@@ -356,8 +356,7 @@ interface BatchGet {
 function commitTsOf({ commitTs }: kvrpcpb.KvPair): bigint {
   if (commitTs > 0n) return commitTs;
   throw new ServerError({
-    message:
-      'the store does not tell when values were committed: it is too old for that (TiKV 8.5.6 or later is needed)',
+    message: 'the store does not report commit timestamps: TiKV 8.5.6 or later is needed',
   });
 }
 

@@ -67,6 +67,6 @@ export class StartTsCheck {
 }
 
 function reuseError(startTs: bigint): InvalidArgumentError {
-  const got = `${startTs}, which another transaction has used for that`;
+  const got = `${startTs}, which another transaction has already used`;
   return new InvalidArgumentError('startTs', 'used by only one transaction that writes or locks', got);
 }

@@ -87,9 +87,9 @@ export class TransactionCore {
 
 const stateWords: Readonly<Record<TransactionState, string>> = {
   active: 'active',
-  committing: 'one that is committing',
-  rollingBack: 'one that is rolling back',
+  committing: 'a transaction that is committing',
+  rollingBack: 'a transaction that is rolling back',
   committed: 'committed',
   rolledBack: 'rolled back',
-  undetermined: 'one of undetermined outcome',
+  undetermined: 'a transaction whose commit outcome is undetermined; call outcome() to find out',
 };

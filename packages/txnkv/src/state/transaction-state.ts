@@ -43,5 +43,5 @@ const next: Readonly<Record<TransactionState, readonly TransactionState[]>> = {
  */
 export function moved(from: State, to: State): State {
   if (next[from.kind].includes(to.kind)) return to;
-  throw new RangeError(`a transaction that is ${from.kind} does not become ${to.kind}`);
+  throw new RangeError(`a transaction cannot change from ${from.kind} to ${to.kind}`);
 }

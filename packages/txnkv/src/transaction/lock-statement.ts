@@ -38,7 +38,7 @@ export class LockStatement {
   }
 
   #demandOpen(): void {
-    if (this.#isOver) throw new InvalidArgumentError('statement', 'open', 'one that has ended');
+    if (this.#isOver) throw new InvalidArgumentError('statement', 'open', 'a statement that has ended');
     this.#demandQuiet();
   }
 }

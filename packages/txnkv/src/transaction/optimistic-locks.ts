@@ -13,7 +13,7 @@ export async function lockOptimistically(
   limits: CallLimits,
 ): Promise<LockFinding[]> {
   if (wish.shared)
-    throw new InvalidArgumentError('options.shared', 'of a pessimistic transaction', 'an optimistic one');
+    throw new InvalidArgumentError('options.shared', 'used in a pessimistic transaction', 'an optimistic transaction');
   const reads = wish.returnValues || wish.checkExistence;
   const values = reads
     ? await view.reader.batchGet(

@@ -99,10 +99,10 @@ function whenAborted(signal: AbortSignal): Promise<never> {
 async function release(txn: Transaction, { background, clock }: LockComponents, limits: CallLimits): Promise<void> {
   const rollback = async (): Promise<void> => txn.rollback({ timeoutMs: releaseMs }).catch(ignore);
   let released: Promise<void> | undefined;
-  const started = background.tryStart('release of locks', async () => (released = rollback()));
+  const started = background.tryStart('lock release', async () => (released = rollback()));
   if (!started) released = rollback();
   // Whether the time is up or the locks are gone: what is told is the failure of the attempt.
-  await until(released, 'release of locks', clock, limits).catch(ignore);
+  await until(released, 'lock release', clock, limits).catch(ignore);
 }
 const releaseMs = 2000;
 

@@ -256,11 +256,12 @@ export class Transaction {
   beginStatement(): LockStatement {
     const { core, locks } = this.#own;
     core.demandActive();
-    if (locks === undefined) throw new InvalidArgumentError('transaction', 'pessimistic', 'an optimistic one');
-    if (locks.inStatement) throw new InvalidArgumentError('transaction', 'without an open statement');
+    if (locks === undefined) throw new InvalidArgumentError('transaction', 'pessimistic', 'an optimistic transaction');
+    if (locks.inStatement)
+      throw new InvalidArgumentError('transaction', 'free of open statements (call end() or cancel() first)');
     const demandQuiet = (): void => {
       core.demandActive();
-      this.#demandUnlocking('its statement goes on');
+      this.#demandUnlocking('its statement continues');
     };
     demandQuiet();
     return new LockStatement(locks, demandQuiet);
@@ -296,7 +297,8 @@ export class Transaction {
     const limits = this.#limits(options, commitOptionNames);
     const demands = resolveCommitDemands(options);
     this.#demandUnlocking('it commits');
-    if (locks?.inStatement === true) throw new InvalidArgumentError('transaction', 'without an open statement');
+    if (locks?.inStatement === true)
+      throw new InvalidArgumentError('transaction', 'free of open statements (call end() or cancel() first)');
     try {
       return await committer.commit(demands, limits);
     } finally {
@@ -362,7 +364,7 @@ export class Transaction {
     core.demandActive();
     const bytes = toOwnKey(key, 'key', components.settings.maxKeyBytes);
     if (locks?.wasRefused(bytes) === true) {
-      throw new InvalidArgumentError('key', 'locked before it is written: an attempt to lock it has failed');
+      throw new InvalidArgumentError('key', 'locked before it is written, because the last attempt to lock it failed');
     }
     return bytes;
   }
@@ -421,7 +423,11 @@ export class Transaction {
 
   #demandUnlocking(when: string): void {
     if (this.#locking === undefined) return;
-    throw new InvalidArgumentError('transaction', `one without calls under way when ${when}`, 'one that takes locks');
+    throw new InvalidArgumentError(
+      'transaction',
+      `idle when ${when} (await lockKeys() or getForUpdate() first)`,
+      'a lock request in flight',
+    );
   }
 
   get #view(): ReadView {

@@ -132,7 +132,10 @@ export class MemBuffer {
   revertToCheckpoint(checkpoint: Checkpoint): void {
     const index = this.#checkpoints.lastIndexOf(checkpoint);
     if (index < 0) {
-      throw new InvalidArgumentError('checkpoint', 'one of this transaction that was not taken back itself');
+      throw new InvalidArgumentError(
+        'checkpoint',
+        'a checkpoint of this transaction that has not been invalidated by an earlier revert',
+      );
     }
     this.#checkpoints.length = index + 1;
     this.#reverts += 1;
