@@ -462,7 +462,7 @@ describe('status port: regions and settings', () => {
 
 describe('createEmbeddedCluster', () => {
   const wrong: readonly [object, RegExp][] = [
-    [{ store: 3 }, /^store: is not an option; there are .*\bstores, /],
+    [{ store: 3 }, /^store: is not an option; use one of .*\bstores, /],
     [{ logger: {} }, /^logger: is no option: it belongs in the second argument/],
     [{ stores: 0 }, /^stores: /],
     [{ stores: 2.5 }, /^stores: /],

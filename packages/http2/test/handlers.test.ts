@@ -101,7 +101,7 @@ describe('programs without types are told what they got wrong', () => {
   test.each<[unknown, unknown, string]>([
     [{}, undefined, 'options: must be an object with an address, got undefined'],
     [{}, {}, 'address: must be host:port or unix:PATH, got undefined'],
-    [{}, { address: '127.0.0.1:0', maxRecieveBytes: 1 }, 'maxRecieveBytes: is not an option; there are address, '],
+    [{}, { address: '127.0.0.1:0', maxRecieveBytes: 1 }, 'maxRecieveBytes: is not an option; use one of address, '],
     [undefined, { address: '127.0.0.1:0' }, 'handlers: must be an object with unary, stream or http, got undefined'],
     [{ unary: { '/a/b': 3 } }, { address: '127.0.0.1:0' }, 'unary /a/b: must be a function, got 3'],
   ])('listen(%j, %j)', async (handlers, serverOptions, message) => {

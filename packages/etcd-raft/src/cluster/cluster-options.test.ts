@@ -4,7 +4,7 @@ import { resolveClusterOptions } from './cluster-options.js';
 
 test.each<[unknown, string, string]>([
   [{ members: '3' }, 'members', 'must be a whole number from 1 to 9, got "3"'],
-  [{ services: { maxTxnOp: 3 } }, 'services.maxTxnOp', 'is not an option; there are electionTimeoutMs, maxTxnOps, '],
+  [{ services: { maxTxnOp: 3 } }, 'services.maxTxnOp', 'is not an option; use one of electionTimeoutMs, maxTxnOps, '],
   [{ services: { maxTxnOps: '3' } }, 'services.maxTxnOps', 'must be a number from 0, got "3"'],
   [{ services: { bcryptCost: 99 } }, 'services.bcryptCost', 'must be a number from 4 to 31, got 99'],
   [{ services: { certificateUsers: 'no' } }, 'services.certificateUsers', 'must be true or false, got no'],
