@@ -279,6 +279,9 @@ importers:
       '@tikv-client/backoff':
         specifier: workspace:^
         version: link:../packages/backoff
+      '@tikv-client/change-feed':
+        specifier: workspace:^
+        version: link:../packages/change-feed
       '@tikv-client/checkers':
         specifier: workspace:^
         version: link:../packages/checkers
@@ -431,6 +434,31 @@ importers:
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
+    devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+
+  packages/change-feed:
+    dependencies:
+      '@tikv-client/codec':
+        specifier: workspace:^
+        version: link:../codec
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/kvproto':
+        specifier: workspace:^
+        version: link:../kvproto
+      '@tikv-client/region-cache':
+        specifier: workspace:^
+        version: link:../region-cache
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/transport':
+        specifier: workspace:^
+        version: link:../transport
     devDependencies:
       fast-check:
         specifier: 'catalog:'
@@ -698,6 +726,9 @@ importers:
 
   packages/rawkv:
     dependencies:
+      '@tikv-client/change-feed':
+        specifier: workspace:^
+        version: link:../change-feed
       '@tikv-client/codec':
         specifier: workspace:^
         version: link:../codec
@@ -1022,6 +1053,9 @@ importers:
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.9.0
+      '@tikv-client/change-feed':
+        specifier: workspace:^
+        version: link:../change-feed
       '@tikv-client/codec':
         specifier: workspace:^
         version: link:../codec
@@ -1092,6 +1126,9 @@ importers:
       '@tikv-client/backoff':
         specifier: workspace:^
         version: link:../backoff
+      '@tikv-client/change-feed':
+        specifier: workspace:^
+        version: link:../change-feed
       '@tikv-client/codec':
         specifier: workspace:^
         version: link:../codec

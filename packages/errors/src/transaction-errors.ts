@@ -8,6 +8,8 @@ export interface TooLargeFields {
   readonly size: number;
   /** The maximum size, in bytes. */
   readonly limit: number;
+  /** The option that sets the limit, for the message. @default the transaction client's option for `what` */
+  readonly option?: string | undefined;
 }
 
 /** Options of the transactions of a client. */
@@ -25,8 +27,8 @@ export class TooLargeError extends TikvError implements TooLargeFields {
   readonly limit: number;
 
   constructor(fields: TooLargeFields, options?: TikvErrorOptions) {
-    const { what, size, limit } = fields;
-    const message = `the ${what} is too large: ${size} bytes, the limit is ${limit} (txn.${optionOf[what]})`;
+    const { what, size, limit, option = `txn.${optionOf[what]}` } = fields;
+    const message = `the ${what} is too large: ${size} bytes, the limit is ${limit} (${option})`;
     super('TOO_LARGE', message, options);
     this.what = what;
     this.size = size;

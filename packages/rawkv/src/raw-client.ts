@@ -1,6 +1,7 @@
+import type { ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
 import { bytesAsTheyAre, copyBytes } from '@tikv-client/codec';
 import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { ConfigError, InvalidArgumentError } from '@tikv-client/errors';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import { commands } from '@tikv-client/kvproto';
 import type { RegionRequester } from '@tikv-client/region-request';
@@ -55,6 +56,8 @@ import type {
 export interface RawClientDeps {
   readonly requester: RegionRequester;
   readonly clock: Clock;
+  /** Opens change feeds. Without it, `watch` rejects with `ConfigError`. */
+  readonly feeds?: FeedSource | undefined;
 }
 
 const nothing = new Uint8Array(0);
@@ -81,6 +84,7 @@ export class RawClient {
   readonly #batches: RawBatches;
   readonly #updates: MergedUpdates;
   readonly #ttls: TtlReader;
+  readonly #watch: FeedSource['watch'];
 
   constructor(options: RawClientOptions, deps: RawClientDeps) {
     this.#options = resolveRawClientOptions(options);
@@ -89,6 +93,10 @@ export class RawClient {
     this.#batches = new RawBatches(deps.requester, this.#options);
     this.#updates = new MergedUpdates(deps.clock);
     this.#ttls = new TtlReader(deps.requester);
+    this.#watch = async (request, watchOptions) => {
+      if (deps.feeds === undefined) throw new ConfigError('feeds', 'is needed for watch; use createTikvClient');
+      return deps.feeds.watch(request, watchOptions);
+    };
   }
 
   /** Reads a key. Resolves to `undefined` if it is absent or expired, and to an empty array for an empty value. */
@@ -333,6 +341,17 @@ export class RawClient {
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
     return new RawPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
+  }
+
+  /**
+   * Opens a feed of the changes to a range, in timestamp order. It needs API v2. Without `after`, it resolves after 3 to
+   * 4 seconds, once no later write can be stamped before the feed's start.
+   *
+   * The guarantee is weaker than for transactions. Whenever the feed catches up (at its start, and after a split, a
+   * leader change or a pause), the store sends only the newest change of each key. Expiry and `deleteRange` send nothing.
+   */
+  async watch(range: RawRange, options?: WatchOptions): Promise<ChangeFeed> {
+    return this.#watch(toRange(range), options);
   }
 
   /** Computes the checksum of the range in the default column family. Regions are read in sequence. */

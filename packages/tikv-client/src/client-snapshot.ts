@@ -1,3 +1,4 @@
+import type { ChangeFeedSnapshot } from '@tikv-client/change-feed';
 import type { PdClientSnapshot } from '@tikv-client/pd-client';
 import type { RegionCacheSnapshot } from '@tikv-client/region-cache';
 import type { GroupUse } from '@tikv-client/resource-control';
@@ -24,6 +25,8 @@ export interface TikvClientSnapshot {
   readonly stores: StoreRpcSnapshot;
   /** This client's usage of each resource group, if `resourceControl` is enabled. */
   readonly resourceGroups: Readonly<Record<string, GroupUse>> | undefined;
+  /** The open change feeds. */
+  readonly feeds: readonly ChangeFeedSnapshot[];
   /** The state of transactions, once they have been used. */
   readonly txn: (TxnClientSnapshot & { readonly regions: RegionCacheSnapshot }) | undefined;
 }

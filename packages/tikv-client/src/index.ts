@@ -88,6 +88,14 @@ export type {
   ResourceGroups,
   UpdateServiceGcSafePointArgs,
 } from '@tikv-client/pd-client';
+export type {
+  Change,
+  ChangeBatch,
+  ChangeFeed,
+  ChangeFeedSnapshot,
+  FeedProtection,
+  WatchOptions,
+} from '@tikv-client/change-feed';
 export type { GroupUse } from '@tikv-client/resource-control';
 export type {
   Bytes,

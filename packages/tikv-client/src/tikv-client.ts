@@ -29,6 +29,7 @@ import { toDrainMs } from './close-options.js';
 import type { CloseOptions } from './close-options.js';
 import { checkClientDeps } from './deps.js';
 import type { TikvClientDeps } from './deps.js';
+import { ClientFeeds } from './feed/client-feeds.js';
 import { askHealthFeedback } from './health/ask-health-feedback.js';
 import type { TikvHealth } from './health/health.js';
 import { checkHealth } from './health/health.js';
@@ -82,6 +83,7 @@ export class TikvClient {
   readonly #safeTs: SafeTimestamps;
   readonly #resourceControl: ResourceControl | undefined;
   readonly #telemetry: Telemetry;
+  readonly #feeds: ClientFeeds;
   readonly #regionErrors: Record<string, number> = {};
   readonly #backoffs: Record<string, number> = {};
   readonly #options: ResolvedTikvClientOptions;
@@ -183,6 +185,9 @@ export class TikvClient {
       const caches = () => [this.#raw, ...(this.#txn === undefined ? [] : [this.#txn.mode])].map(({ cache }) => cache);
       observeGauges(meter, { caches, rpc, closing: this.#raw.cache.closing });
     }
+    const { closing } = this.#raw.cache;
+    const feedDeps = { transport, clock, random, logger, meter, closing };
+    this.#feeds = new ClientFeeds({ pd, keyspace, timeoutMs, ...connectionOptions(options), ...feedDeps });
     this.raw = telemetry.rawClient(
       {
         ...options.raw,
@@ -191,7 +196,7 @@ export class TikvClient {
         // The prefix of the keyspace counts.
         maxKeyBytes: options.raw?.maxKeyBytes ?? (apiVersion === 'v2' ? v2MaxRawKeyBytes : undefined),
       },
-      { requester: this.#raw.requester, clock },
+      { requester: this.#raw.requester, clock, feeds: this.#feeds.sourceOf('raw', this.#raw.cache) },
     );
   }
 
@@ -270,6 +275,7 @@ export class TikvClient {
       regions: this.#raw.cache.debugSnapshot(),
       stores: this.#rpc.debugSnapshot(),
       resourceGroups: this.#resourceControl?.snapshot(),
+      feeds: this.#feeds.debugSnapshot(),
       txn:
         this.#txn === undefined
           ? undefined
@@ -365,6 +371,7 @@ export class TikvClient {
         logger,
         safePoint: gcSafePoint(this.pd, this.keyspace?.id),
         keyspace: this.keyspace,
+        feeds: this.#feeds.sourceOf('txn', mode.cache),
         broadcastStatus: broadcastStatus(this.pd, this.#rpc),
         demandSharedLocks: async (limits) => features.demand('sharedLocks', 'options.shared', limits),
         demandPipelining: async (limits) => features.demand('pipelinedTransactions', 'beginPipelined', limits),

@@ -1,4 +1,5 @@
-import { ClosedError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
+import type { ChangeFeed, FeedSource, ResolveLocks, WatchOptions } from '@tikv-client/change-feed';
+import { ClosedError, ConfigError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { LatchScheduler } from '@tikv-client/latch';
 import type { CallLimits, CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
@@ -38,6 +39,7 @@ import type { CollectedGarbage, GcControl, TxnKeyspace } from '../gc/collect-gar
 import { collectGarbage } from '../gc/collect-garbage.js';
 import { deleteRange } from '../gc/delete-range.js';
 import { describeKey } from '../gc/describe-key.js';
+import { resolveAbandonedLocks } from '../gc/resolve-abandoned.js';
 import type { ResolvedLocks } from '../gc/resolve-locks.js';
 import { resolveLocks } from '../gc/resolve-locks.js';
 import type { HeldLock } from '../gc/scan-locks.js';
@@ -88,6 +90,8 @@ export interface TxnClientDeps {
   readonly keyspace?: TxnKeyspace | undefined;
   /** Wraps the calls of transactions and snapshots, and their multi-request work, for metrics and tracing. */
   readonly observe?: ObserveWork | undefined;
+  /** Opens change feeds. Without it, `watch` rejects with `ConfigError`. */
+  readonly feeds?: FeedSource | undefined;
 }
 
 /** What goes from region to region takes minutes in a large cluster. */
@@ -98,7 +102,7 @@ const longestPipelinedMs = 24 * 3_600_000;
 /** The transactional API, available as `client.txn`. It begins transactions, opens snapshots and inspects locks. */
 export class TxnClient {
   readonly #options: ResolvedTxnClientOptions;
-  readonly #components: CommitComponents;
+  readonly #components: CommitComponents & Pick<FeedSource, 'watch'>;
   readonly #keyspace: TxnKeyspace | undefined;
   readonly #broadcast: BroadcastStatus | undefined;
   readonly #stores: Pick<TxnClientDeps, 'demandPipelining' | 'allowsFairLocks'>;
@@ -126,6 +130,12 @@ export class TxnClient {
       borrowed: this.#borrowed,
       splitRegions: deps.splitRegions,
       demandSharedLocks: deps.demandSharedLocks,
+      watch: async (request, watchOptions) => {
+        this.#demandOpen();
+        if (deps.feeds === undefined) throw new ConfigError('feeds', 'is needed for watch; use createTikvClient');
+        const resolve: ResolveLocks = async (range, limits) => resolveAbandonedLocks(this.#components, range, limits);
+        return deps.feeds.watch({ ...request, resolveLocks: resolve }, watchOptions);
+      },
     };
     this.#open = new OpenTransactions(clock, logger, settings.warnOnLeak);
   }
@@ -219,6 +229,21 @@ export class TxnClient {
   async snapshot(options?: OpenSnapshotOptions): Promise<Snapshot> {
     this.#demandOpen();
     return openSnapshot(this.#components, options);
+  }
+
+  /**
+   * Opens a feed of the committed changes to a range: each once, in commit order, with whole transactions. It resolves
+   * once every region is registered. Rejects with `TxnAbortedByGcError` if `after` is below the GC safe point.
+   *
+   * Under API v1, the range must not include keys that begin with `r`, and **no raw write may go to a region of the
+   * range**: it would crash the store.
+   *
+   * @example
+   * const feed = await client.txn.watch({ prefix: 'jobs/' }, { after: snapshot.timestamp });
+   * for await (const { changes, timestamp } of feed) await apply(changes, timestamp);
+   */
+  async watch(range: TxnRange, options?: WatchOptions): Promise<ChangeFeed> {
+    return this.#components.watch(toRange(range), options);
   }
 
   /**

@@ -1,0 +1,75 @@
+import type { CallOptions } from '@tikv-client/runtime';
+
+/** One committed write of one key. */
+export type Change<K = Uint8Array, V = Uint8Array> = {
+  readonly key: K;
+  /** The timestamp at which the write became visible. */
+  readonly commitTs: bigint;
+  /** The start timestamp of the transaction. Together with `commitTs` it identifies the transaction. */
+  readonly startTs: bigint;
+  /** The value before the write. It is undefined if the key was absent, and always for raw keys. */
+  readonly previous: V | undefined;
+} & (
+  | {
+      readonly type: 'put';
+      readonly value: V;
+      /** When a raw key with a TTL expires, in seconds since the Unix epoch. */
+      readonly expiresAtSeconds?: bigint;
+    }
+  | { readonly type: 'delete'; readonly value?: undefined }
+);
+
+/** The changes between the previous batch's timestamp and this one's. A transaction is never split between batches. */
+export interface ChangeBatch<K = Uint8Array, V = Uint8Array> {
+  /** The changes, ordered by `commitTs`, `startTs` and key. Empty only with the option `progress`. */
+  readonly changes: readonly Change<K, V>[];
+  /** The position of the feed: all changes up to it have been delivered. Pass it as `after` to resume. */
+  readonly timestamp: bigint;
+}
+
+/** The state of a feed, for diagnostics. It holds no keys or values. */
+export interface ChangeFeedSnapshot {
+  /** The timestamp of the last batch. */
+  readonly timestamp: bigint;
+  /** The timestamp up to which all changes have been received. */
+  readonly resolvedTs: bigint;
+  /** How many regions cover the range, as far as the feed knows. */
+  readonly regions: number;
+  /** How many of those regions have finished their scan and are streaming. */
+  readonly registeredRegions: number;
+  /** How many streams are open: at most one per store. */
+  readonly streams: number;
+  /** The memory that counts towards `bufferBytes`. */
+  readonly bufferedBytes: number;
+  /** How many registrations the feed has made in all. Each costs a store one scan. */
+  readonly registrations: number;
+  /** Whether the feed has closed its streams until the consumer has emptied the buffer. */
+  readonly paused: boolean;
+}
+
+/**
+ * The changes to a range of keys, in commit order, for one `for await` loop. Leaving the loop closes the feed.
+ *
+ * The feed retries splits, merges, leader changes and outages without a limit. The loop throws:
+ *
+ * - `TxnAbortedByGcError` if garbage collection may have removed changes that the feed still had to read
+ * - `TooLargeError` if the open transactions, or the changes of one commit, exceed `bufferBytes`
+ * - `ServerError` or `ClusterMismatchError` if a store rejects the feed or violates the protocol
+ * - `ClosedError` if the client is closed, and `signal.reason` if the signal is aborted
+ */
+export interface ChangeFeed<K = Uint8Array, V = Uint8Array> extends AsyncIterable<ChangeBatch<K, V>>, AsyncDisposable {
+  /** The timestamp of the last batch. Before the first batch it is the timestamp that the feed started after. */
+  readonly timestamp: bigint;
+  /** Closes the streams and ends the loop without an error. A protection stays until its TTL expires. Never rejects. */
+  close(): Promise<void>;
+  /** Removes the protection that the option `protect` set, if any. It also works after `close`. */
+  unprotect(options?: CallOptions): Promise<void>;
+  /** Returns the feed's current state, for diagnostics. */
+  debugSnapshot(): ChangeFeedSnapshot;
+}
+
+/** Converts the keys and values of a feed. An error that it throws ends the feed before the batch is delivered. */
+export interface ChangeDecoder<K, V> {
+  key(bytes: Uint8Array): K;
+  value(bytes: Uint8Array, key: K): V;
+}

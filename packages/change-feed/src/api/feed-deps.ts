@@ -1,0 +1,63 @@
+import type { KeyspaceCodec } from '@tikv-client/codec';
+import type { RegionCache } from '@tikv-client/region-cache';
+import type { CallLimits, Clock, Logger, Random } from '@tikv-client/runtime';
+import type { MinimalChannel } from '@tikv-client/transport';
+
+/** What feeds need to know and control of garbage collection. */
+export interface FeedGc {
+  /** Fetches the safe point. It must not be cached: history after it is taken to be complete. */
+  safePoint(limits: CallLimits): Promise<bigint>;
+  /** Keeps the safe point at or below `timestamp`. Rejects with `TxnAbortedByGcError` if that is too late. */
+  protect(id: string, timestamp: bigint, ttlSeconds: bigint, limits: CallLimits): Promise<void>;
+  /** Removes a protection, if it exists. */
+  unprotect(id: string, limits: CallLimits): Promise<void>;
+}
+
+/** Resolves the locks of finished and expired transactions in a range. It must leave live transactions alone. */
+export type ResolveLocks = (
+  range: { readonly start: Uint8Array; readonly end: Uint8Array },
+  limits: CallLimits,
+) => Promise<void>;
+
+/** Why a feed registers a region again. */
+export type FeedRetryReason =
+  | 'notLeader'
+  | 'epochNotMatch'
+  | 'regionNotFound'
+  | 'serverIsBusy'
+  | 'congested'
+  | 'duplicateRequest'
+  | 'lookupFailed'
+  | 'streamEnded'
+  | 'silence'
+  | 'unmatchedCommit';
+
+/** Receives the events that metrics count. */
+export interface FeedObserver {
+  /** A batch with this many changes was delivered. */
+  onBatch(changes: number): void;
+  /** A region will be registered again. */
+  onRetry(reason: FeedRetryReason): void;
+  /** A feed closed its streams because its buffer was full. */
+  onPause(): void;
+}
+
+/** What the feeds of one kind of data, raw or transactional, work with. */
+export interface FeedDeps {
+  readonly clusterId: bigint;
+  /** The API version, mode and keyspace of the keys. */
+  readonly codec: KeyspaceCodec;
+  /** The regions, with boundaries in the user's keys. Closing the cache fails the feeds with `ClosedError`. */
+  readonly cache: RegionCache;
+  /** Opens a dedicated connection to the advertised address of a store. */
+  readonly connect: (address: string) => MinimalChannel;
+  /** Fetches a timestamp from PD. */
+  readonly getTimestamp: (limits: CallLimits) => Promise<bigint>;
+  readonly gc: FeedGc;
+  /** The default limit on the start of a feed and on `unprotect`, in milliseconds. */
+  readonly timeoutMs: number;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly observer?: FeedObserver | undefined;
+}

@@ -1,0 +1,210 @@
+import { startsWith } from '@tikv-client/codec';
+import { cdcpb } from '@tikv-client/kvproto';
+import type { Span } from './range-table.js';
+import type { StoredChange } from './stored-change.js';
+import { toText } from './stored-change.js';
+
+const { PREWRITE, COMMIT, ROLLBACK, COMMITTED, INITIALIZED } = cdcpb.Event_LogType;
+const { PUT, DELETE } = cdcpb.Event_Row_OpType;
+
+/** Where a matcher's changes go. */
+export interface ChangeSink {
+  /** Changes after this timestamp are not wanted. It may only fall while a matcher is in use. */
+  readonly ceiling: bigint;
+  add(change: StoredChange): void;
+}
+
+/** The rows that one registration wants. */
+export interface MatchScope extends Span {
+  /** The keyspace prefix of every wanted key. */
+  readonly prefix: Uint8Array;
+  /** Changes up to this timestamp have been received before. */
+  readonly checkpointTs: bigint;
+}
+
+interface Prewrite {
+  readonly startTs: bigint;
+  readonly value: string;
+  readonly previous: string;
+  readonly generation: bigint;
+  /** The scan and the live stream brought different values, in an order that means nothing. */
+  readonly isAmbiguous: boolean;
+}
+
+/** The commit or rollback of a lock. */
+interface Outcome {
+  readonly startTs: bigint;
+  readonly key: string;
+  /** Undefined if all that is left to do is to forget the prewrite. */
+  readonly commit: Commit | undefined;
+}
+
+interface Commit {
+  readonly commitTs: bigint;
+  readonly isDelete: boolean;
+  /** Empty unless the value is short enough to be stored in the commit record. */
+  readonly value: string;
+}
+
+/** What V8 needs beside the bytes of a prewrite or a held outcome, including its entry in a `Map`. */
+const overheadBytes = 352;
+
+/**
+ * Turns the rows of one registration into changes. A `COMMIT` row lacks long values and the old value, so it is matched
+ * with its `PREWRITE` row. Until `INITIALIZED`, rows of the store's scan are interleaved with live rows, and a prewrite
+ * can arrive after its commit or rollback.
+ */
+export class Matcher {
+  readonly #scope: MatchScope;
+  readonly #sink: ChangeSink;
+  readonly #prewrites = new Map<string, Prewrite>();
+  #held: Outcome[] = [];
+  #bytes = 0;
+  #isInitialized = false;
+  #isIncomplete = false;
+
+  constructor(scope: MatchScope, sink: ChangeSink) {
+    this.#scope = scope;
+    this.#sink = sink;
+  }
+
+  /** The memory that prewrites and held outcomes occupy. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Whether the store has finished its scan. */
+  get isInitialized(): boolean {
+    return this.#isInitialized;
+  }
+
+  /** Whether a commit arrived whose value is unknown. The scan of a new registration delivers it in full. */
+  get isIncomplete(): boolean {
+    return this.#isIncomplete;
+  }
+
+  accept(row: cdcpb.Event_Row): void {
+    const { type, startTs, commitTs, opType } = row;
+    if (type === INITIALIZED) {
+      this.#initialize();
+      return;
+    }
+    // Stores may ignore the range of a registration, and a raw scan includes other keyspaces.
+    const { prefix, start, end } = this.#scope;
+    if (!startsWith(row.key, prefix)) return;
+    const key = toText(row.key, prefix.length);
+    if (key < start || (end !== '' && key >= end)) return;
+    if (type === ROLLBACK) this.#finish({ startTs, key, commit: undefined });
+    if (opType !== PUT && opType !== DELETE) return;
+    const isDelete = opType === DELETE;
+    if (type === PREWRITE) {
+      this.#prewrite(key, row);
+    } else if (type === COMMIT) {
+      this.#finish({ startTs, key, commit: { commitTs, isDelete, value: toText(row.value) } });
+    } else if (type === COMMITTED && this.#wants(commitTs)) {
+      const value = isDelete ? undefined : toText(row.value);
+      const previous = toText(row.oldValue);
+      this.#sink.add({ commitTs, startTs, key, value, previous, expiresAtSeconds: row.expireTsUnixSecs });
+    }
+  }
+
+  /** Forgets the transactions that can only commit after the sink's ceiling. */
+  trim(): void {
+    const { ceiling } = this.#sink;
+    for (const [id, { startTs }] of this.#prewrites) if (startTs >= ceiling) this.#forget(id);
+    for (const outcome of this.#held) if (outcome.startTs >= ceiling) this.#bytes -= outcomeSize(outcome);
+    this.#held = this.#held.filter(({ startTs }) => startTs < ceiling);
+  }
+
+  #wants(commitTs: bigint): boolean {
+    return commitTs > this.#scope.checkpointTs && commitTs <= this.#sink.ceiling;
+  }
+
+  #prewrite(key: string, row: cdcpb.Event_Row): void {
+    const { startTs, generation } = row;
+    if (startTs >= this.#sink.ceiling) return;
+    const id = idOf(startTs, key);
+    const known = this.#prewrites.get(id);
+    const value = toText(row.value);
+    let isAmbiguous = false;
+    if (known !== undefined) {
+      // A lock that is rewritten, as by a heartbeat, may come without its value.
+      if (value === '' || generation < known.generation) return;
+      const conflicts = known.isAmbiguous || (known.value !== '' && known.value !== value);
+      isAmbiguous = !this.#isInitialized && generation === known.generation && conflicts;
+      this.#forget(id);
+    }
+    const previous = toText(row.oldValue) || (known?.previous ?? '');
+    const prewrite = { startTs, value, previous, generation, isAmbiguous };
+    this.#prewrites.set(id, prewrite);
+    this.#bytes += prewriteSize(id, prewrite);
+  }
+
+  #finish(outcome: Outcome): void {
+    const { startTs, key, commit } = outcome;
+    const id = idOf(startTs, key);
+    const prewrite = this.#prewrites.get(id);
+    if (this.#isInitialized) {
+      this.#forget(id);
+      if (commit !== undefined) this.#commit(outcome, commit, prewrite);
+    } else if (commit !== undefined && prewrite !== undefined && (commit.isDelete || prewrite.value !== '')) {
+      // Live rows are in order, so the scan cannot bring a newer value. Matching now keeps a long scan from piling up
+      // values that the buffer cannot evict.
+      this.#forget(id);
+      this.#commit(outcome, commit, prewrite);
+      this.#hold({ startTs, key, commit: undefined });
+    } else {
+      this.#hold(outcome);
+    }
+  }
+
+  #hold(outcome: Outcome): void {
+    if (outcome.startTs >= this.#sink.ceiling) return;
+    this.#held.push(outcome);
+    this.#bytes += outcomeSize(outcome);
+  }
+
+  #commit({ startTs, key }: Outcome, commit: Commit, prewrite: Prewrite | undefined): void {
+    const { commitTs, isDelete } = commit;
+    if (!this.#wants(commitTs)) return;
+    if (prewrite === undefined || (prewrite.isAmbiguous && !isDelete && commit.value === '')) {
+      this.#isIncomplete = true;
+      return;
+    }
+    const value = isDelete ? undefined : commit.value || prewrite.value;
+    this.#sink.add({ commitTs, startTs, key, value, previous: prewrite.previous, expiresAtSeconds: 0n });
+  }
+
+  #initialize(): void {
+    this.#isInitialized = true;
+    const held = this.#held;
+    this.#held = [];
+    for (const outcome of held) {
+      this.#bytes -= outcomeSize(outcome);
+      const prewrite = this.#prewrites.get(idOf(outcome.startTs, outcome.key));
+      // Without a prewrite, the scan has delivered the commit as a `COMMITTED` row.
+      if (outcome.commit !== undefined && prewrite !== undefined) this.#commit(outcome, outcome.commit, prewrite);
+    }
+    for (const { startTs, key } of held) this.#forget(idOf(startTs, key));
+  }
+
+  #forget(id: string): void {
+    const prewrite = this.#prewrites.get(id);
+    if (prewrite === undefined) return;
+    this.#prewrites.delete(id);
+    this.#bytes -= prewriteSize(id, prewrite);
+  }
+}
+
+function idOf(startTs: bigint, key: string): string {
+  return `${startTs.toString(16)}:${key}`;
+}
+
+function prewriteSize(id: string, { value, previous }: Prewrite): number {
+  // A concatenated string can keep its parts alive.
+  return overheadBytes + 2 * id.length + value.length + previous.length;
+}
+
+function outcomeSize({ key, commit }: Outcome): number {
+  return overheadBytes + key.length + (commit?.value.length ?? 0);
+}

@@ -1,0 +1,71 @@
+import type { Meter } from '@opentelemetry/api';
+import { createFeedSource } from '@tikv-client/change-feed';
+import type { ChangeFeedSnapshot, FeedObserver, FeedSource } from '@tikv-client/change-feed';
+import { createKeyspaceCodec } from '@tikv-client/codec';
+import type { KeyMode } from '@tikv-client/codec';
+import type { Keyspace, PdClient } from '@tikv-client/pd-client';
+import type { RegionCache } from '@tikv-client/region-cache';
+import type { StoreRpcOptions } from '@tikv-client/rpc';
+import type { Clock, Logger, Random } from '@tikv-client/runtime';
+import type { MinimalTransport } from '@tikv-client/transport';
+import { MappedTransport, resolveAddressMap } from '@tikv-client/transport';
+import { feedMetrics } from '../telemetry/feed-metrics.js';
+import { gcSafePoint } from '../txn/gc-safe-point.js';
+import { feedGc } from './feed-gc.js';
+
+export interface ClientFeedsParts extends Pick<StoreRpcOptions, 'channel' | 'addressMap'> {
+  readonly pd: PdClient;
+  /** Undefined under API v1. */
+  readonly keyspace: Keyspace | undefined;
+  readonly timeoutMs: number;
+  readonly transport: MinimalTransport;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly meter: Meter | undefined;
+  /** Aborted when the client closes. */
+  readonly closing: AbortSignal;
+}
+
+/** Wires a client's change feeds to PD, the transport and the meter. */
+export class ClientFeeds {
+  readonly #parts: ClientFeedsParts;
+  readonly #transport: MappedTransport;
+  readonly #observer: FeedObserver | undefined;
+  readonly #sources: FeedSource[] = [];
+
+  constructor(parts: ClientFeedsParts) {
+    const { addressMap, logger, meter, clock, closing } = parts;
+    const mapper = addressMap === undefined ? undefined : resolveAddressMap(addressMap, 'addressMap');
+    this.#parts = parts;
+    this.#transport = new MappedTransport(parts.transport, { mapper, isAdvertised: () => true, logger });
+    this.#observer = meter && feedMetrics(meter, { feeds: () => this.debugSnapshot(), clock, closing });
+  }
+
+  /** The feeds of one kind of data. They end when `cache` is closed. */
+  sourceOf(mode: KeyMode, cache: RegionCache): FeedSource {
+    const { pd, keyspace, channel, timeoutMs, clock, random, logger } = this.#parts;
+    const codec = createKeyspaceCodec(
+      keyspace === undefined ? { apiVersion: 'v1', mode } : { apiVersion: 'v2', mode, keyspaceId: keyspace.id },
+    );
+    const source = createFeedSource({
+      clusterId: pd.clusterId,
+      codec,
+      cache,
+      connect: (address) => this.#transport.open(address, channel),
+      getTimestamp: async (limits) => pd.getTimestamp(limits),
+      gc: feedGc(pd, gcSafePoint(pd, keyspace?.id), keyspace),
+      observer: this.#observer,
+      timeoutMs,
+      clock,
+      random,
+      logger,
+    });
+    this.#sources.push(source);
+    return source;
+  }
+
+  debugSnapshot(): ChangeFeedSnapshot[] {
+    return this.#sources.flatMap((source) => source.debugSnapshot());
+  }
+}

@@ -1,0 +1,38 @@
+import { backoffBudgets } from '@tikv-client/backoff';
+import { composeTimestamp, nextKey } from '@tikv-client/codec';
+import type { CallLimits } from '@tikv-client/runtime';
+import type { KeyBounds } from '../arguments/key-bounds.js';
+import { afterRegion, isEmptyBounds } from '../arguments/key-bounds.js';
+import { isPessimistic } from '../lock/lock-verdict.js';
+import { lazyBackoffer } from '../request/new-backoffer.js';
+import type { ReadComponents } from '../snapshot/components.js';
+import { scanRegionLocks } from './scan-locks.js';
+
+const pageLimit = 1024;
+/** Younger transactions have not outlived the default TTL of a lock. */
+const minAge = composeTimestamp(3000, 0);
+
+/**
+ * Resolves the prewritten locks of finished and expired transactions in a range, as a write that met them would. Unlike
+ * `resolveLocks`, it never rolls back a live transaction. A change feed needs it, because such locks hold back a store's
+ * resolved timestamp.
+ */
+export async function resolveAbandonedLocks(
+  components: ReadComponents,
+  { start, end }: KeyBounds,
+  limits: CallLimits,
+): Promise<void> {
+  const now = await components.timestamps.fresh(limits);
+  if (now <= minAge) return;
+  const wanted = { maxTs: now - minAge, limit: pageLimit };
+  let cursor: Uint8Array | undefined = start;
+  while (cursor !== undefined && !isEmptyBounds({ start: cursor, end })) {
+    const context = { ...limits, backoffer: lazyBackoffer(components, backoffBudgets.gcResolveLock, limits) };
+    const { locks, region } = await scanRegionLocks(components, { start: cursor, end }, wanted, context);
+    const prewritten = locks.filter(({ lockType }) => !isPessimistic(lockType));
+    const { ttlMs } = await components.resolver.resolveForWrite(prewritten, 0n, context);
+    const last = locks.length >= pageLimit ? locks.at(-1) : undefined;
+    // A large live transaction holds the region back anyway, and paging through its locks would only load the store.
+    cursor = last === undefined || ttlMs > 0 ? afterRegion(end, region) : nextKey(last.key);
+  }
+}
