@@ -340,7 +340,7 @@ export class RawClient {
   prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): RawPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
-    return new RawPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
+    return new RawPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec, this.#watch);
   }
 
   /**

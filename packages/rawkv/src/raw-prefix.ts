@@ -1,5 +1,7 @@
+import type { ChangeDecoder, ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
 import { PrefixView } from '@tikv-client/codec';
 import type {
+  KeyBounds,
   PairSource,
   TupleHead,
   TupleKey,
@@ -9,7 +11,7 @@ import type {
   ValueCodec,
   ViewCodec,
 } from '@tikv-client/codec';
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 import type { Bytes } from './arguments/bytes.js';
 import type { RawRange } from './arguments/range.js';
 import type { RawCallOptions, RawPutOptions } from './arguments/raw-types.js';
@@ -28,12 +30,14 @@ interface RawPairs extends PairSource<RawCallOptions> {
 
 /** A typed view of the raw data under a prefix. See `RawClient.prefix`. */
 export class RawPrefix<V, K = string> extends PrefixView<V, RawCallOptions, K> {
+  readonly #watch: FeedSource['watch'];
   readonly #raw: RawPairs;
 
   /** Use `RawClient.prefix`. */
-  constructor(raw: RawPairs, prefix: Uint8Array | TuplePrefix, codec: ViewCodec<V>) {
+  constructor(raw: RawPairs, prefix: Uint8Array | TuplePrefix, codec: ViewCodec<V>, watch: FeedSource['watch']) {
     super(raw, prefix, codec, InvalidArgumentError.of);
     this.#raw = raw;
+    this.#watch = watch;
   }
 
   /** Writes the value of a key. */
@@ -76,6 +80,20 @@ export class RawPrefix<V, K = string> extends PrefixView<V, RawCallOptions, K> {
   }
 
   /**
+   * Opens a feed of the changes to this view, or to its keys from `start` to `end`. See `RawClient.watch`. A key or value
+   * that cannot be decoded ends the feed with `DecodeError`.
+   */
+  async watch(options: WatchOptions & KeyBounds<K> = {}): Promise<ChangeFeed<K, V>> {
+    if (!isRecord(options)) throw InvalidArgumentError.of('options', 'an object', options);
+    const { start, end, ...rest } = options;
+    const decoder: ChangeDecoder<K, V> = {
+      key: (stored) => this.decodeKey(stored),
+      value: (bytes, key) => this.decodeValue(key, bytes) as V,
+    };
+    return this.#watch({ ...this.rangeOf({ start, end }), decoder }, rest);
+  }
+
+  /**
    * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
    * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
    */
@@ -85,6 +103,6 @@ export class RawPrefix<V, K = string> extends PrefixView<V, RawCallOptions, K> {
   prefix(prefix: K & string): RawPrefix<V>;
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): RawPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
-    return new RawPrefix(this.#raw, this.longerPrefix(prefix), this.nestedCodec(prefix, codec));
+    return new RawPrefix(this.#raw, this.longerPrefix(prefix), this.nestedCodec(prefix, codec), this.#watch);
   }
 }

@@ -1,5 +1,5 @@
-import type { ChangeFeed, FeedSource, ResolveLocks, WatchOptions } from '@tikv-client/change-feed';
-import { ClosedError, ConfigError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
+import type { ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
+import { ClosedError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { LatchScheduler } from '@tikv-client/latch';
 import type { CallLimits, CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
@@ -55,6 +55,7 @@ import type { SafePointSource } from '../snapshot/safe-point.js';
 import { SafePoint } from '../snapshot/safe-point.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
 import { BorrowedTimestamps, StartTsCheck } from '../snapshot/start-ts-check.js';
+import { watchRange } from '../snapshot/watch-range.js';
 import type { TimestampOracle } from '../timestamp/timestamp-oracle.js';
 import { Trouble } from '../request/trouble.js';
 import type { TxnRequester } from '../request/txn-requester.js';
@@ -102,7 +103,7 @@ const longestPipelinedMs = 24 * 3_600_000;
 /** The transactional API, available as `client.txn`. It begins transactions, opens snapshots and inspects locks. */
 export class TxnClient {
   readonly #options: ResolvedTxnClientOptions;
-  readonly #components: CommitComponents & Pick<FeedSource, 'watch'>;
+  readonly #components: CommitComponents;
   readonly #keyspace: TxnKeyspace | undefined;
   readonly #broadcast: BroadcastStatus | undefined;
   readonly #stores: Pick<TxnClientDeps, 'demandPipelining' | 'allowsFairLocks'>;
@@ -130,12 +131,8 @@ export class TxnClient {
       borrowed: this.#borrowed,
       splitRegions: deps.splitRegions,
       demandSharedLocks: deps.demandSharedLocks,
-      watch: async (request, watchOptions) => {
-        this.#demandOpen();
-        if (deps.feeds === undefined) throw new ConfigError('feeds', 'is needed for watch; use createTikvClient');
-        const resolve: ResolveLocks = async (range, limits) => resolveAbandonedLocks(this.#components, range, limits);
-        return deps.feeds.watch({ ...request, resolveLocks: resolve }, watchOptions);
-      },
+      feeds: deps.feeds,
+      resolveAbandonedLocks: async (range, limits) => resolveAbandonedLocks(this.#components, range, limits),
     };
     this.#open = new OpenTransactions(clock, logger, settings.warnOnLeak);
   }
@@ -243,7 +240,8 @@ export class TxnClient {
    * for await (const { changes, timestamp } of feed) await apply(changes, timestamp);
    */
   async watch(range: TxnRange, options?: WatchOptions): Promise<ChangeFeed> {
-    return this.#components.watch(toRange(range), options);
+    this.#demandOpen();
+    return watchRange(this.#components, toRange(range), options);
   }
 
   /**

@@ -1,4 +1,4 @@
-import type { FeedSource } from '@tikv-client/change-feed';
+import type { FeedSource, ResolveLocks } from '@tikv-client/change-feed';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { LockComponents } from '../lock/components.js';
 import type { LockResolver } from '../lock/lock-resolver.js';
@@ -9,7 +9,8 @@ import type { BorrowedTimestamps, StartTsCheck } from './start-ts-check.js';
 export interface ReadComponents extends LockComponents {
   readonly resolver: LockResolver;
   readonly safePoint: SafePoint;
-  readonly watch?: FeedSource['watch'] | undefined;
+  readonly feeds?: FeedSource | undefined;
+  readonly resolveAbandonedLocks?: ResolveLocks | undefined;
   readonly borrowed?: BorrowedTimestamps | undefined;
   /** Set for a transaction whose start timestamp the caller chose. */
   readonly startTsCheck?: StartTsCheck | undefined;

@@ -1,5 +1,7 @@
+import type { ChangeDecoder, ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
 import { PrefixView } from '@tikv-client/codec';
 import type {
+  KeyBounds,
   PairSource,
   TupleHead,
   TupleKey,
@@ -9,17 +11,39 @@ import type {
   ValueCodec,
   ViewCodec,
 } from '@tikv-client/codec';
-import { InvalidArgumentError } from '@tikv-client/errors';
+import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 
 /** A typed view of a snapshot's data under a prefix. See `Snapshot.prefix`. */
 export class SnapshotPrefix<V, K = string> extends PrefixView<V, CallOptions, K> {
+  readonly #watch: FeedSource['watch'];
   readonly #snapshot: PairSource<CallOptions>;
 
   /** Use `Snapshot.prefix`. */
-  constructor(snapshot: PairSource<CallOptions>, prefix: Uint8Array | TuplePrefix, codec: ViewCodec<V>) {
+  constructor(
+    snapshot: PairSource<CallOptions>,
+    prefix: Uint8Array | TuplePrefix,
+    codec: ViewCodec<V>,
+    watch: FeedSource['watch'],
+  ) {
     super(snapshot, prefix, codec, InvalidArgumentError.of);
     this.#snapshot = snapshot;
+    this.#watch = watch;
+  }
+
+  /**
+   * Opens a feed of the changes to this view, or to its keys from `start` to `end`. See `TxnClient.watch`. `after` defaults
+   * to the snapshot's timestamp, so the feed continues the snapshot without a gap. A key or value that cannot be decoded
+   * ends the feed with `DecodeError`.
+   */
+  async watch(options: WatchOptions & KeyBounds<K> = {}): Promise<ChangeFeed<K, V>> {
+    if (!isRecord(options)) throw InvalidArgumentError.of('options', 'an object', options);
+    const { start, end, ...rest } = options;
+    const decoder: ChangeDecoder<K, V> = {
+      key: (stored) => this.decodeKey(stored),
+      value: (bytes, key) => this.decodeValue(key, bytes) as V,
+    };
+    return this.#watch({ ...this.rangeOf({ start, end }), decoder }, rest);
   }
 
   /**
@@ -32,6 +56,6 @@ export class SnapshotPrefix<V, K = string> extends PrefixView<V, CallOptions, K>
   prefix(prefix: K & string): SnapshotPrefix<V>;
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): SnapshotPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
-    return new SnapshotPrefix(this.#snapshot, this.longerPrefix(prefix), this.nestedCodec(prefix, codec));
+    return new SnapshotPrefix(this.#snapshot, this.longerPrefix(prefix), this.nestedCodec(prefix, codec), this.#watch);
   }
 }

@@ -17,6 +17,7 @@ import type {
 } from './snapshot-options.js';
 import { SnapshotPrefix } from './snapshot-prefix.js';
 import { SnapshotReader } from './snapshot-reader.js';
+import { watchRange } from './watch-range.js';
 
 /**
  * A read-only view of the database at one timestamp. The caller owns the arrays that it returns.
@@ -36,9 +37,11 @@ import { SnapshotReader } from './snapshot-reader.js';
  */
 export class Snapshot {
   readonly #view: ReadView;
+  readonly #components: ReadComponents;
 
   constructor(components: ReadComponents, timestamp: bigint, options: SnapshotOptions = {}) {
     const own = withRequestSettings(components, options);
+    this.#components = components;
     this.#view = new ReadView(own, new SnapshotReader(own, timestamp, options));
   }
 
@@ -61,7 +64,10 @@ export class Snapshot {
   ): SnapshotPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): SnapshotPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
-    return new SnapshotPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
+    const start = Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix');
+    return new SnapshotPrefix(this, start, codec, async (request, options) =>
+      watchRange(this.#components, { ...request, after: this.timestamp }, options),
+    );
   }
 
   /** Reads a key. Resolves to `undefined` if it is absent. */
