@@ -2,7 +2,7 @@ import { engineFamilies, EtcdMember, InitialClusterError, StorageError } from '@
 import type { InitialCluster } from '@tikv-client/etcd-raft';
 import { silentLogger } from '@tikv-client/runtime';
 import type { Random, SeededRandom } from '@tikv-client/runtime';
-import { MachineFaults, mostClockDrift, randomSchedule } from '@tikv-client/simulator';
+import { MachineFaults, maxClockDrift, randomSchedule } from '@tikv-client/simulator';
 import type { Machine, MachineFault, MachineProgram, Scenario, Schedule, World } from '@tikv-client/simulator';
 import type { ScenarioOptions } from '../scenario-options.js';
 import type { Totals } from '../totals.js';
@@ -112,7 +112,7 @@ class EtcdRun implements MachineProgram {
       clock,
       random: this.#random,
       holdForMs: faultsWithinMs,
-      clockDrift: mostClockDrift,
+      clockDrift: maxClockDrift,
       onOperation: (what, answered) => {
         this.#world.countOperations();
         this.#world.note(what);

@@ -2,7 +2,7 @@ import { TransactionRecorder } from '@tikv-client/checkers';
 import { extractPhysical } from '@tikv-client/codec';
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { Random } from '@tikv-client/runtime';
-import { mostClockDrift } from '@tikv-client/simulator';
+import { maxClockDrift } from '@tikv-client/simulator';
 import type { Machine, Scenario, World } from '@tikv-client/simulator';
 import { txnTargetOf } from '@tikv-client/test-harness';
 import { bytesOf, checkTransactions, InvariantViolation, textOf } from '@tikv-client/workloads';
@@ -198,7 +198,7 @@ class TxnRun {
   #startMachine(name: string, random: Random): Machine {
     const machine = this.#world.start(name);
     const wallMs = (random.next() - 0.5) * 2 * mostClockOffsetMs;
-    this.#world.skew(name, { wallMs, rate: 1 + (random.next() - 0.5) * 2 * mostClockDrift });
+    this.#world.skew(name, { wallMs, rate: 1 + (random.next() - 0.5) * 2 * maxClockDrift });
     return machine;
   }
 

@@ -87,13 +87,13 @@ describe('known histories', () => {
     ['A x+1 x=', 'A', 'A appended [1] to x, then read []'],
     ['A x=1 x=1,2\nB x+1\nC x+2', 'A', 'A read x as [1], then as [1 2]'],
     ['A ! x+1\nB x=1', 'B A', 'B read 1 from x, which A appended, and that transaction failed'],
-    ['A x=9', 'A', 'A read 9 from x, which nobody appended'],
+    ['A x=9', 'A', 'A read 9 from x, which no transaction appended'],
     ['A x+1\nB x=1,1', 'B A', 'B read 1 from x twice'],
-    ['A x=1 x+1', 'A', 'A read 1 from x before it appended that itself'],
-    ['A x+1 x=1,1', 'A', 'A read 1 from x twice, and appended it once'],
-    ['A x=9,9', 'A', 'A read 9 from x, which nobody appended'],
-    ['A x+1\nB x+2\nC x=1,2\nD x=2,1', 'C D', 'C read x as [1 2], D as [2 1]: neither is the beginning of the other'],
-    ['A @4-5 x+1\nB @3-6 x=1', 'B A', 'B read at 3 from "x" what A committed at 5'],
+    ['A x=1 x+1', 'A', 'A read 1 from x before appending it'],
+    ['A x+1 x=1,1', 'A', 'A read 1 from x twice, but appended it once'],
+    ['A x=9,9', 'A', 'A read 9 from x, which no transaction appended'],
+    ['A x+1\nB x+2\nC x=1,2\nD x=2,1', 'C D', 'C read x as [1 2], D as [2 1]: neither is a prefix of the other'],
+    ['A @4-5 x+1\nB @3-6 x=1', 'B A', 'B read "x" at 3 and saw a write that A committed at 5'],
     ['A @4-4 x+1', 'A', 'A began at 4 and committed at 4'],
     ['A x+1 x+2 x+3 x+4 x+5 x+6 x+7 x=', 'A', 'A appended [… 2 3 4 5 6 7] to x, then read []'],
     ['A x+1 x+2 x+3 x+4 x+5 x+6 x=', 'A', 'A appended [1 2 3 4 5 6] to x, then read []'],
@@ -134,7 +134,7 @@ describe('known histories', () => {
   test('time in a cycle is told as such', () => {
     const { anomalies } = checkListAppend(written('A @1-2 x+1\nB @3-4 x= y+1'));
     expect(anomalies[0]?.cycle?.map(({ text }) => text)).toEqual([
-      'B read x without what was appended after its beginning',
+      'B read x without the elements appended after its beginning',
       'A committed at 2 before B began',
     ]);
   });

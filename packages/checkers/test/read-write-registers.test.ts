@@ -111,7 +111,7 @@ describe('reads and writes of registers', () => {
 
   test('values that come twice and deletions say nothing', () => {
     expect(() => kindsOf([put('x', '1')], [put('x', '1')])).toThrow('"1" is written twice to register "x"');
-    expect(() => kindsOf([{ op: 'put', key: 'x', value: null }])).toThrow('registers are written only');
+    expect(() => kindsOf([{ op: 'put', key: 'x', value: null }])).toThrow('does not support deletes');
   });
 
   /** Lists of which only the last element is seen. */

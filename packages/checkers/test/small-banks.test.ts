@@ -182,10 +182,10 @@ describe('small banks, transaction by transaction', () => {
   test('a history that is none is refused', () => {
     expect(() => judgeSmall({ more: transfers })).toThrow('two transfers are named t1');
     const unfair = committed('unfair', 5n, 6n, [add('a', 1, 3)]);
-    expect(() => judgeSmall({ more: [unfair] })).toThrow('makes or destroys money');
+    expect(() => judgeSmall({ more: [unfair] })).toThrow('do not sum to zero');
   });
 
   test('balances are whole numbers', () => {
-    expect(() => judgeSmall({ balances: { a: 3.5, b: 16.5 } })).toThrow('3.5 is not a whole number');
+    expect(() => judgeSmall({ balances: { a: 3.5, b: 16.5 } })).toThrow('3.5 is not an integer');
   });
 });

@@ -94,8 +94,8 @@ describe('explanation', () => {
     expect(describeVerdict(verdict)).toBe(
       [
         'key "x": not linearizable (5 attempts, 0 open)',
-        '  answer 3 cannot be explained: get → "a" (process A, 5.0–6.0 ms)',
-        '  longest order that works: 2 attempts, the key then holds "b"; it ends with',
+        '  response 3 cannot be explained: get → "a" (process A, 5.0–6.0 ms)',
+        '  longest valid order: 2 attempts, after which the key holds "b"; it ends with',
         '    put "a" (process A, 1.0–2.0 ms)',
         '    put "b" (process B, 3.0–4.0 ms)',
       ].join('\n'),
@@ -127,7 +127,7 @@ describe('explanation', () => {
     );
     const wrong = checkKeyLinearizability(drawn('A 1 2 put a\nA 3 4 put b\nA 5 6 put c\nA 7 8 get a'));
     expect(describeVerdict(wrong, 2).split('\n').slice(2)).toEqual([
-      '  longest order that works: 3 attempts, the key then holds "c"; it ends with',
+      '  longest valid order: 3 attempts, after which the key holds "c"; it ends with',
       '    put "b" (process A, 3.0–4.0 ms)',
       '    put "c" (process A, 5.0–6.0 ms)',
     ]);

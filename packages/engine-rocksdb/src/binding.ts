@@ -2,21 +2,22 @@ import { createRequire } from 'node:module';
 
 // The part of rocksdb-native that is used here; the package brings no types.
 
-/** What a database, or a snapshot of it, is asked. */
+/** The read operations of a database or of one of its snapshots. */
 export interface RocksDbSession {
-  /** Reads that are carried out together, as of one moment. */
+  /** Creates a batch of reads that see one consistent state. */
   read(options: { readonly capacity: number; readonly autoDestroy: true }): RocksDbReadBatch;
   iterator(range: RocksDbRange, options: { readonly capacity: number; readonly values: boolean }): RocksDbIterator;
   close(): Promise<void>;
 }
 
+/** The part of the binding's database that the engine uses. */
 export interface RocksDbDatabase extends RocksDbSession {
   ready(): Promise<void>;
   snapshot(): RocksDbSession;
   write(options: { readonly capacity: number; readonly autoDestroy: true }): RocksDbWriteBatch;
-  /** Rewrites all tables without what was deleted. */
+  /** Rewrites all tables without the deleted data. */
   compact(): Promise<void>;
-  /** `path` begins with `/` and is within the folder of the database. */
+  /** Returns the current WAL file. `path` starts with `/`, and is relative to the database's directory. */
   currentWalFile(): Promise<{ readonly path: string; readonly number: number }>;
 }
 
@@ -65,7 +66,7 @@ export function loadBinding(): RocksDbClass {
   return createRequire(import.meta.url)('rocksdb-native') as RocksDbClass;
 }
 
-/** Why RocksDB cannot be used on this machine; undefined when it can. */
+/** Returns the reason why RocksDB cannot be loaded on this machine, or undefined if it can. */
 export function rocksDbUnavailable(): string | undefined {
   try {
     loadBinding();

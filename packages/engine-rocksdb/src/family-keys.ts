@@ -3,23 +3,24 @@ import type { EngineRange } from '@tikv-client/engine';
 const maxFamilies = 255;
 
 /**
- * Families as parts of one key space: the first byte of a stored key is the number of its family. So one batch of RocksDB changes them
- * all, and one log holds them.
+ * The mapping of column families onto one key space: the first byte of a stored key is the number of its family. One
+ * RocksDB batch and one WAL therefore cover all families.
  */
 export class FamilyKeys {
-  /** Where the names of the families are written down, in the order of their numbers. No family has this number. */
+  /** The key that stores the family names, in the order of their numbers. No family has its number. */
   static readonly listKey: Uint8Array = Uint8Array.of(maxFamilies);
   readonly names: readonly string[];
   readonly #numbers: ReadonlyMap<string, number>;
 
   /** @throws RangeError for too many families */
   constructor(names: readonly string[]) {
-    if (names.length > maxFamilies) throw new RangeError(`at most ${maxFamilies} families, got ${names.length}`);
+    if (names.length > maxFamilies)
+      throw new RangeError(`expected at most ${maxFamilies} families, got ${names.length}`);
     this.names = names;
     this.#numbers = new Map(names.map((name, number) => [name, number]));
   }
 
-  /** Reads what `encode` wrote, and puts families that are new after those that were there. */
+  /** Decodes the output of `encode`, and appends the families that are new. */
   static extended(written: Uint8Array | null, names: readonly string[]): FamilyKeys {
     const before = written === null ? [] : (JSON.parse(Buffer.from(written).toString()) as readonly string[]);
     return new FamilyKeys([...before, ...names.filter((name) => !before.includes(name))]);
@@ -42,7 +43,7 @@ export class FamilyKeys {
     return stored;
   }
 
-  /** Undefined for a range without keys. */
+  /** Returns the stored bounds of a range, or undefined if it is empty. */
   rangeOf(
     family: string,
     { start, end }: EngineRange,
@@ -56,7 +57,7 @@ export class FamilyKeys {
   #numberOf(family: string): number {
     const number = this.#numbers.get(family);
     if (number === undefined) {
-      throw new RangeError(`unknown family ${JSON.stringify(family)}; there are ${this.names.join(', ')}`);
+      throw new RangeError(`unknown family ${JSON.stringify(family)}; the families are ${this.names.join(', ')}`);
     }
     return number;
   }

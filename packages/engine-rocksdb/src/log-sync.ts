@@ -2,15 +2,17 @@ import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { RocksDbDatabase } from './binding.js';
 
-/** An open file, or folder, of which nothing is wanted but that it is on the disk for certain. */
+/** A file or directory that is open only to be synced. */
 export interface SyncedFile {
+  /** Syncs the contents to disk. */
   datasync(): Promise<void>;
+  /** Closes the descriptor. */
   close(): Promise<void>;
 }
 
 /**
- * Brings RocksDB's write-ahead log to the disk, which the binding cannot ask RocksDB to do. The log's bytes have been given to the
- * system when a write ends, so syncing the file through a descriptor of our own is enough.
+ * Syncs RocksDB's write-ahead log, for which the binding has no call. A completed write has already reached the
+ * operating system, so syncing the file through a separate descriptor is enough.
  */
 export class LogSync {
   readonly #db: Pick<RocksDbDatabase, 'currentWalFile'>;
@@ -32,7 +34,7 @@ export class LogSync {
     this.#open = openFile;
   }
 
-  /** Resolves when all that was written before the call is on the disk. Calls that come while it works share the next round. */
+  /** Resolves when all earlier writes are on disk. Calls made during a sync share the next one. */
   sync(): Promise<void> {
     this.#next ??= this.#running.then(() => {
       this.#next = undefined;

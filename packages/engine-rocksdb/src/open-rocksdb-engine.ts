@@ -7,25 +7,35 @@ import { LogSync } from './log-sync.js';
 import type { SyncedFile } from './log-sync.js';
 import { RocksDbEngine } from './rocksdb-engine.js';
 
+/** The options of `openRocksDbEngine`. */
 export interface RocksDbEngineOptions {
-  /** Folder of the database, made when it is not there. One engine has it at a time. */
+  /** The database's directory, which is created if necessary. Only one engine can have it open. */
   readonly path: string;
-  /** Those that the database has stay, whether they are named or not. At most 255. @default ['default'] */
+  /** The column families, at most 255. Existing families are kept even if they are not listed. @default ['default'] */
   readonly families?: readonly string[] | undefined;
-  /** Bytes of new writes that are kept in memory before they go to a table; up to twice as many are held. @default 32 MiB */
+  /** The size of a memtable in bytes. Up to twice as much is held in memory. @default 32 MiB */
   readonly writeBufferBytes?: number | undefined;
 }
 
+/** The file system operations of `openRocksDbEngine`, which tests can replace. */
 export interface RocksDbEngineDeps {
-  /** Opens files, and folders, to sync them. @default the system's */
+  /** Opens a file or directory in order to sync it. @default the system's */
   readonly openToSync?: ((path: string) => Promise<SyncedFile>) | undefined;
-  /** Tells how many bytes may still be written to the file system of a folder. @default the system's */
+  /** Returns the free bytes of a directory's file system. @default the system's */
   readonly freeBytes?: ((folder: string) => Promise<number>) | undefined;
 }
 
 /**
- * Opens a database, or makes an empty one.
- * @throws Error when RocksDB cannot be loaded here (see `rocksDbUnavailable`), when another engine has the folder, or when it is damaged
+ * Opens a database, or creates an empty one.
+ *
+ * @throws Error if RocksDB cannot be loaded (see `rocksDbUnavailable`), another engine has the directory open, or the
+ * database is damaged
+ * @example
+ * ```ts
+ * const engine = await openRocksDbEngine({ path: 'data' });
+ * await engine.write(new WriteBatch().put(Buffer.from('a'), Buffer.from('1')), { durable: true });
+ * await engine.close();
+ * ```
  */
 export async function openRocksDbEngine(
   { path, families: names = ['default'], writeBufferBytes = 32 * 1024 * 1024 }: RocksDbEngineOptions,

@@ -22,7 +22,7 @@ interface PendingWrite {
   readonly reject: (error: unknown) => void;
 }
 
-/** An engine on disk. Made by `openRocksDbEngine`. */
+/** A disk engine on RocksDB. Create it with `openRocksDbEngine`. */
 export class RocksDbEngine implements OrderedEngine {
   readonly isPersistent = true;
   readonly #db: RocksDbDatabase;
@@ -38,7 +38,10 @@ export class RocksDbEngine implements OrderedEngine {
 
   readonly #checkRoom: () => Promise<void>;
 
-  /** `checkRoom` rejects when tables cannot be written anew beside those that are there. */
+  /**
+   * Wraps an open database. `checkRoom` must reject if the disk lacks the space to rewrite the tables beside the
+   * existing ones.
+   */
   constructor(db: RocksDbDatabase, log: LogSync, families: FamilyKeys, checkRoom: () => Promise<void>) {
     this.#db = db;
     this.#log = log;
@@ -77,7 +80,10 @@ export class RocksDbEngine implements OrderedEngine {
     return new RocksDbSnapshot(this.#db.snapshot(), this.#families, this.#rowSize);
   }
 
-  /** Writes that are asked for while another one is under way go together, as one. */
+  /**
+   * Applies all operations in order, or none if any is invalid. Writes that arrive during another write are combined
+   * into one.
+   */
   async write({ operations }: WriteBatch, { durable = false }: WriteOptions = {}): Promise<void> {
     this.#refuseWhenClosed();
     if (this.#failure !== undefined) throw this.#failure;
@@ -99,8 +105,8 @@ export class RocksDbEngine implements OrderedEngine {
   }
 
   /**
-   * RocksDB writes all its tables anew, which takes time and no turn of the event loop.
-   * @throws Error with code `ENOSPC` when the disk has no room for them beside the old ones; then nothing has been done
+   * Makes RocksDB rewrite all its tables. This can take long, but does not block the event loop.
+   * @throws Error with code `ENOSPC`, before any change, if the disk cannot hold the new tables beside the old ones
    */
   async reclaim(): Promise<void> {
     this.#refuseWhenClosed();

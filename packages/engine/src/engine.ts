@@ -1,72 +1,86 @@
 import type { WriteBatch } from './write-batch.js';
 
-/** What an engine answers: at once when it lives in memory, later when it lives on disk. */
+/** The result of an engine call: a value from an in-memory engine, or a promise from a disk engine. */
 export type Awaitable<T> = T | Promise<T>;
 
-/** Keys from `start` (inclusive) to `end` (exclusive). An absent or empty bound is open. */
+/** A range of keys from `start` (inclusive) to `end` (exclusive). An absent or empty bound is open. */
 export interface EngineRange {
+  /** The inclusive lower bound. */
   readonly start?: Uint8Array | undefined;
+  /** The exclusive upper bound. */
   readonly end?: Uint8Array | undefined;
 }
 
+/** The range, column family and direction of an iteration. */
 export interface IterateOptions extends EngineRange {
-  /** @default 'default' */
+  /** The column family. @default 'default' */
   readonly family?: string | undefined;
-  /** From the highest key down. The bounds keep their meaning. @default false */
+  /** Whether to iterate in descending order. The bounds keep their meaning. @default false */
   readonly reverse?: boolean | undefined;
 }
 
-/** Gets one pair; `false` ends the iteration. Keys are fresh arrays, values belong to the engine: do not change them. */
+/**
+ * A callback for each pair of an iteration. Return `false` to stop. Keys are new arrays, but values belong to the
+ * engine and must not be modified.
+ */
 export type PairVisitor = (key: Uint8Array, value: Uint8Array) => boolean | void;
 
+/** The options of `OrderedEngine.write`. */
 export interface WriteOptions {
   /**
-   * The write, and with it every earlier one, survives a power failure once `write` has answered. Without it an engine on disk may
-   * lose the newest writes, never an earlier one alone and never half a batch. An engine in memory keeps nothing either way.
+   * Whether this write and all earlier ones must survive a power failure once `write` completes. Without it, a disk
+   * engine may lose the newest writes, but never part of a batch, or an older write while keeping a newer one. An
+   * in-memory engine ignores it.
    * @default false
    */
   readonly durable?: boolean | undefined;
 }
 
-/** Reads of one state of an engine. */
+/** The read operations of an engine or snapshot. Each call sees one consistent state. */
 export interface EngineReader {
-  /** The value, or undefined when the key is absent. */
+  /** Returns the value, or undefined if the key is absent. */
   get(key: Uint8Array, family?: string): Awaitable<Uint8Array | undefined>;
-  /** The values of these keys, in their order, all of one state; undefined where a key is absent. One round trip on disk. */
+  /**
+   * Returns the values in the order of `keys`, with undefined for absent keys. A disk engine reads them in one round
+   * trip.
+   */
   getMany(keys: readonly Uint8Array[], family?: string): Awaitable<(Uint8Array | undefined)[]>;
   /** Visits the pairs of a range in byte order of their keys. The visitor must not write to the engine. */
   iterate(options: IterateOptions, visit: PairVisitor): Awaitable<void>;
-  /** Number of keys in a range of one family. */
+  /** Returns the number of keys in a range of one column family. */
   countKeys(range?: EngineRange, family?: string): Awaitable<number>;
-  /** Bytes of keys and values in a range of one family, estimated from a sample. */
+  /** Estimates the bytes of keys and values in a range of one column family, from a sample. */
   approximateSize(range?: EngineRange, family?: string): Awaitable<number>;
 }
 
-/** A frozen state; later writes do not show. Closing twice does nothing, reading a closed one throws. */
+/** A consistent view of an engine that later writes do not affect. */
 export interface EngineSnapshot extends EngineReader {
+  /** Releases the snapshot. Later reads throw, and calling it again does nothing. */
   close(): void;
 }
 
 /**
- * An ordered key-value store with named column families. Keys compare as unsigned bytes. The engine need not copy values: a
- * caller hands over arrays that nobody changes any more. An unknown family is an error, as is any use after `close`.
+ * An ordered key-value store with named column families. Keys compare as unsigned bytes. The engine may keep the arrays
+ * that it is given, so do not modify them afterwards. Using an unknown family, or a closed engine, is an error.
  */
 export interface OrderedEngine extends EngineReader {
+  /** The names of the column families. */
   readonly families: readonly string[];
-  /** What is written is there again when the engine is opened next. */
+  /** Whether written data is still there when the engine is reopened. */
   readonly isPersistent: boolean;
+  /** Returns a view of the current state. Close it when you are done. */
   snapshot(): EngineSnapshot;
-  /** Applies every operation in order, or none when one of them is refused. */
+  /** Applies all operations in order, or none if any is invalid. */
   write(batch: WriteBatch, options?: WriteOptions): Awaitable<void>;
-  /** Answers once everything written so far survives a power failure. */
+  /** Completes once all earlier writes would survive a power failure. */
   flush(): Awaitable<void>;
-  /** Gives the room of what was deleted and overwritten back to the system now, instead of some time later. */
+  /** Frees the space of deleted and overwritten values now, instead of eventually. */
   reclaim(): Awaitable<void>;
-  /** Idempotent. */
+  /** Closes the engine. Calling it again does nothing. */
   close(): Awaitable<void>;
 }
 
-/** Reads that answer at once. */
+/** An `EngineReader` whose methods are synchronous. */
 export interface SyncEngineReader extends EngineReader {
   get(key: Uint8Array, family?: string): Uint8Array | undefined;
   getMany(keys: readonly Uint8Array[], family?: string): (Uint8Array | undefined)[];
@@ -75,17 +89,25 @@ export interface SyncEngineReader extends EngineReader {
   approximateSize(range?: EngineRange, family?: string): number;
 }
 
+/** An `EngineSnapshot` whose methods are synchronous. */
 export interface SyncEngineSnapshot extends SyncEngineReader {
   close(): void;
 }
 
-/** An engine that answers at once; what lives in memory. */
+/** An `OrderedEngine` whose methods are synchronous, such as an in-memory engine. */
 export interface SyncOrderedEngine extends SyncEngineReader {
+  /** The names of the column families. */
   readonly families: readonly string[];
+  /** Whether written data is still there when the engine is reopened. */
   readonly isPersistent: boolean;
+  /** Returns a view of the current state. Close it when you are done. */
   snapshot(): SyncEngineSnapshot;
+  /** Applies all operations in order, or none if any is invalid. */
   write(batch: WriteBatch, options?: WriteOptions): void;
+  /** Returns once all earlier writes would survive a power failure. */
   flush(): void;
+  /** Frees the space of deleted and overwritten values now, instead of eventually. */
   reclaim(): void;
+  /** Closes the engine. Calling it again does nothing. */
   close(): void;
 }

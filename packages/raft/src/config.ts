@@ -5,55 +5,58 @@ import { callable, describeFault, flag, oneOf, optional, record, shapes, uint64 
 import type { Shape } from './raftpb/shapes.js';
 import type { Storage } from './storage.js';
 
-/** How a leader makes sure that it still leads before it answers `readIndex`. */
+/** The way a leader confirms its leadership before it responds to `readIndex`. */
 export type ReadOnlyOption =
-  /** It asks a majority. */
+  /** The leader confirms with a quorum. */
   | 'safe'
   /**
-   * It trusts that nobody else leads until `checkQuorum`, which must be on, says so. A leader that is cut off, or has just handed over, can
-   * answer from the past for up to two election timeouts.
+   * The leader relies on `checkQuorum`, which must be on. A leader that is partitioned, or has just transferred leadership,
+   * can serve stale reads for up to two election timeouts.
    */
   | 'lease-based';
 
-/** Sizes are in bytes of encoded entries; `Infinity` means no limit. */
+/** The configuration of a `RawNode`. Sizes are in bytes of encoded entries, and `Infinity` means no limit. */
 export interface RaftConfig {
-  /** Which member this is. Not 0, and not one of the two highest numbers, which stand for storage. */
+  /** This member's ID. It must not be 0, `localAppendThread` or `localApplyThread`. */
   readonly id: bigint;
-  /** Where the log and the last state are read back from. */
+  /** The storage from which the log and the persisted state are read. */
   readonly storage: Storage;
-  /** Draws election timeouts: an integer from 0 to `bound - 1`. Members must draw independently, or they keep standing against each other. */
+  /**
+   * The source of randomness for election timeouts. `below` returns an integer from 0 to `bound - 1`. Members must use
+   * independent sources, or their votes keep splitting.
+   */
   readonly random: { below(bound: number): number };
   /**
-   * After how many ticks without a leader a member stands for election: from this number to twice as many, by chance.
+   * The minimum election timeout in ticks. The actual timeout is random, up to twice as long. You choose the tick
+   * length, typically 100 ms.
    * @default 10
    */
   readonly electionTick?: number | undefined;
   /**
-   * The election timeout that holds right now, in ticks: asked at every tick, in the place of the one drawn from `random`. For members
-   * that should lead rather than others, and for tests.
+   * A function that returns the current election timeout in ticks. It is called on every tick, and replaces the random
+   * timeout. Use it to prefer some members as leaders, or in tests.
+   * @default a random timeout
    */
   readonly electionTimeout?: (() => number) | undefined;
-  /**
-   * Every how many ticks a leader sends heartbeats.
-   * @default 1
-   */
+  /** The leader's heartbeat interval in ticks. @default 1 */
   readonly heartbeatTick?: number | undefined;
-  /** After a restart: the last entry the application has applied. Only what follows is given out. */
+  /**
+   * The index of the last entry that the application applied before a restart. Only later entries are returned for
+   * applying.
+   * @default 0n
+   */
   readonly applied?: bigint | undefined;
-  /** Storage is driven by messages instead of `advance`: writes, replication and applying overlap. */
+  /**
+   * Whether storage is driven by messages instead of `advance`, so that writing, replicating and applying overlap.
+   * @default false
+   */
   readonly asyncStorageWrites?: boolean | undefined;
-  /**
-   * The most that one append carries. 0 means one entry.
-   * @default 1 MiB
-   */
+  /** The maximum size of the entries in one append message. 0 means one entry. @default 1 MiB */
   readonly maxSizePerMsg?: number | undefined;
-  /**
-   * The most that is given out for applying and not yet applied.
-   * @default maxSizePerMsg
-   */
+  /** The maximum size of the committed entries that have been returned but not yet applied. @default maxSizePerMsg */
   readonly maxCommittedSizePerReady?: number | undefined;
   /**
-   * The most payload that may wait for a majority; proposals beyond are dropped. 0 means no limit.
+   * The maximum payload that may wait for a quorum. Further proposals are dropped. 0 means no limit.
    * @default no limit
    */
   readonly maxUncommittedEntriesSize?: number | undefined;
@@ -63,42 +66,57 @@ export interface RaftConfig {
    * @default 0
    */
   readonly entryOverheadBytes?: number | undefined;
-  /**
-   * How many appends may be on their way to one member.
-   * @default 256
-   */
+  /** The maximum number of appends in flight to one follower. @default 256 */
   readonly maxInflightMsgs?: number | undefined;
-  /**
-   * How much payload may be on its way to one member. 0 means no limit.
-   * @default no limit
-   */
+  /** The maximum payload in flight to one follower. 0 means no limit. @default no limit */
   readonly maxInflightBytes?: number | undefined;
-  /** A leader that does not hear from a majority for an election timeout steps down, and followers with a leader ignore candidates. */
+  /**
+   * Whether a leader steps down after an election timeout without contact with a quorum. Followers that have a leader
+   * then also ignore candidates.
+   * @default false
+   */
   readonly checkQuorum?: boolean | undefined;
-  /** Members ask whether they could win before they stand, so that one that was cut off does not disturb the others. */
+  /**
+   * Whether a member checks that it could win before it starts an election, so that a rejoining member does not disrupt
+   * the group.
+   * @default false
+   */
   readonly preVote?: boolean | undefined;
-  /** @default 'safe' */
+  /**
+   * The way a leader confirms its leadership for reads. `lease-based` saves a round trip and needs `checkQuorum`, but a
+   * partitioned leader may serve stale reads for two election timeouts.
+   * @default 'safe'
+   */
   readonly readOnlyOption?: ReadOnlyOption | undefined;
   /**
-   * Where there is a single voter, a leader answers reads at once, as etcd's Raft always does: before it has committed anything in its term,
-   * perhaps without its own last writes, and even if it was removed and that voter leads by now.
+   * Whether a leader responds to reads immediately when there is one voter, as etcd's Raft does. Such a read can be
+   * stale: the leader may not have committed an entry in its term, may miss its own last writes, or may have been
+   * removed and replaced by that voter.
+   * @default false
    */
   readonly earlySingletonReads?: boolean | undefined;
   /**
-   * A follower that asks for a read says which term it is in, and that counts as its confirmation of the leader. Where the two are a
-   * majority, as of three voters, the read takes one round trip instead of two, and is as safe. Takes effect where both have it set.
+   * Whether a follower's read request, which carries its term, counts as its confirmation of the leader. If the two
+   * form a quorum, as with three voters, the read takes one round trip instead of two, with the same safety. Both
+   * members must set it.
+   * @default false
    */
   readonly followersConfirmOwnReads?: boolean | undefined;
-  /** Followers drop proposals instead of sending them to the leader. */
+  /** Whether followers drop proposals instead of forwarding them to the leader. @default false */
   readonly disableProposalForwarding?: boolean | undefined;
-  /** The leader does not check configuration changes when they are proposed. Only for who serialises them above raft: applying a wrong one is fatal. */
+  /**
+   * Whether the leader skips validating proposed configuration changes. Set it only if the application serializes them,
+   * because applying an invalid one is fatal.
+   * @default false
+   */
   readonly disableConfChangeValidation?: boolean | undefined;
   /**
-   * A leader that is removed or made a learner steps down as soon as it applies that. Otherwise it goes on leading, and drops all proposals:
-   * nobody can write until it is stopped.
+   * Whether a leader steps down once it applies its own removal or demotion to learner. Otherwise it keeps leading and
+   * drops all proposals, so writes are blocked until it is stopped.
+   * @default false
    */
   readonly stepDownOnRemoval?: boolean | undefined;
-  /** @default no logging */
+  /** The destination of log lines. @default no logging */
   readonly logger?: RaftLogger | undefined;
 }
 
@@ -106,8 +124,9 @@ export type ResolvedConfig = {
   readonly [K in Exclude<keyof RaftConfig, 'electionTimeout'>]-?: Exclude<RaftConfig[K], undefined>;
 } & Pick<RaftConfig, 'electionTimeout'>;
 
-/** Messages from and to a node's own storage carry these ids. */
+/** The ID in messages to and from a node's log writer, with `asyncStorageWrites`. */
 export const localAppendThread = 0xffff_ffff_ffff_ffffn;
+/** The ID in messages to and from a node's state machine, with `asyncStorageWrites`. */
 export const localApplyThread = 0xffff_ffff_ffff_fffen;
 
 export function isLocalThread(id: bigint): boolean {
@@ -152,7 +171,7 @@ export function resolveConfig(config: RaftConfig, noLogger: RaftLogger): Resolve
   const fault = given(config);
   if (fault !== undefined) refuse(describeFault(fault, 'config').replace(/^config\./, ''));
   const count = (name: keyof RaftConfig, value: number): number =>
-    Number.isSafeInteger(value) && value >= 0 ? value : refuse(`${name} must be an integer from 0 on, not ${value}`);
+    Number.isSafeInteger(value) && value >= 0 ? value : refuse(`${name} must be a non-negative integer, not ${value}`);
   const size = (name: keyof RaftConfig, value: number): number => (value === Infinity ? value : count(name, value));
 
   const { id, storage } = config;
@@ -199,7 +218,7 @@ export function resolveConfig(config: RaftConfig, noLogger: RaftLogger): Resolve
     logger: config.logger ?? noLogger,
   };
   const unknown = Object.keys(config).find((name) => !Object.hasOwn(resolved, name));
-  return unknown === undefined ? resolved : refuse(`there is no option ${unknown}`);
+  return unknown === undefined ? resolved : refuse(`unknown option ${unknown}`);
 }
 
 /** Reads where a member begins. @throws RaftError `INVALID_CONFIG` when that is not what storage has to say */

@@ -1,37 +1,45 @@
 const brand: unique symbol = Symbol.for('@tikv-client/raft/RaftError');
 
 const texts = {
-  /** Thrown by `propose` and `step`: the proposal went nowhere (no leader, a transfer under way, too much uncommitted). Try again. */
+  /**
+   * Thrown by `propose` and `step`: there is no leader, a transfer is in progress, or too much is uncommitted. Retry
+   * later.
+   */
   PROPOSAL_DROPPED: 'raft proposal dropped',
-  /** Thrown by `step`: this type of message only exists inside a node, so it must not come from the network. */
+  /** Thrown by `step`: this message type is local to a node, and must not come from the network. */
   LOCAL_MESSAGE: 'raft: cannot step raft local message',
-  /** Thrown by `step`: a response from somebody who is no member. */
+  /** Thrown by `step`: the response is from a node that is not a member. */
   PEER_NOT_FOUND: 'raft: cannot step as peer not found',
   /** Thrown by storage: the entry is older than the log. */
   COMPACTED: 'requested index is unavailable due to compaction',
   /** Thrown by storage: the entry is newer than the log. */
   UNAVAILABLE: 'requested entry at index is unavailable',
-  /** Thrown by storage: there is a snapshot at or after this index already. */
+  /** Thrown by storage: a snapshot at or after this index already exists. */
   SNAPSHOT_OUT_OF_DATE: 'requested index is older than the existing snapshot',
-  /** Thrown by storage that is still preparing a snapshot; raft asks again later. */
+  /** Thrown by storage that is still preparing a snapshot. Raft retries later. */
   SNAPSHOT_TEMPORARILY_UNAVAILABLE: 'snapshot is temporarily unavailable',
 } as const;
 
+/** The `code` of a `RaftError`. */
 export type RaftErrorCode = keyof typeof texts | 'INVALID_CONFIG' | 'INVALID_BOOTSTRAP';
 
-/** An operation that did not happen. The node is as it was before. Texts are etcd's. */
+/** An error for an operation that had no effect. The node is unchanged. The messages match etcd's. */
 export class RaftError extends Error {
   override readonly name = 'RaftError';
+  /** The reason for the error. */
   readonly code: RaftErrorCode;
   readonly [brand] = true;
 
-  /** `message` is needed for the codes that have no fixed text. */
+  /** Creates the error. `message` is required for codes that have no fixed text. */
   constructor(code: RaftErrorCode, message: string = (texts as Partial<Record<RaftErrorCode, string>>)[code] ?? code) {
     super(message);
     this.code = code;
   }
 
-  /** Works across copies of this package in one process, where `instanceof` does not. */
+  /**
+   * Returns whether `value` is a `RaftError`, optionally with this code. Unlike `instanceof`, it works across copies of
+   * this package.
+   */
   static is(value: unknown, code?: RaftErrorCode): value is RaftError {
     return (
       typeof value === 'object' &&
@@ -42,17 +50,22 @@ export class RaftError extends Error {
   }
 }
 
-/** The program handed over something that cannot be right, such as a number for an id. Nothing has happened; trying again does not help. */
+/**
+ * An error for an invalid argument, such as a `number` for an ID. The call had no effect, and retrying it does not
+ * help.
+ */
 export class RaftArgumentError extends TypeError {
   override readonly name = 'RaftArgumentError';
+  /** The error code. */
   readonly code = 'INVALID_ARGUMENT';
 }
 
 /**
- * Raft's own rules were broken: a log that lost entries, a configuration change that cannot be applied, a caller that
- * skipped `advance`. The node must not go on; restart it from its storage once the cause is known.
+ * An error for a violated Raft invariant, such as a log that lost entries, a configuration change that cannot be
+ * applied, or a skipped `advance`. Stop the node, and restart it from its storage once the cause is known.
  */
 export class RaftInvariantError extends Error {
   override readonly name: string = 'RaftInvariantError';
+  /** The error code. */
   readonly code = 'INVARIANT';
 }

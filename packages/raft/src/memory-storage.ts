@@ -6,14 +6,14 @@ import { bytes, check, optional, shapes, uint64 } from './raftpb/shapes.js';
 import type { ConfState, Entry, HardState, Snapshot } from './raftpb/messages.js';
 import type { Storage } from './storage.js';
 
-/** What a `Ready` has for the disk. */
+/** The parts of a `Ready` that must be persisted. */
 interface Writes {
   readonly snapshot: Snapshot | undefined;
   readonly hardState: HardState | undefined;
   readonly entries: readonly Entry[];
 }
 
-/** A `Storage` in memory: for tests, and as the readable half of a log that is also written to disk. */
+/** An in-memory `Storage`. Use it in tests, or as the readable copy of a log that is also written to disk. */
 export class MemoryStorage implements Storage {
   #hardState = emptyHardState;
   #snapshot: Snapshot = { data: noBytes, metadata: { confState: emptyConfState, index: 0n, term: 0n } };
@@ -56,8 +56,8 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Takes in all that a `Ready` says to write, in the order that loses nothing: a snapshot replaces the log, so the entries that continue
-   * it come after it.
+   * Stores everything that a `Ready` has to persist. The snapshot is stored first, because it replaces the log that the
+   * entries continue.
    */
   save({ snapshot, hardState, entries }: Writes): void {
     if (snapshot !== undefined) this.applySnapshot(snapshot);
@@ -65,12 +65,13 @@ export class MemoryStorage implements Storage {
     if (hardState !== undefined) this.setHardState(hardState);
   }
 
+  /** Replaces the stored hard state. */
   setHardState(state: HardState): void {
     check(shapes.hardState, state, 'state');
     this.#hardState = state;
   }
 
-  /** Adds entries as a `Ready` gives them: they replace what the log has from the first of them on. */
+  /** Appends the entries of a `Ready`. They replace any existing entries from their first index on. */
   append(entries: readonly Entry[]): void {
     check(shapes.entries, entries, 'entries');
     const last = entries.at(-1);
@@ -85,10 +86,7 @@ export class MemoryStorage implements Storage {
     this.#lastIndex = last.index;
   }
 
-  /**
-   * Replaces everything by a snapshot that came from the leader.
-   * @throws RaftError `SNAPSHOT_OUT_OF_DATE`
-   */
+  /** Replaces the contents with a snapshot from the leader. @throws RaftError `SNAPSHOT_OUT_OF_DATE` */
   applySnapshot(snapshot: Snapshot): void {
     check(shapes.snapshot, snapshot, 'snapshot');
     const { index, term } = snapshot.metadata;
@@ -102,8 +100,10 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Keeps `data`, the state of the application after the entry at `index`, for members that fall behind. `confState` is what the
-   * last `applyConfChange` gave, if one was applied since the snapshot before. The log stays as it is: see `compact`.
+   * Stores a snapshot for followers that fall behind. It does not shorten the log: call `compact` for that.
+   *
+   * @param confState the result of the last `applyConfChange`, if there was one since the previous snapshot
+   * @param data the application's state after the entry at `index`
    * @throws RaftError `SNAPSHOT_OUT_OF_DATE`
    */
   createSnapshot(index: bigint, confState: ConfState | undefined, data: Uint8Array): Snapshot {
@@ -121,8 +121,8 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Forgets the entries up to and including `index`. Raft must know that they are applied: `status().applied`.
-   * @throws RaftError `COMPACTED` when they are gone already
+   * Discards the entries up to and including `index`, which must not exceed `status().applied`.
+   * @throws RaftError `COMPACTED` if they are already discarded
    */
   compact(index: bigint): void {
     check(uint64, index, 'index');

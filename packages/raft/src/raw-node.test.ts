@@ -172,9 +172,9 @@ describe('RawNode', () => {
     node.campaign();
     const ready = node.ready();
     expect(() => node.ready()).toThrow('two accepted Ready structs without call to Advance');
-    expect(() => node.advance({ ...ready })).toThrow('advance takes the Ready that was given last, once');
+    expect(() => node.advance({ ...ready })).toThrow('advance must be called exactly once, with the most recent Ready');
     node.advance(ready);
-    expect(() => node.advance(ready)).toThrow('advance takes the Ready');
+    expect(() => node.advance(ready)).toThrow('advance must be called exactly once');
   });
 
   it('what it gave does not change when more happens', () => {
@@ -229,13 +229,13 @@ describe('RawNode', () => {
     [{ id: 2n ** 64n - 1n }, 'cannot use local target as id'],
     [{ heartbeatTick: 0 }, 'heartbeat tick must be greater than 0'],
     [{ electionTick: 1 }, 'election tick must be greater than heartbeat tick'],
-    [{ electionTick: 1.5 }, 'electionTick must be an integer'],
+    [{ electionTick: 1.5 }, 'electionTick must be a non-negative integer'],
     [{ maxInflightMsgs: 0 }, 'max inflight messages must be greater than 0'],
     [{ maxInflightBytes: 10 }, 'max inflight bytes must be >= max message size'],
     [{ readOnlyOption: 'lease-based' }, 'CheckQuorum must be enabled'],
     [{ maxSizePerMsg: 0 }, 'maxCommittedSizePerReady must be greater than 0'],
     [{ id: 2n ** 64n }, 'id must be a bigint from 0n to 2n ** 64n - 1n, not 18446744073709551616n'],
-    [{ prevote: true } as Partial<RaftConfig>, 'there is no option prevote'],
+    [{ prevote: true } as Partial<RaftConfig>, 'unknown option prevote'],
   ])('refuses %o', (config, message) => {
     const create = (): RawNode =>
       new RawNode({ id: 1n, storage: new MemoryStorage(), random: { below: () => 0 }, ...config });

@@ -17,66 +17,98 @@ import { isLocalMessage, isResponseMessage } from './raftpb/message-kinds.js';
 import { confStateOf } from './tracker/configuration.js';
 import type { ProgressStatus } from './tracker/progress.js';
 
-/** Who leads and what this member is. Need not be stored. */
+/** The current leader and this member's role. It does not need to be persisted. */
 export interface SoftState {
+  /** The ID of the current leader, or 0 if it is unknown. */
   readonly lead: bigint;
+  /** This member's role. */
   readonly raftState: StateType;
 }
 
 /**
- * Work for the caller. In this order: write `snapshot`, then `entries` and `hardState` to disk, and wait for the disk if there is a snapshot
- * or `mustSync`; send `messages`; apply `snapshot`, then `committedEntries`, calling `applyConfChange` for each configuration change;
- * `advance`.
+ * The work that a node needs its driver to do, in this order:
+ *
+ * 1. Write `snapshot`, then `entries` and `hardState`. Sync the disk if there is a snapshot or `mustSync` is set.
+ * 2. Send `messages`.
+ * 3. Apply `snapshot`, then `committedEntries`. Call `applyConfChange` for each configuration change.
+ * 4. Call `advance`.
  */
 export interface Ready {
-  /** Only when it changed. */
+  /** The new soft state, or undefined if it has not changed. */
   readonly softState: SoftState | undefined;
-  /** Only when it changed. */
+  /** The new hard state, or undefined if it has not changed. */
   readonly hardState: HardState | undefined;
-  /** To be appended to the stored log. They replace what it has from the first of them on. */
+  /** The entries to append to the stored log. They replace any existing entries from their first index on. */
   readonly entries: readonly Entry[];
-  /** To be applied, in order. Nothing comes twice before a restart. */
+  /** The entries to apply, in order. None is returned twice before a restart. */
   readonly committedEntries: readonly Entry[];
-  /** A leader's snapshot: it replaces the whole stored log and the state of the application. */
+  /** A snapshot from the leader. It replaces the whole stored log and the application's state. */
   readonly snapshot: Snapshot | undefined;
-  /** To be sent once everything above is on disk. Messages may be lost, delayed, doubled and reordered. */
+  /**
+   * The messages to send once the snapshot, entries and hard state are written. They may be lost, delayed, duplicated
+   * or reordered.
+   */
   readonly messages: readonly Message[];
+  /** The results of earlier `readIndex` calls. */
   readonly readStates: readonly ReadState[];
-  /** Something was written that this member will be held to: the disk must have it before a message leaves. */
+  /** Whether the writes must be synced to disk before any message is sent. */
   readonly mustSync: boolean;
 }
 
-/** Where a node stands at this moment, ahead of what `ready` has said. */
+/** A node's current state. It can be ahead of the last `Ready`. */
 export interface BasicStatus {
+  /** This member's ID. */
   readonly id: bigint;
+  /** The current term. */
   readonly term: bigint;
+  /** The member that this node voted for in `term`, or 0 for none. */
   readonly vote: bigint;
+  /** The highest index known to be committed. */
   readonly commit: bigint;
+  /** The highest index reported as applied. */
   readonly applied: bigint;
+  /** The ID of the current leader, or 0 if it is unknown. */
   readonly lead: bigint;
+  /** This member's role. */
   readonly raftState: StateType;
-  /** Whom this leader is handing over to, or 0. */
+  /** The member to which this leader is transferring leadership, or 0. */
   readonly leadTransferee: bigint;
 }
 
+/** A node's current state, with the membership and replication progress. */
 export interface Status extends BasicStatus {
+  /** The active membership. */
   readonly confState: ConfState;
-  /** What a leader knows of each member, by id; empty on others. */
+  /** The replication progress of each member by ID. It is empty unless this node is the leader. */
   readonly progress: ReadonlyMap<bigint, ProgressStatus>;
 }
 
-/** A member to begin a new group with. */
+/** An initial member of a new group. */
 export interface Peer {
+  /** The member's ID. */
   readonly id: bigint;
-  /** Comes back with the member's first configuration change. */
+  /** Application data that is returned in the configuration change that adds the member. */
   readonly context?: Uint8Array | undefined;
 }
 
 const snapshotStatus = oneOf(['finish', 'failure']);
 
 /**
- * One member of a Raft group. It does no input or output and knows no time: it is told of ticks, messages and proposals, and says in
- * `ready` what is to be written, sent and applied.
+ * One member of a Raft group, without I/O or timers. The driver feeds it ticks, messages and proposals, and `ready`
+ * returns what to write, send and apply.
+ *
+ * @example
+ * ```ts
+ * const node = new RawNode({ id: 1n, storage, random: { below: (bound) => randomInt(bound) } });
+ * node.tick();
+ * while (node.hasReady()) {
+ *   const ready = node.ready();
+ *   storage.save(ready);
+ *   send(ready.messages);
+ *   apply(ready.committedEntries);
+ *   node.advance(ready);
+ * }
+ * ```
  */
 export class RawNode {
   readonly #raft: Raft;
@@ -86,7 +118,11 @@ export class RawNode {
   /** What a synchronous caller is told to be done with by `advance`. */
   #accepted: { readonly ready: Ready; readonly steps: readonly Message[] } | undefined;
 
-  /** @throws RaftError `INVALID_CONFIG`, also for what `storage` says; RaftInvariantError when its log has lost entries */
+  /**
+   * Creates a node from the state in `config.storage`.
+   * @throws RaftError `INVALID_CONFIG` if the options or the stored state are invalid
+   * @throws RaftInvariantError if the log has lost entries
+   */
   constructor(config: RaftConfig) {
     const resolved = resolveConfig(config, noLogger);
     const { hardState, confState } = readInitialState(resolved.storage);
@@ -110,9 +146,9 @@ export class RawNode {
   }
 
   /**
-   * Begins a new group: its first log entries add `peers`, and every one of them must begin with the same list. Simpler is a storage
-   * that starts with a snapshot naming the voters (`applySnapshot`).
-   * @throws RaftError `INVALID_BOOTSTRAP` without peers, or when the storage is not empty
+   * Starts a new group whose first log entries add `peers`. Every member must use the same list. It is simpler to start
+   * from a snapshot that names the voters (`applySnapshot`).
+   * @throws RaftError `INVALID_BOOTSTRAP` if there are no peers, or the storage is not empty
    */
   bootstrap(peers: readonly Peer[]): void {
     const raft = this.#raft;
@@ -130,19 +166,19 @@ export class RawNode {
     for (const change of changes) applyConfChange(raft, asV2(change));
   }
 
-  /** One unit of time has passed. */
+  /** Advances the logical clock by one tick. */
   tick(): void {
     tick(this.#raft);
   }
 
-  /** Stands for election now. */
+  /** Starts an election immediately. */
   campaign(): void {
     standForElection(this.#raft);
   }
 
   /**
-   * Asks for `data` to be appended to the log. It is committed once it comes back in `committedEntries`; it may also get lost, so the
-   * caller repeats it after a while. `data` must not change any more.
+   * Proposes appending `data` to the log. It is committed once it appears in `committedEntries`. A proposal can be lost
+   * silently, so retry it after a timeout. Do not modify `data` afterwards.
    * @throws RaftError `PROPOSAL_DROPPED`
    */
   propose(data: Uint8Array): void {
@@ -151,7 +187,7 @@ export class RawNode {
   }
 
   /**
-   * Asks for a change of members. One that does not fit the present configuration comes back as an empty entry.
+   * Proposes a membership change. If it is invalid for the current configuration, it is committed as an empty entry.
    * @throws RaftError `PROPOSAL_DROPPED`
    */
   proposeConfChange(change: AnyConfChange): void {
@@ -164,8 +200,8 @@ export class RawNode {
   }
 
   /**
-   * Makes a committed change the active configuration; to be called for each one that is applied, and for no other. Gives the members
-   * for the next snapshot.
+   * Activates a committed membership change. Call it for each change that the application applies, and for no other.
+   * Returns the membership for the next snapshot.
    */
   applyConfChange(change: AnyConfChange): ConfState {
     check(shapes.confChange, change, 'change');
@@ -173,8 +209,8 @@ export class RawNode {
   }
 
   /**
-   * Takes in a message from another member, or in asynchronous mode from storage.
-   * @throws RaftError `PROPOSAL_DROPPED`, `LOCAL_MESSAGE`, `PEER_NOT_FOUND`
+   * Processes a message from another member or, with `asyncStorageWrites`, from storage.
+   * @throws RaftError `PROPOSAL_DROPPED`, `LOCAL_MESSAGE` or `PEER_NOT_FOUND`
    */
   step(message: Message): void {
     check(shapes.message, message, 'message');
@@ -186,7 +222,7 @@ export class RawNode {
     step(this.#raft, message);
   }
 
-  /** Whether `ready` would give anything to do. */
+  /** Returns whether `ready` has any work. */
   hasReady(): boolean {
     const { log, messages, messagesAfterAppend, readStates } = this.#raft;
     const { unstable } = log;
@@ -202,7 +238,7 @@ export class RawNode {
     );
   }
 
-  /** The work that has come up. All of it must be done, and then `advance` called, before the next. */
+  /** Returns the pending work. Complete all of it and call `advance` before calling this again. */
   ready(): Ready {
     if (this.#accepted !== undefined) {
       throw new RaftInvariantError('two accepted Ready structs without call to Advance');
@@ -244,11 +280,15 @@ export class RawNode {
     return ready;
   }
 
-  /** The work of `ready` is done. Not for asynchronous mode, where storage answers by messages. */
+  /**
+   * Reports that the work of `ready` is complete. Do not call it with `asyncStorageWrites`, where storage responds with
+   * messages.
+   */
   advance(ready: Ready): void {
     if (this.#async) throw new RaftInvariantError('Advance must not be called when using AsyncStorageWrites');
     const accepted = this.#accepted;
-    if (accepted?.ready !== ready) throw new RaftInvariantError('advance takes the Ready that was given last, once');
+    if (accepted?.ready !== ready)
+      throw new RaftInvariantError('advance must be called exactly once, with the most recent Ready');
     this.#accepted = undefined;
     for (const message of accepted.steps) step(this.#raft, message);
   }
@@ -308,8 +348,8 @@ export class RawNode {
   }
 
   /**
-   * Asks how far the log must be applied for a linearizable read. The answer is a `ReadState` with the same `context`; it may get
-   * lost, so the caller asks again after a while.
+   * Requests the index that must be applied before a linearizable read. The response is a `ReadState` with the same
+   * `context`. It can be lost, so retry after a timeout.
    */
   readIndex(context: Uint8Array): void {
     check(bytes, context, 'context');
@@ -317,36 +357,42 @@ export class RawNode {
     step(this.#raft, createMessage({ type: MessageType.MsgReadIndex, entries }));
   }
 
-  /** Asks the leader to hand over to `id`. It may not come to that within an election timeout; then the leader goes on. */
+  /**
+   * Requests a leadership transfer to `id`. If it does not complete within an election timeout, the current leader
+   * continues.
+   */
   transferLeader(id: bigint): void {
     check(uint64, id, 'id');
     step(this.#raft, createMessage({ type: MessageType.MsgTransferLeader, from: id }));
   }
 
-  /** As a follower, no longer takes the leader for alive, so that another member can win this one's vote at once. */
+  /** Makes a follower forget its leader, so that it can vote for another member immediately. */
   forgetLeader(): void {
     step(this.#raft, createMessage({ type: MessageType.MsgForgetLeader }));
   }
 
-  /** The last message to this member was probably lost. */
+  /** Reports that the last message to a member was probably lost. */
   reportUnreachable(id: bigint): void {
     check(uint64, id, 'id');
     step(this.#raft, createMessage({ type: MessageType.MsgUnreachable, from: id }));
   }
 
-  /** A snapshot has reached this member, or has not. Without a report it gets nothing more until it answers by itself. */
+  /**
+   * Reports whether a snapshot reached a member. Without a report, the member gets no more appends until it responds.
+   */
   reportSnapshot(id: bigint, status: 'finish' | 'failure'): void {
     check(uint64, id, 'id');
     check(snapshotStatus, status, 'status');
     step(this.#raft, createMessage({ type: MessageType.MsgSnapStatus, from: id, reject: status === 'failure' }));
   }
 
-  /** `status` without what grows with the members. */
+  /** Returns the part of `status` whose cost does not grow with the number of members. */
   basicStatus(): BasicStatus {
     const { id, term, vote, log, lead, state, leadTransferee } = this.#raft;
     return { id, term, vote, commit: log.committed, applied: log.applied, lead, raftState: state, leadTransferee };
   }
 
+  /** Returns the node's current state, with the membership and replication progress. */
   status(): Status {
     const { state, tracker } = this.#raft;
     const progress = new Map<bigint, ProgressStatus>();

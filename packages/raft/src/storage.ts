@@ -1,30 +1,32 @@
 import type { ConfState, Entry, HardState, Snapshot } from './raftpb/messages.js';
 
 /**
- * What raft reads back of what it gave out for storing. The caller writes, raft only reads, and every answer must be there at once:
- * keep the part of the log that is not compacted in memory, or at least its terms.
+ * The interface through which Raft reads its persisted state. The driver writes, and Raft only reads. Every method is
+ * synchronous, so keep the uncompacted log, or at least its terms, in memory.
  */
 export interface Storage {
-  /** Read once, when the node is made. */
+  /** Returns the persisted state. It is called once, when the node is created. */
   initialState(): { readonly hardState: HardState; readonly confState: ConfState };
   /**
-   * The entries from `lo` up to, not including, `hi`, as many as fit into `maxBytes` by `entrySize`, but at least one. The array is
-   * the caller's.
-   * @throws RaftError `COMPACTED` when `lo` is before `firstIndex`, `UNAVAILABLE` when there are none
+   * Returns the entries in `[lo, hi)` that fit in `maxBytes` by `entrySize`, but at least one. The caller owns the
+   * array.
+   * @throws RaftError `COMPACTED` if `lo` is before `firstIndex`, or `UNAVAILABLE` if there are no entries
    */
   entries(lo: bigint, hi: bigint, maxBytes: number): Entry[];
   /**
-   * The term of an entry from `firstIndex - 1`, whose term is kept for comparisons, to `lastIndex`.
+   * Returns the term of an entry from `firstIndex - 1` to `lastIndex`. The term before the first entry is kept for log
+   * matching.
    * @throws RaftError `COMPACTED` or `UNAVAILABLE`
    */
   term(index: bigint): bigint;
-  /** The first entry that `entries` can give; one more than `lastIndex` when there is none. */
+  /** Returns the index of the first available entry, or `lastIndex + 1` if there is none. */
   firstIndex(): bigint;
+  /** Returns the index of the last entry. */
   lastIndex(): bigint;
   /**
-   * The newest snapshot, for a member whose next entry is compacted. Its configuration must have that member, which ignores it otherwise:
-   * make one after each configuration change, or when you are asked.
-   * @throws RaftError `SNAPSHOT_TEMPORARILY_UNAVAILABLE`: raft asks again later
+   * Returns the latest snapshot, for a follower whose next entry is compacted. The follower ignores a snapshot whose
+   * membership lacks it, so create one after each membership change, or on demand.
+   * @throws RaftError `SNAPSHOT_TEMPORARILY_UNAVAILABLE` to make Raft retry later
    */
   snapshot(): Snapshot;
 }

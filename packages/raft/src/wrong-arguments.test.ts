@@ -96,7 +96,7 @@ describe('a member does not begin', () => {
     ],
     ['storage.initialState().hardState must be an object', { storage: new Odd(Promise.resolve()) }],
     ['random.below must be a function', { random: () => 0 }],
-    ['random.below(10) must give an integer from 0 to 9, not NaN', { random: { below: () => Number.NaN } }],
+    ['random.below(10) must return an integer from 0 to 9, not NaN', { random: { below: () => Number.NaN } }],
     ['checkQuorum must be true or false, not "false"', { checkQuorum: 'false' }],
     ['readOnlyOption must be one of safe, lease-based, not "lease"', { readOnlyOption: 'lease' }],
     ['applied must be a bigint', { applied: 3 }],

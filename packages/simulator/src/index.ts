@@ -1,8 +1,8 @@
-// Link faults, schedules, seeds and replay for deterministic simulation; a TCP proxy that misbehaves, for real sockets.
-export { drawLatency } from './world/network/latency.js';
+// Link faults, schedules, seeds and replay for deterministic simulation; a fault-injecting TCP proxy for real sockets.
+export { sampleLatency } from './world/network/latency.js';
 export type { Latency } from './world/network/latency.js';
 export { LinkFaults } from './world/network/link-faults.js';
-export type { LinkFaultCounts, PacketFate } from './world/network/link-faults.js';
+export type { LinkFaultCounts, PacketDecision } from './world/network/link-faults.js';
 export { linkPolicy } from './world/network/link-policy.js';
 export { calmLink } from './world/network/link-rules.js';
 export type { LinkRule, Partition } from './world/network/link-rules.js';
@@ -13,7 +13,7 @@ export type { ServerProcessOptions } from './process/server-process.js';
 export { createProxiedTransport } from './proxy/proxied-transport.js';
 export type { ProxiedTransport, ProxiedTransportDeps, ProxiedTransportOptions } from './proxy/proxied-transport.js';
 export { createTcpProxy } from './proxy/tcp-proxy.js';
-export type { ProxyMode, TcpProxy, TcpProxyDeps, TcpProxyOptions, Troublemaker } from './proxy/tcp-proxy.js';
+export type { ProxyMode, TcpProxy, TcpProxyDeps, TcpProxyOptions, ConnectionFaults } from './proxy/tcp-proxy.js';
 export { describeSeed, runSeed } from './run/run-seed.js';
 export type { ReplayCommand, RunSeedOptions, SeedResult } from './run/run-seed.js';
 export { describeSwarm, runSeeds } from './run/run-seeds.js';
@@ -32,9 +32,10 @@ export type { PerformCommand, ScriptCommand, ScriptOptions, ScriptSection } from
 export type { ScriptArgs } from './script/script-args.js';
 export { randomSchedule, runSchedule } from './schedule/schedule.js';
 export type { Schedule, ScheduledAction, ScheduleOptions } from './schedule/schedule.js';
-export { MachineFaults, mostClockDrift } from './world/machine-faults.js';
+export { MachineFaults, maxClockDrift } from './world/machine-faults.js';
 export type { MachineFault, MachineFaultPlan, MachineProgram } from './world/machine-faults.js';
 export type { ClockSkew } from './world/machine-clock.js';
 export type { CrashKind, Machine } from './world/machines.js';
 export type { PlayedAction, World } from './world/world.js';
-export { shrinkSchedule } from './deprecated.js';
+export { drawLatency, mostClockDrift, shrinkSchedule } from './deprecated.js';
+export type { PacketFate, Troublemaker } from './deprecated.js';

@@ -1,11 +1,11 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
-import { drawLatency, LinkFaults } from '../src/index.js';
+import { sampleLatency, LinkFaults } from '../src/index.js';
 import type { Latency } from '../src/index.js';
 
 const draws = (latency: Latency, count = 20_000): number[] => {
   const random = new SeededRandom(1);
-  return Array.from({ length: count }, () => drawLatency(latency, random)).sort((a, b) => a - b);
+  return Array.from({ length: count }, () => sampleLatency(latency, random)).sort((a, b) => a - b);
 };
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 

@@ -86,7 +86,7 @@ describe('machines', () => {
       expect(events).toEqual([]);
       expect(server.running).toBe(false);
       expect(() => world.start('server')).not.toThrow();
-      expect(() => world.start('server')).toThrow('server is running');
+      expect(() => world.start('server')).toThrow('server is already running');
     }));
 
   test('a client that dies gets no answer, and its server is rid of it', () =>

@@ -62,9 +62,9 @@ describe('seeds', () => {
       racing,
     );
     expect(seen).toHaveLength(30);
-    expect(swarm).toMatchObject({ seeds: 30, operations: 90, faults: 60, leastOperations: 3, leastFaults: 2 });
+    expect(swarm).toMatchObject({ seeds: 30, operations: 90, faults: 60, minOperations: 3, minFaults: 2 });
     expect(describeSwarm('racing', swarm)).toMatch(
-      /^racing: 30 seeds, 90 operations \(least 3\), 60 faults \(least 2\), \d+ s simulated, \d+ failed$/,
+      /^racing: 30 seeds, 90 operations \(min 3\), 60 faults \(min 2\), \d+ s simulated, \d+ failed$/,
     );
   });
 

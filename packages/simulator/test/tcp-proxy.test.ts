@@ -134,7 +134,7 @@ describe('TCP proxy', () => {
     const proxy = await proxyTo(target);
     const socket = dial(proxy.address);
     expect(await echoed(socket, 'BEGIN')).toBe('BEGIN');
-    const keep = proxy.loseAnswers('COMMIT');
+    const keep = proxy.loseResponses('COMMIT');
     expect(await echoed(socket, 'UPDATE')).toBe('UPDATE');
     const closed = ended(socket);
     let heard = '';
@@ -146,14 +146,16 @@ describe('TCP proxy', () => {
     const later = dial(proxy.address);
     expect(await echoed(later, 'COMMIT')).toBe('COMMIT');
     keep();
-    const takeBack = proxy.loseAnswers();
+    const takeBack = proxy.loseResponses();
     takeBack();
     expect(await echoed(later, 'COMMIT')).toBe('COMMIT');
   });
 
   test('a server that is gone resets the client, and a new target is used by new connections', async () => {
     const { target } = await echoServer();
-    const proxy = await proxyTo('127.0.0.1:1');
+    const gone = await echoServer();
+    const proxy = await proxyTo(gone.target);
+    await once(gone.server.close(), 'close');
     const lost = dial(proxy.address);
     await ended(lost);
     proxy.setTarget(target);
@@ -161,6 +163,6 @@ describe('TCP proxy', () => {
   });
 
   test('a bad address is refused by name', async () => {
-    await expect(createTcpProxy({ target: 'x', listen: 'nowhere' })).rejects.toThrow('not host:port: nowhere');
+    await expect(createTcpProxy({ target: 'x', listen: 'nowhere' })).rejects.toThrow('host:port, got nowhere');
   });
 });

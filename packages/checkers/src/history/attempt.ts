@@ -1,26 +1,35 @@
 import type { HistoryEntry, RegisterInput, RegisterOp, RegisterOutput } from './entry.js';
 
-/** How an attempt ended: as its closing entry, or `info` without one. */
+/** The outcome of an attempt: the kind of its completion entry, or `info` if it has none. */
 export type AttemptOutcome = 'ok' | 'fail' | 'info';
 
-/** One attempt with both its ends: what the checkers work on. */
+/** An attempt with its invocation and completion joined. The checkers work on this form. */
 export interface Attempt {
+  /** The `attempt` number of its entries. */
   readonly id: number;
+  /** The client that sent the request. It is used only for display. */
   readonly process: string | number;
+  /** The operation. */
   readonly op: RegisterOp;
+  /** The key, as `keyOf` represents it. */
   readonly key: string;
+  /** The arguments of the operation. */
   readonly input: RegisterInput;
+  /** The result, if the outcome is `ok`. */
   readonly output: RegisterOutput | undefined;
+  /** Whether it succeeded, failed or has an unknown outcome. */
   readonly outcome: AttemptOutcome;
-  /** `index` of the invocation. */
+  /** The `index` of the invocation. */
   readonly invoked: number;
-  /** `index` of the answer; `Infinity` for an open attempt. */
+  /** The `index` of the completion, or `Infinity` for an open attempt. */
   readonly completed: number;
+  /** The time of the invocation in milliseconds. */
   readonly invokedTime: number;
+  /** The time of the completion in milliseconds. */
   readonly completedTime: number;
 }
 
-/** Joins the entries of a history to attempts, in order of invocation. Throws a `TypeError` for a malformed history. */
+/** Joins the entries of a history into attempts, in invocation order. Throws `TypeError` for a malformed history. */
 export function attemptsOf(history: Iterable<HistoryEntry>): Attempt[] {
   const closing = new Map<number, HistoryEntry>();
   const invocations: HistoryEntry[] = [];
@@ -31,7 +40,7 @@ export function attemptsOf(history: Iterable<HistoryEntry>): Attempt[] {
       seen.add(entry.attempt);
       invocations.push(entry);
     } else {
-      if (closing.has(entry.attempt)) throw new TypeError(`attempt ${entry.attempt} ends twice`);
+      if (closing.has(entry.attempt)) throw new TypeError(`attempt ${entry.attempt} completes twice`);
       closing.set(entry.attempt, entry);
     }
   }
@@ -39,15 +48,15 @@ export function attemptsOf(history: Iterable<HistoryEntry>): Attempt[] {
     const end = closing.get(invocation.attempt);
     closing.delete(invocation.attempt);
     if (end !== undefined && (end.index <= invocation.index || end.key !== invocation.key)) {
-      throw new TypeError(`attempt ${invocation.attempt} ends before it is invoked, or on another key`);
+      throw new TypeError(`attempt ${invocation.attempt} completes before its invocation, or on another key`);
     }
     return join(invocation, end);
   });
-  for (const attempt of closing.keys()) throw new TypeError(`attempt ${attempt} ends without an invocation`);
+  for (const attempt of closing.keys()) throw new TypeError(`attempt ${attempt} completes without an invocation`);
   return attempts.sort((a, b) => a.invoked - b.invoked);
 }
 
-/** The entries of attempts, in order: the inverse of `attemptsOf`. */
+/** Converts attempts to entries in history order. It is the inverse of `attemptsOf`. */
 export function entriesOf(attempts: Iterable<Attempt>): HistoryEntry[] {
   const entries: HistoryEntry[] = [];
   for (const {
@@ -71,7 +80,7 @@ export function entriesOf(attempts: Iterable<Attempt>): HistoryEntry[] {
   return entries.sort((a, b) => a.index - b.index);
 }
 
-/** Attempts by key, each list in order of invocation. */
+/** Groups attempts by key. Each list is in invocation order. */
 export function attemptsByKey(attempts: Iterable<Attempt>): Map<string, Attempt[]> {
   const keys = new Map<string, Attempt[]>();
   for (const attempt of attempts) {

@@ -1,46 +1,60 @@
 import type { Value } from './value.js';
 
 /**
- * `invoke`: the attempt was sent. `ok`: it was answered, the output is known. `fail`: it certainly had no effect.
- * `info`: nobody knows; it stays open to the end of the run and may take effect at any later time.
- * An attempt that has no second entry is open as well.
+ * The kind of a history entry.
+ *
+ * - `invoke`: the request was sent.
+ * - `ok`: it succeeded, and its output is known.
+ * - `fail`: it certainly had no effect.
+ * - `info`: its outcome is unknown. It stays open until the run ends, and may take effect at any later time.
+ *
+ * An attempt without a completion entry is open too.
  */
 export type EntryKind = 'invoke' | 'ok' | 'fail' | 'info';
 
-/** The operations of a register: one key that is read, written, removed or swapped. */
+/** An operation on a register, which is one key that is read, written, deleted or swapped. */
 export type RegisterOp = 'get' | 'put' | 'delete' | 'compareAndSwap';
 
+/** The arguments of a register operation. */
 export interface RegisterInput {
-  /** What `put` and `compareAndSwap` write. */
+  /** The value that `put` or `compareAndSwap` writes. */
   readonly value?: Value | undefined;
-  /** What `compareAndSwap` expects; null: that the key is absent. */
+  /** The value that `compareAndSwap` expects. `null` expects the key to be absent. */
   readonly expected?: Value | undefined;
 }
 
+/** The result of a register operation. */
 export interface RegisterOutput {
-  /** What `get` returned, or what `compareAndSwap` found; absent where the server did not say. */
+  /** The value that `get` returned or `compareAndSwap` found. Undefined if the server did not report it. */
   readonly value?: Value | undefined;
   /** Whether `compareAndSwap` wrote. */
   readonly swapped?: boolean | undefined;
 }
 
 /**
- * One line of a history, the one format of all checkers: plain JSON. An entry belongs to an *attempt* (one request that was
- * sent), not to a call that a client may have retried.
+ * One line of a history, in the plain JSON format that all checkers share. An entry belongs to an attempt, which is one
+ * request that was sent. A call that the client retries has several attempts.
  */
 export interface HistoryEntry {
-  /** Place in the total order of the history. Two entries of one key never share it. */
+  /** The position in the history's total order. It is unique among the entries of one key. */
   readonly index: number;
-  /** Milliseconds on one clock for the whole history; for people and for merging, the order is `index`. */
+  /**
+   * The time in milliseconds, on one clock for the whole history. It is used for display and merging: `index` defines
+   * the order.
+   */
   readonly time: number;
-  /** Who sent it, for people. */
+  /** The client that sent the request. It is used only for display. */
   readonly process: string | number;
-  /** Joins the two entries of one attempt. */
+  /** The id that links an attempt's invocation and completion. */
   readonly attempt: number;
+  /** Whether this is an invocation or a completion, and with which outcome. */
   readonly kind: EntryKind;
+  /** The operation. */
   readonly op: RegisterOp;
+  /** The key, as `keyOf` represents it. */
   readonly key: string;
+  /** The arguments of the operation. */
   readonly input: RegisterInput;
-  /** With `ok` only. */
+  /** The result. Only `ok` entries have one. */
   readonly output?: RegisterOutput | undefined;
 }

@@ -88,7 +88,7 @@ describe('recorder', () => {
 describe('attempts', () => {
   const base = { time: 0, process: 1, op: 'get', key: 'k', input: {} } as const;
   test.each([
-    ['ends without an invocation', [{ ...base, index: 0, attempt: 1, kind: 'ok' as const }]],
+    ['completes without an invocation', [{ ...base, index: 0, attempt: 1, kind: 'ok' as const }]],
     [
       'invoked twice',
       [
@@ -97,7 +97,7 @@ describe('attempts', () => {
       ],
     ],
     [
-      'ends before',
+      'completes before',
       [
         { ...base, index: 1, attempt: 1, kind: 'invoke' as const },
         { ...base, index: 0, attempt: 1, kind: 'ok' as const },
@@ -111,7 +111,7 @@ describe('attempts', () => {
       ],
     ],
     [
-      'ends twice',
+      'completes twice',
       [
         { ...base, index: 0, attempt: 1, kind: 'invoke' as const },
         { ...base, index: 1, attempt: 1, kind: 'ok' as const },
@@ -119,7 +119,7 @@ describe('attempts', () => {
       ],
     ],
     [
-      'ends before',
+      'completes before',
       [
         { ...base, index: 1, attempt: 1, kind: 'invoke' as const },
         { ...base, index: 1, attempt: 1, kind: 'ok' as const },
@@ -315,12 +315,12 @@ describe('transactions', () => {
       (...entries: TransactionEntry[]): (() => unknown) =>
       () =>
         transactionsOf(entries);
-    expect(words(end)).toThrow('attempt 1 ends without an invocation');
+    expect(words(end)).toThrow('attempt 1 completes without an invocation');
     expect(words(begin, begin)).toThrow('attempt 1 is invoked twice');
-    expect(words(begin, end, end)).toThrow('attempt 1 ends twice');
-    expect(words(begin, { ...end, index: begin.index })).toThrow('attempt 1 ends before it is invoked');
+    expect(words(begin, end, end)).toThrow('attempt 1 completes twice');
+    expect(words(begin, { ...end, index: begin.index })).toThrow('attempt 1 completes before its invocation');
     for (const startTs of ['x1', '1x', '', '1'.repeat(21)])
-      expect(words({ ...begin, input: { steps: [], startTs } })).toThrow('is not a timestamp in decimal');
+      expect(words({ ...begin, input: { steps: [], startTs } })).toThrow('is not a decimal timestamp');
   });
 });
 

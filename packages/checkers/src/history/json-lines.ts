@@ -4,7 +4,7 @@ import type { EntryKind, HistoryEntry, RegisterOp } from './entry.js';
 const kinds: ReadonlySet<unknown> = new Set<EntryKind>(['invoke', 'ok', 'fail', 'info']);
 const ops: ReadonlySet<unknown> = new Set<RegisterOp>(['get', 'put', 'delete', 'compareAndSwap']);
 
-/** One JSON object per line, as programs in other languages write and read it. */
+/** Formats a history as JSON lines, which programs in other languages can read and write. */
 export function formatHistory(history: Iterable<HistoryEntry | TransactionEntry>): string {
   let text = '';
   for (const entry of history) text += `${JSON.stringify(entry)}\n`;
@@ -12,14 +12,17 @@ export function formatHistory(history: Iterable<HistoryEntry | TransactionEntry>
 }
 
 /**
- * Reads the register operations of what `formatHistory` or a program in another language wrote; lines of transactions are passed
- * over. Throws a `TypeError` that names the line.
+ * Parses the register operations of a JSON lines history, and skips its transactions. Throws a `TypeError` that names
+ * the invalid line.
  */
 export function parseHistory(text: string): HistoryEntry[] {
   return parseLines(text).filter((entry) => entry.op !== 'transaction');
 }
 
-/** The transactions of the same text; lines of register operations are passed over. Throws a `TypeError` that names the line. */
+/**
+ * Parses the transactions of a JSON lines history, and skips its register operations. Throws a `TypeError` that names
+ * the invalid line.
+ */
 export function parseTransactions(text: string): TransactionEntry[] {
   return parseLines(text).filter((entry) => entry.op === 'transaction');
 }
@@ -34,8 +37,8 @@ function parseLines(text: string): Array<HistoryEntry | TransactionEntry> {
 }
 
 /**
- * One history of several that were recorded on the same clock. Entries of equal time count as concurrent: invocations go before
- * answers, which can only make the verdict milder. Attempts are numbered anew.
+ * Merges histories that were recorded on the same clock, and renumbers their attempts. Entries with equal times count
+ * as concurrent: invocations are placed before completions, which can hide a violation but never creates one.
  */
 export function mergeHistories(...histories: ReadonlyArray<readonly HistoryEntry[]>): HistoryEntry[] {
   let attempts = 0;

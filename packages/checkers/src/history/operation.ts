@@ -1,30 +1,41 @@
 import type { AttemptOutcome } from './attempt.js';
 
-/** One operation of any system, with both its ends: what `checkModel` judges. */
+/** An operation of any system, with its invocation and completion joined. It is the input of `checkModel`. */
 export interface Operation<Input, Output> {
+  /** The client that sent the request. It is used only for display. */
   readonly process: string | number;
+  /** The arguments of the operation. */
   readonly input: Input;
-  /** With outcome `ok` only. */
+  /** The result, if the outcome is `ok`. */
   readonly output: Output | undefined;
+  /** Whether it succeeded, failed or has an unknown outcome. */
   readonly outcome: AttemptOutcome;
-  /** Place of the invocation in the order of the history. */
+  /** The position of the invocation in the history. */
   readonly invoked: number;
-  /** Place of the answer; `Infinity` for an operation without one, which may take place at any later time, or never. */
+  /**
+   * The position of the completion. `Infinity` marks an open operation, which may take effect at any later time, or
+   * never.
+   */
   readonly completed: number;
 }
 
-/** An operation under way. Ending it twice does nothing; one that never ends stays open. */
+/**
+ * A handle that completes an operation in progress. Only the first completion counts. Without one, the operation stays
+ * open.
+ */
 export interface RecordedOperation<Output> {
+  /** Records success and its output. */
   ok(output: Output): void;
-  /** Only where the operation certainly had no effect. */
+  /** Records a failure. Call it only if the operation certainly had no effect. */
   fail(): void;
 }
 
-/** Collects the operations of a system as they happen. */
+/** A recorder for the operations of any system, to be checked with `checkModel`. */
 export class OperationRecorder<Input, Output> {
   readonly #operations: Operation<Input, Output>[] = [];
   #next = 0;
 
+  /** Records that an operation was sent. */
   begin(process: string | number, input: Input): RecordedOperation<Output> {
     const at = this.#operations.length;
     const open = { process, input, output: undefined, outcome: 'info', invoked: this.#next++ } as const;
@@ -36,7 +47,7 @@ export class OperationRecorder<Input, Output> {
     return { ok: (output) => end('ok', output), fail: () => end('fail', undefined) };
   }
 
-  /** What has been recorded so far, in order of invocation. */
+  /** Returns the operations recorded so far, in invocation order. */
   operations(): readonly Operation<Input, Output>[] {
     return [...this.#operations];
   }

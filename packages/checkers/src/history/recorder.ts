@@ -2,30 +2,38 @@ import type { Attempt, AttemptOutcome } from './attempt.js';
 import { entriesOf } from './attempt.js';
 import type { HistoryEntry, RegisterInput, RegisterOp, RegisterOutput } from './entry.js';
 
-/** A place in the history: where an attempt was sent. */
+/** The position in a history at which an attempt was sent. */
 export interface HistoryMark {
+  /** The position in the history's total order. */
   readonly index: number;
+  /** The time in milliseconds, on the history's clock. */
   readonly time: number;
 }
 
-/** An attempt under way. Ending it twice does nothing; one that never ends stays open. */
+/**
+ * A handle that completes an attempt in progress. Only the first completion counts. Without one, the attempt stays
+ * open.
+ */
 export interface RecordedAttempt {
+  /** Records success and its output. */
   ok(output?: RegisterOutput): void;
-  /** Only where the attempt certainly had no effect. */
+  /** Records a failure. Call it only if the attempt certainly had no effect. */
   fail(): void;
-  /** The outcome is unknown. Same as never ending it. */
+  /** Records that the outcome is unknown. This is equivalent to never completing the attempt. */
   info(): void;
 }
 
+/** The options of `HistoryRecorder`. */
 export interface RecorderOptions {
-  /** Milliseconds on a monotonic scale; a `Clock`'s `monotonic` fits. */
+  /** Returns monotonic time in milliseconds, such as `clock.monotonic()`. */
   readonly time: () => number;
   /**
-   * Attempts kept in memory. Beyond it the recorder drops a random half of the keys, each with its whole history, as often as
-   * needed: what it keeps is complete, and `coverage()` says how much that is. @default 1000000
+   * The maximum number of attempts in memory. Whenever it is exceeded, the recorder drops the whole history of a random
+   * half of the keys. The remaining histories are complete, and `coverage()` reports their share.
+   * @default 1000000
    */
   readonly maxAttempts?: number | undefined;
-  /** Chooses, together with the keys' text, which keys are dropped. @default 0 */
+  /** The seed that, with each key's text, selects the keys to drop. @default 0 */
   readonly seed?: number | undefined;
 }
 
@@ -36,7 +44,17 @@ interface MutableAttempt extends Attempt {
   completedTime: number;
 }
 
-/** Collects attempts by key as they happen. */
+/**
+ * A recorder for register operations. It groups their attempts by key.
+ *
+ * @example
+ * ```ts
+ * const recorder = new HistoryRecorder({ time: () => performance.now() });
+ * const put = recorder.invoke('writer', 'put', 'k', { value: '1' });
+ * put.ok();
+ * const { ok } = checkLinearizability(recorder.history());
+ * ```
+ */
 export class HistoryRecorder {
   readonly #time: () => number;
   readonly #maxAttempts: number;
@@ -55,7 +73,10 @@ export class HistoryRecorder {
     this.#seed = options.seed ?? 0;
   }
 
-  /** The present place, for an attempt whose keys are known only when it is answered (a scan). */
+  /**
+   * Returns the current position. Pass it to `invoke` later if a request's keys are known only from its response, as
+   * for a scan.
+   */
   mark(): HistoryMark {
     return { index: this.#next++, time: this.#time() };
   }
@@ -91,12 +112,12 @@ export class HistoryRecorder {
     return this.#ending(attempt);
   }
 
-  /** Whether the history of `key` is kept. */
+  /** Returns whether the history of `key` is still kept. */
   tracks(key: string): boolean {
     return this.#listOf(key) !== null;
   }
 
-  /** Every key that is kept, with its attempts in order of invocation. */
+  /** Returns the attempts of every kept key, in invocation order. */
   byKey(): Map<string, readonly Attempt[]> {
     const result = new Map<string, readonly Attempt[]>();
     for (const [key, list] of this.#keys) {
@@ -109,11 +130,12 @@ export class HistoryRecorder {
     return result;
   }
 
-  /** The history in the one format. */
+  /** Returns the kept attempts as history entries. */
   history(): HistoryEntry[] {
     return entriesOf([...this.byKey().values()].flat());
   }
 
+  /** Returns how many keys and attempts were recorded, and how many of them are kept. */
   coverage(): {
     readonly keys: number;
     readonly keptKeys: number;

@@ -1,12 +1,12 @@
-/** What a key holds: text that stands for the bytes (`valueOf`), or null where the key is absent. */
+/** The value of a key in a history: the text from `valueOf`, or `null` if the key is absent. */
 export type Value = string | null;
 
 const shortest = 32;
 
 /**
- * Text that stands for `bytes` in a history: printable ASCII of up to 32 bytes as it is, everything else as its length and a
- * 64-bit hash. Two values that get the same text are taken for equal, which can hide a violation once in about 2^64 pairs and
- * can never invent one.
+ * Returns the text that represents a value in a history. Printable ASCII of up to 32 bytes is kept as it is. Anything
+ * else becomes its length and a 64-bit hash. A hash collision, about one in 2^64 pairs, can hide a violation but never
+ * creates one.
  */
 export function valueOf(bytes: Uint8Array): string {
   if (bytes.length <= shortest) {
@@ -20,7 +20,7 @@ export function valueOf(bytes: Uint8Array): string {
   return digest(bytes);
 }
 
-/** Exact text of a key: one character per byte, so that the order of texts is the order of keys. */
+/** Returns a key as text with one character per byte. The texts sort in the same order as the keys. */
 export function keyOf(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += 4096) text += String.fromCharCode(...bytes.subarray(at, at + 4096));

@@ -3,53 +3,72 @@ import { firstImpossible } from './first-impossible.js';
 import { searchLinearization } from './linearization-search.js';
 import type { Move, SearchResult, SearchSpace } from './linearization-search.js';
 
-/** What a system does when one operation comes after the other. States are values: `step` changes none, and may return the same one. */
+/**
+ * The sequential specification of a system. States are immutable values: `step` must not modify one, and may return the
+ * same one.
+ */
 export interface Model<State, Input, Output> {
+  /** The state before the first operation. */
   readonly initial: State;
   /**
-   * The state after an operation, or undefined where a correct system would not have answered so. `output` is undefined for an operation
-   * that was never answered.
+   * Returns the state after an operation, or undefined if a correct system could not have returned `output`. `output`
+   * is undefined for an operation without a response.
    */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
   /**
-   * Whether an operation that was answered so leaves every state as it is. The search is much faster where it knows its reads.
-   * @default none is known to
+   * Returns whether an operation with this output leaves every state unchanged. Identifying reads makes the search much
+   * faster.
+   * @default no operation is treated as a read
    */
   isRead?(input: Input, output: Output): boolean;
-  /** Equal for equal states, and only then. @default `JSON.stringify` */
+  /** Returns a string that is equal for two states exactly when they are equal. @default `JSON.stringify` */
   keyOf?(state: State): string;
-  /** Operations on different parts (keys, queues) never meet: each part is judged alone, which is much faster. @default one part */
+  /**
+   * Returns the independent part, such as a key or a queue, that an operation affects. Parts are checked separately,
+   * which is much faster.
+   * @default one part
+   */
   partOf?(input: Input): string;
 }
 
+/** The options of `checkModel`. */
 export interface CheckModelOptions {
-  /** States the search may visit per part before it gives up with `unknown`. @default 1000000 */
+  /** The maximum number of states that the search visits per part before it returns `unknown`. @default 1000000 */
   readonly maxStates?: number | undefined;
 }
 
-/** Why a part is not linearizable. */
+/** The evidence that a part's history is not linearizable. */
 export interface ModelViolation<State, Input, Output> {
+  /** The part, as `partOf` names it. */
   readonly part: string;
-  /** The operation whose answer no order explains. Everything answered before it can be explained. */
+  /** The operation whose response no linearization explains. All earlier responses can be explained. */
   readonly operation: Operation<Input, Output>;
-  /** An order that explains every answer before this one. */
+  /** A linearization of all earlier responses. */
   readonly longest: readonly Operation<Input, Output>[];
   /** The state after `longest`. */
   readonly state: State;
 }
 
+/** The result of `checkModel`. */
 export interface ModelVerdict<State, Input, Output> {
-  /** `violation` if any part has one; else `unknown` if any part is undecided. */
+  /** The overall result: `violation` if any part has one, and otherwise `unknown` if any part is undecided. */
   readonly result: 'ok' | 'violation' | 'unknown';
+  /** Whether the check passed. */
   readonly ok: boolean;
+  /** The number of parts checked. */
   readonly parts: number;
+  /** The number of operations checked. */
   readonly operations: number;
-  /** States visited. */
+  /** The number of states visited. */
   readonly visited: number;
+  /** The evidence for each part that is not linearizable. */
   readonly violations: readonly ModelViolation<State, Input, Output>[];
 }
 
-/** Is there an order of the operations, true to the times at which they ran, in which the model gives the same answers? */
+/**
+ * Checks linearizability against a model. It searches for an order of the operations that respects real time, and in
+ * which the model returns the same outputs.
+ */
 export function checkModel<State, Input, Output>(
   operations: Iterable<Operation<Input, Output>>,
   model: Model<State, Input, Output>,

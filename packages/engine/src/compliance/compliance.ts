@@ -1,26 +1,36 @@
 import type { EngineRange, IterateOptions, EngineReader, OrderedEngine } from '../engine.js';
 import { WriteBatch } from '../write-batch.js';
 
-/** The part of a test runner that the suite needs; vitest's `describe` and `test` fit. */
+/** The functions of a test runner that the suite needs. Vitest's `describe` and `test` are compatible. */
 export interface ComplianceRunner {
+  /** Registers a group of tests. */
   describe(name: string, body: () => void): void;
+  /** Registers a test. */
   test(name: string, body: () => Promise<void>): void;
 }
 
-/** Makes an empty engine with the families `default` and `other`. */
+/** A function that creates an empty engine with the column families `default` and `other`. */
 export type EngineFactory = () => Promise<OrderedEngine> | OrderedEngine;
 
+/** The options of `engineCompliance`. */
 export interface ComplianceOptions {
   /**
-   * Cuts the power under an engine that `create` made, and opens what is left. Given, durability is tested too; left out for an
-   * engine that lives in memory.
+   * Simulates a power failure under an engine from `create`, and reopens the surviving data. It enables the durability
+   * tests. Omit it for an in-memory engine.
    */
   readonly powerFailure?: ((engine: OrderedEngine) => Promise<OrderedEngine> | OrderedEngine) | undefined;
 }
 
 type Case = readonly [string, (engine: OrderedEngine) => Promise<void>];
 
-/** Registers the tests that every engine has to pass. Failures are thrown errors, so any runner will do. */
+/**
+ * Registers the tests that every engine must pass. They fail by throwing, so they work with any test runner.
+ *
+ * @example
+ * ```ts
+ * engineCompliance('mine', { describe, test }, () => createMyEngine({ families: ['default', 'other'] }));
+ * ```
+ */
 export function engineCompliance(
   name: string,
   runner: ComplianceRunner,
@@ -75,7 +85,7 @@ const cases: readonly Case[] = [
     },
   ],
   [
-    'ranges: start inclusive, end exclusive, open bounds, both directions, early end',
+    'ranges: start inclusive, end exclusive, open bounds, both directions, early stop',
     async (engine) => {
       const batch = new WriteBatch();
       for (const key of 'abcdef') batch.put(bytes(key), bytes(key.toUpperCase()));
@@ -122,7 +132,7 @@ const cases: readonly Case[] = [
     },
   ],
   [
-    'families are apart; an unknown one is refused and nothing of its batch is written',
+    'families are separate; an unknown one is rejected and nothing of its batch is written',
     async (engine) => {
       await engine.write(new WriteBatch().put(bytes('k'), bytes('d')).put(bytes('k'), bytes('o'), 'other'));
       same(text(await engine.get(bytes('k'))), 'd', 'default');
@@ -133,7 +143,7 @@ const cases: readonly Case[] = [
       await refused(async () =>
         engine.write(new WriteBatch().put(bytes('x'), bytes('1')).put(bytes('y'), bytes('1'), 'none')),
       );
-      same(await engine.get(bytes('x')), undefined, 'nothing of a refused batch');
+      same(await engine.get(bytes('x')), undefined, 'keys of a rejected batch');
       await refused(async () => engine.get(bytes('x'), 'none'));
     },
   ],
@@ -157,7 +167,7 @@ const cases: readonly Case[] = [
     },
   ],
   [
-    'getMany answers in the order asked, repeated and absent keys too, of one family and one state',
+    'getMany returns values in the order of the keys, including repeated and absent ones, from one family and one state',
     async (engine) => {
       await engine.write(
         new WriteBatch().put(bytes('a'), bytes('1')).put(bytes('b'), bytes('')).put(bytes('a'), bytes('o'), 'other'),
@@ -168,14 +178,14 @@ const cases: readonly Case[] = [
       same((await engine.getMany(keys)).map(text).join(' '), '2 2 (none)  2', 'engine');
       same((await snapshot.getMany(keys)).map(text).join(' '), '(none) 1 (none)  1', 'snapshot');
       same((await engine.getMany(keys, 'other')).map(text).join(' '), '(none) o (none) (none) o', 'other family');
-      same((await engine.getMany([])).length, 0, 'nothing asked');
+      same((await engine.getMany([])).length, 0, 'no keys');
       snapshot.close();
       await refused(async () => snapshot.getMany(keys));
       await refused(async () => engine.getMany(keys, 'none'));
     },
   ],
   [
-    'durable writes, flush and reclaim answer, and change nothing that a reader sees',
+    'durable writes, flush and reclaim complete, and change nothing that a reader sees',
     async (engine) => {
       await engine.flush();
       await engine.write(new WriteBatch().put(bytes('a'), bytes('1')), { durable: true });
@@ -184,11 +194,11 @@ const cases: readonly Case[] = [
       same(await rows(engine, {}), 'a=1 b=2', 'rows');
       await engine.write(new WriteBatch().delete(bytes('a')));
       await engine.reclaim();
-      same(await rows(engine, {}), 'b=2', 'rows after the room of others was given back');
+      same(await rows(engine, {}), 'b=2', 'rows after reclaim');
     },
   ],
   [
-    'counts are exact, sizes near',
+    'counts are exact, and sizes are approximate',
     async (engine) => {
       const batch = new WriteBatch();
       for (let i = 0; i < 2000; i += 1) batch.put(bytes(`k${String(i).padStart(5, '0')}`), bytes('0123456789'));
@@ -202,7 +212,7 @@ const cases: readonly Case[] = [
     },
   ],
   [
-    'keys and values survive changes to what the visitor got',
+    'modifying a visited key does not affect the stored data',
     async (engine) => {
       await engine.write(new WriteBatch().put(bytes('key'), bytes('v')));
       await engine.iterate({}, (key) => {
@@ -212,7 +222,7 @@ const cases: readonly Case[] = [
     },
   ],
   [
-    'closing twice is fine, use after close is refused',
+    'closing twice is allowed, and use after close is rejected',
     async (engine) => {
       await engine.close();
       await engine.close();
@@ -257,7 +267,7 @@ function durabilityCases(powerFailure: NonNullable<ComplianceOptions['powerFailu
       },
     ],
     [
-      'a power failure takes the newest writes only, and no half batches',
+      'a power failure loses only the newest writes, and never part of a batch',
       async (engine) => {
         await engine.write(new WriteBatch().put(bytes('0'), bytes('0')), { durable: true });
         for (const name of ['1', '2', '3', '4']) {

@@ -9,6 +9,7 @@ interface Chunk {
   readonly owner: object;
 }
 
+/** A callback for each pair of a range. Return `false` to stop. */
 type Visit = (key: string, value: Uint8Array) => boolean | void;
 
 const maxChunk = 512;
@@ -18,9 +19,9 @@ const minRecent = 1024;
 const maxRecent = 32_768;
 
 /**
- * An ordered map with strings as keys, made for many writes in random order: those gather unordered in `#recent`, and are merged
- * into the chunks together, in key order, when there are many of them or when order is asked for. One by one each of them would
- * look for its place through cold memory. A clone shares the chunks; who writes to a shared one makes a copy for itself.
+ * An ordered map with string keys, optimized for writes in random order. Writes accumulate unsorted in `#recent`, and
+ * are merged into the chunks in key order when there are many or when a read needs the order. Inserting them one by one
+ * would miss the CPU cache each time. A clone shares the chunks, which are copied on write.
  */
 export class KeyTable {
   #chunks: Chunk[] = [];
@@ -50,7 +51,7 @@ export class KeyTable {
     return this.#size;
   }
 
-  /** At least as large as `size`, and known without work. */
+  /** An upper bound of `size` that takes constant time. */
   get sizeAtMost(): number {
     return this.#size + this.#recent.size;
   }
@@ -76,7 +77,7 @@ export class KeyTable {
     this.#note(key, undefined);
   }
 
-  /** Deletes from `start` to before `end`. */
+  /** Deletes the keys in `[start, end)`. */
   deleteRange(start: string, end: string): void {
     this.#settle();
     if (start >= end) return;
@@ -95,7 +96,7 @@ export class KeyTable {
     this.#replace(from, to, kept);
   }
 
-  /** Visits the keys from `start` to before `end`, ascending, until `visit` says false. */
+  /** Visits the keys in `[start, end)` in ascending order, until `visit` returns false. */
   forRange(start: string, end: string, visit: Visit): void {
     this.#settle();
     const chunks = this.#chunks;
@@ -107,7 +108,7 @@ export class KeyTable {
     }
   }
 
-  /** As `forRange`, from the last key before `end` down. */
+  /** Visits the keys in `[start, end)` in descending order, until `visit` returns false. */
   forRangeReversed(start: string, end: string, visit: Visit): void {
     this.#settle();
     const chunks = this.#chunks;

@@ -2,13 +2,15 @@ import type { WriteBatch, WriteOperation } from '../write-batch.js';
 import { keyToString } from './key-string.js';
 
 /**
- * A batch with its keys in the form that memory engines sort by. Whoever writes one batch to several of them (replicas) makes this
- * once: the engines then share the keys instead of each making its own. Operations added to `batch` afterwards are not in it.
+ * A batch whose keys are converted to the form that memory engines sort by. Create it once to write one batch to
+ * several engines, such as replicas, which then share the keys. It omits operations that are added to `batch` later.
  */
 export class MemoryBatch {
+  /** The original batch. */
   readonly batch: WriteBatch;
+  /** The operations that `batch` had when this object was created. */
   readonly operations: readonly WriteOperation[];
-  /** Of `operations`, by index: the key, or the start of the range. */
+  /** The converted key or range start of each operation, in the order of `operations`. */
   readonly sortKeys: readonly string[];
 
   constructor(batch: WriteBatch) {

@@ -5,18 +5,22 @@ import { KeyTable } from './key-table.js';
 import { MemoryBatch } from './memory-batch.js';
 import { TableReader } from './table-reader.js';
 
+/** The options of `createMemoryEngine`. */
 export interface MemoryEngineOptions {
-  /** Names of the column families. @default ['default'] */
+  /** The names of the column families. @default ['default'] */
   readonly families?: readonly string[] | undefined;
   /**
-   * Copies values of up to 4 KiB into shared buffers, which saves an object per value. Reads then return views of those
-   * buffers. Leave it off if several engines are given the same values.
+   * Whether to copy values of up to 4 KiB into shared buffers, which saves an object per value. Reads then return views
+   * of those buffers. Leave it off if several engines are given the same values.
    * @default false
    */
   readonly packValues?: boolean | undefined;
 }
 
-/** An ordered engine in memory: a sorted table per family, whose snapshots share its data and cost nothing to take. */
+/**
+ * An in-memory ordered engine with one sorted table per column family. Snapshots share its data, so taking one copies
+ * nothing.
+ */
 export class MemoryEngine extends TableReader implements SyncOrderedEngine {
   readonly isPersistent: boolean = false;
   readonly #tables: Map<string, KeyTable>;
@@ -35,7 +39,7 @@ export class MemoryEngine extends TableReader implements SyncOrderedEngine {
     return [...this.#tables.keys()];
   }
 
-  /** An independent engine with the same contents; costs as little as a snapshot. */
+  /** Returns an independent engine with the same contents. It is as cheap as a snapshot. */
   clone(): MemoryEngine {
     return new MemoryEngine({ families: this.families, packValues: this.#packValues }, this);
   }
@@ -46,7 +50,10 @@ export class MemoryEngine extends TableReader implements SyncOrderedEngine {
     return new TableReader(frozen, 'snapshot');
   }
 
-  /** There is no disk: `options.durable` asks for nothing that this engine could do, and `flush` neither. */
+  /**
+   * Applies all operations in order, or none if any is invalid. There is no disk, so `durable` and `flush` have no
+   * effect.
+   */
   write(batch: WriteBatch | MemoryBatch): void {
     const { operations, sortKeys } = batch instanceof MemoryBatch ? batch : new MemoryBatch(batch);
     // A refused family must leave nothing behind, so all are looked up before the first change.
@@ -71,12 +78,22 @@ export class MemoryEngine extends TableReader implements SyncOrderedEngine {
     this.assertOpen();
   }
 
-  /** Garbage collection does that. */
+  /** Does nothing, because the garbage collector frees deleted values. */
   reclaim(): void {
     this.assertOpen();
   }
 }
 
+/**
+ * Creates an empty in-memory engine.
+ *
+ * @example
+ * ```ts
+ * const engine = createMemoryEngine();
+ * engine.write(new WriteBatch().put(Buffer.from('a'), Buffer.from('1')));
+ * const value = engine.get(Buffer.from('a'));
+ * ```
+ */
 export function createMemoryEngine(options: MemoryEngineOptions = {}): MemoryEngine {
   return new MemoryEngine(options);
 }

@@ -4,7 +4,7 @@ import type { KeyTable } from './key-table.js';
 
 const sampleSize = 256;
 
-/** Reads over one table per family. */
+/** A reader over one table per column family. */
 export class TableReader implements SyncEngineReader {
   #tables: ReadonlyMap<string, KeyTable> | undefined;
   readonly #what: string;
@@ -40,7 +40,7 @@ export class TableReader implements SyncEngineReader {
     return start === '' && end === aboveAllKeys ? table.size : table.count(start, end);
   }
 
-  /** At least `countKeys()` of the family, and known without counting. */
+  /** Returns an upper bound of the family's `countKeys()`, without counting. */
   countKeysAtMost(family = 'default'): number {
     return this.table(family).sizeAtMost;
   }
@@ -56,7 +56,7 @@ export class TableReader implements SyncEngineReader {
     return sampled < sampleSize ? bytes : Math.round((bytes / sampled) * this.countKeys(range, family));
   }
 
-  /** Drops the tables; reads throw from now on. */
+  /** Releases the tables. Later reads throw. */
   close(): void {
     this.#tables = undefined;
   }

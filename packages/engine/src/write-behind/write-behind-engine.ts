@@ -13,12 +13,13 @@ import { LateSnapshot } from './late-snapshot.js';
 import { Layer } from './layer.js';
 import type { PointOperation } from './layer.js';
 
+/** The options of `WriteBehindEngine`. */
 export interface WriteBehindOptions {
-  /** Any clock of `@tikv-client/runtime` fits. */
+  /** The source of timers, such as any clock from `@tikv-client/runtime`. */
   readonly clock: { setTimer(ms: number, fn: () => void): { cancel(): void } };
-  /** For how long changes may gather, in milliseconds. @default 100 */
+  /** The longest time that changes accumulate, in milliseconds. @default 100 */
   readonly intervalMs?: number | undefined;
-  /** How many may gather. More are written at once. @default 1000 */
+  /** The number of accumulated changes that triggers a write. Reaching 4 MiB also does. @default 1000 */
   readonly operations?: number | undefined;
 }
 
@@ -35,9 +36,11 @@ interface Step {
 }
 
 /**
- * An engine that answers writes at once and gives them to the one below in batches, for who has a log of his own to repeat them from after a
- * crash. It keeps what every engine promises: reads see every write, a crash takes the newest writes and never half a batch, and
- * what is durable is on disk.
+ * An engine wrapper that acknowledges writes immediately, and passes them to the underlying engine in batches. Use it
+ * if you replay your own write-ahead log after a crash.
+ *
+ * The guarantees of `OrderedEngine` hold. Reads see every write, a crash loses only the newest whole batches, and a
+ * durable write is on disk when it completes.
  */
 export class WriteBehindEngine implements OrderedEngine {
   readonly #engine: OrderedEngine;

@@ -15,8 +15,9 @@ import { ReadOnly } from './read-only.js';
 /** A member's role. */
 export type StateType = 'StateFollower' | 'StatePreCandidate' | 'StateCandidate' | 'StateLeader';
 
-/** What `readIndex` came to: once `index` is applied, the state is at least as new as at the time of the question. */
+/** The result of `readIndex`. Once `index` is applied, the state is at least as new as when the read was requested. */
 export interface ReadState {
+  /** The index that must be applied before the read is served. */
   readonly index: bigint;
   /** The context that `readIndex` was called with. */
   readonly requestContext: Uint8Array;
@@ -171,7 +172,7 @@ export class Raft {
     // With NaN it would never stand for election.
     if (!(more >= 0 && more < electionTick)) {
       const wanted = `an integer from 0 to ${electionTick - 1}`;
-      throw new RaftError('INVALID_CONFIG', `random.below(${electionTick}) must give ${wanted}, not ${more}`);
+      throw new RaftError('INVALID_CONFIG', `random.below(${electionTick}) must return ${wanted}, not ${more}`);
     }
     this.#electionTimeout = electionTick + more;
     this.leadTransferee = 0n;

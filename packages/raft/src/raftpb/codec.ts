@@ -21,12 +21,11 @@ import type {
  * and configuration changes must agree with etcd's, because their sizes decide what fits into a message.
  */
 
-/**
- * Encodes and decodes one type. `encode` throws a `RaftArgumentError` when a field is missing or of the wrong type. `decode` gives views
- * into its input and throws a `WireError` on anything malformed.
- */
+/** A protobuf codec for one type, compatible with etcd's `raftpb`. */
 export interface RaftCodec<T> {
+  /** Encodes a value. Throws `RaftArgumentError` if a field is missing or has the wrong type. */
   encode(this: void, value: T): Uint8Array;
+  /** Decodes a value whose byte fields are views of the input. Throws `WireError` for malformed input. */
   decode(this: void, input: Uint8Array): T;
 }
 
@@ -266,12 +265,17 @@ function readConfChangeV2(reader: BinaryReader, length?: number): ConfChangeV2 {
   return change;
 }
 
+/** The protobuf codec of `Entry`. */
 export const entryCodec = codec('entry', shapes.entry, writeEntry, readEntry);
+/** The protobuf codec of `HardState`. */
 export const hardStateCodec = codec('hardState', shapes.hardState, writeHardState, readHardState);
+/** The protobuf codec of `ConfState`. */
 export const confStateCodec = codec('confState', shapes.confState, writeConfState, readConfState);
+/** The protobuf codec of `Snapshot`. */
 export const snapshotCodec = codec('snapshot', shapes.snapshot, writeSnapshot, readSnapshot);
 const encodePart = (part: Message | Snapshot): Uint8Array =>
   'metadata' in part ? snapshotCodec.encode(part) : encodeMessage(part, encodePart);
+/** The protobuf codec of `Message`. */
 export const messageCodec: RaftCodec<Message> = {
   encode(message) {
     check(shapes.message, message, 'message');
@@ -279,5 +283,7 @@ export const messageCodec: RaftCodec<Message> = {
   },
   decode: (input) => readMessage(new BinaryReader(input)),
 };
+/** The protobuf codec of `ConfChange`. */
 export const confChangeCodec = codec('change', shapes.confChangeV1, writeConfChange, readConfChange);
+/** The protobuf codec of `ConfChangeV2`. */
 export const confChangeV2Codec = codec('change', shapes.confChangeV2, writeConfChangeV2, readConfChangeV2);

@@ -32,7 +32,9 @@ export function encodeConfChange(change: AnyConfChange): Pick<Entry, 'type' | 'd
 /** What leaves a joint configuration with no data at all, so that no size limit can refuse it. */
 export const leaveJointEntry: Pick<Entry, 'type' | 'data'> = { type: EntryType.EntryConfChangeV2, data: noBytes };
 
-/** The configuration change in a committed entry, for `applyConfChange`; undefined when the entry holds none. */
+/**
+ * Decodes the configuration change in a committed entry, for `applyConfChange`. Returns undefined for any other entry.
+ */
 export function confChangeOf(entry: Pick<Entry, 'type' | 'data'>): AnyConfChange | undefined {
   if (entry.type === EntryType.EntryConfChange) return confChangeCodec.decode(entry.data);
   if (entry.type === EntryType.EntryConfChangeV2) return confChangeV2Codec.decode(entry.data);

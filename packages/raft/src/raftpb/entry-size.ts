@@ -1,6 +1,6 @@
 import type { Entry } from './messages.js';
 
-/** The encoded size of an entry in bytes, by which messages and batches are limited. */
+/** Returns the encoded size of an entry in bytes. The size limits of messages and batches use it. */
 export function entrySize(entry: Entry): number {
   const { data, type } = entry;
   let size = 2 + bigintSize(entry.term) + bigintSize(entry.index);

@@ -1,8 +1,11 @@
 // The numbers are etcd's (raft.proto); the names are what its log lines and scripts print.
 
+/** The types of log entries, with etcd's numbers. */
 export const EntryType = { EntryNormal: 0, EntryConfChange: 1, EntryConfChangeV2: 2 } as const;
+/** A value of `EntryType`. */
 export type EntryType = (typeof EntryType)[keyof typeof EntryType];
 
+/** The types of messages, with etcd's numbers. */
 export const MessageType = {
   MsgHup: 0,
   MsgBeat: 1,
@@ -29,25 +32,29 @@ export const MessageType = {
   MsgStorageApplyResp: 22,
   MsgForgetLeader: 23,
 } as const;
+/** A value of `MessageType`. */
 export type MessageType = (typeof MessageType)[keyof typeof MessageType];
 
+/** The types of membership changes, with etcd's numbers. */
 export const ConfChangeType = {
   ConfChangeAddNode: 0,
   ConfChangeRemoveNode: 1,
   ConfChangeUpdateNode: 2,
   ConfChangeAddLearnerNode: 3,
 } as const;
+/** A value of `ConfChangeType`. */
 export type ConfChangeType = (typeof ConfChangeType)[keyof typeof ConfChangeType];
 
-/** How a change of several members goes through joint consensus. */
+/** The ways in which a membership change enters and leaves joint consensus. */
 export const ConfChangeTransition = {
-  /** Joint consensus only if it is needed, left by itself. */
+  /** Uses joint consensus only if necessary, and leaves it automatically. */
   ConfChangeTransitionAuto: 0,
-  /** Always joint consensus, left by itself. */
+  /** Always uses joint consensus, and leaves it automatically. */
   ConfChangeTransitionJointImplicit: 1,
-  /** Always joint consensus, left when an empty change is proposed. */
+  /** Always uses joint consensus, and leaves it when an empty change is proposed. */
   ConfChangeTransitionJointExplicit: 2,
 } as const;
+/** A value of `ConfChangeTransition`. */
 export type ConfChangeTransition = (typeof ConfChangeTransition)[keyof typeof ConfChangeTransition];
 
 /** The name of a number in one of the tables above; unknown numbers print as themselves. */

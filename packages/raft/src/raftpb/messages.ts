@@ -1,92 +1,137 @@
 import { noBytes } from '@tikv-client/wire';
 import type { ConfChangeTransition, ConfChangeType, EntryType, MessageType } from './enums.js';
 
-/** One position of the log. Entries are never changed: raft, storage and messages share them. */
+/** A log entry. Never modify one: the node, its storage and messages share it. */
 export interface Entry {
+  /** Whether the entry holds application data or a configuration change. */
   readonly type: EntryType;
+  /** The term in which the entry was created. */
   readonly term: bigint;
+  /** The position in the log. */
   readonly index: bigint;
-  /** What was proposed. Empty in the entry with which a leader begins its term and in refused configuration changes: nothing to apply. */
+  /**
+   * The proposed payload. It is empty in a leader's first entry of a term and in a rejected configuration change, which
+   * have nothing to apply.
+   */
   readonly data: Uint8Array;
-  /** The type is written though it is the default, as etcd does in a refused configuration change: two bytes that size limits count. */
+  /**
+   * Whether the type is encoded although it is the default, as etcd does for a rejected configuration change. The two
+   * bytes count towards size limits.
+   */
   readonly typeIsWritten?: true;
 }
 
-/** What must be on disk before a message that depends on it leaves the node. */
+/** The state that must be on disk before a message that depends on it is sent. */
 export interface HardState {
+  /** The latest term that the node has seen. */
   readonly term: bigint;
-  /** Whom this node voted for in `term`; 0 for nobody. */
+  /** The member that this node voted for in `term`, or 0 for none. */
   readonly vote: bigint;
+  /** The highest index known to be committed. */
   readonly commit: bigint;
 }
 
-/** The members of the group. Outgoing voters and next learners exist only while two configurations decide jointly. */
+/** The membership of the group. `votersOutgoing` and `learnersNext` are empty outside joint consensus. */
 export interface ConfState {
+  /** The voters. In joint consensus, those of the incoming configuration. */
   readonly voters: readonly bigint[];
+  /** The members that receive the log but do not vote. */
   readonly learners: readonly bigint[];
+  /** The voters of the outgoing configuration. */
   readonly votersOutgoing: readonly bigint[];
-  /** Voters of the outgoing configuration that become learners when it ends. */
+  /** The outgoing voters that become learners when joint consensus ends. */
   readonly learnersNext: readonly bigint[];
-  /** Raft leaves the joint configuration by itself. */
+  /** Whether Raft leaves the joint configuration automatically. */
   readonly autoLeave: boolean;
 }
 
+/** The position and membership of a snapshot. */
 export interface SnapshotMetadata {
+  /** The membership at `index`. */
   readonly confState: ConfState;
-  /** The last entry the snapshot contains. */
+  /** The index of the last entry that the snapshot includes. */
   readonly index: bigint;
+  /** The term of the entry at `index`. */
   readonly term: bigint;
 }
 
+/** The application's state at one log index. */
 export interface Snapshot {
+  /** The serialized state. Raft does not read it. */
   readonly data: Uint8Array;
+  /** The snapshot's position and membership. */
   readonly metadata: SnapshotMetadata;
 }
 
-/** Between nodes, and in asynchronous mode between a node and its storage. What a type does not use is 0 or empty. */
+/**
+ * A message between nodes or, with `asyncStorageWrites`, between a node and its storage. Fields that a type does not
+ * use are 0 or empty.
+ */
 export interface Message {
+  /** The type of the message. */
   readonly type: MessageType;
+  /** The ID of the receiver. */
   readonly to: bigint;
+  /** The ID of the sender. */
   readonly from: bigint;
+  /** The sender's term. It is 0 in local messages and proposals. */
   readonly term: bigint;
   /** The term of the entry at `index`. */
   readonly logTerm: bigint;
+  /** A log index. In an append, it is the index before `entries`. */
   readonly index: bigint;
+  /** The entries to append, propose or apply. */
   readonly entries: readonly Entry[];
+  /** The sender's commit index. */
   readonly commit: bigint;
+  /** The vote to persist, in a message to the append thread. */
   readonly vote: bigint;
+  /** The snapshot to install. */
   readonly snapshot: Snapshot | undefined;
+  /** Whether a response rejects the request. */
   readonly reject: boolean;
+  /** In a rejected append, the last index at which the logs may match. */
   readonly rejectHint: bigint;
+  /** Data that identifies a read request or a leadership transfer. */
   readonly context: Uint8Array;
-  /** What storage delivers, each to its `to`, when the work of this message is done. */
+  /** The messages that storage must deliver, each to its `to`, after it has processed this message. */
   readonly responses: readonly Message[];
 }
 
-/** One change of one member. */
+/** A membership change that affects one member. */
 export interface ConfChange {
+  /** The type of the change. */
   readonly type: ConfChangeType;
+  /** The ID of the affected member. */
   readonly nodeId: bigint;
-  /** Handed back when the change is applied; raft does not read it. */
+  /** Application data that is returned when the change is applied. Raft does not read it. */
   readonly context?: Uint8Array | undefined;
-  /** etcd's own number for the change; raft does not read it. */
+  /** etcd's ID of the change. Raft does not read it. */
   readonly id?: bigint | undefined;
 }
 
+/** The change of one member within a `ConfChangeV2`. */
 export interface ConfChangeSingle {
+  /** The type of the change. */
   readonly type: ConfChangeType;
+  /** The ID of the affected member. */
   readonly nodeId: bigint;
 }
 
-/** Any number of changes at once, by joint consensus where it takes that. No change at all leaves a joint configuration. */
+/**
+ * A membership change that affects any number of members, through joint consensus if necessary. An empty change leaves
+ * a joint configuration.
+ */
 export interface ConfChangeV2 {
-  /** @default Auto */
+  /** The way the change uses joint consensus. @default Auto */
   readonly transition?: ConfChangeTransition | undefined;
+  /** The changes, which take effect together. */
   readonly changes: readonly ConfChangeSingle[];
-  /** Handed back when the change is applied; raft does not read it. */
+  /** Application data that is returned when the change is applied. Raft does not read it. */
   readonly context?: Uint8Array | undefined;
 }
 
+/** A membership change of either version. */
 export type AnyConfChange = ConfChange | ConfChangeV2;
 
 const none: readonly never[] = Object.freeze([]);
@@ -101,7 +146,7 @@ export const emptyConfState: ConfState = Object.freeze({
 
 export const emptyHardState: HardState = Object.freeze({ term: 0n, vote: 0n, commit: 0n });
 
-/** A message with the fields that are not named at 0 or empty. */
+/** Creates a message. Omitted fields are 0 or empty. */
 export function createMessage(fields: Partial<Message> & Pick<Message, 'type'>): Message {
   return {
     type: fields.type,

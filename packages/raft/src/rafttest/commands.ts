@@ -13,7 +13,10 @@ import { CommandError } from './output.js';
 import { count, flag, id, numbers } from './script-command.js';
 import type { Arg, Command } from './script-command.js';
 
-/** Performs one command and gives what it prints. Throws when raft's rules are broken, or the command cannot be understood. */
+/**
+ * Runs one interaction command and returns its output. Throws if a Raft invariant is violated or the command is
+ * invalid.
+ */
 export function performInteraction(env: InteractionEnv, { name, args, input }: Command): string {
   const run = commands[name] ?? more[name];
   let failure = '';

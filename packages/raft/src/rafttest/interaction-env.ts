@@ -8,22 +8,21 @@ import { Member } from './member.js';
 import type { MemberOptions } from './member.js';
 import { Output } from './output.js';
 
+/** The options of `InteractionEnv` and `createPerformer`. */
 export interface InteractionOptions {
-  /**
-   * Draws from 0 to `bound - 1` what election timeouts have beyond `electionTick`.
-   * @default 0: all time out alike
-   */
+  /** Returns the ticks that an election timeout adds to `electionTick`, from 0 to `bound - 1`. @default always 0 */
   readonly draw?: ((bound: number) => number) | undefined;
 }
 
 const maxRounds = 10_000;
 
 /**
- * A group whose members do what a script says and nothing by themselves: etcd's interaction tests. Messages between members wait
- * in one queue until they are delivered or dropped.
+ * A Raft group that is driven entirely by a script, as in etcd's interaction tests. Messages wait in one queue until
+ * the script delivers or drops them.
  */
 export class InteractionEnv {
   readonly #members: Member[] = [];
+  /** The output of the current command. */
   readonly output = new Output();
   readonly #draw: (bound: number) => number;
   #messages: Message[] = [];
@@ -32,21 +31,25 @@ export class InteractionEnv {
     this.#draw = draw;
   }
 
+  /** The members, in the order of their IDs. */
   get members(): readonly Member[] {
     return this.#members;
   }
 
+  /** Returns a member by its number. Throws if there is none. */
   member(number: number): Member {
     const member = this.#members[number - 1];
     if (member === undefined) throw new TypeError(`there is no node ${number}`);
     return member;
   }
 
+  /** Adds a member to the environment. */
   add(options: MemberOptions, snapshot: Snapshot): void {
     const next = BigInt(this.#members.length + 1);
     this.#members.push(new Member(next, { ...options, logger: this.output.logger }, snapshot, this.#draw));
   }
 
+  /** Handles a member's next `Ready`. */
   processReady(member: Member): void {
     const ready = member.node.ready();
     this.output.write(describeReady(ready));
@@ -62,7 +65,7 @@ export class InteractionEnv {
     if (!member.async) member.node.advance(ready);
   }
 
-  /** Does the next write that was asked for in asynchronous mode. */
+  /** Performs a member's next pending write, with `asyncStorageWrites`. */
   processAppendThread(member: Member): void {
     const message = member.appendWork.shift();
     if (message === undefined) {
@@ -74,6 +77,7 @@ export class InteractionEnv {
     this.#respond(message);
   }
 
+  /** Applies a member's next pending entries, with `asyncStorageWrites`. */
   processApplyThread(member: Member): void {
     const message = member.applyWork.shift();
     if (message === undefined) {
@@ -95,7 +99,7 @@ export class InteractionEnv {
     this.#messages.push(...responses);
   }
 
-  /** Delivers or drops what waits for one member. Gives the number of messages. */
+  /** Delivers or drops the messages queued for one member, and returns their number. */
   deliver(to: bigint, type?: MessageType, drop = false): number {
     const chosen = (message: Message): boolean =>
       message.to === to && !(drop && staysInside(message)) && (type === undefined || message.type === type);
@@ -114,21 +118,23 @@ export class InteractionEnv {
     return messages.length;
   }
 
+  /** Queues a message for delivery. */
   send(message: Message): void {
     this.#messages.push(message);
   }
 
+  /** Duplicates the messages queued for one member. */
   duplicate(to: bigint): void {
     this.#messages.push(...this.#messages.filter((message) => message.to === to && !staysInside(message)));
   }
 
-  /** Ends a member and starts it from what it has stored. What it had to say to itself is gone. */
+  /** Restarts a member from its storage. Its pending messages to itself are lost. */
   restart(member: Member): void {
     this.#messages = this.#messages.filter((message) => message.to !== member.id || !staysInside(message));
     member.restart();
   }
 
-  /** Lets members work until there is nothing left to do for them. */
+  /** Runs the members until they have no work left. */
   stabilize(members: readonly Member[]): void {
     const heading = (member: Member, what: string, act: () => void): void => {
       this.output.line(`> ${member.id} ${what}`);

@@ -7,7 +7,7 @@ import type { ConfState, Entry, HardState, Message, Snapshot } from '../raftpb/m
 import { RawNode } from '../raw-node.js';
 import { CommandError } from './output.js';
 
-/** Storage whose newest snapshot is the newest state of the application. */
+/** A storage whose snapshot is always the application's latest state. */
 class HistoryStorage extends MemoryStorage {
   readonly history: Snapshot[] = [];
 
@@ -16,12 +16,13 @@ class HistoryStorage extends MemoryStorage {
   }
 }
 
+/** The configuration of a scripted member. */
 export type MemberOptions = Omit<RaftConfig, 'id' | 'storage' | 'random' | 'electionTimeout'> & {
   readonly electionTick: number;
   readonly heartbeatTick: number;
 };
 
-/** A node with its storage and an application that appends whatever is applied. */
+/** A node with its storage, and an application that records every applied entry. */
 export class Member {
   readonly id: bigint;
   readonly storage = new HistoryStorage();
@@ -30,7 +31,7 @@ export class Member {
   node: RawNode;
   appendWork: Message[] = [];
   applyWork: Message[] = [];
-  /** In ticks, until raft draws the next one. */
+  /** The election timeout in ticks, until Raft randomizes the next one. */
   electionTimeout = 0;
 
   constructor(id: bigint, options: MemberOptions, snapshot: Snapshot, draw: (bound: number) => number) {
@@ -57,7 +58,7 @@ export class Member {
     return this.options.asyncStorageWrites ?? false;
   }
 
-  /** Ends and starts again from what is stored. */
+  /** Restarts the node from its storage. */
   restart(): void {
     this.appendWork = [];
     this.applyWork = [];

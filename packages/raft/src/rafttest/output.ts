@@ -2,7 +2,7 @@ import type { RaftLogger } from '../logger.js';
 
 const levels = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE'];
 
-/** What a command prints: raft's log lines from a level on, and what the command itself has to say. Level `NONE` silences both. */
+/** The output of a command: its own text, and Raft's log lines at or above a level. The level `NONE` silences both. */
 export class Output {
   level = 0;
   #text = '';
@@ -35,7 +35,7 @@ export class Output {
     if (this.level <= level) this.line(`${levels[level]} ${line}`);
   }
 
-  /** What `print` writes is indented by two blanks. */
+  /** Indents the output of `print` by two spaces. */
   indented(print: () => void): void {
     const before = this.#text;
     this.#text = '';

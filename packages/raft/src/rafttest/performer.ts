@@ -5,11 +5,12 @@ import type { InteractionOptions } from './interaction-env.js';
 import { performQuorumCommand } from './quorum-script.js';
 import type { Command } from './script-command.js';
 
+/** A function that runs one script command and returns its output. */
 export type Perform = (command: Command) => string;
 
 /**
- * A new world for one script. Of etcd's three kinds (interaction, `confchange`, `quorum`) it is the one that knows `firstCommand`.
- * `perform` gives what a command prints, and throws where etcd's own tests would be aborted.
+ * Creates the interpreter for one script. `firstCommand` selects which of etcd's three languages it accepts:
+ * interaction, `confchange` or `quorum`. The returned function throws where etcd's own tests would abort.
  */
 export function createPerformer(firstCommand: string, options: InteractionOptions = {}): Perform {
   if (firstCommand === 'committed' || firstCommand === 'vote') return performQuorumCommand;

@@ -1,13 +1,18 @@
-/** One word of a command: a name alone, or with its values. */
+/** One argument of a command: a name, and optionally its values. */
 export interface Arg {
+  /** The text before any `=`. */
   readonly name: string;
+  /** The values after `=`. Empty for a bare name. */
   readonly values: readonly string[];
 }
 
-/** A command of a script, as `@tikv-client/simulator` reads it. */
+/** A script command, as `@tikv-client/simulator` parses it. */
 export interface Command {
+  /** The first word of the command. */
   readonly name: string;
+  /** The words after the name. */
   readonly args: { inOrder(): readonly Arg[] };
+  /** The lines between the command and its `----`. */
   readonly input: string;
 }
 

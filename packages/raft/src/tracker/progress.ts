@@ -2,9 +2,11 @@ import { RaftInvariantError } from '../errors.js';
 import type { Inflights } from './inflights.js';
 
 /**
- * - `StateProbe`: where the member's log ends is not known. It gets one append per heartbeat until it answers.
- * - `StateReplicate`: appends are sent as entries come, without waiting for answers.
- * - `StateSnapshot`: it needs entries that are compacted. It gets a snapshot, and nothing else until that has arrived or failed.
+ * The way a leader replicates to a follower.
+ *
+ * - `StateProbe`: the end of the follower's log is unknown. It gets one append per heartbeat until it responds.
+ * - `StateReplicate`: appends are pipelined, without waiting for responses.
+ * - `StateSnapshot`: it needs compacted entries. It gets a snapshot, and no appends until that arrives or fails.
  */
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot';
 
@@ -151,19 +153,25 @@ export class Progress {
   }
 }
 
-/** What a leader knows of one member, as a copy. */
+/** A copy of the leader's replication state for one member. */
 export interface ProgressStatus {
+  /** The highest index known to be replicated to the member. */
   readonly match: bigint;
+  /** The index of the next entry to send. */
   readonly next: bigint;
+  /** The way entries are currently sent to the member. */
   readonly state: ProgressState;
+  /** Whether the member is a learner. */
   readonly isLearner: boolean;
-  /** Appends wait for a sign of life. */
+  /** Whether appends are paused until the member responds. */
   readonly paused: boolean;
-  /** The index of the snapshot that is on its way, or 0. */
+  /** The index of the snapshot in flight, or 0. */
   readonly pendingSnapshot: bigint;
+  /** Whether the member has responded since the last quorum check. */
   readonly recentActive: boolean;
-  /** How many appends are on their way. */
+  /** The number of appends in flight. */
   readonly inflight: number;
+  /** Whether the appends in flight have reached their limit. */
   readonly inflightFull: boolean;
 }
 

@@ -11,8 +11,9 @@ const portsEnd = 32_768;
 const maxDraws = 1000;
 
 /**
- * TCP ports of this machine for servers that are started in processes of their own, also again and again: while nobody listens there, no
- * outgoing connection is given them, and nobody else who asks here. They are kept until this process, or its worker thread, ends.
+ * Reserves TCP ports on this machine for servers that run, and may restart, in child processes. Even while no server
+ * listens on them, they are not assigned to outgoing connections or to other callers of this function. The reservation
+ * lasts until this process or worker thread exits.
  */
 export async function freePorts(
   count: number,
@@ -23,13 +24,15 @@ export async function freePorts(
   return ports;
 }
 
-/** A port that nobody else who asks here is given before `release`. */
+/** A port that no other caller of `reservePort` or `freePorts` receives until it is released. */
 export interface ReservedPort {
+  /** The port number. */
   readonly port: number;
+  /** Ends the reservation. */
   release(): void;
 }
 
-/** As `freePorts`, for owners that end before their process does. */
+/** Reserves one port as `freePorts` does, for an owner that releases it before the process exits. */
 export async function reservePort(random: Random = systemRandom): Promise<ReservedPort> {
   for (let draws = 0; draws < maxDraws; draws += 1) {
     const port = firstPort + random.below(portsEnd - firstPort);

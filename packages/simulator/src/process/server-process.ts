@@ -3,10 +3,11 @@ import type { ChildProcess } from 'node:child_process';
 import { systemClock } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 
+/** The options of `ServerProcess`. */
 export interface ServerProcessOptions {
-  /** Program and arguments, or a line for the shell. It has to stay in the foreground. */
+  /** The program and its arguments, or a shell command line. The program must stay in the foreground. */
   readonly command: string | readonly [program: string, ...args: string[]];
-  /** @default this process's own */
+  /** The environment variables. @default those of this process */
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
@@ -16,30 +17,34 @@ const keptOutput = 4000;
 const goneMs = 5_000;
 const lookMs = 10;
 
-/** A server of one's own that is killed, paused and started again on its data, with all processes that it has started. POSIX systems only. */
+/**
+ * A server in a child process that a test can kill, pause and restart on its data. Signals reach all processes that the
+ * server has started. It works only on POSIX systems.
+ */
 export class ServerProcess implements AsyncDisposable {
   readonly #options: ServerProcessOptions;
   readonly #clock: Clock;
   #child: ChildProcess | undefined;
   #output = '';
 
-  /** Starts it. What goes wrong with that is told by `output`. */
+  /** Starts the server. A failure to start is reported in `output`. */
   constructor(options: ServerProcessOptions, deps: { readonly clock?: Clock | undefined } = {}) {
     this.#options = options;
     this.#clock = deps.clock ?? systemClock;
     this.start();
   }
 
+  /** Whether the process has started and not exited. */
   get running(): boolean {
     return this.#child !== undefined;
   }
 
-  /** The end of what it printed. */
+  /** The most recent output of the server. */
   get output(): string {
     return this.#output;
   }
 
-  /** Starts it again, unless it runs. */
+  /** Restarts the server, unless it is running. */
   start(): void {
     if (this.#child !== undefined) return;
     const { command, env } = this.#options;
@@ -71,21 +76,22 @@ export class ServerProcess implements AsyncDisposable {
     });
   }
 
-  /** Ends it without a word, as when power fails for processes alone: what it had given to the system stays. */
+  /** Kills the server with SIGKILL. Data that it has passed to the operating system survives. */
   kill(): Promise<void> {
     return this.#end('SIGKILL');
   }
 
-  /** It does nothing more until `resume`, and its connections stay. */
+  /** Suspends the server until `resume`. Its connections stay open. */
   pause(): void {
     this.#signal('SIGSTOP');
   }
 
+  /** Continues a paused server. */
   resume(): void {
     this.#signal('SIGCONT');
   }
 
-  /** Lets it end by itself, within `graceMs`. */
+  /** Stops the server with SIGTERM, and kills it after `graceMs`. */
   async stop(graceMs = 10_000): Promise<void> {
     const late = this.#clock.setTimer(graceMs, () => this.#signal('SIGKILL'));
     await this.#end('SIGTERM');

@@ -1,26 +1,38 @@
 import { createGrpcTransport } from '@tikv-client/transport';
 import type { Transport } from '@tikv-client/transport';
 import { createTcpProxy } from './tcp-proxy.js';
-import type { ProxyMode, TcpProxy, TcpProxyDeps, Troublemaker } from './tcp-proxy.js';
+import type { ProxyMode, TcpProxy, TcpProxyDeps, ConnectionFaults } from './tcp-proxy.js';
 
+/** The options of `createProxiedTransport`. */
 export interface ProxiedTransportOptions {
-  /** Proxies that wait for an address. Clients dial in the middle of a call: where more addresses are new at once, the rest is dialled directly. @default 32 */
+  /**
+   * The number of idle proxies kept ready for new addresses. Clients dial in the middle of a call, so if more addresses
+   * than this are new at once, the rest are dialled directly.
+   * @default 32
+   */
   readonly spare?: number | undefined;
 }
 
+/** The dependencies of `createProxiedTransport`. */
 export interface ProxiedTransportDeps extends TcpProxyDeps {
-  /** @default gRPC over sockets */
+  /** The transport that connects to the proxies. @default gRPC over sockets */
   readonly transport?: Transport | undefined;
 }
 
-/** Connects a gRPC client to real servers through proxies, one for each address that it dials; what is done is done to all of them. */
-export interface ProxiedTransport extends Troublemaker, Transport, AsyncDisposable {
-  /** Servers that are reached through a proxy. */
+/**
+ * A transport that connects a gRPC client to real servers through one proxy per address. Each fault applies to all
+ * proxies.
+ */
+export interface ProxiedTransport extends ConnectionFaults, Transport, AsyncDisposable {
+  /** @deprecated Use `loseResponses`. */
+  loseAnswers(to?: string | Uint8Array): () => void;
+  /** The addresses of the servers that are reached through a proxy. */
   readonly addresses: readonly string[];
+  /** Closes all proxies and their connections. */
   close(): Promise<void>;
 }
 
-/** Opens the first proxies, on free ports of 127.0.0.1. */
+/** Creates a proxied transport. Its first proxies listen on free ports of 127.0.0.1. */
 export async function createProxiedTransport(
   { spare = 32 }: ProxiedTransportOptions = {},
   { transport = createGrpcTransport(), ...deps }: ProxiedTransportDeps = {},
@@ -55,6 +67,10 @@ export async function createProxiedTransport(
     await Promise.all(refills);
     await Promise.all([...waiting, ...taken.values()].map((proxy) => proxy.close()));
   };
+  const loseResponses = (to?: string | Uint8Array): (() => void) => {
+    const undo = [...taken.values()].map((proxy) => proxy.loseResponses(to));
+    return () => undo.forEach((one) => one());
+  };
   return {
     open(address, options = {}) {
       const { tls } = options;
@@ -71,10 +87,8 @@ export async function createProxiedTransport(
       await Promise.all([...taken.values()].map((proxy) => proxy.setMode(next)));
     },
     reset: () => [...taken.values()].reduce((sum, proxy) => sum + proxy.reset(), 0),
-    loseAnswers(to) {
-      const undo = [...taken.values()].map((proxy) => proxy.loseAnswers(to));
-      return () => undo.forEach((one) => one());
-    },
+    loseResponses,
+    loseAnswers: loseResponses,
     close,
     [Symbol.asyncDispose]: close,
   };

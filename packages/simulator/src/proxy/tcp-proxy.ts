@@ -8,12 +8,13 @@ import { DelayedPipe } from './delayed-pipe.js';
 import type { DelayedPipeDeps } from './delayed-pipe.js';
 
 /**
- * What the proxy does to its connections.
- * - `pass`: forwards; `latencyMs` each way and up to `jitterMs` more, drawn anew each time, at most `bytesPerSecond`, and writes that are
- *   longer than `pieceBytes` in pieces.
- * - `silence`: new connections are accepted and then nothing happens: nothing is read, nothing is sent.
- * - `stall`: bytes of the named direction stop, and go on where they stopped once the mode changes.
- * - `refuse`: nobody listens; connections that exist go on.
+ * The way a proxy treats its connections.
+ *
+ * - `pass`: forwards data. It adds `latencyMs` and a random delay of up to `jitterMs` in each direction, limits the
+ * rate to `bytesPerSecond`, and splits writes longer than `pieceBytes`.
+ * - `silence`: accepts new connections, and then reads and sends nothing.
+ * - `stall`: holds the bytes of the named direction, and delivers them when the mode changes.
+ * - `refuse`: stops listening. Existing connections continue.
  */
 export type ProxyMode =
   | {
@@ -27,43 +28,56 @@ export type ProxyMode =
   | { readonly kind: 'stall'; readonly direction: 'toServer' | 'toClient' | 'both' }
   | { readonly kind: 'refuse' };
 
+/** The options of `createTcpProxy`. */
 export interface TcpProxyOptions {
-  /** `host:port` of the server behind the proxy. */
+  /** The `host:port` of the server behind the proxy. */
   readonly target: string;
-  /** @default '127.0.0.1:0' */
+  /** The `host:port` to listen on. @default '127.0.0.1:0' */
   readonly listen?: string | undefined;
-  /** Bytes held per direction of a connection before the sender is slowed down. @default 1048576 */
+  /**
+   * The number of bytes buffered per direction of a connection before backpressure slows the sender.
+   * @default 1048576
+   */
   readonly maxHeldBytes?: number | undefined;
 }
 
+/** The dependencies of `createTcpProxy`. */
 export interface TcpProxyDeps {
+  /** The clock for delays. @default the system's */
   readonly clock?: Clock | undefined;
-  /** Of the jitter. */
+  /** The source of randomness for jitter. */
   readonly random?: Random | undefined;
 }
 
-/** What can be done to connections on their way. */
-export interface Troublemaker {
+/** The faults that can be injected into proxied connections. */
+export interface ConnectionFaults {
+  /** Changes how connections are treated. */
   setMode(mode: ProxyMode): Promise<void>;
-  /** Breaks every connection with RST. Returns how many. */
+  /** Breaks every connection with RST, and returns their number. */
   reset(): number;
   /**
-   * Breaks every present connection instead of letting the server's next answer through: the server has done what it was asked, and nobody
-   * hears of it. With `to`, the answer to a write of the client that has these bytes in it, `COMMIT` for one. Returns what takes that back
-   * from the connections that still wait for it.
+   * Makes every current connection break instead of delivering the server's next response. The server has then
+   * processed a request whose outcome the client never learns.
+   *
+   * @param to limits the fault to the response to a client write that contains these bytes, such as `COMMIT`
+   * @returns a function that cancels the fault on the connections where it is still pending
    */
-  loseAnswers(to?: string | Uint8Array): () => void;
+  loseResponses(to?: string | Uint8Array): () => void;
 }
 
-/** A TCP proxy that misbehaves on demand, for tests with real sockets. */
-export interface TcpProxy extends Troublemaker {
-  /** `host:port` to connect to; the same for the proxy's whole life. */
+/** A TCP proxy that injects faults on demand, for tests with real sockets. */
+export interface TcpProxy extends ConnectionFaults {
+  /** @deprecated Use `loseResponses`. */
+  loseAnswers(to?: string | Uint8Array): () => void;
+  /** The `host:port` to connect to. It never changes. */
   readonly address: string;
+  /** The number of open connections. */
   readonly connections: number;
-  /** Connections accepted since the start. */
+  /** The number of connections accepted so far. */
   readonly accepted: number;
   /** Points new connections at another server. */
   setTarget(target: string): void;
+  /** Stops listening and closes all connections. */
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
@@ -77,7 +91,16 @@ interface Connection {
   loses: 'next' | Buffer | undefined;
 }
 
-/** Starts a proxy in mode `pass`. */
+/**
+ * Starts a TCP proxy in the mode `pass`.
+ *
+ * @example
+ * ```ts
+ * await using proxy = await createTcpProxy({ target: serverAddress });
+ * // Connect the client to proxy.address, then:
+ * proxy.reset();
+ * ```
+ */
 export async function createTcpProxy(
   options: TcpProxyOptions,
   { clock = systemClock, random = systemRandom }: TcpProxyDeps = {},
@@ -157,6 +180,10 @@ class SocketProxy implements TcpProxy {
   }
 
   loseAnswers(to?: string | Uint8Array): () => void {
+    return this.loseResponses(to);
+  }
+
+  loseResponses(to?: string | Uint8Array): () => void {
     const marked = [...this.#connections];
     const mark = (loses: Connection['loses']): void => marked.forEach((connection) => (connection.loses = loses));
     mark(to === undefined ? 'next' : Buffer.from(to));
@@ -245,6 +272,6 @@ function splitAddress(address: string): { host: string; port: number } {
   const colon = address.lastIndexOf(':');
   const port = Number(address.slice(colon + 1));
   if (colon < 1 || !Number.isInteger(port) || port < 0 || port > 65_535)
-    throw new TypeError(`not host:port: ${address}`);
+    throw new TypeError(`expected an address as host:port, got ${address}`);
   return { host: address.slice(0, colon).replace(/^\[|\]$/g, ''), port };
 }

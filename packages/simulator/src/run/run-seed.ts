@@ -2,36 +2,58 @@ import type { PlayedAction } from '../world/world.js';
 import { SeededWorld } from '../world/world.js';
 import type { Scenario } from './scenario.js';
 
-/** The command that shows a run again. `only`: the numbers of the actions that it needs, where the others are left out. */
+/**
+ * A function that returns the command to replay a run. `only` lists the numbers of the actions to keep, if others are
+ * left out.
+ */
 export type ReplayCommand = (seed: number, scenario: string, only?: readonly number[]) => string;
 
+/** The options of `runSeed`. */
 export interface RunSeedOptions {
-  /** @default `npm run simulate -- --scenario NAME --seed SEED [--only NUMBERS]` */
+  /**
+   * The function that formats the replay command.
+   * @default `npm run simulate -- --scenario NAME --seed SEED [--only NUMBERS]`
+   */
   readonly replay?: ReplayCommand | undefined;
-  /** Performs these actions of the schedules that are played, by their numbers from 0, and no others. @default all */
+  /** The scheduled actions to perform, by their numbers from 0. All others are skipped. @default all */
   readonly only?: readonly number[] | undefined;
-  /** Gets every line of the trace as it comes, with its time. */
+  /** A callback that receives each trace line, with its time, as it is added. */
   readonly onLine?: ((line: string) => void) | undefined;
 }
 
+/** The result of running a scenario with one seed. */
 export interface SeedResult {
+  /** The seed of the run. */
   readonly seed: number;
+  /** Whether the scenario completed without an error. */
   readonly ok: boolean;
+  /** The error of a failed run. */
   readonly error: unknown;
-  /** Hash of the trace and of the clock's events: equal for equal runs. */
+  /** The hash of the trace and the clock's events. Identical runs have the same hash. */
   readonly hash: string;
+  /** The number of workload operations. */
   readonly operations: number;
+  /** The number of injected faults. */
   readonly faults: number;
-  /** Simulated time. */
+  /** The simulated duration in milliseconds. */
   readonly elapsedMs: number;
+  /** The command that repeats the run. */
   readonly replay: string;
-  /** The actions of all schedules, each with the number by which `only` names it. */
+  /** The actions of all schedules, each with the number that `only` refers to. */
   readonly played: readonly PlayedAction[];
   /** The last lines of the trace. */
   readonly tail: readonly string[];
 }
 
-/** Runs a scenario in a fresh world made from `seed`. Failures are in the result; it does not throw. */
+/**
+ * Runs a scenario in a new world created from `seed`. A failure is returned in the result, not thrown.
+ *
+ * @example
+ * ```ts
+ * const result = await runSeed(42, { name: 'sleep', run: (world) => world.clock.sleep(60_000) });
+ * if (!result.ok) console.error(describeSeed(result));
+ * ```
+ */
 export async function runSeed(seed: number, scenario: Scenario, options: RunSeedOptions = {}): Promise<SeedResult> {
   const { only, replay = defaultReplay, onLine } = options;
   const world = new SeededWorld(seed, { only, onLine });
@@ -60,7 +82,7 @@ export async function runSeed(seed: number, scenario: Scenario, options: RunSeed
   };
 }
 
-/** A failure as a person reads it: the error, the end of the trace, and how to see it again. */
+/** Formats a seed's result. For a failure, it shows the error, the last `lines` of the trace and the replay command. */
 export function describeSeed(result: SeedResult, lines = 20): string {
   if (result.ok)
     return `seed ${result.seed}: ok, ${result.operations} operations, ${result.faults} faults, hash ${result.hash}`;

@@ -1,10 +1,11 @@
 import type { World } from '../world/world.js';
 
+/** A simulation test: a system, a workload, faults and checks. */
 export interface Scenario {
-  /** Names the scenario in the replay command. */
+  /** The scenario's name in the replay command. */
   readonly name: string;
-  /** Builds, runs and judges; a thrown error is the seed's failure. */
+  /** Builds the system, runs it and checks the result. If it throws, the seed has failed. */
   run(world: World): Promise<void>;
-  /** Simulated milliseconds after which a run has failed. @default 3600000 */
+  /** The simulated time limit in milliseconds. A run that exceeds it fails. @default 3600000 */
   readonly limitMs?: number | undefined;
 }

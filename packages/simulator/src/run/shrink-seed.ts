@@ -3,16 +3,22 @@ import { runSeed } from './run-seed.js';
 import type { Scenario } from './scenario.js';
 import { smallestPart } from './smallest-part.js';
 
+/** The options of `shrinkSeed`. */
 export interface ShrinkSeedOptions extends Pick<RunSeedOptions, 'replay'> {
-  /** Runs of the seed at most. @default 60 */
+  /** The maximum number of runs. @default 60 */
   readonly maxRuns?: number | undefined;
-  /** Whether another run failed of the same. @default same name of the error, and the same text up to the first colon or number */
+  /**
+   * Returns whether a run failed for the same reason as the first.
+   * @default the errors have the same name, and the same message up to the first colon or number
+   */
   readonly isSame?: ((error: unknown, first: unknown) => boolean) | undefined;
 }
 
 /**
- * Runs a failed seed again without some of its faults, until none can be left out: the result is a failure of the same kind with the few
- * that it takes, and `replay` runs exactly those. A seed that fails by itself ends with none; one that no part shows stays as it is.
+ * Minimizes the faults of a failed seed. It reruns the seed with subsets of its faults until none can be removed, and
+ * returns a failure of the same kind whose `replay` runs only the remaining ones.
+ *
+ * A seed that fails without faults keeps none. If no subset reproduces the failure, the result is unchanged.
  */
 export async function shrinkSeed(
   failed: SeedResult,

@@ -1,6 +1,5 @@
 /**
- * The smallest part of a list that still fails (Zeller's delta debugging, by halves and then finer), found with at most `maxRuns`
- * questions.
+ * Finds a minimal sublist that still fails, using Zeller's delta debugging. `fails` is called at most `maxRuns` times.
  */
 export async function smallestPart<T>(
   list: readonly T[],

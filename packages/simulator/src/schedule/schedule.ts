@@ -1,27 +1,30 @@
 import type { Clock, Random } from '@tikv-client/runtime';
 
-/** Something to do at a time. What an action means is the scenario's business; here it is data. */
+/** An action and its time. The action is plain data, which the scenario interprets. */
 export interface ScheduledAction<A> {
-  /** Milliseconds after the schedule starts. */
+  /** The time in milliseconds after the schedule starts. */
   readonly atMs: number;
+  /** The action, as plain data. */
   readonly action: A;
 }
 
-/** A plan of faults, in order of time: data that can be printed, replayed and shrunk. */
+/** A plan of faults in time order. It is plain data, so it can be printed, replayed and shrunk. */
 export type Schedule<A> = ReadonlyArray<ScheduledAction<A>>;
 
+/** The options of `randomSchedule`. */
 export interface ScheduleOptions<A> {
+  /** The length of the schedule in milliseconds. */
   readonly durationMs: number;
-  /** How many actions to draw. */
+  /** The number of actions to generate. */
   readonly count: number;
-  /** Draws one action, and what undoes it after a while, if anything does. */
+  /** Generates one action, and optionally a second one that undoes it later. */
   readonly draw: (random: Random) => {
     readonly action: A;
     readonly undo?: { readonly action: A; readonly afterMs: number } | undefined;
   };
 }
 
-/** A random plan; everything that is undone is undone within the duration. */
+/** Generates a random schedule. Every undo action falls within the duration. */
 export function randomSchedule<A>(random: Random, { durationMs, count, draw }: ScheduleOptions<A>): Schedule<A> {
   const actions: Array<ScheduledAction<A>> = [];
   for (let i = 0; i < count; i++) {
@@ -35,8 +38,8 @@ export function randomSchedule<A>(random: Random, { durationMs, count, draw }: S
 }
 
 /**
- * Performs a schedule on a clock. Actions may be asynchronous; each begins at its own time, whether or not the one before has
- * ended. Resolves when all have ended, rejects with the first failure or with `signal.reason`.
+ * Runs a schedule on a clock. Actions may be asynchronous, and each starts on time even if the previous one is still
+ * running. It resolves when all have completed, and rejects with the first failure or with `signal.reason`.
  */
 export async function runSchedule<A>(
   schedule: Schedule<A>,

@@ -1,23 +1,23 @@
 /**
- * How a script is written. Blank lines and lines that begin with `#` stand between commands; what a command must print stands between
- * `----` and the next blank line, or, where it has blank lines itself, between `----` twice and `----` twice.
+ * The syntax of a script. Blank lines and lines that start with `#` separate commands. A command's expected output runs
+ * from `----` to the next blank line. Output that contains blank lines is enclosed between two pairs of `----` lines.
  */
 export interface ScriptGrammar {
-  /** Lines between a command and its `----` are its input. Otherwise every line is a command of its own. */
+  /** Whether the lines between a command and its `----` are its input. If not, every line is a separate command. */
   readonly input: boolean;
-  /** A line `== name` begins a section: a test with a world of its own. Otherwise a file is one section. */
+  /** Whether a line `== name` starts a section, which is an independent test. If not, a file is one section. */
   readonly sections: boolean;
-  /** What a command without `----` must print; undefined: every command has its `----`. */
+  /** The expected output of a command without `----`. If undefined, every command needs a `----`. */
   readonly silent?: string | undefined;
-  /** Output is compared to the letter. Otherwise blanks at the end of a line and empty lines at the end do not count. */
+  /** Whether output is compared exactly. If not, trailing spaces and trailing empty lines are ignored. */
   readonly exact?: boolean | undefined;
 }
 
 /**
- * The format of cockroachdb/datadriven, in which the scripts of etcd's Raft are written: commands with input, one world a file. Its
- * `subtest` lines, which only group commands, are skipped.
+ * The grammar of cockroachdb/datadriven, which the scripts of etcd's Raft use. Commands have input, and each file is
+ * one test. `subtest` lines only group commands, and are skipped.
  */
 export const datadriven: ScriptGrammar = { input: true, sections: false, exact: true };
 
-/** One line a command, sections with a world of their own; a command that says nothing must print `ok`. */
+/** A grammar with one command per line and independent sections. A command without expected output must print `ok`. */
 export const commandLines: ScriptGrammar = { input: false, sections: true, silent: 'ok' };

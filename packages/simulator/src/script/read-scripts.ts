@@ -5,24 +5,27 @@ import type { ScriptGrammar } from './grammar.js';
 import { parseScript } from './script.js';
 import type { ScriptSection } from './script.js';
 
+/** The options of `readScripts`. */
 export interface ReadScriptsOptions {
-  /** @default datadriven */
+  /** The syntax of the scripts. @default datadriven */
   readonly grammar?: ScriptGrammar | undefined;
   /**
-   * Writes what the commands print into the files instead of comparing: run the tests once with it, then read the difference.
+   * Whether to write the actual output to the files instead of comparing it. Run the tests once with it, then review
+   * the diff.
    * @default false
    */
   readonly rewrite?: boolean | undefined;
 }
 
-/** One file of scripts. */
+/** A parsed script file. */
 export interface ScriptFile {
-  /** Its path within the folder. */
+  /** The file's path relative to the folder. */
   readonly name: string;
+  /** The independent tests in the file. */
   readonly sections: readonly ScriptSection[];
 }
 
-/** The scripts (`*.txt`) of a folder and those inside, by name. Throws a `TypeError` when there is none. */
+/** Reads the scripts (`*.txt`) in a folder and its subfolders, sorted by name. Throws `TypeError` if there are none. */
 export function readScripts(folder: URL | string, options: ReadScriptsOptions = {}): ScriptFile[] {
   const root = folder instanceof URL ? fileURLToPath(folder) : folder;
   const names = readdirSync(root, { recursive: true, encoding: 'utf8' })

@@ -1,16 +1,16 @@
-/** One word after a command: a name alone, or with its values. */
+/** One argument of a command: a name, and optionally its values. */
 export interface ScriptArg {
   readonly name: string;
-  /** Of `name=value` and `name=(a, b)`; empty for a name alone. */
+  /** The values of `name=value` or `name=(a, b)`. Empty for a bare name. */
   readonly values: readonly string[];
 }
 
 /**
- * The words after a command: `name=value`, `name=(a, b)`, and others, which count by position. Every name has to be asked for, so
- * that a misspelt one shows. Wrong numbers throw a `TypeError`.
+ * The arguments of a script command: `name=value`, `name=(a, b)` and positional words. A named argument that the
+ * command never reads is an error, which exposes misspellings. An invalid number throws `TypeError`.
  */
 export class ScriptArgs {
-  /** Words without a name, in order. */
+  /** The arguments without a name, in order. */
   readonly positional: readonly string[];
   readonly #named = new Map<string, string>();
   readonly #twice = new Set<string>();
@@ -29,7 +29,7 @@ export class ScriptArgs {
     this.positional = positional;
   }
 
-  /** All words in their order, for commands that let whoever reads them take what it understands. */
+  /** Returns all arguments in order and marks them as read, for commands that interpret the list themselves. */
   inOrder(): ScriptArg[] {
     for (const name of this.#named.keys()) this.#asked.add(name);
     return this.#words.map((word) => {
@@ -39,37 +39,40 @@ export class ScriptArgs {
     });
   }
 
+  /** Returns whether the named argument is given. Throws `TypeError` if it is given twice. */
   has(name: string): boolean {
     if (this.#twice.has(name)) throw new TypeError(`argument given twice: ${name}`);
     this.#asked.add(name);
     return this.#named.has(name);
   }
 
+  /** Returns the value of a named argument, or undefined if it is absent. */
   text(name: string): string | undefined {
     return this.has(name) ? this.#named.get(name) : undefined;
   }
 
-  /** `name=true`. */
+  /** Returns whether `name=true` is given. */
   flag(name: string): boolean {
     return this.text(name) === 'true';
   }
 
-  /** A whole number of any size; `max` is the largest of 64 bits. */
+  /** Returns an unsigned integer of any size, or `absent`. The word `max` means 2^64 - 1. */
   uint(name: string, absent = 0n): bigint {
     const text = this.text(name);
     return text === undefined ? absent : uintOf(text);
   }
 
-  /** `name=(a, b)` or `name=a,b`; empty where there is none. */
+  /** Returns the values of `name=(a, b)` or `name=a,b`, or an empty array if the argument is absent. */
   list(name: string): string[] {
     return listOf(this.text(name) ?? '');
   }
 
+  /** Returns a list of unsigned integers, each as `uint` reads it. */
   uints(name: string): bigint[] {
     return this.list(name).map(uintOf);
   }
 
-  /** Names that nobody has asked for. */
+  /** Returns the names that have not been read. */
   unasked(): string[] {
     return [...this.#named.keys()].filter((name) => !this.#asked.has(name));
   }
@@ -87,6 +90,6 @@ function listOf(text: string): string[] {
 
 function uintOf(text: string): bigint {
   if (text === 'max') return (1n << 64n) - 1n;
-  if (!/^(\d+|0x[\da-f]+)$/i.test(text)) throw new TypeError(`not a whole number: ${text}`);
+  if (!/^(\d+|0x[\da-f]+)$/i.test(text)) throw new TypeError(`expected an unsigned integer, got ${text}`);
   return BigInt(text);
 }

@@ -72,7 +72,7 @@ describe('scripts', () => {
 
   test('an argument that no command asks for is refused', async () => {
     const [section] = parseScript('say y=1\n----\n');
-    await expect(section?.run(echo)).rejects.toThrow('script:1 say: argument not understood: y');
+    await expect(section?.run(echo)).rejects.toThrow('script:1 say: unknown argument: y');
   });
 
   test('one that is given twice is refused, unless the words are taken in order', async () => {
@@ -87,10 +87,10 @@ describe('scripts', () => {
   });
 
   test.each([
-    ['a command before the first section', 'say\n', commandLines],
-    ['script:2: a command without ----', '\nsay\ninput\n', undefined],
-    ['nothing happens in b', '== a\nsay\n== b\n', commandLines],
-    ['ends with it twice', 'say\n----\n----\na\n', undefined],
+    ['a command comes before the first section', 'say\n', commandLines],
+    ['script:2: the command has no ---- line', '\nsay\ninput\n', undefined],
+    ['b has no commands', '== a\nsay\n== b\n', commandLines],
+    ['must end with two ---- lines', 'say\n----\n----\na\n', undefined],
   ])('%s', (message, text, grammar) => {
     expect(() => parseScript(text, { grammar })).toThrow(message);
   });

@@ -4,35 +4,42 @@ import { ScriptArgs, wordsOf } from './script-args.js';
 
 /** One command of a script. */
 export interface ScriptCommand {
+  /** The first word of the command. */
   readonly name: string;
+  /** The words after the name. */
   readonly args: ScriptArgs;
   /** The lines between the command and its `----`. */
   readonly input: string;
-  /** What it must print. */
+  /** The expected output. */
   readonly expected: string;
-  /** Of its first line, from 1. */
+  /** The number of the command's first line, from 1. */
   readonly line: number;
 }
 
-/** Performs one command and returns what it prints. */
+/** A function that runs one command and returns its output. */
 export type PerformCommand = (command: ScriptCommand) => string | Promise<string>;
 
+/** An independent test within a script. */
 export interface ScriptSection {
-  /** After `== `; the script's own name in a grammar without sections. */
+  /** The name after `== `, or the script's name in a grammar without sections. */
   readonly name: string;
+  /** The commands, in order. */
   readonly commands: readonly ScriptCommand[];
   /**
-   * Performs the commands in order. Rejects with a `ScriptMismatchError` at the first that prints something else. A rewriting script
-   * takes what was printed for right instead.
+   * Runs the commands in order, and rejects with `ScriptMismatchError` at the first unexpected output. With `rewrite`,
+   * it accepts the actual output instead.
    */
   run(perform: PerformCommand): Promise<void>;
 }
 
-/** A command printed something else than the script says. Test runners show `expected` and `actual` as a difference. */
+/** An error for a command whose output differs from the script. Test runners show `expected` and `actual` as a diff. */
 export class ScriptMismatchError extends Error {
   override readonly name = 'ScriptMismatchError';
+  /** The output in the script. */
   readonly expected: string;
+  /** The output of the command. */
   readonly actual: string;
+  /** A hint for test runners to show a diff. */
   readonly showDiff = true;
 
   constructor(where: string, expected: string, actual: string) {
@@ -42,19 +49,23 @@ export class ScriptMismatchError extends Error {
   }
 }
 
+/** The options of `parseScript`. */
 export interface ScriptOptions {
-  /** For messages. @default 'script' */
+  /** The script's name in messages. @default 'script' */
   readonly name?: string | undefined;
-  /** @default datadriven */
+  /** The syntax of the script. @default datadriven */
   readonly grammar?: ScriptGrammar | undefined;
-  /** Takes what commands print for right, and calls this with the new text after each section. */
+  /**
+   * A callback that receives the updated script after each section. If it is set, actual output replaces the expected
+   * output.
+   */
   readonly rewrite?: ((text: string) => void) | undefined;
 }
 
 /** Text as it stands in the file, and the places where a command's output stands. */
 type Piece = string | { readonly command: ScriptCommand; readonly expectation: string; printed?: string };
 
-/** Reads a script. Throws a `TypeError` that names the line when it is none. */
+/** Parses a script into its sections. Throws a `TypeError` that names the invalid line. */
 export function parseScript(text: string, options: ScriptOptions = {}): readonly ScriptSection[] {
   const { name = 'script', grammar = datadriven, rewrite } = options;
   const { pieces, sections } = new Parser(text, name, grammar).parse();
@@ -66,7 +77,7 @@ export function parseScript(text: string, options: ScriptOptions = {}): readonly
         const where = `${name}:${command.line} ${command.name}`;
         const printed = normalised(await perform(command), grammar);
         const unasked = command.args.unasked();
-        if (unasked.length > 0) throw new TypeError(`${where}: argument not understood: ${unasked.join(', ')}`);
+        if (unasked.length > 0) throw new TypeError(`${where}: unknown argument: ${unasked.join(', ')}`);
         if (printed === command.expected) continue;
         const place = places.get(command);
         if (rewrite === undefined || place === undefined)
@@ -120,12 +131,13 @@ class Parser {
         this.#keep(1);
       } else {
         const section = sections.at(-1);
-        if (section === undefined) throw this.#wrong('a command before the first section');
+        if (section === undefined)
+          throw this.#wrong('a command comes before the first section; add a line "== name" above it');
         section.commands.push(this.#command());
       }
     }
     for (const { name, commands } of sections) {
-      if (commands.length === 0) throw new TypeError(`${this.#name}: nothing happens in ${name}`);
+      if (commands.length === 0) throw new TypeError(`${this.#name}: ${name} has no commands`);
     }
     return { pieces: this.#pieces, sections };
   }
@@ -143,7 +155,7 @@ class Parser {
       for (; this.#line() !== '----'; this.#at += 1) {
         if (this.#at >= this.#lines.length) {
           this.#at = begin;
-          throw this.#wrong('a command without ----');
+          throw this.#wrong('the command has no ---- line before its expected output');
         }
         input.push(this.#lines[this.#at] ?? '');
       }
@@ -151,7 +163,7 @@ class Parser {
     this.#pieces.push(this.#text(begin, this.#at));
     const expectedFrom = this.#at;
     const expected = this.#line() === '----' ? this.#expected() : this.#grammar.silent;
-    if (expected === undefined) throw this.#wrong('a command without ----');
+    if (expected === undefined) throw this.#wrong('the command has no ---- line before its expected output');
     const [name = '', ...words] = wordsOf(text);
     const command = { name, args: new ScriptArgs(words), input: input.join('\n'), expected, line: begin + 1 };
     this.#pieces.push({ command, expectation: this.#text(expectedFrom, this.#at) });
@@ -167,7 +179,7 @@ class Parser {
       open ? this.#line() === '----' && this.#lines[this.#at + 1]?.trimEnd() === '----' : this.#line() === '';
     for (; !isOver(); this.#at += 1) {
       if (this.#at < this.#lines.length) lines.push(this.#lines[this.#at] ?? '');
-      else if (open) throw this.#wrong('output that begins with ---- twice ends with it twice');
+      else if (open) throw this.#wrong('output that starts with two ---- lines must end with two ---- lines');
       else break;
     }
     if (open) this.#at += 2;

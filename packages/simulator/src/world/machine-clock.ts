@@ -1,10 +1,10 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
 
-/** What is wrong with the clock of a machine. */
+/** The error of a machine's clock. */
 export interface ClockSkew {
-  /** The wall clock is so far ahead, in milliseconds; negative: behind. */
+  /** The offset of the wall clock in milliseconds. A positive offset is ahead. */
   readonly wallMs: number;
-  /** Milliseconds that the machine counts while one passes. Timers run by it, too. */
+  /** The clock's speed relative to simulated time. It also applies to timers. */
   readonly rate: number;
 }
 

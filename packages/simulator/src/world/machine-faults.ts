@@ -5,46 +5,52 @@ import type { ClockSkew } from './machine-clock.js';
 import type { Machine } from './machines.js';
 import type { World } from './world.js';
 
-/** What happens to machines, as data. */
+/** A fault of one or more machines, as plain data. */
 export type MachineFault =
-  /** With `power` the machine loses what was not synced, else only the process dies. */
+  /** Kills the process. With `power`, the machine also loses its unsynced writes. */
   | { readonly kind: 'crash'; readonly machine: string; readonly power: boolean }
   | { readonly kind: 'start'; readonly machine: string }
-  /** The program is asked to stop, and started again `ms` after it has. */
+  /** Stops the program gracefully, and restarts it `ms` later. */
   | { readonly kind: 'restart'; readonly machine: string; readonly ms: number }
-  /** These machines are cut off from all others for a while; one way: only what they send is lost. */
+  /** Partitions these machines from all others for `ms`. With `oneWay`, only their outgoing packets are lost. */
   | { readonly kind: 'cut'; readonly machines: readonly string[]; readonly oneWay: boolean; readonly ms: number }
   | { readonly kind: 'lossy'; readonly dropRate: number }
-  /** No sync succeeds any more, until the machine is started again. */
+  /** Makes every disk sync fail until the machine restarts. */
   | { readonly kind: 'failSync'; readonly machine: string }
   | { readonly kind: 'slowDisk'; readonly machine: string; readonly ms: number }
   /** See `World.skew`. */
   | ({ readonly kind: 'skew'; readonly machine: string } & ClockSkew)
-  /** One bit on its disk turns over; with `crash` the machine loses its power then, and has to read what it has. */
+  /** Flips one bit on the disk. With `crash`, the machine also loses power, so that it has to read the damaged data. */
   | { readonly kind: 'rot'; readonly machine: string; readonly crash: boolean };
 
+/** The options of `MachineFaults.plan`. */
 export interface MachineFaultPlan {
+  /** The length of the schedule in milliseconds. */
   readonly durationMs: number;
+  /** The number of faults to generate. */
   readonly count: number;
-  /** The one machine whose disk rots: the others have to make up for it. @default none */
+  /** The one machine whose disk may suffer bit rot. The other machines must make up for its lost data. @default none */
   readonly rotting?: string | undefined;
 }
 
-/** How much clocks run fast or slow at most. */
-export const mostClockDrift = 0.05;
+/** The largest fraction by which a planned fault makes a clock run fast or slow. */
+export const maxClockDrift = 0.05;
 const dayMs = 86_400_000;
 /** A program that takes longer to stop is killed. */
 const longestStopMs = 10_000;
 
-/** What runs on the machines. */
+/** The program that runs on every machine. */
 export interface MachineProgram {
-  /** Starts the program; resolves when it runs. Called again after a crash, with what the disk still has. */
+  /**
+   * Starts the program, and resolves once it is running. After a crash it is called again, with the data that the disk
+   * has kept.
+   */
   boot(machine: Machine): Promise<void>;
-  /** Ends the program in good order, as a signal would. */
+  /** Stops the program gracefully, as SIGTERM would. */
   stop(machine: string): Promise<void>;
-  /** The program cannot go on, say because its disk failed, and has to be started again. */
+  /** Returns whether the program needs a restart, for example because its disk failed. */
   hasFailed(machine: string): boolean;
-  /** The machine has crashed. */
+  /** Notifies the program that its machine has crashed. */
   onCrash(machine: string): void;
 }
 
@@ -53,7 +59,10 @@ interface DiskState {
   slowMs: number;
 }
 
-/** Machines that all run one program, and what goes wrong with them: crashes, lost power, cuts, losses, bad disks, wrong clocks. */
+/**
+ * A group of machines that run one program, with fault injection: crashes, power failures, partitions, packet loss,
+ * disk faults and clock skew.
+ */
 export class MachineFaults {
   readonly #world: World;
   readonly #names: readonly string[];
@@ -65,7 +74,7 @@ export class MachineFaults {
   /** Those that have run at some time. */
   readonly #known = new Set<string>();
 
-  /** `spare` machines do not run, and nothing happens to them, until they are taken into use. */
+  /** Creates the group. `spare` machines stay stopped and get no faults until they are passed to `use`. */
   constructor(world: World, names: readonly string[], program: MachineProgram, spare: readonly string[] = []) {
     this.#world = world;
     this.#names = [...names, ...spare];
@@ -73,27 +82,28 @@ export class MachineFaults {
     this.#program = program;
   }
 
-  /** Starts all machines in use that do not run. */
+  /** Starts every machine that is in use and not running. */
   async startAll(): Promise<void> {
     await Promise.all(Array.from(this.#inUse, (name) => this.#start(name)));
   }
 
-  /** Takes a spare machine into use. Resolves when its program runs. */
+  /** Puts a spare machine into use, and resolves once its program is running. */
   async use(name: string): Promise<void> {
     this.#inUse.add(name);
     await this.#start(name);
   }
 
-  /** A machine is not needed any more: nobody starts it again. What runs there goes on. */
+  /** Takes a machine out of use, so that it is never restarted. A running program continues. */
   retire(name: string): void {
     this.#inUse.delete(name);
   }
 
-  /** A random plan for `World.play`. */
+  /** Generates a random schedule for `World.play`. */
   plan(random: Random, { durationMs, count, rotting }: MachineFaultPlan): Schedule<MachineFault> {
     return randomSchedule<MachineFault>(random, { durationMs, count, draw: (source) => this.#draw(source, rotting) });
   }
 
+  /** Injects one fault. Pass it to `World.play`. */
   readonly perform = async (fault: MachineFault): Promise<void> => {
     const { clock, links } = this.#world;
     switch (fault.kind) {
@@ -134,7 +144,7 @@ export class MachineFaults {
     }
   };
 
-  /** Ends every fault; all machines run again. */
+  /** Heals every fault and restarts the stopped machines. */
   async heal(): Promise<void> {
     this.#world.links.heal();
     for (const name of new Set([...this.#names, ...this.#inUse])) {
@@ -167,7 +177,7 @@ export class MachineFaults {
         return { action: { kind: 'failSync', machine } as const, undo: restart };
       case 5: {
         const wallMs = Math.round((random.next() - 0.5) * 2 * dayMs);
-        const rate = 1 + (random.next() - 0.5) * 2 * mostClockDrift;
+        const rate = 1 + (random.next() - 0.5) * 2 * maxClockDrift;
         return {
           action: { kind: 'skew', machine, wallMs, rate } as const,
           undo: { action: { kind: 'skew', machine, wallMs: 0, rate: 1 } as const, afterMs: 2 * afterMs },
@@ -196,7 +206,8 @@ export class MachineFaults {
     const { clock } = this.#world;
     const options: MemoryDiskOptions = {
       before: async (step) => {
-        if (step === 'sync' && disk.failsSync) throw Object.assign(new Error('EIO: the disk fails'), { code: 'EIO' });
+        if (step === 'sync' && disk.failsSync)
+          throw Object.assign(new Error('EIO: simulated disk failure'), { code: 'EIO' });
         if (disk.slowMs > 0) await clock.sleep(disk.slowMs);
       },
     };

@@ -6,22 +6,34 @@ import { MachineClock } from './machine-clock.js';
 import type { ClockSkew } from './machine-clock.js';
 import { MachineNetwork } from './machine-network.js';
 
-/** What a process gets from the machine it runs on. All of it ends with the process. */
+/** The resources that a simulated process gets from its machine. They stop working when the process crashes. */
 export interface Machine {
+  /** The machine's name, which is also its host name. */
   readonly name: string;
-  /** Starts since the beginning, this one included. */
+  /** The number of starts so far, including this one. */
   readonly starts: number;
+  /** The machine's clock, including any skew. */
   readonly clock: Clock;
+  /** The process's source of randomness. */
   readonly random: SeededRandom;
-  /** What it opens comes from this machine's name, and its addresses should begin with it: `node-1:2380`. */
+  /**
+   * The machine's network. Connections originate from the machine's name, and listening addresses should use it, as in
+   * `node-1:2380`.
+   */
   readonly network: Transport & Listener;
-  /** Outlives the process: the next one finds what was synced, and of the rest what `crash` left. */
+  /**
+   * The machine's disk, which outlives the process. The next process finds the synced data, and any other data that
+   * survived `crash`.
+   */
   readonly disk: Disk;
-  /** False once it has crashed. */
+  /** Whether the process has not crashed yet. */
   readonly running: boolean;
 }
 
-/** What a process dies of: alone (SIGKILL: what it wrote is on the disk) or with its machine (what was not synced may not be). */
+/**
+ * The scope of a crash. `process` is a SIGKILL, and the disk keeps all writes. `machine` is a power failure, and
+ * unsynced writes may be lost.
+ */
 export type CrashKind = 'process' | 'machine';
 
 interface Place {
@@ -51,7 +63,7 @@ export class Machines {
   /** Starts a process. Throws a `TypeError` while there is one. `disk` counts at the first start. */
   start(name: string, disk: MemoryDiskOptions = {}): Machine {
     const before = this.#places.get(name);
-    if (before?.life.over === false) throw new TypeError(`${name} is running`);
+    if (before?.life.over === false) throw new TypeError(`${name} is already running`);
     const life = new Lifetime();
     const starts = (before?.starts ?? 0) + 1;
     const clock = before?.clock ?? new MachineClock(this.#deps.clock);

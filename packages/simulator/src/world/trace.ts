@@ -1,14 +1,12 @@
+/** The options of `Trace`. */
 export interface TraceOptions {
-  /** Lines kept for reading; the hash covers all. @default 200 */
+  /** The number of most recent lines to keep. The hash covers all lines. @default 200 */
   readonly keepLines?: number | undefined;
-  /** Gets every line. */
+  /** A callback that receives every line. */
   readonly onLine?: ((line: string) => void) | undefined;
 }
 
-/**
- * What happened in a run, in order. Keeps a hash of everything, so that two runs can be compared, and the last lines, so that a
- * failure can be read.
- */
+/** The ordered log of a run. It keeps a hash of all lines to compare runs, and the last lines to explain a failure. */
 export class Trace {
   readonly #keep: number;
   readonly #onLine: ((line: string) => void) | undefined;
@@ -26,6 +24,7 @@ export class Trace {
     this.#onLine = onLine;
   }
 
+  /** Adds a line with its time in milliseconds. */
   add(time: number, what: string): void {
     const line = `${time.toFixed(3)} ${what}`;
     for (let at = 0; at < line.length; at++) {
@@ -40,16 +39,17 @@ export class Trace {
     if (this.#lines.length > 2 * this.#keep) this.#lines.splice(0, this.#lines.length - this.#keep);
   }
 
+  /** The number of lines added so far. */
   get count(): number {
     return this.#count;
   }
 
-  /** 16 hexadecimal digits. The same seed gives the same hash, or the run is not deterministic. */
+  /** The hash as 16 hexadecimal digits. If one seed produces two hashes, the run is not deterministic. */
   get hash(): string {
     return [this.#a, this.#b].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('');
   }
 
-  /** The last lines. */
+  /** Returns the last lines. */
   tail(lines = this.#keep): string[] {
     return this.#lines.slice(-Math.min(lines, this.#keep));
   }

@@ -10,47 +10,53 @@ import { LinkFaults } from './network/link-faults.js';
 import { linkPolicy } from './network/link-policy.js';
 import { Trace } from './trace.js';
 
-/** What a scenario gets: a world of its own, made from the seed alone. */
+/** The isolated environment of a scenario. It is determined entirely by the seed. */
 export interface World {
+  /** The seed of the run. */
   readonly seed: number;
+  /** The simulated clock. */
   readonly clock: SimulatedClock;
-  /** Fork it by name for each actor: `random.fork('client-1')`. */
+  /** The source of randomness. Fork it by name for each actor: `random.fork('client-1')`. */
   readonly random: SeededRandom;
-  /** Transport and listener of everything in the world that runs on no machine. */
+  /** The transport and listener for everything that does not run on a machine. */
   readonly network: MemoryNetwork;
-  /** Latencies, losses and partitions of the network, packet by packet. */
+  /** The network's latencies, packet loss and partitions. */
   readonly links: LinkFaults;
+  /** The log of the run. */
   readonly trace: Trace;
   /**
-   * Starts a process on the machine `name`, with a clock, a network and a disk that end with it. Throws a `TypeError` while one runs
-   * there. `disk` (how it fails, how long it takes) counts at the machine's first start.
+   * Starts a process on the machine `name`, with a clock, network and disk that stop working when it crashes. `disk`
+   * sets the disk's faults and latency, and applies only at the machine's first start. Throws `TypeError` if a process
+   * is already running there.
    */
   start(name: string, disk?: MemoryDiskOptions): Machine;
   /**
-   * Kills what runs on a machine, wherever it is: no timer of it fires, no promise settles, its connections break, and its disk loses or
-   * tears what was not synced. `process`: it dies alone, and the disk has all that was written. @default 'machine'
+   * Kills a machine's process immediately. Its timers never fire, its pending I/O never settles, and its connections
+   * break. With the default kind, `machine`, the disk loses or tears unsynced writes. With `process`, it keeps all
+   * writes.
    */
   crash(name: string, kind?: CrashKind): Promise<void>;
-  /** The clock of a machine is wrong from now on, over restarts too; `{ wallMs: 0, rate: 1 }` makes it run as the others again. */
+  /** Skews a machine's clock from now on, also across restarts. `{ wallMs: 0, rate: 1 }` removes the skew. */
   skew(name: string, skew: ClockSkew): void;
-  /** One bit of what is on a machine's disk turns over, and nobody is told. The place is in the trace. */
+  /** Silently flips one bit on a machine's disk. The trace records its position. */
   rot(name: string): void;
-  /** Adds a line to the trace, at the present time. */
+  /** Adds a line to the trace, at the current time. */
   note(what: string): void;
-  /** Counts operations of the workload. */
+  /** Adds to the count of workload operations. */
   countOperations(operations?: number): void;
-  /** Counts faults that were injected; `play` does it by itself. */
+  /** Adds to the count of injected faults. `play` counts its own actions. */
   countFaults(faults?: number): void;
-  /** Performs a schedule, noting and counting each action. */
+  /** Runs a schedule, and traces and counts each action. */
   play<A>(schedule: Schedule<A>, perform: (action: A) => void | Promise<void>, signal?: AbortSignal): Promise<void>;
 }
 
-/** An action of a schedule that was played. */
+/** An action of a schedule that was run. */
 export interface PlayedAction {
-  /** Place among all actions of the run, from 0. */
+  /** The position among all actions of the run, from 0. */
   readonly number: number;
-  /** Milliseconds after its schedule began. */
+  /** The time in milliseconds after its schedule started. */
   readonly atMs: number;
+  /** The action, as plain data. */
   readonly action: unknown;
 }
 
@@ -105,7 +111,9 @@ export class SeededWorld implements World {
   rot(name: string): void {
     const place = this.#machines.rot(name);
     this.note(
-      place === undefined ? `${name} has nothing that could rot` : `${name} rots: ${place.path} at ${place.offset}`,
+      place === undefined
+        ? `${name} has no data to corrupt`
+        : `bit flipped on ${name}: ${place.path} at ${place.offset}`,
     );
   }
 

@@ -1,13 +1,15 @@
 import type { EntryKind } from '../entry.js';
 import type { Value } from '../value.js';
 
-/** An element of a list: unique among everything appended to that list in one history. */
+/** An element of a list. It must be unique among the appends to that list in one history. */
 export type ListElement = string | number;
 
 /**
- * What a transaction did to one key (or range), in its own order. Registers are read and written, lists grow at their end, accounts
- * hold whole numbers. What was read is known only once the transaction has told it: before, the field is absent.
- * `current`: a locking read of a pessimistic transaction, which sees what is committed when the lock is granted, not the snapshot.
+ * One step of a transaction on a key or range. Registers are read and written, lists are appended to, and accounts hold
+ * integers.
+ *
+ * The result of a read is absent until the transaction reports it. `current` marks a pessimistic transaction's locking
+ * read, which sees the data committed when the lock is granted instead of the snapshot.
  */
 export type TransactionStep =
   | { readonly op: 'get'; readonly key: string; readonly value?: Value | undefined; readonly current?: boolean }
@@ -15,7 +17,7 @@ export type TransactionStep =
   | {
       readonly op: 'scan';
       readonly start: string;
-      /** Exclusive; empty: no end. */
+      /** The exclusive end of the range. An empty string means no bound. */
       readonly end: string;
       readonly limit: number;
       readonly pairs?: ReadonlyArray<readonly [key: string, value: string]> | undefined;
@@ -30,38 +32,47 @@ export type TransactionStep =
   | { readonly op: 'add'; readonly key: string; readonly amount: number; readonly found?: number | undefined }
   | { readonly op: 'balance'; readonly key: string; readonly found?: number | undefined };
 
+/** The plan of a transaction, recorded when it begins. */
 export interface TransactionInput {
-  /** Names the transaction wherever it left a trace of itself, as a transfer's record does. */
+  /** The name by which the data refers to the transaction, as a transfer's record does. */
   readonly id?: string | undefined;
-  /** What it is going to do, without what it reads. For an open transaction this is all that is known. */
+  /** The planned steps, without the results of reads. For an open transaction, nothing more is known. */
   readonly steps: readonly TransactionStep[];
-  /** @default 'optimistic' */
+  /** The locking mode. @default 'optimistic' */
   readonly mode?: 'optimistic' | 'pessimistic' | undefined;
-  /** Timestamp of its snapshot, in decimal, where it is known. */
+  /** The snapshot's timestamp in decimal, if it is known. */
   readonly startTs?: string | undefined;
 }
 
+/** The result of a committed transaction. */
 export interface TransactionOutput {
-  /** What it did, with what it read. @default the steps of the input */
+  /** The steps performed, with the results of reads. @default the steps of the input */
   readonly steps?: readonly TransactionStep[] | undefined;
-  /** In decimal. */
+  /** The start timestamp in decimal. */
   readonly startTs?: string | undefined;
-  /** In decimal; absent where nothing was written, or nobody said. */
+  /** The commit timestamp in decimal. It is absent if nothing was written, or if the client did not report it. */
   readonly commitTs?: string | undefined;
 }
 
 /**
- * One line of a history for a transaction: the same `index`, `time`, `process`, `attempt` and `kind` as every other entry. `ok`: it
- * committed. `fail`: it certainly did not and never will. `info`, or no second entry: it may have, or may still.
+ * One line of a history for a transaction. Its `kind` is `ok` if the transaction committed, and `fail` if it never
+ * will. With `info`, or without a completion entry, it may have committed or may still commit.
  */
 export interface TransactionEntry {
+  /** The position in the history's total order. */
   readonly index: number;
+  /** The time in milliseconds, on the history's clock. */
   readonly time: number;
+  /** The client that sent the request. It is used only for display. */
   readonly process: string | number;
+  /** The id that links the transaction's invocation and completion. */
   readonly attempt: number;
+  /** Whether this is an invocation or a completion, and with which outcome. */
   readonly kind: EntryKind;
+  /** The marker that distinguishes a transaction from a register operation. */
   readonly op: 'transaction';
+  /** The plan of the transaction. */
   readonly input: TransactionInput;
-  /** With `ok` only. */
+  /** The result. Only `ok` entries have one. */
   readonly output?: TransactionOutput | undefined;
 }

@@ -3,29 +3,45 @@ import type { TransactionEntry, TransactionStep } from './entry.js';
 import type { Transaction } from './transaction.js';
 import { transactionEntriesOf } from './transaction.js';
 
-/** What a transaction tells at its end. */
+/** The details that a transaction reports when it completes. */
 export interface TransactionResult {
-  /** With what was read. @default the planned steps */
+  /** The steps with the results of reads. @default the planned steps */
   readonly steps?: readonly TransactionStep[] | undefined;
+  /** The start timestamp, if it is known. */
   readonly startTs?: bigint | undefined;
-  /** Absent where nothing was written, or nobody said. */
+  /** The commit timestamp. It is absent if nothing was written, or if it is unknown. */
   readonly commitTs?: bigint | undefined;
 }
 
-/** A transaction under way. Ending it twice does nothing; one that never ends stays open. */
+/**
+ * A handle that completes a transaction in progress. Only the first completion counts. Without one, the transaction
+ * stays open.
+ */
 export interface RecordedTransaction {
+  /** The transaction's id in the history. */
   readonly id: string;
+  /** Records that the transaction committed. */
   ok(result?: TransactionResult): void;
-  /** Only where it certainly did not commit and never will. `startTs`: under which it can be looked up. */
+  /**
+   * Records a failure. Call it only if the transaction has not committed and never will. `startTs` allows it to be
+   * looked up later.
+   */
   fail(known?: Pick<TransactionResult, 'startTs' | 'steps'>): void;
-  /** The outcome is unknown. Same as never ending it, but for what is known of it: `steps` has all that it may have written. */
+  /**
+   * Records that the outcome is unknown. Unlike never completing the transaction, it keeps the known details. `steps`
+   * must include everything that the transaction may have written.
+   */
   info(known?: Pick<TransactionResult, 'startTs' | 'steps'>): void;
 }
 
+/** The options of `TransactionRecorder`. */
 export interface TransactionRecorderOptions {
-  /** Milliseconds on a monotonic scale; a `Clock`'s `monotonic` fits. */
+  /** Returns monotonic time in milliseconds, such as `clock.monotonic()`. */
   readonly time: () => number;
-  /** Steps and pairs kept in memory. Beyond it `full` is true and nothing more is recorded. @default 5000000 */
+  /**
+   * The maximum number of steps and scanned pairs in memory. Beyond it, `full` is true and nothing more is recorded.
+   * @default 5000000
+   */
   readonly maxSteps?: number | undefined;
 }
 
@@ -39,8 +55,8 @@ interface MutableTransaction extends Transaction {
 }
 
 /**
- * Collects transactions as they happen. They concern several keys each, so none can be left out: a recorder that is full tells it, and
- * whoever runs the workload ends it there.
+ * A recorder for transactions. A transaction spans several keys, so none can be dropped from the history. The workload
+ * must therefore stop when `full` becomes true.
  */
 export class TransactionRecorder {
   readonly #time: () => number;
@@ -54,11 +70,12 @@ export class TransactionRecorder {
     this.#maxSteps = maxSteps ?? 5_000_000;
   }
 
+  /** Whether the recorder has reached `maxSteps`. */
   get full(): boolean {
     return this.#steps >= this.#maxSteps;
   }
 
-  /** Records that a transaction is about to begin. Throws a `RangeError` when the recorder is full. */
+  /** Records that a transaction is about to begin. Throws `RangeError` if the recorder is full. */
   begin(
     process: string | number,
     steps: readonly TransactionStep[],
@@ -85,12 +102,12 @@ export class TransactionRecorder {
     return this.#ending(transaction);
   }
 
-  /** In order of invocation. */
+  /** Returns the recorded transactions in invocation order. */
   transactions(): readonly Transaction[] {
     return this.#transactions;
   }
 
-  /** The history in the one format. */
+  /** Returns the recorded transactions as history entries. */
   history(): TransactionEntry[] {
     return transactionEntriesOf(this.#transactions);
   }

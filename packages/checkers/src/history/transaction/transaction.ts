@@ -1,31 +1,38 @@
 import type { AttemptOutcome } from '../attempt.js';
 import type { TransactionEntry, TransactionStep } from './entry.js';
 
-/** A transaction with both its ends: what the checkers work on. */
+/** A transaction with its invocation and completion joined. The checkers work on this form. */
 export interface Transaction {
-  /** Number of its attempt. */
+  /** The number of its attempt. */
   readonly attempt: number;
-  /** Its own name, or `T` and its attempt. */
+  /** The id from its input, or `T` followed by the attempt number. */
   readonly id: string;
+  /** The client that sent the request. It is used only for display. */
   readonly process: string | number;
+  /** The locking mode. */
   readonly mode: 'optimistic' | 'pessimistic';
-  /** With what was read, where it committed; else what it was going to do. */
+  /** The steps with the results of reads if it committed, and otherwise the planned steps. */
   readonly steps: readonly TransactionStep[];
+  /** Whether it succeeded, failed or has an unknown outcome. */
   readonly outcome: AttemptOutcome;
+  /** The start timestamp, if it is known. */
   readonly startTs: bigint | undefined;
+  /** The commit timestamp, if it is known. */
   readonly commitTs: bigint | undefined;
-  /** `index` of the invocation. */
+  /** The `index` of the invocation. */
   readonly invoked: number;
-  /** `index` of the answer; `Infinity` for an open transaction. */
+  /** The `index` of the completion, or `Infinity` for an open transaction. */
   readonly completed: number;
+  /** The time of the invocation in milliseconds. */
   readonly invokedTime: number;
+  /** The time of the completion in milliseconds. */
   readonly completedTime: number;
 }
 
-/** A history of transactions: as entries, or joined already. */
+/** A history of transactions, either as entries or already joined. */
 export type TransactionHistory = Iterable<TransactionEntry | Transaction>;
 
-/** Joins entries to transactions, in order of invocation. Throws a `TypeError` for a malformed history. */
+/** Joins entries into transactions, in invocation order. Throws `TypeError` for a malformed history. */
 export function transactionsOf(history: TransactionHistory): Transaction[] {
   const transactions: Transaction[] = [];
   const begun = new Map<number, TransactionEntry>();
@@ -38,15 +45,15 @@ export function transactionsOf(history: TransactionHistory): Transaction[] {
     const end = ended.get(attempt);
     ended.delete(attempt);
     if (end !== undefined && end.index <= invocation.index) {
-      throw new TypeError(`attempt ${attempt} ends before it is invoked`);
+      throw new TypeError(`attempt ${attempt} completes before its invocation`);
     }
     transactions.push(join(invocation, end));
   }
-  for (const attempt of ended.keys()) throw new TypeError(`attempt ${attempt} ends without an invocation`);
+  for (const attempt of ended.keys()) throw new TypeError(`attempt ${attempt} completes without an invocation`);
   return transactions.sort((a, b) => a.invoked - b.invoked);
 }
 
-/** The entries of transactions, in order: the inverse of `transactionsOf`. */
+/** Converts transactions to entries in history order. It is the inverse of `transactionsOf`. */
 export function transactionEntriesOf(transactions: Iterable<Transaction>): TransactionEntry[] {
   const entries: TransactionEntry[] = [];
   for (const transaction of transactions) {
@@ -65,7 +72,7 @@ export function transactionEntriesOf(transactions: Iterable<Transaction>): Trans
 
 function put(ends: Map<number, TransactionEntry>, entry: TransactionEntry): void {
   if (ends.has(entry.attempt)) {
-    throw new TypeError(`attempt ${entry.attempt} ${entry.kind === 'invoke' ? 'is invoked' : 'ends'} twice`);
+    throw new TypeError(`attempt ${entry.attempt} ${entry.kind === 'invoke' ? 'is invoked' : 'completes'} twice`);
   }
   ends.set(entry.attempt, entry);
 }
@@ -92,7 +99,7 @@ function join(invocation: TransactionEntry, end: TransactionEntry | undefined): 
 
 function timestampOf(text: string | undefined): bigint | undefined {
   if (text === undefined) return undefined;
-  if (!/^\d{1,20}$/.test(text)) throw new TypeError(`${JSON.stringify(text)} is not a timestamp in decimal`);
+  if (!/^\d{1,20}$/.test(text)) throw new TypeError(`${JSON.stringify(text)} is not a decimal timestamp`);
   return BigInt(text);
 }
 

@@ -1,6 +1,7 @@
-/** What became of a transaction, from a source other than its client. */
+/** The ground truth about a transaction: its outcome according to a source other than its client. */
 export interface TransactionTruth {
+  /** Whether the transaction committed. */
   readonly committed: boolean;
-  /** Where it is known. */
+  /** The commit timestamp, if it is known. */
   readonly commitTs?: bigint | undefined;
 }

@@ -1,4 +1,4 @@
-/** What can be wrong with a bank. */
+/** The kind of invariant violation that `checkBank` found. */
 export type BankFindingKind =
   | 'money not conserved'
   | 'acknowledged transfer missing'
@@ -11,11 +11,13 @@ export type BankFindingKind =
   | 'record differs from truth'
   | 'read differs from its timestamp';
 
+/** An invariant violation that `checkBank` found. */
 export interface BankFinding {
+  /** The invariant that was violated. */
   readonly kind: BankFindingKind;
-  /** Id of the transaction, or the account; absent for the final state as a whole. */
+  /** The id of the transaction, or the account. Undefined if the finding concerns the whole final state. */
   readonly subject: string | undefined;
-  /** One sentence. */
+  /** A description in one sentence. */
   readonly text: string;
 }
 

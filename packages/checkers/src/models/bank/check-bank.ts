@@ -7,42 +7,54 @@ import { Findings } from './bank-finding.js';
 import { amountsOf, balancesRead, describeAmounts, isSameAmounts } from './transfer.js';
 import type { TransferRecord } from './transfer.js';
 
+/** The options of `checkBank`. */
 export interface BankOptions {
-  /** Balances before the first transfer, whole numbers. Every account that exists. */
+  /** The integer balance of every account before the first transfer. */
   readonly opening: ReadonlyMap<string, number>;
-  /** Read in one snapshot after everything has ended: balances, and records by the id of their transfer. */
+  /** The balances, and the records by transfer id. Read them in one snapshot after all transactions have completed. */
   readonly final: {
     readonly balances: ReadonlyMap<string, number>;
     readonly records: Iterable<readonly [id: string, record: TransferRecord]>;
   };
   /**
-   * What the store itself says of a transfer. Absent for a transfer: nobody knows. Without it only the records tell which
-   * undetermined transfers took place.
+   * The outcome of each transfer according to the store. A missing entry means unknown. Without this option, only the
+   * records show which undetermined transfers committed.
    */
   readonly truth?: ReadonlyMap<string, TransactionTruth> | undefined;
-  /** Findings that are kept; all are counted. @default 20 */
+  /** The maximum number of findings to return. All are counted. @default 20 */
   readonly maxFindings?: number | undefined;
 }
 
+/** The result of `checkBank`. */
 export interface BankVerdict {
+  /** Whether the check passed. */
   readonly ok: boolean;
+  /** The number of transfers, by reported outcome. */
   readonly transfers: { readonly acknowledged: number; readonly failed: number; readonly undetermined: number };
-  /** Undetermined transfers that took place after all. */
+  /** The number of undetermined transfers that committed. */
   readonly undeterminedPresent: number;
+  /** The number of snapshots checked. */
   readonly snapshots: number;
-  /** Reads of balances that were compared with the balance at their timestamp. */
+  /** The number of balance reads that were compared with the balance at their timestamp. */
   readonly replayed: number;
-  /** Outcomes that were compared with the truth. */
+  /** The number of outcomes that were compared with the ground truth. */
   readonly compared: number;
+  /** The number of findings of each kind. */
   readonly counts: Readonly<Partial<Record<BankFindingKind, number>>>;
+  /** The first findings, up to `maxFindings`. */
   readonly findings: readonly BankFinding[];
 }
 
 /**
- * Is this a bank? Transactions with `add` steps are transfers, those that read every account (`balance`) are snapshots. Every snapshot and
- * the final state hold all the money; every acknowledged transfer is present exactly once, every failed one absent, an undetermined
- * one either; what the client told agrees with the truth; and where all commit timestamps are known, every balance that was
- * read is the one of its timestamp. Throws a `TypeError` for a history that is none.
+ * Checks the invariants of a bank workload. Transactions with `add` steps are transfers. Transactions with a `balance`
+ * step for every account are snapshots.
+ *
+ * - Every snapshot and the final state hold the opening total.
+ * - An acknowledged transfer is present exactly once, and a failed one is absent. An undetermined one may be either.
+ * - The outcomes that clients reported agree with the ground truth.
+ * - If all commit timestamps are known, every read returned the balance at its timestamp.
+ *
+ * @throws TypeError for a malformed history
  */
 export function checkBank(history: TransactionHistory, options: BankOptions): BankVerdict {
   const transactions = transactionsOf(history);
@@ -55,7 +67,7 @@ export function checkBank(history: TransactionHistory, options: BankOptions): Ba
       if (transfers.has(transaction.id)) throw new TypeError(`two transfers are named ${transaction.id}`);
       transfers.set(transaction.id, transaction);
       if (sum(Object.values(amountsOf(transaction))) !== 0)
-        throw new TypeError(`transfer ${transaction.id} makes or destroys money`);
+        throw new TypeError(`the amounts of transfer ${transaction.id} do not sum to zero`);
     } else if (transaction.outcome === 'ok') {
       const read = balancesRead(transaction);
       if (read.size < options.opening.size) continue;
@@ -107,7 +119,7 @@ function presentTransfers(
   for (const [id, record] of final.records) {
     const transfer = transfers.get(id);
     if (transfer === undefined) {
-      findings.add('unknown transfer', id, `there is a record of transfer ${id}, which nobody made`);
+      findings.add('unknown transfer', id, `transfer ${id} has a record, but is not in the history`);
       continue;
     }
     if (present.has(id)) findings.add('transfer present twice', id, `transfer ${id} has two records`);
@@ -115,14 +127,14 @@ function presentTransfers(
     const amounts = amountsOf(transfer);
     if (!isSameAmounts(amounts, record)) {
       const wanted = `${describeAmounts(record)} instead of ${describeAmounts(amounts)}`;
-      findings.add('record differs', id, `the record of transfer ${id} says ${wanted}`);
+      findings.add('record differs', id, `the record of transfer ${id} has ${wanted}`);
     }
     if (transfer.outcome === 'fail')
-      findings.add('failed transfer present', id, `transfer ${id} was reported as failed, and has a record`);
+      findings.add('failed transfer present', id, `transfer ${id} was reported as failed, but has a record`);
   }
   for (const [id, { outcome }] of transfers) {
     if (outcome === 'ok' && !present.has(id))
-      findings.add('acknowledged transfer missing', id, `transfer ${id} was acknowledged, and has no record`);
+      findings.add('acknowledged transfer missing', id, `transfer ${id} was acknowledged, but has no record`);
   }
   return present;
 }
@@ -144,7 +156,7 @@ function checkFinalBalances(
   for (const key of new Set([...expected.keys(), ...final.balances.keys()])) {
     const [held, wanted] = [final.balances.get(key), expected.get(key)];
     if (held !== wanted) {
-      const text = `account ${key} ends with ${held ?? 'nothing'}; the transfers that are present leave ${wanted ?? 'nothing'}`;
+      const text = `the final balance of account ${key} is ${held ?? 'missing'}, but the recorded transfers imply ${wanted ?? 'no account'}`;
       findings.add('balance differs from transfers', key, text);
     }
   }
@@ -164,16 +176,16 @@ function checkTruth(
     const told = outcome === 'ok' ? 'committed' : 'failed';
     const was = known.committed ? `committed at ${known.commitTs ?? 'an unknown time'}` : 'rolled back';
     if (outcome !== 'info' && (outcome === 'ok') !== known.committed) {
-      findings.add('outcome differs from truth', id, `transfer ${id} was reported as ${told}, and was ${was}`);
+      findings.add('outcome differs from truth', id, `transfer ${id} was reported as ${told}, but was ${was}`);
     } else if (commitTs !== undefined && known.commitTs !== undefined && commitTs !== known.commitTs) {
       findings.add(
         'outcome differs from truth',
         id,
-        `transfer ${id} was reported as committed at ${commitTs}, and was ${was}`,
+        `transfer ${id} was reported as committed at ${commitTs}, but was ${was}`,
       );
     }
     if (known.committed !== present.has(id)) {
-      const text = `transfer ${id} was ${was}, and ${present.has(id) ? 'has a' : 'has no'} record in the final snapshot`;
+      const text = `transfer ${id} was ${was}, but ${present.has(id) ? 'has a' : 'has no'} record in the final snapshot`;
       findings.add('record differs from truth', id, text);
     }
   }
@@ -183,7 +195,7 @@ function checkTruth(
 function sum(numbers: Iterable<number>): number {
   let total = 0;
   for (const number of numbers) {
-    if (!Number.isSafeInteger(number)) throw new TypeError(`${number} is not a whole number`);
+    if (!Number.isSafeInteger(number)) throw new TypeError(`${number} is not an integer`);
     total += number;
   }
   return total;

@@ -1,6 +1,6 @@
 import type { Transaction } from '../../history/transaction/transaction.js';
 
-/** What one transfer wrote into a record of its own: by how much each account changed. */
+/** The record that a transfer writes: the change of each account's balance. */
 export type TransferRecord = Readonly<Record<string, number>>;
 
 /** By how much a transfer changes each account. */

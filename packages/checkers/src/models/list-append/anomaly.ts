@@ -1,18 +1,23 @@
 /**
- * What snapshot isolation and serializability forbid, after Adya, "Weak Consistency" (1999), and Kingsbury and Alvaro, "Elle" (VLDB 2020), and what makes a
- * history of appends meaningless in the first place.
+ * An anomaly that snapshot isolation or serializability forbids, or that makes a history of appends inconsistent in
+ * itself. The names follow Adya, "Weak Consistency" (1999), and Kingsbury and Alvaro, "Elle" (VLDB 2020).
  *
- * - `internal`: a transaction does not read its own appends, reads them before it makes them, or reads one list in two ways.
- * - `G1a`: reads what a failed transaction appended. `G1b`: reads a state that its writer went on from.
- * - `dirty update`: a committed append stands after one of a failed transaction.
- * - `garbage read`: reads what nobody appended. `duplicate element`: reads one append twice.
- * - `incompatible orders`: two reads of one list of which neither is the beginning of the other.
+ * - `internal`: a transaction misses its own appends, reads them before making them, or reads one list in two ways.
+ * - `G1a`: a read of a failed transaction's append.
+ * - `G1b`: a read of another transaction's intermediate state.
+ * - `dirty update`: a committed append follows a failed transaction's append.
+ * - `garbage read`: a read of an element that was never appended.
+ * - `duplicate element`: a read contains one append twice.
+ * - `incompatible orders`: two reads of one list, of which neither is a prefix of the other.
  * - `lost update`: two transactions read the same state of a list, and both appended to it.
- * - `timestamp order`: a snapshot shows a commit that is newer than itself, or a commit is not after its start.
- * - `G0`: a cycle of write-write dependencies. `G1c`: of write-write and write-read dependencies.
- * - `G-single`: a cycle with exactly one anti-dependency (read skew, and lost updates over several keys).
- * - `G-nonadjacent`: a cycle with several, no two of them in a row (a long fork); looked for where there is no simpler one.
- * - `G2`: a cycle with two in a row (write skew), which snapshot isolation allows; looked for likewise.
+ * - `timestamp order`: a snapshot shows a later commit, or a commit timestamp is not after its start timestamp.
+ * - `G0`: a cycle of write-write dependencies.
+ * - `G1c`: a cycle of write-write and write-read dependencies.
+ * - `G-single`: a cycle with exactly one anti-dependency (read skew, or a lost update over several keys).
+ * - `G-nonadjacent`: a cycle with several anti-dependencies, no two of them adjacent (a long fork).
+ * - `G2`: a cycle with two adjacent anti-dependencies (write skew). Snapshot isolation allows it.
+ *
+ * The last two are searched for only where there is no simpler cycle.
  */
 export type AnomalyKind =
   | 'internal'
@@ -30,21 +35,27 @@ export type AnomalyKind =
   | 'G-nonadjacent'
   | 'G2';
 
-/** One step of a cycle: why `from` comes before `to`. */
+/** An edge of a cycle: the reason why `from` must precede `to`. */
 export interface Dependency {
+  /** The id of the earlier transaction. */
   readonly from: string;
+  /** The id of the later transaction. */
   readonly to: string;
-  /** Write-write, write-read, read-write (anti-dependency), or committed before the other began. */
+  /** The kind: write-write, write-read, read-write (an anti-dependency), or `from` committed before `to` began. */
   readonly kind: 'ww' | 'wr' | 'rw' | 'time';
+  /** A description of the evidence. */
   readonly text: string;
 }
 
+/** An isolation anomaly found in a history. */
 export interface Anomaly {
+  /** The kind of anomaly. */
   readonly kind: AnomalyKind;
-  /** One sentence; a cycle has one more line for each dependency. */
+  /** A description in one sentence. A cycle adds one line for each dependency. */
   readonly text: string;
-  /** Ids of the transactions involved. */
+  /** The ids of the transactions involved. */
   readonly transactions: readonly string[];
+  /** The list on which it occurred, if it concerns one list. */
   readonly key?: string | undefined;
   /** The shortest cycle that was found through these transactions. */
   readonly cycle?: readonly Dependency[] | undefined;

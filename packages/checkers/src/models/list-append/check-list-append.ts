@@ -7,39 +7,60 @@ import { DependencyGraph } from './dependency-graph.js';
 import { readsOf } from './list-reads.js';
 import { appendsOf, inferOrder, versionsOf } from './version-orders.js';
 
+/** The options of `checkListAppend` and `checkReadWriteRegisters`. */
 export interface ListAppendOptions {
   /**
-   * `snapshot isolation` allows write skew; `serializable` does not, and has every transaction at one moment, locking reads or not.
+   * The isolation level to check. `snapshot isolation` allows write skew. `serializable` does not, and requires each
+   * transaction, including its locking reads, to take effect at one instant.
    * @default 'snapshot isolation'
    */
   readonly level?: 'snapshot isolation' | 'serializable' | undefined;
   /**
-   * Whether a transaction that began after another one had ended must see it. Timestamps, where the history has them, say so anyway.
-   * Not for reads at timestamps of the past. @default false
+   * Whether a transaction must see every transaction that completed before it began. Timestamps in the history imply
+   * this anyway. Leave it off for reads at past timestamps.
+   * @default false
    */
   readonly realTime?: boolean | undefined;
-  /** Anomalies of each kind that are kept; all are counted. @default 5 */
+  /** The maximum number of anomalies of each kind to return. All are counted. @default 5 */
   readonly maxAnomalies?: number | undefined;
-  /** Steps of the search for cycles; beyond it the result is `unknown`, unless something was found. @default 50000000 */
+  /**
+   * The maximum number of steps in the search for cycles. If it is reached without a finding, the result is `unknown`.
+   * @default 50000000
+   */
   readonly maxVisits?: number | undefined;
 }
 
+/** The result of `checkListAppend` and `checkReadWriteRegisters`. */
 export interface ListAppendVerdict {
+  /** Whether the check passed. */
   readonly ok: boolean;
+  /** The result. `unknown` means that the search reached `maxVisits` without a finding. */
   readonly result: 'ok' | 'violation' | 'unknown';
+  /** The number of transactions, by outcome. */
   readonly transactions: { readonly committed: number; readonly failed: number; readonly undetermined: number };
+  /** The number of lists checked. */
   readonly lists: number;
+  /** The number of edges in the dependency graph. */
   readonly dependencies: number;
+  /** The number of anomalies of each kind. */
   readonly counts: Readonly<Partial<Record<AnomalyKind, number>>>;
-  /** The simplest first. */
+  /** The anomalies, simplest first. */
   readonly anomalies: readonly Anomaly[];
 }
 
 /**
- * Is this history of appends and reads of lists one of snapshot isolation, or serializable? The order of each list is inferred from what was read of it, the
- * dependencies between transactions from the orders, and every cycle that the level forbids is reported, shortest first. What an
- * undetermined transaction appended counts as committed once somebody has read it. Close to linear in the size of the
- * history. Throws a `TypeError` where one element was appended twice.
+ * Checks a history of list appends and reads for snapshot isolation or serializability, in close to linear time.
+ *
+ * It infers the order of each list from the reads, and the dependencies between transactions from those orders. It then
+ * reports the cycles that the level forbids, shortest first. An undetermined transaction counts as committed once one
+ * of its appends has been read.
+ *
+ * @throws TypeError if an element was appended twice
+ * @example
+ * ```ts
+ * const verdict = checkListAppend(recorder.transactions(), { level: 'serializable' });
+ * for (const anomaly of verdict.anomalies) console.log(anomaly.text);
+ * ```
  */
 export function checkListAppend(history: TransactionHistory, options: ListAppendOptions = {}): ListAppendVerdict {
   const serializable = options.level === 'serializable';
@@ -93,6 +114,6 @@ function checkFuture(
   const writer = last === undefined ? undefined : appends.get(last)?.transaction;
   const at = current ? transaction.commitTs : transaction.startTs;
   if (at === undefined || writer?.commitTs === undefined || writer === transaction || writer.commitTs <= at) return;
-  const text = `${transaction.id} read at ${at} from ${JSON.stringify(key)} what ${writer.id} committed at ${writer.commitTs}`;
+  const text = `${transaction.id} read ${JSON.stringify(key)} at ${at} and saw a write that ${writer.id} committed at ${writer.commitTs}`;
   anomalies.add({ kind: 'timestamp order', key, transactions: [transaction.id, writer.id], text });
 }

@@ -39,7 +39,7 @@ export class DependencyGraph {
         transactions,
         ({ invoked }) => BigInt(invoked),
         ({ completed }) => (completed === Infinity ? undefined : BigInt(completed)),
-        ({ id }) => `${id} had ended`,
+        ({ id }) => `${id} completed`,
       );
     }
     this.graph.freeze();
@@ -79,7 +79,7 @@ export class DependencyGraph {
       const [before, writer] = [writers[at - 1], writers[at]];
       if (before === undefined || writer === undefined) continue;
       const why = (): string =>
-        `${id(before)} appended ${text(order[at - 1])} to ${name(key)}, and ${id(writer)} ${text(order[at])} after it`;
+        `${id(before)} appended ${text(order[at - 1])} to ${name(key)}, and ${id(writer)} appended ${text(order[at])} after it`;
       this.graph.edge(before, writer, edgeKinds.ww, why);
     }
     const unseen = this.#addUnseen(key, appends, order, writers.at(-1), id);
@@ -104,7 +104,7 @@ export class DependencyGraph {
     const end = this.graph.node();
     for (const writer of writers) this.graph.edge(end, writer, edgeKinds.order);
     const why = (): string =>
-      `${id(last)} appended ${JSON.stringify(order.at(-1))} to ${name(key)}, the last that was read of it`;
+      `${id(last)} appended ${JSON.stringify(order.at(-1))} to ${name(key)}, the last element that any read saw`;
     if (last !== undefined) this.graph.edge(last, end, edgeKinds.ww, why);
     return { end, writers };
   }
@@ -137,7 +137,7 @@ export class DependencyGraph {
     }
     if (unseen === undefined) return;
     const last = length === 0 ? 'its beginning' : text(length - 1);
-    const why = (): string => `${transaction.id} read ${name(key)} without what was appended after ${last}`;
+    const why = (): string => `${transaction.id} read ${name(key)} without the elements appended after ${last}`;
     if (main === undefined || !unseen.writers.has(main)) this.graph.edge(reader, unseen.end, edgeKinds.rw, why);
     else for (const writer of unseen.writers) if (writer !== main) this.graph.edge(reader, writer, edgeKinds.rw, why);
   }

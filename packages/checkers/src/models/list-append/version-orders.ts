@@ -62,7 +62,7 @@ export function inferOrder(list: ListVersions, anomalies: Anomalies): void {
   list.reads = reads.filter((read) => {
     if (isPrefix(read.elements, list.order)) return true;
     const [a, b] = [longest.transaction.id, read.transaction.id];
-    const text = `${a} read ${name(key)} as ${show(list.order)}, ${b} as ${show(read.elements)}: neither is the beginning of the other`;
+    const text = `${a} read ${name(key)} as ${show(list.order)}, ${b} as ${show(read.elements)}: neither is a prefix of the other`;
     anomalies.add({ kind: 'incompatible orders', key, transactions: [a, b], text });
     for (const element of read.elements) mark(appends.get(element));
     return false;
@@ -94,7 +94,12 @@ function checkElements(
     }
     met.add(element);
     if (append === undefined) {
-      anomalies.add({ kind: 'garbage read', key, transactions: [reader.id], text: `${what}, which nobody appended` });
+      anomalies.add({
+        kind: 'garbage read',
+        key,
+        transactions: [reader.id],
+        text: `${what}, which no transaction appended`,
+      });
     } else if (append.transaction.outcome === 'fail') {
       const ids = [reader.id, append.transaction.id];
       const text = `${what}, which ${append.transaction.id} appended, and that transaction failed`;
@@ -102,7 +107,7 @@ function checkElements(
       dirty ??= append;
     } else if (dirty !== undefined) {
       const ids = [dirty.transaction.id, append.transaction.id];
-      const text = `${append.transaction.id} appended to ${name(key)} after what ${dirty.transaction.id} had appended, and that transaction failed`;
+      const text = `${append.transaction.id} appended to ${name(key)} after an append of ${dirty.transaction.id}, which failed`;
       anomalies.add({ kind: 'dirty update', key, transactions: ids, text });
       dirty = undefined;
     }
@@ -129,7 +134,7 @@ function checkOwnElements({ key, appends, order, reads }: ListVersions, anomalie
       kind: isLater ? 'internal' : 'duplicate element',
       key,
       transactions: [transaction.id],
-      text: isLater ? `${what} before it appended that itself` : `${what} twice, and appended it once`,
+      text: isLater ? `${what} before appending it` : `${what} twice, but appended it once`,
     });
   }
 }
@@ -139,7 +144,7 @@ function checkLastElements({ key, appends, reads }: ListVersions, anomalies: Ano
     const last = elements.at(-1);
     const append = last === undefined ? undefined : appends.get(last);
     if (append === undefined || append.final || append.transaction === transaction) continue;
-    const text = `${transaction.id} read ${name(key)} up to ${JSON.stringify(last)}, where ${append.transaction.id} was still appending`;
+    const text = `${transaction.id} read ${name(key)} up to ${JSON.stringify(last)}, an intermediate state of ${append.transaction.id}`;
     anomalies.add({ kind: 'G1b', key, transactions: [transaction.id, append.transaction.id], text });
   }
 }

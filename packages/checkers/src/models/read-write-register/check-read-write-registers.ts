@@ -6,10 +6,14 @@ import type { ListAppendOptions, ListAppendVerdict } from '../list-append/check-
 import { RegisterVersions } from './register-versions.js';
 
 /**
- * Is this history of reads and writes of registers one of snapshot isolation? Every value is written once to its register, and nothing is
- * deleted; else it throws a `TypeError`. Writes that follow a read of their register in the same transaction tell the order of its values.
- * So a register is a list of which one sees the last element, and the verdict is that of `checkListAppend`, in whose words a write is
- * an append. What came before a blind write is not known: it can hide anomalies, and never makes one up. Scans are not judged.
+ * Checks a history of register reads and writes for snapshot isolation, or for the level in `options`.
+ *
+ * A write that follows a read of the same register in one transaction reveals the order of their values. A register is
+ * therefore treated as a list of which only the last element is visible. The result is that of `checkListAppend`, and
+ * calls a write an append. The predecessor of a blind write is unknown, which can hide anomalies but never creates one.
+ * Scans are not checked.
+ *
+ * @throws TypeError if a value is written to a register twice, or a register is deleted
  */
 export function checkReadWriteRegisters(
   history: TransactionHistory,

@@ -25,7 +25,8 @@ export class RegisterVersions {
         if (step.op === 'get') seen.set(step.key, step.value);
         if (step.op !== 'put') continue;
         const { key, value } = step;
-        if (value === null) throw new TypeError(`${id} deletes ${JSON.stringify(key)}: registers are written only`);
+        if (value === null)
+          throw new TypeError(`${id} deletes ${JSON.stringify(key)}, but this checker does not support deletes`);
         let writes = this.#before.get(key);
         if (writes === undefined) this.#before.set(key, (writes = new Map()));
         if (writes.has(value))

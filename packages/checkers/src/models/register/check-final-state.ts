@@ -3,24 +3,31 @@ import type { Value } from '../../history/value.js';
 
 /** A key whose final value no write explains. */
 export interface LostWrite {
+  /** The key, as `keyOf` represents it. */
   readonly key: string;
-  /** What the key holds at the end. */
+  /** The key's final value. */
   readonly found: Value;
-  /** The acknowledged write that should be there, or something newer; the last one where there are several. */
+  /** The acknowledged write that the final value should reflect or supersede. If there are several, it is the last. */
   readonly lost: Attempt | undefined;
 }
 
+/** The result of `checkFinalState`. */
 export interface FinalStateVerdict {
+  /** Whether the check passed. */
   readonly ok: boolean;
+  /** The number of keys checked. */
   readonly keys: number;
+  /** The number of acknowledged writes checked. */
   readonly acknowledgedWrites: number;
+  /** The keys whose final value is wrong. */
   readonly lost: readonly LostWrite[];
 }
 
 /**
- * Is every acknowledged write in the final state, or overwritten? The value a key ends with must come from a write after which no
- * other write was both sent and acknowledged. An open write explains its value at any time. Weaker than linearizability, and
- * independent of its search. `final` is read after every call has ended.
+ * Checks that every acknowledged write is in the final state or was overwritten. A key's final value must come from a
+ * write after which no other write was both sent and acknowledged. An open write can explain its value at any time.
+ *
+ * This is weaker than linearizability, and independent of its search. Read `final` after every call has completed.
  */
 export function checkFinalState(
   keys: ReadonlyMap<string, readonly Attempt[]>,

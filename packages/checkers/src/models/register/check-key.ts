@@ -8,49 +8,59 @@ import { RegisterSpace } from './register-space.js';
 import { absent, stepsOf, ValueTable } from './steps.js';
 import { decideByZones } from './zones.js';
 
+/** The options of the linearizability checks. */
 export interface CheckOptions {
-  /** States the search may visit per key before it gives up with `unknown`. @default 1000000 */
+  /** The maximum number of states that the search visits per key before it returns `unknown`. @default 1000000 */
   readonly maxStates?: number | undefined;
 }
 
-/** Why a key is not linearizable, as small as it gets. */
+/** The shortest evidence that a key's history is not linearizable. */
 export interface Violation {
-  /** The attempt whose answer no linearization explains. Everything answered before it can be explained. */
+  /** The attempt whose response no linearization explains. All earlier responses can be explained. */
   readonly attempt: Attempt;
-  /** How many attempts had been answered when it became impossible, this one included. */
+  /** The number of responses up to and including that of `attempt`. */
   readonly answered: number;
-  /** An order that explains every answer before this one, with the open attempts it needs: no longer history has one. */
+  /**
+   * A linearization of all earlier responses, with the open attempts that it needs. No longer prefix of the history has
+   * one.
+   */
   readonly longest: readonly Attempt[];
   /** The value after `longest`. */
   readonly state: Value;
 }
 
+/** The result of checking one key for linearizability. */
 export interface KeyVerdict {
+  /** The key, as `keyOf` represents it. */
   readonly key: string;
-  /** `unknown`: the search gave up at `maxStates`; neither linearizable nor a violation has been shown. */
+  /** The result. `unknown` means that the search reached `maxStates` without finding a linearization or a violation. */
   readonly result: 'ok' | 'violation' | 'unknown';
+  /** Whether the check passed. */
   readonly ok: boolean;
+  /** The number of attempts checked. */
   readonly attempts: number;
+  /** The number of attempts with an unknown outcome. */
   readonly open: number;
+  /** The algorithm that produced the result. */
   readonly method: 'zones' | 'search';
-  /** States visited; 0 where the zones decided. */
+  /** The number of states visited. It is 0 if the zones algorithm decided. */
   readonly visited: number;
-  /** With `violation` only. Absent too where finding the smallest prefix would take more than `maxStates`. */
+  /** The evidence for a violation. It is absent if finding the shortest failing prefix would exceed `maxStates`. */
   readonly violation?: Violation | undefined;
 }
 
-/** Is this history of one key linearizable? The key is absent at the beginning. */
+/** Checks whether the history of one key is linearizable. The key is initially absent. */
 export function checkKeyLinearizability(history: Iterable<HistoryEntry>, options: CheckOptions = {}): KeyVerdict {
   return checkKeyAttempts(attemptsOf(history), options);
 }
 
-/** `checkKeyLinearizability` on attempts that are joined already, in order of invocation. */
+/** Runs `checkKeyLinearizability` on attempts that are already joined and in invocation order. */
 export function checkKeyAttempts(
   attempts: readonly Attempt[],
   { maxStates = 1_000_000 }: CheckOptions = {},
 ): KeyVerdict {
   const key = attempts[0]?.key ?? '';
-  if (attempts.some((attempt) => attempt.key !== key)) throw new TypeError('a history of one key is needed');
+  if (attempts.some((attempt) => attempt.key !== key)) throw new TypeError('the history must contain exactly one key');
   const shared = {
     key,
     attempts: attempts.length,

@@ -4,18 +4,34 @@ import type { HistoryEntry } from '../../history/entry.js';
 import type { CheckOptions, KeyVerdict } from './check-key.js';
 import { checkKeyAttempts } from './check-key.js';
 
+/** The result of `checkLinearizability`. */
 export interface LinearizabilityVerdict {
-  /** `violation` if any key has one; else `unknown` if any key is undecided. */
+  /** The overall result: `violation` if any key has one, and otherwise `unknown` if any key is undecided. */
   readonly result: 'ok' | 'violation' | 'unknown';
+  /** Whether the check passed. */
   readonly ok: boolean;
+  /** The number of keys checked. */
   readonly keys: number;
+  /** The number of attempts checked. */
   readonly attempts: number;
+  /** The number of attempts with an unknown outcome. */
   readonly open: number;
+  /** The verdicts of the keys that are not linearizable. */
   readonly violations: readonly KeyVerdict[];
+  /** The verdicts of the keys whose search reached `maxStates`. */
   readonly unknown: readonly KeyVerdict[];
 }
 
-/** Is the history of every key linearizable? Linearizability is local (Herlihy and Wing), so each key is judged alone. */
+/**
+ * Checks whether the history of every key is linearizable. Linearizability is local (Herlihy and Wing), so each key is
+ * checked separately.
+ *
+ * @example
+ * ```ts
+ * const verdict = checkLinearizability(recorder.byKey());
+ * for (const key of verdict.violations) console.log(describeVerdict(key));
+ * ```
+ */
 export function checkLinearizability(
   history: Iterable<HistoryEntry> | ReadonlyMap<string, readonly Attempt[]>,
   options: CheckOptions = {},

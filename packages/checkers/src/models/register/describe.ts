@@ -2,13 +2,13 @@ import type { Attempt } from '../../history/attempt.js';
 import type { Value } from '../../history/value.js';
 import type { KeyVerdict } from './check-key.js';
 
-/** One attempt as a person reads it: `get → "a" (process 3, 12.5–14.0 ms)`. */
+/** Formats an attempt for display: `get → "a" (process 3, 12.5–14.0 ms)`. */
 export function describeAttempt(attempt: Attempt): string {
   const end = attempt.outcome === 'info' ? 'no reply' : `${attempt.completedTime.toFixed(1)} ms`;
   return `${operation(attempt)} (process ${attempt.process}, ${attempt.invokedTime.toFixed(1)}–${end})`;
 }
 
-/** A verdict in a few lines. */
+/** Formats a key's verdict in a few lines. `tail` limits how many attempts before a violation are shown. */
 export function describeVerdict(verdict: KeyVerdict, tail = 5): string {
   const key = JSON.stringify(verdict.key);
   const size = `${verdict.attempts} attempts, ${verdict.open} open`;
@@ -17,9 +17,9 @@ export function describeVerdict(verdict: KeyVerdict, tail = 5): string {
   const lines = [`key ${key}: not linearizable (${size})`];
   const { violation } = verdict;
   if (violation !== undefined) {
-    lines.push(`  answer ${violation.answered} cannot be explained: ${describeAttempt(violation.attempt)}`);
+    lines.push(`  response ${violation.answered} cannot be explained: ${describeAttempt(violation.attempt)}`);
     lines.push(
-      `  longest order that works: ${violation.longest.length} attempts, the key then holds ${show(violation.state)}; it ends with`,
+      `  longest valid order: ${violation.longest.length} attempts, after which the key holds ${show(violation.state)}; it ends with`,
     );
     for (const attempt of violation.longest.slice(-tail)) lines.push(`    ${describeAttempt(attempt)}`);
   }

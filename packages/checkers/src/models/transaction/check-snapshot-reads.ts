@@ -5,33 +5,47 @@ import { transactionsOf } from '../../history/transaction/transaction.js';
 import type { TransactionTruth } from '../../history/transaction/truth.js';
 import { VersionTable } from './version-table.js';
 
+/** The options of `checkSnapshotReads`. */
 export interface SnapshotReadsOptions {
-  /** Commits of transactions whose client does not know them, by id: undetermined ones that took place, for example. */
+  /**
+   * The outcomes that clients did not learn, by transaction id. An example is an undetermined transaction that
+   * committed.
+   */
   readonly truth?: ReadonlyMap<string, TransactionTruth> | undefined;
-  /** Values before the first transaction. @default every key is absent */
+  /** The values before the first transaction. @default every key is absent */
   readonly initial?: ReadonlyMap<string, Value> | undefined;
-  /** Findings that are kept; all are counted. @default 20 */
+  /** The maximum number of findings to return. All are counted. @default 20 */
   readonly maxFindings?: number | undefined;
 }
 
+/** The result of `checkSnapshotReads`. */
 export interface SnapshotReadsVerdict {
+  /** Whether the check passed. */
   readonly ok: boolean;
+  /** The number of transactions checked. */
   readonly transactions: number;
-  /** Reads compared; those of transactions without timestamps are not. */
+  /** The number of reads checked. Reads of transactions without timestamps are skipped. */
   readonly reads: number;
-  /** Reads whose answer depends on a transaction that nobody knows the outcome of: any of the values counts as right. */
+  /**
+   * The number of reads that depend on a transaction with an unknown outcome. Any of the possible values is accepted.
+   */
   readonly ambiguous: number;
+  /** The number of violations, including those left out of `findings`. */
   readonly violations: number;
-  /** One sentence each. */
+  /** The violations, each described in one sentence. */
   readonly findings: readonly string[];
 }
 
 /**
- * Does every read of a committed transaction return what was committed by its timestamp? Snapshot reads (`get`, `scan`) are judged at
- * `startTs`, `current` reads of keys that the transaction then writes right before `commitTs`, and reads of what the transaction itself has
- * written by that. A scan returns every key that exists in the part it has passed, in order, each once, and none from elsewhere. With writes
- * on one key at one time, or without a commit timestamp, the transaction is left out of the order, and reads that it may explain are counted
- * as ambiguous.
+ * Checks that every read of a committed transaction returned the data committed by its timestamp.
+ *
+ * - Snapshot reads (`get`, `scan`) are checked at `startTs`.
+ * - A `current` read of a key that the transaction then writes is checked just before `commitTs`.
+ * - A read of the transaction's own write must return that write.
+ * - A scan must return exactly the keys that exist in the part it covered, once each and in order.
+ *
+ * A transaction is left out of the order if it has no commit timestamp, or shares one with another write of the same
+ * key. Reads that it may explain are counted as ambiguous.
  */
 export function checkSnapshotReads(
   history: TransactionHistory,

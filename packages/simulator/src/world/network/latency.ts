@@ -1,16 +1,16 @@
 import type { Random } from '@tikv-client/runtime';
 
-/** How long a packet takes, as data. All in milliseconds. */
+/** A distribution of packet delays, as plain data. All times are in milliseconds. */
 export type Latency =
   | { readonly kind: 'constant'; readonly ms: number }
   | { readonly kind: 'uniform'; readonly fromMs: number; readonly toMs: number }
-  /** Memoryless: mostly short, now and then long. */
+  /** A memoryless distribution: mostly short delays, and occasionally long ones. */
   | { readonly kind: 'exponential'; readonly meanMs: number }
-  /** What networks look like: a narrow hump with a long tail. `sigma` 0.5 is calm, 1.5 is wild. */
+  /** A realistic distribution: a narrow peak with a long tail. A `sigma` of 0.5 is steady, and 1.5 is erratic. */
   | { readonly kind: 'lognormal'; readonly medianMs: number; readonly sigma: number };
 
-/** One draw, never negative. Every kind draws from `random` the same number of times for the same kind. */
-export function drawLatency(latency: Latency, random: Random): number {
+/** Samples a latency, which is never negative. Each kind of distribution consumes a fixed amount of randomness. */
+export function sampleLatency(latency: Latency, random: Random): number {
   switch (latency.kind) {
     case 'constant':
       return Math.max(0, latency.ms);

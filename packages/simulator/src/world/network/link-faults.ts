@@ -1,23 +1,28 @@
 import type { Random } from '@tikv-client/runtime';
-import { drawLatency } from './latency.js';
+import { sampleLatency } from './latency.js';
 import type { LinkRule, Partition } from './link-rules.js';
 import { calmLink, cuts } from './link-rules.js';
 
-/** What becomes of one packet. `stall` without an end holds the stream until the partition heals. */
-export type PacketFate =
+/** The decision for one packet. A `stall` without an end holds the stream until the partition heals. */
+export type PacketDecision =
   | { readonly kind: 'deliver'; readonly delayMs: number; readonly bytesPerSecond?: number }
   | { readonly kind: 'stall' }
   | { readonly kind: 'break' };
 
+/** The packet counters of `LinkFaults`. */
 export interface LinkFaultCounts {
+  /** The number of packets sent. */
   readonly packets: number;
-  /** Packets that were lost, on links and in partitions. */
+  /** The number of packets lost on links and in partitions. */
   readonly dropped: number;
-  /** Connections that were told to end. */
+  /** The number of connections broken. */
   readonly broken: number;
 }
 
-/** Rules of links and partitions; decides the fate of each packet. Pure but for its counters and the draws from `random`. */
+/**
+ * The link rules and partitions of a simulated network. It decides what happens to each packet, with no side effects
+ * except on its counters and `random`.
+ */
 export class LinkFaults {
   readonly #random: Random;
   readonly #rules = new Map<string, LinkRule>();
@@ -33,23 +38,23 @@ export class LinkFaults {
     this.#base = { ...calmLink, ...base };
   }
 
-  /** Calls `listener` whenever something that was cut may flow again; a memory network's `wake` belongs here. */
+  /** Calls `listener` whenever blocked traffic may flow again. Use it to call a memory network's `wake`. */
   onHeal(listener: () => void): void {
     this.#onHeal = listener;
   }
 
-  /** Changes every link that has no rule of its own. */
+  /** Changes the rule of every link that has no specific rule. */
   setDefault(rule: Partial<LinkRule>): void {
     this.#base = { ...this.#base, ...rule };
   }
 
-  /** Gives the link from one address to another (that direction only) a rule of its own; undefined takes it away. */
+  /** Sets the rule of the link from one address to another, in that direction only. `undefined` removes the rule. */
   setLink(from: string, to: string, rule: Partial<LinkRule> | undefined): void {
     if (rule === undefined) this.#rules.delete(`${from}>${to}`);
     else this.#rules.set(`${from}>${to}`, { ...this.#base, ...rule });
   }
 
-  /** Cuts two groups off from each other. Returns what heals it. */
+  /** Partitions two groups of addresses. Returns a function that heals the partition. */
   partition(partition: Partition): () => void {
     this.#partitions.add(partition);
     return () => {
@@ -57,7 +62,7 @@ export class LinkFaults {
     };
   }
 
-  /** Removes all partitions and rules of single links, all losses and bandwidth limits. Latencies stay. */
+  /** Removes all partitions, specific link rules, packet loss and bandwidth limits. The default latency stays. */
   heal(): void {
     this.#partitions.clear();
     this.#rules.clear();
@@ -65,12 +70,13 @@ export class LinkFaults {
     this.#onHeal();
   }
 
-  /** Whether anything sent now from one address to the other arrives at all. */
+  /** Returns whether a partition currently blocks packets from one address to the other. */
   isCut(from: string, to: string): boolean {
     return this.#cut(from, to) !== undefined;
   }
 
-  decide(from: string, to: string): PacketFate {
+  /** Decides what happens to the next packet from one address to another. */
+  decide(from: string, to: string): PacketDecision {
     this.#packets += 1;
     const partition = this.#cut(from, to);
     if (partition !== undefined) {
@@ -78,21 +84,22 @@ export class LinkFaults {
       return partition.effect === 'break' ? this.#break() : { kind: 'stall' };
     }
     const rule = this.#rules.get(`${from}>${to}`) ?? this.#base;
-    const delayMs = drawLatency(rule.latency, this.#random);
+    const delayMs = sampleLatency(rule.latency, this.#random);
     const limit = rule.bytesPerSecond === undefined ? {} : { bytesPerSecond: rule.bytesPerSecond };
     if (rule.dropRate > 0 && this.#random.next() < rule.dropRate) {
       this.#dropped += 1;
       if (rule.onDrop === 'break') return this.#break();
-      return { kind: 'deliver', delayMs: delayMs + drawLatency(rule.retransmit, this.#random), ...limit };
+      return { kind: 'deliver', delayMs: delayMs + sampleLatency(rule.retransmit, this.#random), ...limit };
     }
     return { kind: 'deliver', delayMs, ...limit };
   }
 
+  /** Returns the packet counters. */
   counts(): LinkFaultCounts {
     return { packets: this.#packets, dropped: this.#dropped, broken: this.#broken };
   }
 
-  #break(): PacketFate {
+  #break(): PacketDecision {
     this.#broken += 1;
     return { kind: 'break' };
   }

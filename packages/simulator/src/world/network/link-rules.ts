@@ -1,22 +1,23 @@
 import type { Latency } from './latency.js';
 
-/** How a link between two addresses behaves, as data. */
+/** The behaviour of a link between two addresses, as plain data. */
 export interface LinkRule {
+  /** The delay of each packet. */
   readonly latency: Latency;
-  /** Chance that a packet is lost, 0 to 1. */
+  /** The probability that a packet is lost, from 0 to 1. */
   readonly dropRate: number;
   /**
-   * What a loss does to the ordered stream the packet belongs to: `stall` holds it and all behind it until it is sent again,
-   * `break` ends the connection.
+   * The effect of a loss on the packet's stream. `stall` holds the stream until the retransmission, and `break` closes
+   * the connection.
    */
   readonly onDrop: 'stall' | 'break';
-  /** Time until a lost packet arrives after all. */
+  /** The delay until a lost packet's retransmission arrives. */
   readonly retransmit: Latency;
-  /** Bandwidth of each connection on the link. @default unlimited */
+  /** The bandwidth of each connection on the link. @default unlimited */
   readonly bytesPerSecond?: number | undefined;
 }
 
-/** A perfect network that takes a millisecond. */
+/** A lossless link with a latency of one millisecond. */
 export const calmLink: LinkRule = {
   latency: { kind: 'constant', ms: 1 },
   dropRate: 0,
@@ -24,13 +25,19 @@ export const calmLink: LinkRule = {
   retransmit: { kind: 'constant', ms: 200 },
 };
 
-/** A cut between two groups of addresses. */
+/** A network partition between two groups of addresses. */
 export interface Partition {
+  /** The addresses on one side. */
   readonly from: readonly string[];
+  /** The addresses on the other side. */
   readonly to: readonly string[];
-  /** Only packets from `from` to `to` are lost. @default false */
+  /** Whether only packets from `from` to `to` are lost. @default false */
   readonly oneWay?: boolean | undefined;
-  /** `stall`: nothing arrives until it heals. `break`: connections end as soon as they are used. @default 'stall' */
+  /**
+   * The effect on connections. With `stall`, nothing arrives until the partition heals. With `break`, a connection
+   * closes when it is used.
+   * @default 'stall'
+   */
   readonly effect?: 'stall' | 'break' | undefined;
 }
 

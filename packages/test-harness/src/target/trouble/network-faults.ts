@@ -1,9 +1,9 @@
-import type { ProxyMode, Troublemaker } from '@tikv-client/simulator';
+import type { ProxyMode, ConnectionFaults } from '@tikv-client/simulator';
 import type { TargetFault, TargetFaults } from '@tikv-client/workloads';
 import { networkFaultNames } from '@tikv-client/workloads/internal';
 
 /** Connections as faults find them: what lasts longer than another fault comes back after it. */
-interface Way extends Pick<Troublemaker, 'reset' | 'loseAnswers'> {
+interface Way extends Pick<ConnectionFaults, 'reset' | 'loseResponses'> {
   /** Returns what ends it. */
   during(mode: ProxyMode): () => Promise<void>;
 }
@@ -23,7 +23,7 @@ const catalogue: Readonly<Record<string, Trouble>> = {
   'lost-answers': {
     text: 'servers do what they are asked, and their answers are lost',
     lasts: true,
-    begin: (way, commit) => way.loseAnswers(commit),
+    begin: (way, commit) => way.loseResponses(commit),
   },
   'stalled-network': during('nothing gets through', { kind: 'stall', direction: 'both' }),
   'slow-network': during('every packet takes 50 to 100 ms longer', { kind: 'pass', latencyMs: 50, jitterMs: 50 }),
@@ -32,12 +32,12 @@ const catalogue: Readonly<Record<string, Trouble>> = {
 };
 
 /** `commit`: what a request has in it whose answer `lost-answers` takes; without it, it is the next one of each connection. */
-export function networkFaults(connections: Troublemaker, commit?: string): TargetFaults {
+export function networkFaults(connections: ConnectionFaults, commit?: string): TargetFaults {
   const active = new Set<ProxyMode>();
   const settle = (): Promise<void> => connections.setMode([...active].at(-1) ?? { kind: 'pass' });
   const way: Way = {
     reset: () => connections.reset(),
-    loseAnswers: (to) => connections.loseAnswers(to),
+    loseResponses: (to) => connections.loseResponses(to),
     during(mode) {
       active.add(mode);
       void settle();
