@@ -5,6 +5,7 @@ export type { ClusterClientTls } from './cluster/cluster-tls.js';
 export type { PartitionDirection } from './cluster/peer-network.js';
 export { createEtcdCluster } from './cluster/create-etcd-cluster.js';
 export type { EtcdClusterDeps } from './cluster/create-etcd-cluster.js';
+export type { Beginning, QuestionHandler } from './deprecated.js';
 export { EtcdMember } from './member/etcd-member.js';
 export type { EtcdMemberDeps, EtcdMemberOptions, EtcdMemberSeams } from './member/etcd-member.js';
 export {
@@ -16,12 +17,10 @@ export {
   StorageError,
 } from '@tikv-client/raft-node';
 export type {
-  Beginning,
   CommittedEntry,
   Identity,
   InitialCluster,
   Member,
-  QuestionHandler,
   RaftNode,
   RaftNodeDeps,
   RaftNodeOptions,

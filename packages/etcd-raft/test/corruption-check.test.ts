@@ -20,14 +20,8 @@ async function threeMembers() {
     isLearner: false,
   }));
   const drivers = await Promise.all(members.map(() => StoreDriver.open(undefined, clock)));
-  /** What the leader holds back for a member, until somebody attends it. */
-  const held = new Map<number, () => Promise<unknown>>();
   for (const [at, { id }] of members.entries()) {
-    const attend = () =>
-      held
-        .get(at)?.()
-        .then(() => void held.delete(at));
-    await network.listen(hashHandlers(drivers[at]!.store, id, { attend }), { address: `m${id}:2380` });
+    await network.listen(hashHandlers(drivers[at]!.store, id), { address: `m${id}:2380` });
   }
   const checkOf = (at: number): CorruptionCheck => {
     const replicator = {
@@ -46,7 +40,7 @@ async function threeMembers() {
     return drivers[at]!.apply('put', { ...request, ignoreValue: false, ignoreLease: false }, nobody);
   };
   const alarms = () => drivers[0]!.store.state.alarms.list().map(({ memberID }) => memberID);
-  return { alarms, checkOf, clock, drivers, held, put };
+  return { alarms, checkOf, clock, drivers, put };
 }
 
 test('a member with other data than the rest does not begin to serve, and the others do', async () => {
@@ -69,18 +63,6 @@ test('the leader finds out whose data is wrong, and all members are told', async
   await clock.advance(5_000);
   expect(alarms()).toEqual([3n]);
   for (const check of checks) check.close();
-});
-
-test('a follower that takes a burst of writes in batches is compared too', async () => {
-  const { alarms, checkOf, clock, held, put } = await threeMembers();
-  for (const at of [0, 1, 2]) await put(at, at === 2 ? 'wrong' : 'right');
-  for (const at of [0, 1]) await put(at, 'newer');
-  held.set(2, async () => put(2, 'newer'));
-  const check = checkOf(0);
-  check.start({ ...never, everyMs: 1_000 });
-  await clock.advance(1_500);
-  expect(alarms()).toEqual([3n]);
-  check.close();
 });
 
 test('what a compaction has left is compared, also when members have gone on since', async () => {

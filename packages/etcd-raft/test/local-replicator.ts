@@ -1,5 +1,5 @@
 import { ReplicationError } from '@tikv-client/raft-node';
-import type { Member, QuestionHandler, Replicator, ReplicatorStatus, StateMachine } from '@tikv-client/raft-node';
+import type { Member, PeerHandler, Replicator, ReplicatorStatus, StateMachine } from '@tikv-client/raft-node';
 
 /** A cluster of one that keeps no log: proposals are applied at once, in order. */
 export class LocalReplicator<Result> implements Replicator<Result> {
@@ -93,7 +93,7 @@ export class LocalReplicator<Result> implements Replicator<Result> {
     return refuse();
   }
 
-  answer(_handler: QuestionHandler): void {}
+  answer(_handler: PeerHandler): void {}
 }
 
 function refuse(): Promise<never> {

@@ -3,7 +3,7 @@ import type { MemoryDiskOptions } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
 import type { Handlers, Server } from '@tikv-client/transport';
 import { inspect } from 'node:util';
-import type { Beginning } from '../src/startup/begin-member.js';
+import type { BootstrapPlan } from '../src/startup/bootstrap-member.js';
 import type { Member } from '../src/model/member.js';
 import { clusterId, memberId } from '../src/membership/member-id.js';
 import type { RaftNodeOptions } from '../src/model/node-options.js';
@@ -86,7 +86,7 @@ export class LedgerCluster {
 
   async startMember(
     of: LedgerMember,
-    begin?: () => Beginning | Promise<Beginning>,
+    begin?: () => BootstrapPlan | Promise<BootstrapPlan>,
     options: Partial<RaftNodeOptions> = {},
   ): Promise<RaftNode<number>> {
     const { name, peerUrls } = of.member;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planBeginning } from '../src/startup/initial-cluster.js';
+import { planBootstrap } from '../src/startup/initial-cluster.js';
 import { LedgerCluster } from './ledger-cluster.js';
 import type { LedgerMember } from './ledger-cluster.js';
 
@@ -9,7 +9,7 @@ const bytes = (text: string): Uint8Array => Buffer.from(text);
 async function join(cluster: LedgerCluster, name: string): Promise<LedgerMember> {
   const joining = cluster.prepareMember(name);
   const members = cluster.members.map(({ member }) => member);
-  const begin = () => planBeginning({ name, members, state: 'existing', token: 'test' }, cluster.reach(name));
+  const begin = () => planBootstrap({ name, members, state: 'existing', token: 'test' }, cluster.reach(name));
   await cluster.run(cluster.startMember(joining, begin));
   return joining;
 }
@@ -209,7 +209,7 @@ test('a member joins by whatever name its address has, and never as another one'
   const plan = (address: string) => {
     const addressOf = (host: string): Promise<string> => Promise.resolve(host === 'm3' ? address : host);
     const reach = { ...cluster.reach('m3'), addressOf };
-    return cluster.run(planBeginning({ name: 'm3', members, state: 'existing', token: 'test' }, reach));
+    return cluster.run(planBootstrap({ name: 'm3', members, state: 'existing', token: 'test' }, reach));
   };
   expect(await plan('10.0.0.3')).toMatchObject({ kind: 'join', identity: { memberId: member.id } });
   // The record leads to somebody else.
@@ -222,7 +222,7 @@ test('members of a new cluster have their names before they start, and may still
   const cluster = new LedgerCluster(3);
   const members = cluster.members.map(({ member }) => member);
   for (const [place, { name }] of members.entries()) {
-    const begin = () => planBeginning({ name, members, state: 'new', token: 'test' }, cluster.reach(name));
+    const begin = () => planBootstrap({ name, members, state: 'new', token: 'test' }, cluster.reach(name));
     const node = await cluster.run(cluster.startMember(cluster.members[place]!, begin));
     if (place === 0) continue;
     await cluster.run(node.publish([`http://${name}:2379`]));
@@ -240,7 +240,7 @@ test('a member whose data is gone does not come back under its old name', async 
   await cluster.kill(lost);
   for (const state of ['new', 'existing'] as const) {
     const members = cluster.members.map(({ member }) => member);
-    const plan = planBeginning({ name: 'm3', members, state, token: 'test' }, cluster.reach('m3'));
+    const plan = planBootstrap({ name: 'm3', members, state, token: 'test' }, cluster.reach('m3'));
     await expect(cluster.run(plan)).rejects.toThrow(
       'remove the member, add it again, and start it with --initial-cluster-state=existing',
     );
@@ -321,7 +321,7 @@ test('a member whose name leads to another one harms nobody', async () => {
     expect(node!.status.failure).toBeUndefined();
   }
   // Once by each process that asked there, however long it goes on.
-  expect(cluster.warnings.get('a peer refuses this member')).toBe(5);
+  expect(cluster.warnings.get('a peer rejected this member')).toBe(5);
   await cluster.run(misled.close());
   await cluster.close();
 });

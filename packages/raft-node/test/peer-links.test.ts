@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { planBeginning } from '../src/startup/initial-cluster.js';
+import { planBootstrap } from '../src/startup/initial-cluster.js';
 import type { RaftNodeOptions } from '../src/model/node-options.js';
 import { LedgerCluster } from './ledger-cluster.js';
 
@@ -93,6 +93,6 @@ test('a member logs why it rejects a peer, rate-limited', async () => {
 test('a member that cannot join names the failure at each URL', async () => {
   const cluster = new LedgerCluster(0);
   const members = ['m1', 'm2'].map((name) => ({ name, peerUrls: [`http://${name}:2380`] }));
-  const begun = planBeginning({ name: 'm1', members, state: 'existing', token: 'test' }, cluster.reach('m1'));
+  const begun = planBootstrap({ name: 'm1', members, state: 'existing', token: 'test' }, cluster.reach('m1'));
   await expect(cluster.run(begun)).rejects.toThrow(/given URLs; http:\/\/m2:2380: .*connection refused/);
 });

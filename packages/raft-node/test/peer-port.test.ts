@@ -3,7 +3,7 @@ import { SeededRandom } from '@tikv-client/runtime';
 import type { ServerCall, ServerStream } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { encodeAddressing, encodeMessages, peerPaths } from '../src/peers/peer-protocol.js';
-import { Session } from '../src/write/proposal.js';
+import { Session } from '../src/replication/proposal-format.js';
 import { LedgerCluster } from './ledger-cluster.js';
 
 test('a message that raft refuses takes none of its batch along', async () => {
@@ -15,7 +15,7 @@ test('a message that raft refuses takes none of its batch along', async () => {
   const call = { metadata: encodeAddressing({ clusterId, from: 99n, to }), sendMetadata: () => undefined };
   const open = node!.peerHandlers.stream![peerPaths.messages]!;
   const handlers = open({} as ServerStream, call as unknown as ServerCall);
-  const { data } = new Session(new SeededRandom(7)).propose('state-machine', 1, Buffer.from('kept'));
+  const { data } = new Session(new SeededRandom(7)).encode('state-machine', 1, Buffer.from('kept'));
   const entries = [{ type: EntryType.EntryNormal, term: 0n, index: 0n, data }];
   await handlers.onMessage!(
     encodeMessages([

@@ -1,4 +1,4 @@
-import { placeOfUrl } from '@tikv-client/raft-node/internal';
+import { addressOfUrl } from '@tikv-client/raft-node/internal';
 import { isIP } from 'node:net';
 import type { CorruptionChecks } from '../member/corruption-check.js';
 import type { EtcdMemberOptions } from '../member/etcd-member.js';
@@ -237,5 +237,5 @@ function retentionOf(mode: string, written: string): Retention | undefined {
 
 function addressesOf(written: string): string[] {
   // A port that speaks TLS and plain text is named twice.
-  return Array.from(new Set(listOf(written).map((url) => placeOfUrl(url).address)));
+  return Array.from(new Set(listOf(written).map((url) => addressOfUrl(url).address)));
 }

@@ -1,6 +1,6 @@
 import { etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import type { Member, Replicator } from '@tikv-client/raft-node';
-import { placeOfUrl } from '@tikv-client/raft-node/internal';
+import { addressOfUrl } from '@tikv-client/raft-node/internal';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { callMethod, methodHandler } from '@tikv-client/transport';
 import type { Handlers, Transport } from '@tikv-client/transport';
@@ -38,15 +38,9 @@ const answerMs = 30_000;
 const { AlarmRequest_AlarmAction: AlarmAction, AlarmType } = etcdserverpb;
 
 /** What members ask each other, as anybody may ask them who is allowed to. For the port of members. */
-export function hashHandlers(
-  store: CorruptionCheckDeps['store'],
-  self: bigint,
-  replicator: Pick<Replicator<unknown>, 'attend'>,
-): Pick<Handlers, 'unary'> {
+export function hashHandlers(store: CorruptionCheckDeps['store'], self: bigint): Pick<Handlers, 'unary'> {
   const method = maintenanceMethods.HashKV;
   const answer = async ({ revision: asked }: etcdserverpb.HashKVRequest) => {
-    // The leader asks for its newest revision, which it may still be holding back.
-    await replicator.attend();
     const { hash, compactRevision, revision } = await store.hashKeys(asked);
     const header = { clusterId: 0n, memberId: self, revision: BigInt(store.state.keys.revision), raftTerm: 0n };
     return { header, hash, compactRevision: BigInt(compactRevision), hashRevision: BigInt(revision) };
@@ -133,7 +127,7 @@ export class CorruptionCheck {
 
   async #ask({ id, peerUrls }: Member, revision: bigint): Promise<MemberHash | undefined> {
     const { clock, logger, transport } = this.#deps;
-    const { address, isSecure } = placeOfUrl(peerUrls[0]!);
+    const { address, isSecure } = addressOfUrl(peerUrls[0]!);
     const channel = transport.open(address, isSecure ? { tls: {} } : {});
     try {
       const deadline = clock.monotonic() + answerMs;

@@ -1,7 +1,7 @@
 import type { OrderedEngine } from '@tikv-client/engine';
 import { openRaftNode } from '@tikv-client/raft-node';
 import type { InitialCluster, RaftNode, RaftNodeOptions, Replicator, StateMachine } from '@tikv-client/raft-node';
-import { ownPeerUrls, planBeginning } from '@tikv-client/raft-node/internal';
+import { ownPeerUrls, planBootstrap } from '@tikv-client/raft-node/internal';
 import type { AddressOf } from '@tikv-client/raft-node/internal';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
@@ -126,7 +126,7 @@ export class EtcdMember {
       registry: this.#registry,
       store,
       replicator,
-      node: node.tallies,
+      node: node.stats,
       services: this.#services.tallies,
       clock,
       quotaBytes: settleServiceOptions(options.services ?? {}).quotaBytes,
@@ -146,8 +146,8 @@ export class EtcdMember {
     const store = await openStore(clock, engine);
     const node = await openRaftNode(
       seams?.stateMachine?.(store) ?? store,
-      async () => planBeginning((await discover?.(initialCluster)) ?? initialCluster, { transport, clock, addressOf }),
-      { peerUrls: ownPeerUrls(initialCluster), batchAppends: true, ...options.node, name: initialCluster.name },
+      async () => planBootstrap((await discover?.(initialCluster)) ?? initialCluster, { transport, clock, addressOf }),
+      { peerUrls: ownPeerUrls(initialCluster), ...options.node, name: initialCluster.name },
       { disk, logDisk, transport, clock, random, logger },
     ).catch(async (error: unknown) => {
       await store.close();
@@ -197,9 +197,7 @@ export class EtcdMember {
    * moment, and as long as calls wait for an answer where there is none.
    */
   async close(): Promise<void> {
-    const answered = Promise.all(
-      this.#clientServers.map((server) => server.close({ graceMs: this.node.longestCallMs })),
-    );
+    const answered = Promise.all(this.#clientServers.map((server) => server.close({ graceMs: this.node.maxCallMs })));
     await this.node.handOver();
     this.#services.endWaits();
     await answered;
@@ -236,7 +234,7 @@ export class EtcdMember {
     });
     const http = withMetrics(pages, this.#registry);
     const { peerHandlers, status } = this.node;
-    const { unary } = hashHandlers(this.store, status.memberId, this.node);
+    const { unary } = hashHandlers(this.store, status.memberId);
     const toMembers = {
       ...peerHandlers,
       unary: { ...peerHandlers.unary, ...unary },

@@ -1,5 +1,4 @@
-import type { Replicator } from '@tikv-client/raft-node';
-import type { NodeTallies } from '@tikv-client/raft-node/internal';
+import type { NodeStats, Replicator } from '@tikv-client/raft-node';
 import type { Clock } from '@tikv-client/runtime';
 import { Counter, exponentialBuckets, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
@@ -14,7 +13,7 @@ import { TalliedCounter } from './tallied-counter.js';
 export interface MemberMetricsDeps {
   readonly store: EtcdStore;
   readonly replicator: Pick<Replicator<unknown>, 'members' | 'onLeaderChange' | 'status'>;
-  readonly node: NodeTallies;
+  readonly node: NodeStats;
   readonly services: ServiceTallies;
   readonly clock: Pick<Clock, 'now'>;
   readonly quotaBytes: number;

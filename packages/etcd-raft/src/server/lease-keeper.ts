@@ -1,3 +1,4 @@
+import { callPeer, setPeerHandler } from '@tikv-client/raft-node/internal';
 import type { Timer } from '@tikv-client/runtime';
 import type { Caller } from '../store/auth/auth-table.js';
 import { Refusal } from '../store/refusal.js';
@@ -46,7 +47,7 @@ export class LeaseKeeper {
   constructor(member: ServedMember) {
     this.#member = member;
     this.#unlisten = member.replicator.onLeaderChange(() => this.#leaderChanged());
-    member.replicator.answer((question) => this.#answer(leaseQuestions.decode(question)));
+    setPeerHandler(member.replicator, (question) => this.#answer(leaseQuestions.decode(question)));
     this.#leaderChanged();
     this.#tick();
   }
@@ -118,7 +119,7 @@ export class LeaseKeeper {
         if (answer !== undefined) return answer;
       } else if (leader !== undefined) {
         try {
-          const reply = await replicator.ask(leader, leaseQuestions.encode(question), {
+          const reply = await callPeer(replicator, leader, leaseQuestions.encode(question), {
             signal: call.signal,
             deadline: Math.min(giveUpAt, clock.monotonic() + options.electionTimeoutMs),
           });

@@ -163,7 +163,7 @@ test('keys in RocksDB are there again, belong to that engine, and move to the ot
   const first = start('one', '--engine=rocksdb', '--snapshot-count=5');
   const endpoint = await endpointOf(first);
   for (let key = 0; key < 12; key += 1) await put(endpoint, Uint8Array.of(key), new Uint8Array(100));
-  await first.line('cut the log');
+  await first.line('truncated the log');
   first.stop();
   expect(await first.exitCode).toBe(0);
   // The state is written once: what the log needs beside it are some hundred bytes.
@@ -195,7 +195,7 @@ test('a member whose keys are in memory takes them along to RocksDB', async (con
   const first = start('one', '--snapshot-count=5');
   const endpoint = await endpointOf(first);
   for (let key = 0; key < 12; key += 1) await put(endpoint, Uint8Array.of(key), new Uint8Array(100));
-  await first.line('cut the log');
+  await first.line('truncated the log');
   first.stop();
   expect(await first.exitCode).toBe(0);
   for (const round of [1, 2]) {

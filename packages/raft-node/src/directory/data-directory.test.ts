@@ -16,7 +16,7 @@ test('a directory is held by one, and tells the next whose data it has', async (
   const first = await openDataDirectory(disk);
   expect(first.identity).toBeUndefined();
   await expect(openDataDirectory(disk)).rejects.toMatchObject({ name: 'StorageError', code: 'in-use' });
-  await first.establish(identity);
+  await first.commit(identity);
   await first.release();
   expect((await openDataDirectory(disk)).identity).toEqual(identity);
 });
@@ -49,7 +49,7 @@ test('whatever bit of it turns over, a directory is refused or tells the same as
   for (let seed = 0; seed < 200; seed += 1) {
     const disk = new MemoryDisk();
     const directory = await openDataDirectory(disk);
-    await directory.establish(identity);
+    await directory.commit(identity);
     await directory.release();
     disk.rot(new SeededRandom(seed));
     try {

@@ -7,21 +7,21 @@ import { lockDisk } from './lock-disk.js';
 import { logFolder } from '../log/raft-log.js';
 import { StorageError } from '../model/storage-error.js';
 
-/** A member's data directory, held against all others. */
+/** A member's data directory, locked against other processes. */
 export interface DataDirectory {
-  /** Undefined when nothing was ever begun in it. */
+  /** Undefined if no member has been bootstrapped in it. */
   readonly identity: Identity | undefined;
-  /** Where the log is. */
+  /** The disk that holds the write-ahead log. */
   readonly logDisk: Disk;
-  /** The first step of beginning a member: before its log is written. */
+  /** The first step of bootstrapping a member, before its log is written. */
   prepare(identity: Identity): Promise<void>;
-  /** Makes what is in it a member's: the last step of beginning one, and durable. */
-  establish(identity: Identity): Promise<void>;
+  /** The last step of bootstrapping. It durably marks the directory as this member's. */
+  commit(identity: Identity): Promise<void>;
   release(): Promise<void>;
 }
 
 /**
- * `dedicated` is the disk of the log, if that is another one.
+ * Locks and inspects a data directory. `dedicated` is a separate disk for the log, if there is one.
  * @throws StorageError `in-use`, `foreign`, `newer-format`, `corrupt`
  */
 export async function openDataDirectory(disk: Disk, dedicated?: Disk): Promise<DataDirectory> {
@@ -40,21 +40,21 @@ export async function openDataDirectory(disk: Disk, dedicated?: Disk): Promise<D
     const identity = names.includes(identityFile) ? await readIdentity(disk) : undefined;
     if (dedicated !== undefined) {
       if (identity !== undefined && names.includes(logFolder)) {
-        const message = `the log of this member is in its data directory: move ${logFolder}/ from there into the folder for the log`;
+        const message = `the log of this member is in its data directory: move ${logFolder}/ from there into the WAL directory`;
         throw new StorageError('corrupt', message, { file: logFolder });
       }
       log = await openDedicatedLog(dedicated, identity);
     }
-    // What was begun and never established is worth nothing.
+    // Discard the remains of an interrupted bootstrap.
     if (identity === undefined) for (const name of [logFolder, 'snapshots']) await disk.remove(name);
     return {
       identity,
       logDisk: dedicated ?? disk,
-      prepare: async (begun) => log?.prepare(begun),
-      async establish(established) {
-        await log?.settle();
-        await writeIdentity(disk, established);
-        await log?.establish();
+      prepare: async (prepared) => log?.prepare(prepared),
+      async commit(committed) {
+        await log?.sync();
+        await writeIdentity(disk, committed);
+        await log?.commit();
       },
       release,
     };

@@ -1,6 +1,6 @@
 import { MemoryDisk, SeededRandom, silentLogger } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
-import { beginMember } from '../startup/begin-member.js';
+import { bootstrapMember } from '../startup/bootstrap-member.js';
 import { openDataDirectory } from './data-directory.js';
 import type { DataDirectory } from './data-directory.js';
 import { RaftLog } from '../log/raft-log.js';
@@ -17,7 +17,7 @@ const depsOf = (disk: MemoryDisk) => ({ disk, random: new SeededRandom(1), logge
 
 async function begin(disks: Disks, whose = identity): Promise<void> {
   const directory = await openDataDirectory(disks.data, disks.log);
-  await beginMember({ kind: 'bootstrap', identity: whose, members }, directory, depsOf(disks.data));
+  await bootstrapMember({ kind: 'bootstrap', identity: whose, members }, directory, depsOf(disks.data));
   await directory.release();
 }
 
@@ -95,7 +95,7 @@ describe('a log on a disk of its own', () => {
     const without = await openDataDirectory(one.data);
     await expect(openLog(without, one.data)).rejects.toThrow('there is no log/');
     await without.release();
-    await expect(openDataDirectory(one.data, two.log)).rejects.toThrow('that of another member');
+    await expect(openDataDirectory(one.data, two.log)).rejects.toThrow('the log of another member');
     // Nothing is held after a refusal, and nothing lost.
     const directory = await openDataDirectory(one.data, one.log);
     expect((await openLog(directory, one.data)).recovered.entries).toHaveLength(1);
@@ -113,7 +113,7 @@ describe('a log on a disk of its own', () => {
   test('it can be moved there, and back', async () => {
     const disks = { data: new MemoryDisk(), log: new MemoryDisk() };
     const first = await openDataDirectory(disks.data);
-    await beginMember({ kind: 'bootstrap', identity, members }, first, depsOf(disks.data));
+    await bootstrapMember({ kind: 'bootstrap', identity, members }, first, depsOf(disks.data));
     await first.release();
     await expect(openDataDirectory(disks.data, disks.log)).rejects.toThrow('move log/ from there');
     await moveLog(disks.data, disks.log);

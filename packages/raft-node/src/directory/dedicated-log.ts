@@ -6,42 +6,43 @@ import { logFolder } from '../log/raft-log.js';
 import { StorageError } from '../model/storage-error.js';
 
 /**
- * A log on a disk of its own, held against all others. It says whose it is, since either disk may be missing or exchanged: a member that
- * went on with an empty log, or with another's, would take back what it has confirmed.
+ * A write-ahead log on a separate disk, locked against other processes. It records its member's identity, because
+ * either disk may be missing or swapped. A member that continued with an empty log, or with another member's, would
+ * lose writes that it has acknowledged.
  */
 export interface DedicatedLog {
-  /** Before anything is written to the log of a member that begins. */
+  /** Call this before anything is written to a new member's log. */
   prepare(identity: Identity): Promise<void>;
-  /** Makes the name of its folder durable: before the data directory says that the member has begun. */
-  settle(): Promise<void>;
-  /** After it has said so. */
-  establish(): Promise<void>;
+  /** Makes the log folder's name durable. Call this before the data directory is committed. */
+  sync(): Promise<void>;
+  /** Call this after the data directory is committed. */
+  commit(): Promise<void>;
   release(): Promise<void>;
 }
 
-/** There while the data directory may not know of the member. */
-const beginningFile = `${logFolder}/beginning`;
+/** A marker that exists until the data directory is known to be committed. */
+const bootstrapMarker = `${logFolder}/beginning`;
 
 /**
- * `identity` is whose data the data directory holds, if it is anybody's.
+ * Locks and checks the log's disk. `identity` is that of the data directory, if it has one.
  * @throws StorageError `in-use`, `foreign`, `newer-format`, `corrupt`
  */
 export async function openDedicatedLog(disk: Disk, identity: Identity | undefined): Promise<DedicatedLog> {
-  const lock = await lockDisk(disk, 'the folder of the log');
-  const establish = async (): Promise<void> => {
-    await disk.remove(beginningFile);
+  const lock = await lockDisk(disk, 'the WAL directory');
+  const commit = async (): Promise<void> => {
+    await disk.remove(bootstrapMarker);
     await disk.syncFolder(logFolder);
   };
   try {
     const names = await disk.list('');
     if (names.some((name) => name.endsWith('.wal'))) {
-      throw new StorageError('foreign', 'the folder for the log holds one of etcd (*.wal): use an empty one');
+      throw new StorageError('foreign', 'the WAL directory contains files of etcd (*.wal): use an empty one');
     }
     if (names.includes(logFolder)) {
       if (identity === undefined) await clearUnfinished(disk);
       else {
         await claim(disk, identity);
-        await establish();
+        await commit();
       }
     }
   } catch (error) {
@@ -49,36 +50,36 @@ export async function openDedicatedLog(disk: Disk, identity: Identity | undefine
     throw error;
   }
   return {
-    async prepare(begun) {
+    async prepare(prepared) {
       await disk.makeFolder(logFolder);
-      await (await disk.open(beginningFile)).close();
+      await (await disk.open(bootstrapMarker)).close();
       await disk.syncFolder(logFolder);
-      await writeIdentity(disk, begun, logFolder);
+      await writeIdentity(disk, prepared, logFolder);
     },
-    settle: () => disk.syncFolder(''),
-    establish,
+    sync: () => disk.syncFolder(''),
+    commit,
     release: () => lock.release(),
   };
 }
 
-/** What was begun and never established is worth nothing. Any other log is that of a member whose data directory is elsewhere. */
+/** Removes the remains of an interrupted bootstrap. Any other log belongs to a member with another data directory. */
 async function clearUnfinished(disk: Disk): Promise<void> {
   const paths = (await disk.list(logFolder)).map((name) => `${logFolder}/${name}`);
-  if (paths.length > 0 && !paths.includes(beginningFile)) {
-    const message = 'the data directory is empty, and the folder for the log holds that of a member';
+  if (paths.length > 0 && !paths.includes(bootstrapMarker)) {
+    const message = 'the data directory is empty, but the WAL directory contains the log of a member';
     throw new StorageError('foreign', `${message}: is a disk missing?`);
   }
-  // The mark goes last: without it the rest would be a member's.
-  for (const path of paths) if (path !== beginningFile) await disk.remove(path);
+  // The marker is removed last. Without it, the remaining files would look like a member's log.
+  for (const path of paths) if (path !== bootstrapMarker) await disk.remove(path);
   await disk.syncFolder(logFolder);
   await disk.remove(logFolder);
 }
 
 async function claim(disk: Disk, identity: Identity): Promise<void> {
-  // A log that was moved here out of the data directory does not say whose it is.
+  // A log that was moved here from the data directory has no identity file.
   if (!(await disk.list(logFolder)).includes(identityFile)) return writeIdentity(disk, identity, logFolder);
   const { clusterId, memberId } = await readIdentity(disk, logFolder);
   if (clusterId !== identity.clusterId || memberId !== identity.memberId) {
-    throw new StorageError('foreign', 'the folder for the log holds that of another member');
+    throw new StorageError('foreign', 'the WAL directory contains the log of another member');
   }
 }

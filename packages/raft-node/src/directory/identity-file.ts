@@ -4,11 +4,13 @@ import { fromJson, toJson } from '../model/bigint-json.js';
 import type { Member } from '../model/member.js';
 import { StorageError } from '../model/storage-error.js';
 
-/** Whose data a directory holds. */
+/** The member and cluster that a data directory belongs to. */
 export interface Identity {
+  /** The cluster's ID. */
   readonly clusterId: bigint;
+  /** The member's ID. */
   readonly memberId: bigint;
-  /** Through whom the cluster is reached as long as the log has not told who its members are. */
+  /** The members to connect to until the log provides the membership. */
   readonly introducedBy: readonly Member[];
 }
 
@@ -18,7 +20,7 @@ interface WrittenIdentity extends Identity {
 }
 
 export const identityFile = 'member.json';
-/** Of the whole directory: raised when a later version could not be read by this one. */
+/** The format version of the whole directory. Raise it when earlier versions can no longer read the directory. */
 const format = 1;
 
 /** @throws StorageError `newer-format`, `corrupt` */
@@ -29,9 +31,9 @@ export async function readIdentity(disk: Disk, folder = ''): Promise<Identity> {
   try {
     const bytes = await file.read(0, await file.size());
     fields = fromJson(Buffer.from(bytes).toString()) as WrittenIdentity;
-    // A later version may do without.
-    const isSealed = fields.crc !== undefined || !(fields.format > format);
-    if (isSealed && fields.crc !== checksumOf(fields)) throw new Error('a checksum does not fit');
+    // A later format may have no checksum.
+    const hasChecksum = fields.crc !== undefined || !(fields.format > format);
+    if (hasChecksum && fields.crc !== checksumOf(fields)) throw new Error('checksum mismatch');
   } catch (cause) {
     throw new StorageError('corrupt', `${path} cannot be read`, { file: path, offset: 0, cause });
   } finally {
@@ -45,7 +47,7 @@ export async function readIdentity(disk: Disk, folder = ''): Promise<Identity> {
   return { clusterId, memberId, introducedBy };
 }
 
-/** Writes it in one step, durably. */
+/** Writes the identity file atomically and durably. */
 export async function writeIdentity(disk: Disk, identity: Identity, folder = ''): Promise<void> {
   const path = within(folder, identityFile);
   const unfinished = `${path}.unfinished`;
@@ -59,7 +61,7 @@ export async function writeIdentity(disk: Disk, identity: Identity, folder = '')
   await disk.syncFolder(folder);
 }
 
-/** An id with one digit changed is another member's. */
+/** Without a checksum, a damaged digit would silently give the member another ID. */
 function checksumOf({ format: written, clusterId, memberId, introducedBy }: WrittenIdentity): number {
   return crc32(toJson({ format: written, clusterId, memberId, introducedBy }));
 }

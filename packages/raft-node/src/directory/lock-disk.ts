@@ -1,7 +1,10 @@
 import type { Disk, DiskLock } from '@tikv-client/runtime';
 import { StorageError } from '../model/storage-error.js';
 
-/** @throws StorageError `in-use`, which calls the disk `what` */
+/**
+ * Locks a disk. `what` names it in the error.
+ * @throws StorageError `in-use`
+ */
 export async function lockDisk(disk: Disk, what: string): Promise<DiskLock> {
   try {
     return await disk.lock();

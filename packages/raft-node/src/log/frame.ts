@@ -1,53 +1,55 @@
 import { crc32 } from 'node:zlib';
 
 /*
- * What is written to a log at once is a frame, and nothing is written before the frame in front of it is durable. So of a log that
- * lost its power only the last frame can be incomplete, and whatever else does not fit is damage.
+ * Each write to a log is one frame, and a frame is written only after the previous one is durable. After a power
+ * failure, only the last frame can therefore be incomplete. Any other mismatch is corruption.
  *
- *   u32 marker | u32 length of the payload | u32 CRC of the payload | u32 CRC of these 12 bytes, the place and the salt | payload | end mark
+ *   u32 marker | u32 length of the payload | u32 CRC of the payload | u32 CRC of these 12 bytes, the position and the salt | payload | end mark
  *
- * Numbers are little-endian. Place and salt make sure that a copy of a frame, which somebody may have stored as a value, is never taken
- * for one. The end mark is never 0, because a torn write can leave zeros at the end of a file that has its new length already.
+ * Numbers are little-endian. The position and salt keep a copy of a frame, which a client may have stored as a value,
+ * from being mistaken for a frame. The end mark is never 0, because a torn write can leave zeros at the end of a file
+ * that already has its new length.
  */
 
 export const frameHeaderBytes = 16;
 const frameEndBytes = 1;
-/** What a frame takes beside its payload. */
+/** The bytes of a frame besides its payload. */
 export const frameOverheadBytes = frameHeaderBytes + frameEndBytes;
 
 const marker = 0x4c_52_45_54;
 const endMark = 0xe5;
 const sectorBytes = 512;
 
-/** Completes a frame in place: the payload stands from `frameHeaderBytes` on, and one byte after it is free. */
-export function sealFrame(frame: Uint8Array, place: number, salt: number): void {
+/** Writes a frame's header and end mark. The payload starts at `frameHeaderBytes`, and one byte follows it. */
+export function sealFrame(frame: Uint8Array, position: number, salt: number): void {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const length = frame.length - frameOverheadBytes;
   view.setUint32(0, marker, true);
   view.setUint32(4, length, true);
   view.setUint32(8, crc32(frame.subarray(frameHeaderBytes, frameHeaderBytes + length)), true);
-  view.setUint32(12, headerCrc(frame, place, salt), true);
+  view.setUint32(12, headerCrc(frame, position, salt), true);
   frame[frame.length - 1] = endMark;
 }
 
-/** The length of the payload of the frame that `head` begins, or undefined when it begins none. `head` is `frameHeaderBytes` long. */
-export function payloadLengthOf(head: Uint8Array, place: number, salt: number): number | undefined {
+/** Returns the payload length from the `frameHeaderBytes` of `head`, or undefined if they are not a valid header. */
+export function payloadLengthOf(head: Uint8Array, position: number, salt: number): number | undefined {
   if (head.length < frameHeaderBytes) return undefined;
   const view = viewOf(head);
-  if (view.getUint32(0, true) !== marker || view.getUint32(12, true) !== headerCrc(head, place, salt)) return undefined;
+  if (view.getUint32(0, true) !== marker || view.getUint32(12, true) !== headerCrc(head, position, salt))
+    return undefined;
   return view.getUint32(4, true);
 }
 
-/** The payload of a whole frame, as a view, or undefined when it is not as it was sealed. */
-export function openFrame(frame: Uint8Array, place: number, salt: number): Uint8Array | undefined {
-  if (payloadLengthOf(frame, place, salt) !== frame.length - frameOverheadBytes || frame.at(-1) !== endMark) {
+/** Returns a view of a whole frame's payload, or undefined if the frame is invalid. */
+export function openFrame(frame: Uint8Array, position: number, salt: number): Uint8Array | undefined {
+  if (payloadLengthOf(frame, position, salt) !== frame.length - frameOverheadBytes || frame.at(-1) !== endMark) {
     return undefined;
   }
   const payload = frame.subarray(frameHeaderBytes, -frameEndBytes);
   return crc32(payload) === viewOf(frame).getUint32(8, true) ? payload : undefined;
 }
 
-/** How a log file ends: as it was written, in a write that lost its power, or in damage. */
+/** How a log file ends: cleanly, in a torn write, or in corruption. */
 export type LogEnd = 'complete' | 'torn' | 'damaged';
 
 export interface ScannedFrames {
@@ -76,8 +78,9 @@ function frameAt(bytes: Uint8Array, at: number, salt: number): Uint8Array | unde
 }
 
 /**
- * Whether the bad frame at `at` is a write that was under way when the power went. Such a frame is the last one, and has lost its end or
- * whole sectors. A frame that is all there and has other bytes than were written is damage, even the last: it may have been confirmed.
+ * Whether the bad frame at `at` is a write that a power failure interrupted. Such a frame is the last one, and lacks
+ * its end or whole sectors. A complete frame with wrong bytes is corruption even if it is the last, because it may have
+ * been acknowledged.
  */
 function isTorn(bytes: Uint8Array, at: number, salt: number): boolean {
   const length = payloadLengthOf(bytes.subarray(at, at + frameHeaderBytes), at, salt);
@@ -108,8 +111,8 @@ function hasEmptySector(bytes: Uint8Array, from: number): boolean {
   return false;
 }
 
-function headerCrc(frame: Uint8Array, place: number, salt: number): number {
-  return (crc32(frame.subarray(0, 12), salt) ^ place) >>> 0;
+function headerCrc(frame: Uint8Array, position: number, salt: number): number {
+  return (crc32(frame.subarray(0, 12), salt) ^ position) >>> 0;
 }
 
 function viewOf(bytes: Uint8Array): DataView {

@@ -1,29 +1,29 @@
 import type { Entry, HardState } from '@tikv-client/raft';
 import { frameHeaderBytes, frameOverheadBytes, sealFrame } from './frame.js';
 
-/** Where a log begins: the last entry of the snapshot under it. */
+/** The index and term of an entry, such as the last one in a snapshot. */
 export interface LogPosition {
   readonly index: bigint;
   readonly term: bigint;
 }
 
-/** What is written at once. In this order: a snapshot from the leader replaces the log, then entries are added. */
+/** One unit of writing. First a snapshot from the leader replaces the log, then entries are appended. */
 export interface LogBatch {
   readonly installed?: LogPosition | undefined;
-  /** They replace what the log has from the first of them on. */
+  /** These overwrite the log from the index of the first one. */
   readonly entries: readonly Entry[];
   readonly hardState?: HardState | undefined;
 }
 
-/** The first frame of each file. */
+/** The first frame of each segment. */
 export interface SegmentHead {
   readonly format: number;
   readonly sequence: bigint;
-  /** Of this file's frames, except for this first one. */
+  /** The checksum salt for the segment's other frames. */
   readonly salt: number;
 }
 
-/* A payload is a row of records, each with its kind in front. */
+/* A payload is a sequence of records, each starting with its kind. */
 const kinds = { head: 0, installed: 1, entries: 2, hardState: 3 } as const;
 
 const positionBytes = 17;
@@ -42,14 +42,14 @@ export function encodeSegmentHead(head: SegmentHead): Uint8Array {
   return frame;
 }
 
-/** Undefined when the payload is something else. */
+/** Returns undefined if the payload is not a segment head. */
 export function decodeSegmentHead(payload: Uint8Array): SegmentHead | undefined {
   if (payload[0] !== kinds.head || payload.length < 17) return undefined;
   const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   return { format: view.getUint32(1, true), salt: view.getUint32(5, true), sequence: view.getBigUint64(9, true) };
 }
 
-/** The frame of a batch, complete but for its seal. */
+/** Encodes batches as one frame, which `sealFrame` has yet to complete. */
 export function encodeBatches(batches: readonly LogBatch[]): Uint8Array {
   let size = frameOverheadBytes;
   for (const { installed, entries, hardState } of batches) {
@@ -93,7 +93,7 @@ export function encodeBatches(batches: readonly LogBatch[]): Uint8Array {
   return frame;
 }
 
-/** The records of a payload as batches of one record each. Undefined when they make no sense. Data are views. */
+/** Decodes each record of a payload as a batch. Returns undefined if it is malformed. Entry data are views. */
 export function decodeBatches(payload: Uint8Array): LogBatch[] | undefined {
   const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   const batches: LogBatch[] = [];

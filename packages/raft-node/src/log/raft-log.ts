@@ -7,9 +7,9 @@ import type { LogBatch, SegmentHead } from './log-record.js';
 import { RecoveredLog } from './recovered-log.js';
 
 export interface RaftLogOptions {
-  /** A new file is begun when one is longer. @default 64 MiB */
+  /** A new segment starts when the current one reaches this size. @default 64 MiB */
   readonly segmentBytes?: number | undefined;
-  /** Off: nothing survives a power failure for certain. @default true */
+  /** Without it, a power failure can lose any write. @default true */
   readonly fsync?: boolean | undefined;
 }
 
@@ -22,25 +22,26 @@ export interface RaftLogDeps {
 interface Segment {
   readonly path: string;
   readonly sequence: bigint;
-  /** The index after the last entry of the files before. */
+  /** The index after the last entry of the earlier segments. */
   readonly firstIndex: bigint;
 }
 
-/** Where it is on its disk. */
+/** The log's folder on its disk. */
 export const logFolder = 'log';
 const folder = logFolder;
-/** Else the write for each put of a lone caller would change the file's length. */
+/** Preallocated bytes. Without them, every write would also change the file's length. */
 const zerosAhead = 256 * 1024;
 /**
- * A file ends with its last frame, or with zeros behind it. These make the loss of several frames look like that of the last one, which alone
- * is harmless; so there are none where the disk is not waited for, and losing more is to be expected.
+ * A `plain` segment ends with its last frame, and a `padded` one with preallocated zeros. Zeros make the loss of
+ * several frames look like one torn write, which is harmless. A log without fsync can lose several frames, so it is not
+ * padded.
  */
 const formats = { plain: 1, padded: 2 } as const;
 const namePattern = /^([0-9a-f]{16})-([0-9a-f]{16})\.log$/;
 
 /**
- * The log on disk: files that only grow, removed from the front when a snapshot holds what they say. What is appended at once is one
- * frame and costs one sync. It is read once, when it is opened; afterwards raft has its entries in memory.
+ * The write-ahead log. It consists of append-only segments, and the oldest are removed once a snapshot covers them.
+ * Each `append` is one frame and one sync. The log is read only when it is opened: Raft keeps its entries in memory.
  */
 export class RaftLog {
   readonly #deps: RaftLogDeps;
@@ -70,18 +71,18 @@ export class RaftLog {
     this.#hardState = at.hardState;
   }
 
-  /** Begins a log on an empty folder. `first` is its first batch. */
+  /** Creates a log in an empty folder, and writes `first` to it. */
   static async create(first: LogBatch, deps: RaftLogDeps, options: RaftLogOptions = {}): Promise<RaftLog> {
     await deps.disk.makeFolder(folder);
     const nextIndex = (first.installed?.index ?? 0n) + 1n;
-    const begun = await beginSegment(deps, isDurable(options), 0n, nextIndex);
-    const log = new RaftLog(deps, options, { ...begun, segments: [begun.segment], nextIndex });
+    const created = await createSegment(deps, isDurable(options), 0n, nextIndex);
+    const log = new RaftLog(deps, options, { ...created, segments: [created.segment], nextIndex });
     await log.append([first]);
     return log;
   }
 
   /**
-   * Reads the log. An incomplete last write, which nobody was told of, is cut off.
+   * Reads the log, and truncates a torn last write, which was never acknowledged.
    * @throws StorageError `corrupt`, `newer-format`
    */
   static async open(
@@ -90,7 +91,7 @@ export class RaftLog {
   ): Promise<{ readonly log: RaftLog; readonly recovered: RecoveredLog }> {
     const recovered = new RecoveredLog();
     if (!(await deps.disk.list('')).includes(folder)) {
-      const message = `there is no ${folder}/: it is where the member was started with (--wal-dir) before, and can be moved from there`;
+      const message = `there is no ${folder}/: if the member ran with another --wal-dir before, use that again or move ${folder}/ from there`;
       throw new StorageError('corrupt', message, { file: folder });
     }
     const segments = segmentsOf(await deps.disk.list(folder));
@@ -102,7 +103,7 @@ export class RaftLog {
       }
       const read = await readSegment(deps, segment, segment === segments.at(-1));
       if (read === undefined) {
-        // The power went before its first frame was there, and so before anything else.
+        // The power failed before the segment's head was written, so it has no other frames either.
         await deps.disk.remove(segment.path);
         await deps.disk.syncFolder(folder);
         segments.pop();
@@ -110,7 +111,7 @@ export class RaftLog {
       }
       for (const { batches, offset } of read.batches) {
         if (batches === undefined || !batches.every((batch) => recovered.replay(batch))) {
-          throw corrupt(segment.path, offset, 'what is written there makes no sense');
+          throw corrupt(segment.path, offset, 'the records are malformed or out of order');
         }
       }
       end = read;
@@ -133,7 +134,7 @@ export class RaftLog {
     if (this.#failure !== undefined) throw this.#failure;
     try {
       if (this.#size >= this.#segmentBytes) await this.#rotate();
-      // The files before may be removed, and the vote in them must not be.
+      // Earlier segments may be removed, so each segment repeats the vote.
       const isFirst = this.#size === headBytes && this.#hardState !== undefined;
       const frame = encodeBatches(isFirst ? [{ entries: [], hardState: this.#hardState }, ...batches] : batches);
       sealFrame(frame, this.#size, this.#salt);
@@ -153,7 +154,7 @@ export class RaftLog {
     }
   }
 
-  /** Removes the files that a snapshot of `index` makes superfluous. The entry at `index` stays: it tells which log the snapshot is of. */
+  /** Removes the segments that a snapshot at `index` covers. The entry at `index` stays, to match the two. */
   async release(index: bigint): Promise<void> {
     let removed = false;
     while (this.#segments.length > 1 && this.#segments[1]!.firstIndex <= index) {
@@ -169,12 +170,12 @@ export class RaftLog {
 
   async #rotate(): Promise<void> {
     const sequence = this.#segments.at(-1)!.sequence + 1n;
-    const begun = await beginSegment(this.#deps, this.#isDurable, sequence, this.#nextIndex);
+    const created = await createSegment(this.#deps, this.#isDurable, sequence, this.#nextIndex);
     await this.#file.close();
-    this.#segments.push(begun.segment);
-    this.#file = begun.file;
-    this.#salt = begun.salt;
-    this.#size = begun.size;
+    this.#segments.push(created.segment);
+    this.#file = created.file;
+    this.#salt = created.salt;
+    this.#size = created.size;
   }
 }
 
@@ -186,7 +187,7 @@ function openOptions(durable: boolean, format: number): OpenOptions {
   return { durable, zerosAhead: format === formats.padded ? zerosAhead : 0 };
 }
 
-async function beginSegment(deps: RaftLogDeps, durable: boolean, sequence: bigint, firstIndex: bigint) {
+async function createSegment(deps: RaftLogDeps, durable: boolean, sequence: bigint, firstIndex: bigint) {
   const path = `${folder}/${hex(sequence)}-${hex(firstIndex)}.log`;
   const salt = deps.random.below(2 ** 32);
   const format = durable ? formats.padded : formats.plain;
@@ -197,7 +198,7 @@ async function beginSegment(deps: RaftLogDeps, durable: boolean, sequence: bigin
   return { segment: { path, sequence, firstIndex }, file, salt, size: head.length };
 }
 
-/** Undefined when the file ends within its first frame. */
+/** Returns undefined if the file ends within its first frame. */
 async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean) {
   const { path } = segment;
   const file = await deps.disk.open(path);
@@ -214,13 +215,13 @@ async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean)
     checkHead(head, segment);
     const bytes = head.format === formats.padded ? trimmed : all;
     const { payloads, end, how } = scanFrames(bytes, headBytes, head.salt);
-    if (how === 'damaged' || (how === 'torn' && !isLast)) throw corrupt(path, end, 'a checksum does not fit');
+    if (how === 'damaged' || (how === 'torn' && !isLast)) throw corrupt(path, end, 'checksum mismatch');
     if (how === 'torn') {
       const cut = bytes.length - end;
-      deps.logger.warn('cut an incomplete write off the end of the log', { file: path, offset: end, bytes: cut });
+      deps.logger.warn('truncated an incomplete write at the end of the log', { file: path, offset: end, bytes: cut });
     }
     if (isLast && end < length) await file.truncate(end);
-    // All that is read counts as confirmed from now on, and later writes make nothing durable but themselves.
+    // Everything that was read counts as durable from now on, and later writes sync only themselves.
     await file.sync();
     let offset = headBytes;
     const batches = payloads.map((payload) => {
@@ -236,7 +237,7 @@ async function readSegment(deps: RaftLogDeps, segment: Segment, isLast: boolean)
 
 const headBytes = encodeSegmentHead({ format: formats.plain, sequence: 0n, salt: 0 }).length;
 
-/** Those behind the end of a log that was not closed. No frame ends with one. */
+/** Trims the preallocated zeros of a segment that was not closed. No frame ends with a zero. */
 function withoutZeros(bytes: Uint8Array): Uint8Array {
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end--;

@@ -1,20 +1,20 @@
 import type { Entry, HardState } from '@tikv-client/raft';
 import type { LogBatch, LogPosition } from './log-record.js';
 
-/** What a log says when it is read from its beginning. */
+/** The result of replaying a write-ahead log. */
 export class RecoveredLog {
-  /** What its first entry follows. Undefined until that is known: the files before were removed. */
+  /** The position before the first entry. Undefined if the segment that recorded it has been removed. */
   base: LogPosition | undefined;
   entries: Entry[] = [];
   hardState: HardState = { term: 0n, vote: 0n, commit: 0n };
 
-  /** Whether the last entry, or what the log begins after, is the one at a position. */
+  /** Whether the log ends at this position. */
   endsAt({ index, term }: LogPosition): boolean {
     const last = this.entries.at(-1) ?? this.base;
     return last?.index === index && last.term === term;
   }
 
-  /** Applies a batch as it was written. False when its entries do not follow those before. */
+  /** Replays a batch. Returns false if its entries would leave a gap. */
   replay({ installed, entries, hardState }: LogBatch): boolean {
     if (installed !== undefined) {
       this.base = installed;
@@ -25,7 +25,7 @@ export class RecoveredLog {
       const start = this.entries[0]?.index ?? (this.base === undefined ? first.index : this.base.index + 1n);
       const keep = Number(first.index - start);
       if (keep > this.entries.length) return false;
-      // Entries from before the oldest file can be replaced in it: then it all begins there.
+      // A batch can overwrite entries from before the oldest segment. The log then starts with that batch.
       this.entries.length = Math.max(keep, 0);
       for (const entry of entries) this.entries.push(entry);
     }
@@ -34,8 +34,8 @@ export class RecoveredLog {
   }
 
   /**
-   * The part of the log that continues a snapshot, which holds what was committed up to its position: nothing if the log ends before it,
-   * or has another entry there. Undefined when entries between the two are missing.
+   * Returns the entries that follow a snapshot. There are none if the log ends before the snapshot or conflicts with
+   * it. Returns undefined if there is a gap between the two.
    */
   after(snapshot: LogPosition): readonly Entry[] | undefined {
     const { base, entries } = this;

@@ -3,15 +3,15 @@ import type { ConfChange } from '@tikv-client/raft';
 import { fromJson, toJson } from '../model/bigint-json.js';
 import type { Member } from '../model/member.js';
 
-/** One change of the members, as it stands in the log. */
+/** One membership change, as stored in the log. */
 export type MemberChange =
-  /** `maxLearners` travels along, so that all members decide alike. */
+  /** `maxLearners` is part of the entry, so that all members reach the same decision. */
   | { readonly kind: 'add'; readonly member: Member; readonly maxLearners: number }
   | { readonly kind: 'promote'; readonly id: bigint }
   | { readonly kind: 'remove'; readonly id: bigint }
   | { readonly kind: 'update'; readonly id: bigint; readonly peerUrls: readonly string[] };
 
-/** `request` names the proposal, or is empty. */
+/** `request` identifies the proposal, or is empty. */
 export function encodeMemberChange(change: MemberChange, request: string): ConfChange {
   const nodeId = change.kind === 'add' ? change.member.id : change.id;
   return { type: raftType(change), nodeId, context: Buffer.from(toJson({ ...change, request })) };

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
 
 /**
- * A member's id as etcd computes it: the first 8 bytes of a SHA-1 over its peer URLs in order, the cluster token and, for a member that
- * joins a running cluster, the time in seconds.
+ * Computes a member's ID as etcd does. It is the first 8 bytes of a SHA-1 over the sorted peer URLs, the cluster token
+ * and, for a member that joins a running cluster, the time in seconds.
  */
 export function memberId(peerUrls: readonly string[], clusterToken: string, joinedAtSeconds?: number): bigint {
   const joinedAt = joinedAtSeconds === undefined ? '' : String(joinedAtSeconds);
   return firstBytes(Buffer.from(Array.from(peerUrls).sort().join('') + clusterToken + joinedAt));
 }
 
-/** A cluster's id as etcd computes it: from the ids of the members it began with. */
+/** Computes a cluster's ID as etcd does, from the IDs of its initial members. */
 export function clusterId(memberIds: readonly bigint[]): bigint {
   const ids = Buffer.alloc(8 * memberIds.length);
   const sorted = Array.from(memberIds).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));

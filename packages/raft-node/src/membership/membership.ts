@@ -3,17 +3,17 @@ import type { ReplicationErrorCode } from '../model/replication-error.js';
 import type { MemberChange } from './member-change.js';
 import type { Member } from '../model/member.js';
 
-/** What a member tells the others about itself when it has started. */
+/** The attributes that a member publishes when it starts. */
 export interface MemberAttributes {
   readonly id: bigint;
   readonly name: string;
   readonly clientUrls: readonly string[];
 }
 
-/** Enough for all changes that can be under way at once, and their repetitions. */
+/** Enough to deduplicate all changes that can be in flight at once. */
 const rememberedRequests = 64;
 
-/** The members of a cluster as the log says. Every member applies the same changes and refuses the same ones. */
+/** The members of a cluster according to the log. Every member applies and rejects the same changes. */
 export class Membership {
   #members = new Map<bigint, Member>();
   #removed = new Set<bigint>();
@@ -30,22 +30,22 @@ export class Membership {
     return this.#members.get(id);
   }
 
-  /** Ids never come back. */
+  /** Whether the ID belonged to a removed member. IDs are never reused. */
   wasRemoved(id: bigint): boolean {
     return this.#removed.has(id);
   }
 
   /**
-   * Applies a change, or says why it cannot be and leaves everything as it is. Changes are proposed again when they seem lost: the same
-   * `request` is applied once. An empty one is no request.
+   * Applies a change, or returns why it is rejected and leaves the members unchanged. A change that seems lost is
+   * proposed again, so each non-empty `request` is applied only once.
    */
   apply(change: MemberChange, request: string): ReplicationErrorCode | 'repeated' | undefined {
     if (request !== '') {
       if (this.#requests.includes(request)) return 'repeated';
       this.#requests = [...this.#requests.slice(1 - rememberedRequests), request];
     }
-    const refusal = this.#refusal(change);
-    if (refusal !== undefined) return refusal;
+    const rejection = this.#validate(change);
+    if (rejection !== undefined) return rejection;
     this.#sorted = undefined;
     switch (change.kind) {
       case 'add':
@@ -64,7 +64,7 @@ export class Membership {
     }
   }
 
-  /** Attributes of who is no member (any more) are dropped. */
+  /** Ignores the attributes of non-members. */
   setAttributes({ id, name, clientUrls }: MemberAttributes): void {
     const member = this.#members.get(id);
     if (member !== undefined) this.#set({ ...member, name, clientUrls });
@@ -92,8 +92,8 @@ export class Membership {
     this.#sorted = undefined;
   }
 
-  /** In etcd's order. */
-  #refusal(change: MemberChange): ReplicationErrorCode | undefined {
+  /** The checks are in etcd's order. */
+  #validate(change: MemberChange): ReplicationErrorCode | undefined {
     const id = change.kind === 'add' ? change.member.id : change.id;
     if (this.#removed.has(id)) return 'member-not-found';
     const present = this.#members.get(id);
@@ -109,7 +109,7 @@ export class Membership {
     return undefined;
   }
 
-  #isUsed(urls: readonly string[], byOthersThan: bigint): boolean {
-    return this.members.some(({ id, peerUrls }) => id !== byOthersThan && peerUrls.some((url) => urls.includes(url)));
+  #isUsed(urls: readonly string[], except: bigint): boolean {
+    return this.members.some(({ id, peerUrls }) => id !== except && peerUrls.some((url) => urls.includes(url)));
   }
 }

@@ -1,14 +1,14 @@
 import { ReplicationError } from '../model/replication-error.js';
 
-/** Where a URL of a member leads: an address for transports and listeners, and whether TLS is spoken there. */
-export interface UrlPlace {
+/** The address that a URL gives to a transport or listener, and whether it uses TLS. */
+export interface UrlAddress {
   /** `host:port`, or `unix:PATH`. */
   readonly address: string;
   readonly isSecure: boolean;
 }
 
-/** Unlike Node's `URL` this keeps ports that the scheme has anyway, and `unix://` has no host: all of it is a path. */
-export function placeOfUrl(url: string): UrlPlace {
+/** Parses a member's URL. Unlike Node's `URL`, it keeps default ports, and reads all of a `unix://` URL as a path. */
+export function addressOfUrl(url: string): UrlAddress {
   const [, scheme = '', rest = ''] = /^(\w+):(?:\/\/)?(.*?)\/?$/s.exec(url) ?? [];
   return {
     address: scheme.startsWith('unix') ? `unix:${rest}` : rest,
@@ -18,14 +18,14 @@ export function placeOfUrl(url: string): UrlPlace {
 
 /** @throws ReplicationError `invalid-peer-urls` */
 export function checkPeerUrls(urls: readonly string[]): void {
-  if (urls.length === 0) throw refuse('there is none');
+  if (urls.length === 0) throw invalid('the list is empty');
   for (const url of urls) {
     if (/^unixs?:\/\/./.test(url)) continue;
     const found = /^https?:\/\/(\[[^\]/]+\]|[^:/]+):(\d{1,5})\/?$/.exec(url);
-    if (found === null || Number(found[2]) > 65_535) throw refuse(`${JSON.stringify(url)} is not http://host:port`);
+    if (found === null || Number(found[2]) > 65_535) throw invalid(`${JSON.stringify(url)} is not http://host:port`);
   }
 }
 
-function refuse(reason: string): ReplicationError {
+function invalid(reason: string): ReplicationError {
   return new ReplicationError('invalid-peer-urls', `peer URLs: ${reason}`);
 }

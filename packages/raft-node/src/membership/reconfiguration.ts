@@ -1,18 +1,18 @@
 import type { ReplicationErrorCode } from '../model/replication-error.js';
 import type { Member } from '../model/member.js';
 
-/** What one member knows of the others' health. */
+/** One member's view of its connections. */
 export interface Connections {
   readonly self: bigint;
   /** Whether there is a connection to the member now. */
   readonly isConnected: (id: bigint) => boolean;
-  /** Whether there has been one all the time for as long as it takes to be called healthy. */
+  /** Whether the connection has lasted long enough to count as healthy. */
   readonly isHealthy: (id: bigint) => boolean;
 }
 
 /*
- * The strict reconfiguration check of etcd: a change is refused when the cluster could not decide anything after it. `members` are all
- * members before the change.
+ * etcd's strict reconfiguration check, which rejects a change that could leave the cluster without a quorum. `members`
+ * is the membership before the change.
  */
 
 export function mayAdd(
@@ -24,8 +24,8 @@ export function mayAdd(
   const started = countStarted(voters);
   // A cluster of one may grow: that is how a lost cluster is restored.
   const growsFromOne = started === 1 && voters.length === 1;
-  if (!isLearner && !growsFromOne && started < majority(voters.length + 1)) return 'not-enough-started-members';
-  if (voters.length > 1 && countHealthy(voters, connections) < majority(voters.length + 1)) return 'unhealthy-cluster';
+  if (!isLearner && !growsFromOne && started < quorum(voters.length + 1)) return 'not-enough-started-members';
+  if (voters.length > 1 && countHealthy(voters, connections) < quorum(voters.length + 1)) return 'unhealthy-cluster';
   return undefined;
 }
 
@@ -37,17 +37,17 @@ export function mayRemove(
   if (members.some((member) => member.id === id && member.isLearner)) return undefined;
   const voters = members.filter((member) => !member.isLearner);
   const remaining = voters.filter((member) => member.id !== id);
-  if (countStarted(remaining) < majority(remaining.length)) return 'not-enough-started-members';
-  // One that is down takes nothing away.
+  if (countStarted(remaining) < quorum(remaining.length)) return 'not-enough-started-members';
+  // Removing a member that is down costs no availability.
   if (id !== connections.self && !connections.isConnected(id)) return undefined;
-  if (countHealthy(voters, connections) - 1 < majority(voters.length - 1)) return 'unhealthy-cluster';
+  if (countHealthy(voters, connections) - 1 < quorum(voters.length - 1)) return 'unhealthy-cluster';
   return undefined;
 }
 
 /** The learner counts as started. */
 export function mayPromote(members: readonly Member[]): ReplicationErrorCode | undefined {
   const voters = members.filter((member) => !member.isLearner);
-  return countStarted(voters) + 1 < majority(voters.length + 1) ? 'not-enough-started-members' : undefined;
+  return countStarted(voters) + 1 < quorum(voters.length + 1) ? 'not-enough-started-members' : undefined;
 }
 
 function countStarted(members: readonly Member[]): number {
@@ -58,6 +58,6 @@ function countHealthy(members: readonly Member[], { self, isHealthy }: Connectio
   return members.filter(({ id }) => id === self || isHealthy(id)).length;
 }
 
-function majority(count: number): number {
+function quorum(count: number): number {
   return Math.floor(count / 2) + 1;
 }

@@ -1,9 +1,9 @@
-/** JSON with 64-bit numbers in it, for what is written rarely. */
+/** Encodes a value that may contain bigints as JSON. It is slow, and meant for data that is rarely written. */
 export function toJson(value: unknown): string {
   return JSON.stringify(value, (_key, one: unknown) => (typeof one === 'bigint' ? { $bigint: one.toString() } : one));
 }
 
-/** What `toJson` gave. Throws on anything that is no JSON. */
+/** Decodes the output of `toJson`. Throws on invalid JSON. */
 export function fromJson(text: string): unknown {
   return JSON.parse(text, (_key, one: unknown) => {
     const isBigint = typeof one === 'object' && one !== null && '$bigint' in one && typeof one.$bigint === 'string';

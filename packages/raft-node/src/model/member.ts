@@ -1,17 +1,18 @@
-/** A member of a cluster, as all members know it. */
+/** A member of a cluster, as recorded in the replicated log. */
 export interface Member {
+  /** The member's ID, which is never reused. */
   readonly id: bigint;
-  /** Empty until the member has started for the first time. */
+  /** The member's name. Empty until the member has started for the first time. */
   readonly name: string;
-  /** Where other members reach it. */
+  /** The URLs at which other members reach it. */
   readonly peerUrls: readonly string[];
-  /** Where clients reach it. Empty until the member has started for the first time. */
+  /** The URLs at which clients reach it. Empty until the member has started for the first time. */
   readonly clientUrls: readonly string[];
-  /** A learner is given the log and has no vote. */
+  /** Whether it is a learner, which receives the log but does not vote. */
   readonly isLearner: boolean;
 }
 
-/** A member to be. Without `id` it gets one. */
+/** A member to add. Without `id`, one is computed from the peer URLs and the time. */
 export interface NewMember {
   readonly id?: bigint | undefined;
   readonly peerUrls: readonly string[];

@@ -2,62 +2,72 @@ import { ConfigError, describeValue } from '@tikv-client/errors';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 
-/** How a member works. Members of one cluster should agree, but need not. */
+/** The options of one member. The members of a cluster should use the same values, but need not. */
 export interface RaftNodeOptions {
-  /** What other members are told. */
+  /** The name that `publish` announces to the other members. */
   readonly name: string;
   /**
-   * Where the others reach this member now, if that may be elsewhere than its cluster was told: after a restart with another address. They
-   * hear of it from the member itself. @default where the cluster was told
+   * The URLs at which this member listens now. Set them if it may restart at another address than the log records. The
+   * member announces them when it connects.
+   * @default the URLs in the log
    */
   readonly peerUrls?: readonly string[] | undefined;
-  /** How often a leader says that it is there. Milliseconds. @default 100 */
+  /** The interval between a leader's heartbeats, in milliseconds. @default 100 */
   readonly heartbeatMs?: number | undefined;
-  /** After how long without a leader a new one is elected; by chance up to twice as long. Milliseconds. @default 1000 */
+  /** The election timeout, in milliseconds. Each wait is randomized to up to twice this. @default 1000 */
   readonly electionMs?: number | undefined;
-  /** Entries after which the state is written to disk as a snapshot, and the log before it is removed. @default 10000 */
+  /** The number of applied entries after which a snapshot is taken and the log is truncated. @default 10000 */
   readonly snapshotCount?: number | undefined;
-  /** Entries before a snapshot that stay in memory for members that are a little behind. @default 5000 */
+  /** The number of entries before a snapshot that stay in memory for slow followers. @default 5000 */
   readonly snapshotCatchUpEntries?: number | undefined;
   /**
-   * Bytes of the log that stay in memory for a member while it gets a snapshot, or as many as the snapshot has: what is written meanwhile has
-   * to fit, or the member needs another snapshot. @default 256 MiB
+   * The bytes of log that stay in memory for a follower while it receives a snapshot, or the snapshot's size if that is
+   * larger. If more is written during the transfer, the follower needs another snapshot.
+   * @default 256 MiB
    */
   readonly snapshotCatchUpBytes?: number | undefined;
-  /** Changes of members are refused when the cluster could not decide anything after them. @default true */
+  /** Rejects membership changes that could leave the cluster without a quorum. @default true */
   readonly strictReconfigCheck?: boolean | undefined;
-  /** A member that was cut off asks whether it could win before it stands for election, and so disturbs nobody. @default true */
+  /** Enables Raft's pre-vote, which keeps a partitioned member from disrupting the leader. @default true */
   readonly preVote?: boolean | undefined;
-  /** For a member that has just started and reaches others most of `electionMs` is over. @default true */
+  /** Skips most of the first election timeout once the member is connected to a peer. @default true */
   readonly initialElectionTickAdvance?: boolean | undefined;
-  /** Entries that are applied together and take longer have a line in the log. Milliseconds. @default Infinity */
+  /** Logs a warning when a batch of entries takes longer to apply, in milliseconds. @default Infinity */
   readonly warningApplyMs?: number | undefined;
-  /**
-   * In a burst of writes the leader may send this member entries some milliseconds late, several at once, while no write waits for it: fewer
-   * messages, and fewer writes to its disk. Whoever reads its state without `linearize` calls `attend` before. @default false
-   */
+  /** @deprecated Has no effect. The leader sends entries to all followers at once. */
   readonly batchAppends?: boolean | undefined;
-  /** @default 1 */
+  /** The maximum number of learners in the cluster. @default 1 */
   readonly maxLearners?: number | undefined;
-  /** Largest proposal, in bytes. @default 1.5 MiB */
+  /** The maximum size of a proposal, in bytes. @default 1.5 MiB */
   readonly maxProposalBytes?: number | undefined;
-  /** Memory for proposals that wait for their result, in bytes. Each counts with its bookkeeping. @default 256 MiB */
+  /** The memory limit for pending proposals, in bytes, including their bookkeeping. @default 256 MiB */
   readonly maxPendingBytes?: number | undefined;
-  /** The member goes on alone, with its data: for when a majority is lost for good. Only for one start. @default false */
+  /**
+   * Removes all other members at startup and keeps the data. Use it for one start, after a quorum has been lost for
+   * good.
+   * @default false
+   */
   readonly forceNewCluster?: boolean | undefined;
-  /** Off: writes are confirmed that a power failure can take back. @default true */
+  /**
+   * Syncs the log before acknowledging a write. Without it, a power failure can lose acknowledged writes.
+   * @default true
+   */
   readonly fsync?: boolean | undefined;
 }
 
+/** The resources that a member uses. */
 export interface RaftNodeDeps {
-  /** The data directory, of this member alone. */
+  /** The data directory. No other member may use it. */
   readonly disk: Disk;
-  /** For the log alone, of this member alone. @default `disk` */
+  /** A separate directory for the write-ahead log. No other member may use it. @default `disk` */
   readonly logDisk?: Disk | undefined;
-  /** To the other members. */
+  /** Opens the connections to the other members. */
   readonly transport: Transport;
+  /** Drives heartbeats, elections and deadlines. */
   readonly clock: Clock;
+  /** Randomizes election timeouts and session IDs. */
   readonly random: Random;
+  /** Receives the member's log lines. */
   readonly logger: Logger;
 }
 
@@ -65,7 +75,10 @@ export type ResolvedNodeOptions = {
   readonly [K in keyof RaftNodeOptions]-?: Exclude<RaftNodeOptions[K], undefined>;
 };
 
-/** @throws ConfigError that names the option */
+/**
+ * Validates the options and fills in the defaults.
+ * @throws ConfigError that names the option
+ */
 export function resolveNodeOptions(options: RaftNodeOptions): ResolvedNodeOptions {
   const heartbeatMs = count('heartbeatMs', options.heartbeatMs ?? 100, 1);
   const electionMs = count('electionMs', options.electionMs ?? 1_000, 1);
@@ -84,7 +97,7 @@ export function resolveNodeOptions(options: RaftNodeOptions): ResolvedNodeOption
     preVote: options.preVote ?? true,
     initialElectionTickAdvance: options.initialElectionTickAdvance ?? true,
     warningApplyMs: options.warningApplyMs ?? Infinity,
-    batchAppends: options.batchAppends ?? false,
+    batchAppends: false,
     maxLearners: count('maxLearners', options.maxLearners ?? 1, 0),
     maxProposalBytes: count('maxProposalBytes', options.maxProposalBytes ?? 1.5 * 1024 * 1024, 1),
     maxPendingBytes: count('maxPendingBytes', options.maxPendingBytes ?? 256 * 1024 * 1024, 1),
@@ -93,7 +106,7 @@ export function resolveNodeOptions(options: RaftNodeOptions): ResolvedNodeOption
   };
 }
 
-function count(name: string, value: number, least: number): number {
-  if (Number.isSafeInteger(value) && value >= least) return value;
-  throw new ConfigError(name, `must be a whole number of at least ${least}, got ${describeValue(value)}`);
+function count(name: string, value: number, min: number): number {
+  if (Number.isSafeInteger(value) && value >= min) return value;
+  throw new ConfigError(name, `must be an integer of at least ${min}, got ${describeValue(value)}`);
 }

@@ -27,7 +27,7 @@ test('a signal that is asked for late is not asked for by a call that ends soon,
   await expect(lost.promise).rejects.toThrow('gone before');
   caller.abort(new Error('given up'));
   await expect(slow.promise).rejects.toThrow('given up');
-  expect(slow.isOver).toBe(true);
+  expect(slow.isSettled).toBe(true);
   await expect(quick.promise).resolves.toBe('done');
 });
 
@@ -52,5 +52,5 @@ test('the deadline of the caller counts unless the longest wait is shorter', asy
   const begun = clock.monotonic();
   await clock.advance(2_000);
   expect(ends).toEqual([`soon ${begun + 200}`, `never ${begun + 1_000}`, `unsaid ${begun + 1_000}`]);
-  calls.close();
+  calls.close('stopped', 'the test is over');
 });

@@ -1,154 +1,161 @@
 import { DeadlineWheel, shareSignal } from '@tikv-client/runtime';
 import type { Clock, DeadlineHandle } from '@tikv-client/runtime';
+import { ReplicationError } from './replication-error.js';
+import type { ReplicationOutcome } from './replication-error.js';
 import type { ReplicatorCall } from './replicator.js';
 
-/** What a call waits for: a leader who takes its proposal, the confirmation of a read, or an answer to what was sent. */
-type Awaited = 'leader' | 'read' | 'answer';
+/**
+ * How far a call has got. A `queued` proposal is in no member's log, and `reading` changes nothing. Only a call that
+ * was `sent` can take effect.
+ */
+type Stage = 'queued' | 'reading' | 'sent';
 
-/** What tells why a call had no answer in time. */
+/** What is needed to explain a timeout. */
 export interface ExpiredCall {
-  /** On the clock's monotonic scale. */
+  /** Monotonic, in milliseconds. */
   readonly startedAt: number;
-  readonly awaits: Awaited;
-  /** Its caller gave it less time than the member gives every call. */
-  readonly isCutShort: boolean;
+  readonly stage: Stage;
+  /** The caller's deadline was earlier than the member's own timeout. */
+  readonly hasShortDeadline: boolean;
 }
 
-/** A call whose caller waits. It ends once; what comes later has no effect. */
+/** A call that a caller waits for. It settles once, and ignores later results. */
 export class PendingCall<T> implements ExpiredCall {
   readonly promise: Promise<T>;
-  awaits: Awaited = 'answer';
-  /** A read that asks no second leader. */
-  endsWithLeader = false;
+  stage: Stage = 'sent';
   readonly startedAt: number;
-  readonly isCutShort: boolean;
-  readonly caller: string | undefined;
-  readonly #onOver: (call: PendingCall<T>) => void;
-  #isOver = false;
+  readonly hasShortDeadline: boolean;
+  readonly #onSettled: (call: PendingCall<T>) => void;
+  #isSettled = false;
   #resolve!: (value: T) => void;
   #reject!: (reason: unknown) => void;
 
-  // What ends it if nothing else does, and its neighbours: for `PendingCalls`, which would need an object more for each call.
+  // These fields belong to `PendingCalls`. Keeping them here saves an object per call.
   deadline: DeadlineHandle = 0;
-  /** Not asked for yet. */
-  lateSignal: (() => AbortSignal) | undefined = undefined;
+  lazySignal: (() => AbortSignal) | undefined = undefined;
   unlisten: (() => void) | undefined = undefined;
-  before: PendingCall<T> | undefined = undefined;
-  after: PendingCall<T> | undefined = undefined;
+  previous: PendingCall<T> | undefined = undefined;
+  next: PendingCall<T> | undefined = undefined;
 
-  constructor(
-    startedAt: number,
-    isCutShort: boolean,
-    caller: string | undefined,
-    onOver: (call: PendingCall<T>) => void,
-  ) {
+  constructor(startedAt: number, hasShortDeadline: boolean, onSettled: (call: PendingCall<T>) => void) {
     this.startedAt = startedAt;
-    this.isCutShort = isCutShort;
-    this.caller = caller;
-    this.#onOver = onOver;
+    this.hasShortDeadline = hasShortDeadline;
+    this.#onSettled = onSettled;
     this.promise = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
     });
   }
 
-  get isOver(): boolean {
-    return this.#isOver;
+  get isSettled(): boolean {
+    return this.#isSettled;
   }
 
   resolve(value: T): void {
-    if (this.#end()) this.#resolve(value);
+    if (this.#settle()) this.#resolve(value);
   }
 
   reject(reason: unknown): void {
-    if (this.#end()) this.#reject(reason);
+    if (this.#settle()) this.#reject(reason);
   }
 
-  #end(): boolean {
-    if (this.#isOver) return false;
-    this.#isOver = true;
-    this.#onOver(this);
+  #settle(): boolean {
+    if (this.#isSettled) return false;
+    this.#isSettled = true;
+    this.#onSettled(this);
     return true;
   }
 }
 
 type AnyCall = PendingCall<never>;
 
-/** All calls of one member that wait for something: each ends with its deadline or its signal, if nothing else ends it before. */
+/** All pending calls of one member. It rejects each at its deadline, when its signal aborts, or when the member stops. */
 export class PendingCalls {
+  /** The longest that a call waits, in milliseconds. */
+  readonly timeoutMs: number;
   readonly #clock: Clock;
-  readonly #timeoutMs: number;
   readonly #deadlines: DeadlineWheel<AnyCall>;
-  /** A list, in the order in which they began. */
+  /** A linked list, in the order in which the calls started. */
   #first: AnyCall | undefined;
   #last: AnyCall | undefined;
   #tickedAt = -Infinity;
-  readonly #onOver = (call: AnyCall): void => this.#forget(call);
+  #closedError: ((outcome: ReplicationOutcome) => ReplicationError) | undefined;
+  readonly #onSettled = (call: AnyCall): void => this.#remove(call);
 
-  /** No call waits longer than `timeoutMs`, unless it is patient. `onExpired` makes the error of one that has met its deadline. */
-  constructor(clock: Clock, timeoutMs: number, onExpired: (call: ExpiredCall) => Error) {
+  /** `timeoutError` creates the error for a call that has reached its deadline. */
+  constructor(clock: Clock, timeoutMs: number, timeoutError: (call: ExpiredCall) => Error) {
     this.#clock = clock;
-    this.#timeoutMs = timeoutMs;
-    this.#deadlines = new DeadlineWheel({ clock, onExpired: (call) => call.reject(onExpired(call)) });
+    this.timeoutMs = timeoutMs;
+    this.#deadlines = new DeadlineWheel({ clock, onExpired: (call) => call.reject(timeoutError(call)) });
   }
 
-  /** Throws the signal's reason when it is aborted already. `isPatient`: a deadline that is given counts, however late it is. */
-  begin<T>({ signal, deadline, caller }: ReplicatorCall, isPatient = false): PendingCall<T> {
-    const lateSignal = typeof signal === 'function' ? signal : undefined;
-    const knownSignal = typeof signal === 'function' ? undefined : signal;
-    knownSignal?.throwIfAborted();
+  /** @throws ReplicationError `stopped` or `storage-failed` after `close` */
+  assertOpen(): void {
+    if (this.#closedError !== undefined) throw this.#closedError('not-applied');
+  }
+
+  /**
+   * Starts a call. With `allowLongDeadline`, an explicit deadline applies even if it is later than `timeoutMs`.
+   * @throws the signal's reason if it is already aborted, and what `assertOpen` throws
+   */
+  begin<T>({ signal, deadline }: ReplicatorCall, allowLongDeadline = false): PendingCall<T> {
+    this.assertOpen();
+    const eagerSignal = typeof signal === 'function' ? undefined : signal;
+    eagerSignal?.throwIfAborted();
     const now = this.#clock.monotonic();
-    const latest = now + this.#timeoutMs;
-    const call: AnyCall = new PendingCall(now, deadline !== undefined && deadline < latest, caller, this.#onOver);
-    call.deadline = this.#deadlines.add(Math.min(deadline ?? latest, isPatient ? Infinity : latest), call);
-    call.lateSignal = lateSignal;
-    call.before = this.#last;
+    const latest = now + this.timeoutMs;
+    const call: AnyCall = new PendingCall(now, deadline !== undefined && deadline < latest, this.#onSettled);
+    call.deadline = this.#deadlines.add(Math.min(deadline ?? latest, allowLongDeadline ? Infinity : latest), call);
+    call.lazySignal = typeof signal === 'function' ? signal : undefined;
+    call.previous = this.#last;
     if (this.#last === undefined) this.#first = call;
-    else this.#last.after = call;
+    else this.#last.next = call;
     this.#last = call;
-    if (knownSignal !== undefined) listen(call, knownSignal);
+    if (eagerSignal !== undefined) listen(call, eagerSignal);
     return call as unknown as PendingCall<T>;
   }
 
-  /** Once a heartbeat: whoever has waited since the one before may have been given up by its caller. */
+  /** Starts listening to the lazy signals of calls that have waited since the previous tick. */
   tick(): void {
-    const before = this.#tickedAt;
+    const previousTick = this.#tickedAt;
     this.#tickedAt = this.#clock.monotonic();
     for (const call of this.#all()) {
-      if (call.startedAt > before) return;
-      if (call.lateSignal === undefined) continue;
-      const signal = call.lateSignal();
-      call.lateSignal = undefined;
+      if (call.startedAt > previousTick) return;
+      if (call.lazySignal === undefined) continue;
+      const signal = call.lazySignal();
+      call.lazySignal = undefined;
       if (signal.aborted) call.reject(signal.reason);
       else listen(call, signal);
     }
   }
 
-  rejectAll(reason: Error): void {
-    for (const call of this.#all()) call.reject(reason);
-  }
-
-  close(): void {
+  /** Rejects all pending and future calls. Only those that were already sent have an undetermined outcome. */
+  close(code: 'stopped' | 'storage-failed', message: string, cause?: Error): void {
+    const errorFor = (outcome: ReplicationOutcome): ReplicationError =>
+      new ReplicationError(code, message, cause === undefined ? { outcome } : { outcome, cause });
+    this.#closedError = errorFor;
+    const [undetermined, notApplied] = [errorFor('undetermined'), errorFor('not-applied')];
+    for (const call of this.#all()) call.reject(call.stage === 'sent' ? undetermined : notApplied);
     this.#deadlines.close();
   }
 
-  /** Each may end while it is looked at. */
+  /** The current call may settle during the iteration. */
   *#all(): Generator<AnyCall> {
     for (let call = this.#first; call !== undefined;) {
-      const { after } = call;
+      const { next } = call;
       yield call;
-      call = after;
+      call = next;
     }
   }
 
-  #forget(call: AnyCall): void {
-    const { before, after } = call;
-    if (before === undefined) this.#first = after;
-    else before.after = after;
-    if (after === undefined) this.#last = before;
-    else after.before = before;
-    call.before = undefined;
-    call.after = undefined;
+  #remove(call: AnyCall): void {
+    const { previous, next } = call;
+    if (previous === undefined) this.#first = next;
+    else previous.next = next;
+    if (next === undefined) this.#last = previous;
+    else next.previous = previous;
+    call.previous = undefined;
+    call.next = undefined;
     this.#deadlines.remove(call.deadline);
     call.unlisten?.();
   }

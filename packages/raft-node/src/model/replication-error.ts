@@ -1,30 +1,30 @@
-/** Why a member did not do what it was asked. */
+/** Why a call to a member failed. `ReplicationError.outcome` shows whether the call can still take effect. */
 export type ReplicationErrorCode =
-  /** No answer within the deadline. A proposal may still be applied. */
+  /** The deadline passed. */
   | 'timeout'
-  /** As `timeout`, and nothing was proposed: no leader took it in time, or it was a read whose caller gave it less time than members do. */
+  /** The deadline passed before a leader took the proposal, or a read reached a deadline that its caller had shortened. */
   | 'timeout-not-proposed'
-  /** As `timeout`, and the leader was lost meanwhile. A proposal may still be applied. */
+  /** The leader changed during the call, and the call timed out or could not be repeated. */
   | 'timeout-leader-lost'
-  /** As `timeout`, and the leader or a majority was out of reach meanwhile. A proposal may still be applied. */
+  /** The deadline passed, and the leader or a quorum was unreachable during the call. */
   | 'timeout-connection-lost'
-  /** There is no leader now. */
+  /** There is no leader. */
   | 'no-leader'
-  /** Another leader began before the read was confirmed. Of reads that asked for this alone. */
+  /** The leader changed before a read with `endsWithLeader` was confirmed. */
   | 'leader-changed'
   /** Only the leader can do this. */
   | 'not-leader'
-  /** The proposal is larger than the limit; nothing was proposed. */
+  /** The proposal is larger than `maxProposalBytes`. */
   | 'too-large'
-  /** More is committed and not yet applied than the limit; nothing was proposed. */
+  /** Too many proposals or committed entries are waiting to be applied. */
   | 'too-many-requests'
-  /** The member stops, or was removed. A proposal under way may still be applied. */
+  /** The member was closed or removed. */
   | 'stopped'
-  /** The disk failed: the member takes no more writes until it is started again. A proposal under way may still be applied. `cause` says what happened. */
+  /** The disk failed, and the member takes no writes until it is restarted. `cause` has the original error. */
   | 'storage-failed'
-  /** No answer from the member that was asked. */
+  /** A call to another member failed. */
   | 'peer-unreachable'
-  /** Not a list of `http://host:port`. */
+  /** The peer URLs are not a list of `http://host:port`. */
   | 'invalid-peer-urls'
   | 'member-not-found'
   | 'member-exists'
@@ -37,16 +37,41 @@ export type ReplicationErrorCode =
   | 'not-enough-started-members'
   /** Too few members are connected for the change to be safe. */
   | 'unhealthy-cluster'
-  /** Leadership cannot go to this member. */
+  /** The target of a leadership transfer is not a voting member. */
   | 'bad-transferee';
 
-/** Thrown by every method of `Replicator`, with a `code` to tell cases apart. */
+/**
+ * The effect of a failed call. After `not-applied`, the call has had no effect and never will, so retrying is safe.
+ * After `undetermined`, it may have been applied, or may still be.
+ */
+export type ReplicationOutcome = 'not-applied' | 'undetermined';
+
+/** The codes whose outcome is undetermined, unless the member knows better. */
+const undeterminedCodes: ReadonlySet<ReplicationErrorCode> = new Set([
+  'timeout',
+  'timeout-leader-lost',
+  'timeout-connection-lost',
+  'stopped',
+  'storage-failed',
+  'peer-unreachable',
+]);
+
+/** The error of every `Replicator` method. */
 export class ReplicationError extends Error {
   override readonly name = 'ReplicationError';
+  /** Why the call failed. */
   readonly code: ReplicationErrorCode;
+  /** Whether the call can still take effect. One code can have either outcome, depending on how far the call got. */
+  readonly outcome: ReplicationOutcome;
 
-  constructor(code: ReplicationErrorCode, message: string, options?: ErrorOptions) {
+  /** Without `options.outcome`, the outcome is the worst one that `code` allows. */
+  constructor(
+    code: ReplicationErrorCode,
+    message: string,
+    options?: ErrorOptions & { readonly outcome?: ReplicationOutcome | undefined },
+  ) {
     super(message, options);
     this.code = code;
+    this.outcome = options?.outcome ?? (undeterminedCodes.has(code) ? 'undetermined' : 'not-applied');
   }
 }

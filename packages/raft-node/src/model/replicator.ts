@@ -1,91 +1,126 @@
 import type { Member, NewMember } from './member.js';
 
-/** What bounds one call. */
+/** The limits of one call. */
 export interface ReplicatorCall {
   /**
-   * Cancels the wait; the call then rejects with `signal.reason`. A proposal that was sent may still be applied. A function is asked for
-   * the signal when the call has waited for a heartbeat: most have ended by then, and a signal for each would be a tenth of their cost.
+   * Cancels the wait, and the call rejects with `signal.reason`. A proposal that was sent may still be applied.
+   *
+   * A function is called for the signal only after the call has waited for a heartbeat interval. Most calls complete
+   * sooner, and creating a signal for each would be a tenth of their cost.
    */
   readonly signal?: AbortSignal | (() => AbortSignal) | undefined;
   /**
-   * Absolute, in milliseconds on `Clock.monotonic()`'s scale. No call waits longer than etcd's request timeout, 5 s and two election
-   * timeouts, which is the default too. Changes of members do, up to the deadline they are given; as in etcd, not a promotion through a
-   * member that does not lead.
+   * The absolute deadline, in milliseconds on the scale of `Clock.monotonic()`.
+   *
+   * The default and the maximum is etcd's request timeout: 5 s plus two election timeouts. A membership change may
+   * have a later deadline, except, as in etcd, a promotion through a follower.
    */
   readonly deadline?: number | undefined;
-  /**
-   * Names who calls, such as the address of a connection. A leader waits a moment for callers it has just answered, as their next calls can
-   * share one write of the log; those who have not been answered wait for nobody.
-   */
+  /** @deprecated Has no effect. Group commit treats all callers alike. */
   readonly caller?: string | undefined;
 }
 
+/** The options of `Replicator.linearize`. */
 export interface ReadCall extends ReplicatorCall {
   /**
-   * When another leader begins before the read is confirmed, it fails with the code `leader-changed`, as reads do in etcd. Otherwise it
-   * asks that one. @default false
+   * Fails with the code `leader-changed` if the leader changes before the read is confirmed, as reads do in etcd.
+   * Otherwise the read is sent to the new leader.
+   * @default false
    */
   readonly endsWithLeader?: boolean | undefined;
   /**
-   * Resolves as soon as the leader is known to lead, however far this member has applied what was written: for who asks nothing else.
+   * Resolves as soon as a quorum has confirmed the leader, without waiting for this member to apply entries.
    * @default false
    */
   readonly mayBeBehind?: boolean | undefined;
 }
 
-/** Where a member stands, at this moment and by its own knowledge. */
+/** A member's current view of itself and its cluster. */
 export interface ReplicatorStatus {
+  /** The cluster's ID. */
   readonly clusterId: bigint;
+  /** This member's ID. */
   readonly memberId: bigint;
-  /** `undefined` while none is known. */
+  /** The leader's ID, or `undefined` while no leader is known. */
   readonly leader: bigint | undefined;
+  /** The current Raft term. */
   readonly term: bigint;
+  /** The index of the last entry that this member knows to be committed. */
   readonly committedIndex: bigint;
+  /** The index of the last entry that this member has applied. */
   readonly appliedIndex: bigint;
+  /** Whether this member is a learner, which does not vote. */
   readonly isLearner: boolean;
-  /** Why the member takes no writes any more (its disk failed); `undefined` while all is well. */
+  /** The storage failure that stopped this member from taking writes, if any. */
   readonly failure: Error | undefined;
 }
 
-/** Answers what other members ask of this one through `Replicator.ask`. */
-export type QuestionHandler = (question: Uint8Array, from: bigint) => Uint8Array | Promise<Uint8Array>;
+/** Responds to the requests that other members send with `callPeer`. `from` is the sender's ID. */
+export type PeerHandler = (request: Uint8Array, from: bigint) => Uint8Array | Promise<Uint8Array>;
 
 /**
- * What services call: one member of a replicated state machine. Every method that waits rejects with a `ReplicationError`, or with the
- * reason of its signal.
+ * One member of a replicated state machine, as a service sees it. `RaftNode` implements it. Every asynchronous method
+ * rejects with a `ReplicationError`, or with the reason of its signal.
  */
 export interface Replicator<Result> {
+  /** This member's current status. */
   readonly status: ReplicatorStatus;
-  /** All members, sorted by id. */
+  /** All members, sorted by ID. */
   readonly members: readonly Member[];
 
-  /** Proposes an entry through whoever leads. Resolves once it is committed and this member has applied it, with its result. */
+  /** Proposes an entry through the leader. Resolves with its result once this member has applied it. */
   propose(data: Uint8Array, call?: ReplicatorCall): Promise<Result>;
-  /** Resolves when this member has applied everything that was committed anywhere before the call. Calls share round trips. */
-  linearize(call?: ReadCall): Promise<void>;
   /**
-   * Somebody is about to see this member's state as it is, or is watching it: for the next second it takes no batches (`batchAppends`).
-   * Gives a promise if its leader may have held one back, which resolves when that is applied, or after some milliseconds. It never rejects.
+   * Resolves when this member has applied everything that was committed anywhere before the call. Await it before
+   * reading the state machine. Concurrent calls share a round trip.
    */
-  attend(): Promise<void> | undefined;
+  linearize(call?: ReadCall): Promise<void>;
 
-  /** Calls `listener` after each change of the known leader or of the term; returns what takes it away again. */
+  /** Calls `listener` after each change of the leader or the term. Returns a function that removes the listener. */
   onLeaderChange(listener: (leader: bigint | undefined, term: bigint) => void): () => void;
-  /** Makes `to` the leader. Only the leader can; resolves once `to` leads. */
+  /** Makes `to` the leader, and resolves once it is. Only the current leader can do this. */
   transferLeadership(to: bigint, call?: ReplicatorCall): Promise<void>;
 
-  /** The new member, and all members after the change. Peer URLs have to be valid and new, and so does an id that is given. */
+  /** Adds a member. Its peer URLs and ID must be unused. Resolves with it, and with all members after the change. */
   addMember(
     member: NewMember,
     call?: ReplicatorCall,
   ): Promise<{ readonly member: Member; readonly members: readonly Member[] }>;
-  /** These return all members after the change. */
+  /** Removes a member. Resolves with all members after the change. */
   removeMember(id: bigint, call?: ReplicatorCall): Promise<readonly Member[]>;
+  /** Changes a member's peer URLs. Resolves with all members after the change. */
   updateMember(id: bigint, peerUrls: readonly string[], call?: ReplicatorCall): Promise<readonly Member[]>;
+  /** Makes a learner a voter. Resolves with all members after the change. */
   promoteMember(id: bigint, call?: ReplicatorCall): Promise<readonly Member[]>;
 
-  /** Asks another member something outside of the log (a lease's remaining time, a hash). Its `answer` handler replies. */
-  ask(member: bigint, question: Uint8Array, call?: ReplicatorCall): Promise<Uint8Array>;
-  /** Sets who answers; there is one handler. */
-  answer(handler: QuestionHandler): void;
+  /**
+   * Sends a request to a member outside the log, and resolves with the response of its `PeerHandler`. It is optional
+   * so that implementations that only have `ask` remain valid.
+   */
+  callPeer?(member: bigint, request: Uint8Array, call?: ReplicatorCall): Promise<Uint8Array>;
+  /** Sets the one handler for `callPeer`. It is optional so that implementations that only have `answer` remain valid. */
+  setPeerHandler?(handler: PeerHandler): void;
+
+  /** @deprecated Use `callPeer`. */
+  ask(member: bigint, request: Uint8Array, call?: ReplicatorCall): Promise<Uint8Array>;
+  /** @deprecated Use `setPeerHandler`. */
+  answer(handler: PeerHandler): void;
+  /** @deprecated Has no effect, and need not be called. The leader sends entries to all followers at once. */
+  attend(): Promise<void> | undefined;
+}
+
+/** Calls `replicator.callPeer`, or `ask` if the implementation predates that name. */
+export function callPeer(
+  replicator: Replicator<unknown>,
+  member: bigint,
+  request: Uint8Array,
+  call?: ReplicatorCall,
+): Promise<Uint8Array> {
+  return replicator.callPeer?.(member, request, call) ?? replicator.ask(member, request, call);
+}
+
+/** Calls `replicator.setPeerHandler`, or `answer` if the implementation predates that name. */
+export function setPeerHandler(replicator: Replicator<unknown>, handler: PeerHandler): void {
+  if (replicator.setPeerHandler === undefined) replicator.answer(handler);
+  else replicator.setPeerHandler(handler);
 }

@@ -1,54 +1,61 @@
 /** A committed proposal, as every member applies it. */
 export interface CommittedEntry {
-  /** Its place in the log. Indexes grow, with gaps: the log also holds entries that are not for the state machine. */
+  /** The entry's log index. Indexes have gaps, because the log also holds entries for the node itself. */
   readonly index: bigint;
-  /** The term of the leader that took it. */
+  /** The term of the leader that appended the entry. */
   readonly term: bigint;
-  /** The bytes that were proposed. Valid until `apply` has ended; copy what is kept. */
+  /** The bytes that were proposed. They are valid until `apply` completes, so copy what you keep. */
   readonly data: Uint8Array;
   /**
-   * False: nobody on this member waits for the result, so it need not tell what was asked for. What the entry does must not depend on it.
+   * False if no caller on this member waits for the result, so computing the result can be skipped. The entry's effect
+   * on the state must not depend on it.
    * @default true
    */
   readonly isAwaited?: boolean | undefined;
 }
 
-/** What a state machine holds at one index, to be streamed elsewhere. */
+/** A state machine's state at one index, as a stream. */
 export interface StateMachineSnapshot {
-  /** The last entry inside. */
+  /** The index of the last entry that the snapshot contains. */
   readonly index: bigint;
   /**
-   * The state, as of the moment `snapshot()` was called, whatever is applied while it is read. Read once, at the pace of the reader;
-   * leaving the loop early frees what is held. The bytes begin with the format they are in, since files of them outlive this version.
+   * The state at the moment of the `snapshot()` call, unaffected by entries that are applied while it is read. It is
+   * read once, at the reader's pace, and must free its resources if the reader stops early. Start it with a format
+   * version, because snapshot files outlive the program that wrote them.
    */
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
 /**
- * What is replicated. Every member is given the same entries in the same order, so what `apply` does may depend on nothing but the
- * entries: no clock, no randomness, no settings that differ between members. Refusals are results, too: a state machine that throws
- * stops its member.
+ * The state that a cluster replicates. Every member receives the same entries in the same order, so `apply` must depend
+ * only on the entries: not on a clock, randomness or per-member settings.
+ *
+ * Return a rejected command as a result. If a method throws, the member takes no more writes until it is restarted.
  */
 export interface StateMachine<Result> {
   /**
-   * The last entry whose effects would survive the end of the process together with the state: 0 for a state machine in memory, which is
-   * fed from the newest snapshot and the log whenever its member starts. One on disk is given what follows this entry.
+   * The index of the last entry whose effects survive a restart. The node applies only later entries. It is 0 for an
+   * in-memory state machine, which is rebuilt from the newest snapshot and the log at every start.
    */
   readonly appliedIndex: bigint;
-  /** Applies entries in order; one result for each, in that order. The next call comes after this one has ended. */
+  /** Applies entries in order, and returns one result for each. Calls never overlap. */
   apply(entries: readonly CommittedEntry[]): readonly Result[] | Promise<readonly Result[]>;
   /**
-   * Only a state machine that keeps itself on disk has it: resolves when everything applied so far survives a power failure. `index` is the
-   * last entry there was, for the state machine or not, and `appliedIndex` no less from now on. It may be more already: after a restart the
-   * log is read from the last such moment on. Then the log before is cut, and no
-   * snapshot is written. Called between two calls of `apply`, the next of which need not wait.
+   * Makes everything applied so far survive a power failure. Implement it only if the state machine stores its own
+   * state on disk. The node then truncates the log without writing a snapshot.
+   *
+   * `index` is the last applied log entry, which need not have been for the state machine. Afterwards `appliedIndex`
+   * must be at least `index`. It may already be higher, because a restart replays the log from the last `persist`.
+   *
+   * It is called between two calls of `apply`, and the next `apply` does not wait for it.
    */
   readonly persist?: ((index: bigint) => Promise<void>) | undefined;
-  /** Called between two calls of `apply`. */
+  /** Captures the current state. It is called between two calls of `apply`. */
   snapshot(): StateMachineSnapshot;
   /**
-   * Replaces everything by a snapshot. `chunks` has its bytes, cut anywhere. The old state stays if `chunks` fails or makes no sense;
-   * then it rejects. No `apply` runs meanwhile. A state machine with `persist` resolves when the new state survives a power failure.
+   * Replaces the state with a snapshot, whose bytes may be split into `chunks` anywhere. No `apply` runs meanwhile. If
+   * `chunks` fails or is invalid, it must keep the old state and reject. A state machine with `persist` must resolve
+   * only once the new state survives a power failure.
    */
   restore(index: bigint, chunks: AsyncIterable<Uint8Array>): Promise<void>;
 }

@@ -1,23 +1,24 @@
 /** Why a data directory cannot be used. */
 export type StorageErrorCode =
-  /** Bytes are other than were written. `file` and `offset` say where. */
+  /** Stored data is damaged or incomplete. `file` and `offset` locate the damage. */
   | 'corrupt'
-  /** A later version has written it. */
+  /** A later version wrote the data. */
   | 'newer-format'
-  /** Another process has it. */
+  /** Another process has locked the directory. */
   | 'in-use'
-  /** It belongs to another program, or to another member. */
+  /** The directory belongs to another program or another member. */
   | 'foreign'
-  /** A write or a sync failed earlier: nobody knows what is on disk until it is read again. */
+  /** A write or sync failed. What is on disk is unknown until it is read again. */
   | 'failed';
 
-/** Thrown when a member's files cannot be read, or not be trusted. Nothing has been changed. */
+/** Thrown when a member's files cannot be read, written or trusted. */
 export class StorageError extends Error {
   override readonly name = 'StorageError';
+  /** Why the files cannot be used. */
   readonly code: StorageErrorCode;
-  /** Relative to the data directory. */
+  /** The affected file, relative to the data directory. */
   readonly file: string | undefined;
-  /** In bytes. */
+  /** The position in `file`, in bytes. */
   readonly offset: number | undefined;
 
   constructor(

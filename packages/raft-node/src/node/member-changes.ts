@@ -1,53 +1,33 @@
 import type { Clock } from '@tikv-client/runtime';
-import { MemberRequests } from './member-requests.js';
-import type { Member, NewMember } from '../model/member.js';
 import type { MemberChange } from '../membership/member-change.js';
 import { memberId } from '../membership/member-id.js';
 import { checkPeerUrls } from '../membership/peer-urls.js';
 import { mayAdd, mayPromote, mayRemove } from '../membership/reconfiguration.js';
+import type { Member, NewMember } from '../model/member.js';
 import type { ResolvedNodeOptions } from '../model/node-options.js';
-import type { PeerQuestions } from '../peers/peer-questions.js';
-import type { Peers } from '../peers/peers.js';
-import type { PendingCalls } from '../model/pending-calls.js';
-import type { RaftDriver } from '../write/raft-driver.js';
 import { ReplicationError } from '../model/replication-error.js';
 import type { ReplicationErrorCode } from '../model/replication-error.js';
 import type { ReplicatorCall } from '../model/replicator.js';
+import type { PeerCalls } from '../peers/peer-calls.js';
+import type { RaftDriver } from '../replication/raft-driver.js';
 
-/** How much of the leader's log a learner must have to be promoted; as in etcd. */
-const readyShare = 0.9;
+/** The fraction of the leader's log that a learner needs to be promoted, as in etcd. */
+const readyFraction = 0.9;
 
-/** What changes of members need of the node they are asked for at. */
-export interface MemberChangesHost<Result> {
-  readonly self: bigint;
-  readonly options: ResolvedNodeOptions;
-  readonly clock: Clock;
-  readonly driver: RaftDriver<Result>;
-  readonly peers: Peers;
-  readonly questions: PeerQuestions;
-  readonly calls: PendingCalls;
-  /** Throws `ReplicationError` once the node has stopped or its disk has failed. */
-  checkRunning(): void;
-  /** Names a request, unlike all others of the cluster. */
-  nextName(): string;
-  /** Resolves when this member has applied all that was answered before. */
-  linearize(call: ReplicatorCall): Promise<void>;
-}
+/** Validates membership changes as far as one member can, and proposes them. */
+export class MemberChanges {
+  readonly #driver: RaftDriver;
+  readonly #peerCalls: PeerCalls;
+  readonly #options: ResolvedNodeOptions;
+  readonly #clock: Clock;
 
-/** Members are added, removed, changed and promoted through the log, after the checks that need no log. */
-export class MemberChanges<Result> {
-  readonly #host: MemberChangesHost<Result>;
-  readonly #requests: MemberRequests;
-
-  constructor(host: MemberChangesHost<Result>) {
-    this.#host = host;
-    this.#requests = new MemberRequests((change) => {
-      const { lead } = host.driver;
-      if (lead !== 0n) host.driver.tell((raft) => raft.proposeConfChange(change));
-      return lead !== 0n;
-    });
-    host.questions.on('promote', async (id) => {
-      await this.#promote(BigInt(Buffer.from(id).toString()), {});
+  constructor(driver: RaftDriver, peerCalls: PeerCalls, options: ResolvedNodeOptions, clock: Clock) {
+    this.#driver = driver;
+    this.#peerCalls = peerCalls;
+    this.#options = options;
+    this.#clock = clock;
+    peerCalls.setHandler('promote', async (id) => {
+      await this.#promoteAsLeader(BigInt(Buffer.from(id).toString()), {});
       return new Uint8Array();
     });
   }
@@ -57,78 +37,72 @@ export class MemberChanges<Result> {
     call: ReplicatorCall,
   ): Promise<{ readonly member: Member; readonly members: readonly Member[] }> {
     const { peerUrls, isLearner } = added;
-    const { clock, options, peers } = this.#host;
-    const { maxLearners } = options;
+    const { maxLearners } = this.#options;
     checkPeerUrls(peerUrls);
-    this.#check(() => mayAdd(this.#members, isLearner, peers));
-    const id = added.id ?? memberId(peerUrls, '', Math.floor(clock.now() / 1_000));
+    this.#assertSafe(mayAdd(this.#driver.members, isLearner, this.#driver.peers));
+    const id = added.id ?? memberId(peerUrls, '', Math.floor(this.#clock.now() / 1_000));
     const member: Member = { id, name: '', peerUrls: Array.from(peerUrls), clientUrls: [], isLearner };
-    return { member, members: await this.#change({ kind: 'add', member, maxLearners }, call) };
+    return { member, members: await this.#propose({ kind: 'add', member, maxLearners }, call) };
   }
 
   async remove(id: bigint, call: ReplicatorCall): Promise<readonly Member[]> {
-    this.#check(() => mayRemove(this.#members, id, this.#host.peers));
-    return this.#change({ kind: 'remove', id }, call);
+    this.#assertSafe(mayRemove(this.#driver.members, id, this.#driver.peers));
+    return this.#propose({ kind: 'remove', id }, call);
   }
 
   async update(id: bigint, peerUrls: readonly string[], call: ReplicatorCall): Promise<readonly Member[]> {
     checkPeerUrls(peerUrls);
-    return this.#change({ kind: 'update', id, peerUrls: Array.from(peerUrls) }, call);
+    return this.#propose({ kind: 'update', id, peerUrls: Array.from(peerUrls) }, call);
   }
 
-  /** Only the leader knows how far the learner is, so others ask it. */
+  /** Only the leader knows the learner's progress, so a follower forwards the call. */
   async promote(id: bigint, call: ReplicatorCall): Promise<readonly Member[]> {
-    this.#host.checkRunning();
-    const { self, driver, calls, questions } = this.#host;
-    if (driver.lead === 0n) throw new ReplicationError('no-leader', 'there is no leader to ask');
-    if (driver.lead === self) return this.#promote(id, call);
-    // As in etcd, who asks the leader waits no longer than for other calls.
-    const question = calls.begin<Uint8Array>(call);
-    questions.ask(driver.lead, 'promote', Buffer.from(id.toString()), question);
-    await question.promise;
-    await this.#host.linearize(call);
-    return this.#members;
+    const { calls, leader, reads } = this.#driver;
+    calls.assertOpen();
+    if (leader.id === 0n) throw new ReplicationError('no-leader', 'there is no leader to promote the learner');
+    if (leader.id === this.#driver.id) return this.#promoteAsLeader(id, call);
+    // As in etcd, a forwarded promotion has the ordinary timeout.
+    const forwarded = calls.begin<Uint8Array>(call);
+    this.#peerCalls.send(leader.id, 'promote', Buffer.from(id.toString()), forwarded);
+    await forwarded.promise;
+    try {
+      const read = calls.begin<void>(call);
+      reads.add(read, {});
+      await read.promise;
+    } catch (error) {
+      if (!(error instanceof ReplicationError)) throw error;
+      // The read had no effect, but the promotion did.
+      const code = error.code === 'timeout-not-proposed' ? 'timeout' : error.code;
+      const message = `the leader promoted the learner, but this member has not applied the change: ${error.message}`;
+      throw new ReplicationError(code, message, { cause: error, outcome: 'undetermined' });
+    }
+    return this.#driver.members;
   }
 
-  /** A change has come back from the log; `refusal`: members did not apply it. */
-  settle(request: string, refusal: ReplicationErrorCode | undefined): void {
-    const error = refusal && new ReplicationError(refusal, `the change is refused: ${refusal}`);
-    this.#requests.settle(request, error);
-  }
-
-  tick(): void {
-    this.#requests.tick();
-  }
-
-  get #members(): readonly Member[] {
-    return this.#host.driver.membership.members;
-  }
-
-  async #change(change: MemberChange, call: ReplicatorCall): Promise<readonly Member[]> {
-    this.#host.checkRunning();
-    // A change waits for others that are under way, and for a majority that has it.
-    const pending = this.#host.calls.begin<void>(call, true);
-    this.#requests.add(this.#host.nextName(), change, pending);
-    await pending.promise;
-    return this.#members;
-  }
-
-  async #promote(id: bigint, call: ReplicatorCall): Promise<readonly Member[]> {
-    const { self, driver, peers } = this.#host;
-    const member = driver.membership.get(id);
+  async #promoteAsLeader(id: bigint, call: ReplicatorCall): Promise<readonly Member[]> {
+    const driver = this.#driver;
+    const member = driver.applier.membership.get(id);
     if (member === undefined) throw new ReplicationError('member-not-found', `there is no member ${id.toString(16)}`);
-    if (!member.isLearner) throw new ReplicationError('member-not-learner', `${id.toString(16)} is no learner`);
-    const [learner, leader] = [driver.matchOf(id), driver.matchOf(self)];
+    if (!member.isLearner) throw new ReplicationError('member-not-learner', `${id.toString(16)} is not a learner`);
+    const [learner, leader] = [driver.matchOf(id), driver.matchOf(driver.id)];
     if (leader === undefined) throw new ReplicationError('not-leader', 'only the leader can promote');
-    if (!peers.isConnected(id) || Number(learner ?? 0n) < readyShare * Number(leader)) {
+    if (!driver.peers.isConnected(id) || Number(learner ?? 0n) < readyFraction * Number(leader)) {
       throw new ReplicationError('learner-not-ready', `${id.toString(16)} has ${learner} of ${leader} entries`);
     }
-    this.#check(() => mayPromote(this.#members));
-    return this.#change({ kind: 'promote', id }, call);
+    this.#assertSafe(mayPromote(driver.members));
+    return this.#propose({ kind: 'promote', id }, call);
   }
 
-  #check(rule: () => ReplicationErrorCode | undefined): void {
-    const refusal = this.#host.options.strictReconfigCheck ? rule() : undefined;
-    if (refusal !== undefined) throw new ReplicationError(refusal, `the change could stop the cluster: ${refusal}`);
+  async #propose(change: MemberChange, call: ReplicatorCall): Promise<readonly Member[]> {
+    // A change may wait for earlier changes and for a new quorum, so its deadline is not capped.
+    const pending = this.#driver.calls.begin<void>(call, true);
+    this.#driver.memberProposals.add(change, pending);
+    await pending.promise;
+    return this.#driver.members;
+  }
+
+  #assertSafe(problem: ReplicationErrorCode | undefined): void {
+    if (problem === undefined || !this.#options.strictReconfigCheck) return;
+    throw new ReplicationError(problem, `the change could leave the cluster without a quorum: ${problem}`);
   }
 }

@@ -1,7 +1,7 @@
 import { fromJson, toJson } from '../model/bigint-json.js';
 import type { Member } from '../model/member.js';
 
-/** What a member tells one that wants to join. */
+/** A member's response to a new member that wants to join. */
 export interface ClusterDescription {
   readonly clusterId: bigint;
   readonly members: readonly Member[];

@@ -25,13 +25,13 @@ export class MessageStream {
   #queuedBytes = 0;
   #isBlocked = false;
   #isAccepted = false;
-  #isOver = false;
+  #isClosed = false;
 
   constructor(channel: Channel, metadata: Metadata, maxQueuedBytes: number, events: MessageStreamEvents) {
     this.#maxQueuedBytes = maxQueuedBytes;
     this.#events = events;
     const onMetadata = (received: Metadata): void => {
-      if (this.#isOver) return;
+      if (this.#isClosed) return;
       this.#isAccepted = true;
       events.onAccepted(received);
     };
@@ -43,8 +43,8 @@ export class MessageStream {
         onMessage: () => undefined,
         onDrain: () => this.#drain(),
         onEnd: (status) => {
-          if (this.#isOver) return;
-          this.#isOver = true;
+          if (this.#isClosed) return;
+          this.#isClosed = true;
           events.onEnd(status);
         },
       },
@@ -77,12 +77,12 @@ export class MessageStream {
   }
 
   cancel(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#stream.cancel();
   }
 
   #drain(): void {
-    if (this.#isOver) return;
+    if (this.#isClosed) return;
     this.#isBlocked = false;
     let sent = 0;
     for (; !this.#isBlocked && sent < this.#queue.length; sent++) {

@@ -3,9 +3,9 @@ import type { Message } from '@tikv-client/raft';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, Status, Transport } from '@tikv-client/transport';
-import { placeOfUrl } from '../membership/peer-urls.js';
+import { addressOfUrl } from '../membership/peer-urls.js';
 import { MessageStream } from './message-stream.js';
-import { encodeAddressing, encodeDataAddressing, saysToKeepToTerms } from './peer-protocol.js';
+import { encodeAddressing, encodeDataAddressing, announcesTermBoundProposals } from './peer-protocol.js';
 import type { PeerAddressing } from './peer-protocol.js';
 import { RepeatedAppends } from './repeated-appends.js';
 
@@ -57,8 +57,8 @@ export class PeerLink {
   readonly #deps: PeerLinkDeps;
   readonly #urls: readonly string[];
   /** `#urls` and the URLs that the peer has announced itself. */
-  #places: readonly string[];
-  #place = 0;
+  #candidateUrls: readonly string[];
+  #urlIndex = 0;
   #channel: Channel;
   #control: MessageStream | undefined;
   #data: { readonly channel: Channel; readonly stream: MessageStream } | undefined;
@@ -66,7 +66,7 @@ export class PeerLink {
   readonly #appends = new RepeatedAppends();
   #openedAt = 0;
   #connectedAt: number | undefined;
-  #keepsToTerms = false;
+  #supportsTermBoundProposals = false;
   #logged: { readonly reason: string; readonly at: number } | undefined;
   #closed = false;
 
@@ -74,7 +74,7 @@ export class PeerLink {
     this.#addressing = addressing;
     this.#deps = deps;
     this.#urls = peerUrls;
-    this.#places = peerUrls;
+    this.#candidateUrls = peerUrls;
     this.#channel = this.#openChannel('control');
     this.#openControl();
   }
@@ -85,8 +85,8 @@ export class PeerLink {
   }
 
   /** Whether the peer is connected and appends a proposal only in the term that it names. Earlier versions do not. */
-  get keepsToTerms(): boolean {
-    return this.#data?.stream.isAccepted === true && this.#keepsToTerms;
+  get supportsTermBoundProposals(): boolean {
+    return this.#data?.stream.isAccepted === true && this.#supportsTermBoundProposals;
   }
 
   get peerUrls(): readonly string[] {
@@ -123,9 +123,9 @@ export class PeerLink {
     this.#appends.reset();
   }
 
-  /** Adds the URLs at which the peer says that it listens. */
-  isAlsoAt(urls: readonly string[]): void {
-    this.#places = Array.from(new Set([...this.#urls, ...urls]));
+  /** Adds the URLs that the peer has announced. */
+  addUrls(urls: readonly string[]): void {
+    this.#candidateUrls = Array.from(new Set([...this.#urls, ...urls]));
   }
 
   /** Reopens broken streams. Tries the next URL if the peer does not respond at this one. */
@@ -136,10 +136,10 @@ export class PeerLink {
       return;
     }
     if (this.#control !== undefined) {
-      if (this.#places.length === 1 || this.#deps.clock.monotonic() - this.#openedAt <= nextUrlAfterMs) return;
+      if (this.#candidateUrls.length === 1 || this.#deps.clock.monotonic() - this.#openedAt <= nextUrlAfterMs) return;
       this.#logFailure('cannot connect to a peer', `no response within ${nextUrlAfterMs} ms`);
       this.#control.cancel();
-      this.#goToNext();
+      this.#tryNextUrl();
     }
     this.#openControl();
   }
@@ -178,7 +178,7 @@ export class PeerLink {
   }
 
   #openChannel(kind: keyof typeof pingTimeoutMs): Channel {
-    const { address, isSecure } = placeOfUrl(this.#places[this.#place]!);
+    const { address, isSecure } = addressOfUrl(this.#candidateUrls[this.#urlIndex]!);
     const pings = { keepaliveTimeMs: pingIntervalMs, keepaliveTimeoutMs: pingTimeoutMs[kind] };
     return this.#deps.transport.open(address, isSecure ? { ...pings, tls: {} } : pings);
   }
@@ -200,7 +200,7 @@ export class PeerLink {
     const channel = this.#openChannel('data');
     const stream = new MessageStream(channel, encodeDataAddressing(this.#addressing), maxQueuedBytes.data, {
       onAccepted: (metadata) => {
-        this.#keepsToTerms = saysToKeepToTerms(metadata);
+        this.#supportsTermBoundProposals = announcesTermBoundProposals(metadata);
         this.#logged = undefined;
         logger.info('peer became active', { peer: this.#peer });
         onReady();
@@ -242,8 +242,8 @@ export class PeerLink {
     this.#disconnect();
     onUnreachable();
     if (isRejected && reason === removedMessage) onRemoved();
-    else if (isRejected) this.#logFailure('a peer refuses this member', reason);
-    else if (this.#places.length > 1) this.#goToNext();
+    else if (isRejected) this.#logFailure('a peer rejected this member', reason);
+    else if (this.#candidateUrls.length > 1) this.#tryNextUrl();
   }
 
   /** Connecting is retried on every tick, possibly for days. */
@@ -251,11 +251,11 @@ export class PeerLink {
     const now = this.#deps.clock.monotonic();
     if (this.#logged?.reason === reason && now - this.#logged.at < logAgainMs) return;
     this.#logged = { reason, at: now };
-    this.#deps.logger.warn(message, { peer: this.#peer, url: this.#places[this.#place], reason });
+    this.#deps.logger.warn(message, { peer: this.#peer, url: this.#candidateUrls[this.#urlIndex], reason });
   }
 
-  #goToNext(): void {
-    this.#place = (this.#place + 1) % this.#places.length;
+  #tryNextUrl(): void {
+    this.#urlIndex = (this.#urlIndex + 1) % this.#candidateUrls.length;
     this.#channel.close();
     this.#channel = this.#openChannel('control');
   }

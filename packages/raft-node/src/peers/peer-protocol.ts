@@ -12,23 +12,24 @@ import type { Metadata } from '@tikv-client/transport';
 export const peerPaths = {
   /** Raft messages, in batches, one way. */
   messages: '/tikvclient.etcdraft.Peer/Messages',
-  /** A raft message and the snapshot it speaks of one way, numbers of stored bytes the other. */
+  /** A `MsgSnap` and its snapshot. The responses count the bytes that the receiver has stored. */
   snapshot: '/tikvclient.etcdraft.Peer/Snapshot',
-  ask: '/tikvclient.etcdraft.Peer/Ask',
-  /** What a member that joins needs to know. Needs no addressee. */
+  /** A call outside the log. */
+  call: '/tikvclient.etcdraft.Peer/Ask',
+  /** The cluster's ID and members, for a member that joins. It needs no addressing. */
   cluster: '/tikvclient.etcdraft.Peer/Cluster',
 } as const;
 
-/** Of the messages between members. A member refuses others. */
+/** The version of this protocol. A member rejects peers with another version. */
 const protocolVersion = '1';
 
 /**
- * What the receiver of raft messages says of itself in its first answer. A proposal names in `logTerm` the term it is for, which raft leaves
- * empty: this member appends it as the leader of that term, or never.
+ * The response metadata of a message stream. It announces support for term-bound proposals: a proposal names its term
+ * in `logTerm`, which Raft leaves empty, and this member appends it only as the leader of that term.
  */
 export const receiverMetadata: Metadata = [['x-proposals-for-terms', '1']];
 
-export function saysToKeepToTerms(metadata: Metadata): boolean {
+export function announcesTermBoundProposals(metadata: Metadata): boolean {
   return valueOf(metadata, 'x-proposals-for-terms') === '1';
 }
 
@@ -36,7 +37,7 @@ export interface PeerAddressing {
   readonly clusterId: bigint;
   readonly from: bigint;
   readonly to: bigint;
-  /** Where the sender is served, for a receiver whose log has not told of it yet. */
+  /** The sender's peer URLs, for a receiver whose log does not have them yet. */
   readonly peerUrls?: readonly string[] | undefined;
 }
 
@@ -60,18 +61,18 @@ export function isDataStream(metadata: Metadata): boolean {
   return valueOf(metadata, 'x-peer-stream') === 'data';
 }
 
-/** Gives a sentence when the caller cannot be understood. */
+/** Returns an error message if the metadata is invalid. */
 export function decodeAddressing(metadata: Metadata): PeerAddressing | string {
   const version = valueOf(metadata, 'x-peer-protocol');
   if (version !== protocolVersion) {
-    return `peer protocol ${version ?? '(none)'} is not spoken here; this member speaks ${protocolVersion}`;
+    return `peer protocol ${version ?? '(none)'} is not supported; this member uses ${protocolVersion}`;
   }
   const [clusterId, from, to] = ['x-cluster-id', 'x-member-from', 'x-member-to'].map((name) => {
     const value = valueOf(metadata, name);
     return value !== undefined && /^[0-9a-f]{1,16}$/.test(value) ? BigInt(`0x${value}`) : undefined;
   });
   if (clusterId === undefined || from === undefined || to === undefined)
-    return 'the ids of cluster and members are missing';
+    return 'the cluster ID or a member ID is missing';
   return { clusterId, from, to, peerUrls: valueOf(metadata, 'x-peer-urls')?.split(',') };
 }
 
@@ -80,7 +81,7 @@ function valueOf(metadata: Metadata, name: string): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
-/** Messages one after the other, each after its length. */
+/** Encodes a batch of messages, each prefixed with its length. */
 export function encodeMessages(messages: readonly Message[]): Uint8Array {
   const encoded = messages.map((message) => messageCodec.encode(message));
   const batch = Buffer.allocUnsafe(encoded.reduce((size, { length }) => size + 4 + length, 0));
@@ -93,7 +94,7 @@ export function encodeMessages(messages: readonly Message[]): Uint8Array {
   return batch;
 }
 
-/** Messages with views into `batch`. Throws a `WireError` or a `RangeError` when it makes no sense. */
+/** Decodes a batch into messages with views of it. Throws a `WireError` or `RangeError` if it is malformed. */
 export function decodeMessages(batch: Uint8Array): Message[] {
   const view = new DataView(batch.buffer, batch.byteOffset, batch.byteLength);
   const messages: Message[] = [];

@@ -3,6 +3,7 @@ import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { Channel, Transport } from '@tikv-client/transport';
 import type { Member } from '../model/member.js';
 import type { Connections } from '../membership/reconfiguration.js';
+import { DataStreams } from './data-streams.js';
 import { PeerLink } from './peer-link.js';
 import type { PeerAddressing } from './peer-protocol.js';
 
@@ -10,73 +11,76 @@ export interface PeersDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly transport: Transport;
-  readonly onReady: (member: bigint) => void;
+  /** A peer can take proposals. */
+  readonly onReady: () => void;
   readonly onUnreachable: (member: bigint) => void;
   readonly onRemoved: () => void;
 }
 
-/** How long a connection must have lasted for a peer to be called healthy, as in etcd. */
+/** A peer is healthy once its connection has lasted this long, as in etcd. */
 const healthyAfterMs = 5_000;
 
-/** How long the way to a member that was removed stays open, for what was said to it last. */
-const farewellMs = 1_000;
+/** How long the link to a removed member stays open, so that its last messages are delivered. */
+const lingerMs = 1_000;
 
 /** The links to all other members. */
 export class Peers implements Connections {
-  readonly #clusterId: bigint;
+  readonly clusterId: bigint;
+  /** The streams on which peers send appends and proposals to this member. */
+  readonly dataStreams = new DataStreams();
   readonly #deps: PeersDeps;
   readonly #links = new Map<bigint, PeerLink>();
-  /** To members that have been removed, with what will close them. */
-  readonly #leaving = new Map<PeerLink, Timer>();
-  /** Members that this one's log has not told of yet, by their own account, while they are connected. */
-  readonly #strangers = new Map<bigint, readonly string[]>();
-  /** Where this member says that it is served. */
+  /** The links to removed members, with the timers that close them. */
+  readonly #lingering = new Map<PeerLink, Timer>();
+  /** Connected members that are not in this member's log yet, with the URLs that they announced. */
+  readonly #unknownPeers = new Map<bigint, readonly string[]>();
+  /** The URLs that this member announces. */
   #ownUrls: readonly string[];
-  readonly #toldUrls: readonly string[];
+  readonly #configuredUrls: readonly string[];
   #isClosed = false;
   readonly self: bigint;
 
-  /** `toldUrls`: where this member is served by its own account. The log may name others, and the other members try all. */
-  constructor(clusterId: bigint, self: bigint, toldUrls: readonly string[], deps: PeersDeps) {
-    this.#clusterId = clusterId;
-    this.#toldUrls = toldUrls;
-    this.#ownUrls = toldUrls;
+  /** `configuredUrls` is where this member listens. The log may record other URLs, and peers try all of them. */
+  constructor(clusterId: bigint, self: bigint, configuredUrls: readonly string[], deps: PeersDeps) {
+    this.clusterId = clusterId;
+    this.#configuredUrls = configuredUrls;
+    this.#ownUrls = configuredUrls;
     this.self = self;
     this.#deps = deps;
   }
 
-  /** Connects to who is new or has moved, and lets go of who is no member any more. */
+  /** Connects to new and moved members, and disconnects from removed ones. */
   update(members: readonly Member[]): void {
-    for (const { id } of members) this.#strangers.delete(id);
-    const present = new Map([...this.#strangers, ...members.map(({ id, peerUrls }) => [id, peerUrls] as const)]);
+    for (const { id } of members) this.#unknownPeers.delete(id);
+    const present = new Map([...this.#unknownPeers, ...members.map(({ id, peerUrls }) => [id, peerUrls] as const)]);
     const ownUrls = present.get(this.self);
-    if (ownUrls !== undefined) this.#ownUrls = Array.from(new Set([...ownUrls, ...this.#toldUrls]));
+    if (ownUrls !== undefined) this.#ownUrls = Array.from(new Set([...ownUrls, ...this.#configuredUrls]));
     for (const [id, link] of Array.from(this.#links)) {
       const urls = present.get(id);
       if (urls !== undefined && urls.join() === link.peerUrls.join()) continue;
       this.#links.delete(id);
-      if (urls === undefined) this.#leave(link);
+      if (urls === undefined) this.#linger(link);
       else link.close();
     }
     for (const [id, peerUrls] of present) if (id !== this.self && !this.#links.has(id)) this.#connect(id, peerUrls);
   }
 
   /**
-   * Somebody has connected. A member that was down while others joined does not know them, and one of them may lead: it needs answers. So
-   * does one that has been started elsewhere than the log says.
-   * Returns what to call when the connection is over.
+   * Records the URLs that a connecting peer announces, so that this member can respond. The peer may have joined while
+   * this member was down, and may be the leader. Or it may have restarted at another address than the log records.
+   * Returns the function to call when the connection closes.
    */
-  welcome(id: bigint, peerUrls: readonly string[]): () => void {
+  onInboundConnection(id: bigint, peerUrls: readonly string[]): () => void {
     if (id === this.self || !peerUrls.every((url) => URL.canParse(url))) return () => undefined;
-    if (this.#links.has(id) && !this.#strangers.has(id)) {
-      this.#links.get(id)!.isAlsoAt(peerUrls);
+    if (this.#links.has(id) && !this.#unknownPeers.has(id)) {
+      this.#links.get(id)!.addUrls(peerUrls);
       return () => undefined;
     }
-    this.#strangers.set(id, peerUrls);
+    this.#unknownPeers.set(id, peerUrls);
     if (!this.#links.has(id)) this.#connect(id, peerUrls);
     return () => {
-      if (this.#strangers.get(id) !== peerUrls) return;
-      this.#strangers.delete(id);
+      if (this.#unknownPeers.get(id) !== peerUrls) return;
+      this.#unknownPeers.delete(id);
       this.#links.get(id)?.close();
       this.#links.delete(id);
     };
@@ -85,7 +89,7 @@ export class Peers implements Connections {
   addressing(to: bigint): PeerAddressing {
     const ownUrls = (): readonly string[] => this.#ownUrls;
     return {
-      clusterId: this.#clusterId,
+      clusterId: this.clusterId,
       from: this.self,
       to,
       get peerUrls() {
@@ -102,18 +106,19 @@ export class Peers implements Connections {
     return this.#links.get(id)?.channel;
   }
 
-  /** False when the messages were dropped. */
+  /** Returns false if any message was dropped. */
   send(to: bigint, messages: readonly Message[]): boolean {
     return this.#links.get(to)?.send(messages) ?? false;
   }
 
-  /** Whether a member that is connected says so of itself. */
-  keepsToTerms(id: bigint): boolean {
-    return this.#links.get(id)?.keepsToTerms ?? false;
+  /** Whether the member is connected and has announced term-bound proposals. */
+  supportsTermBoundProposals(id: bigint): boolean {
+    return this.#links.get(id)?.supportsTermBoundProposals ?? false;
   }
 
   tick(): void {
     for (const link of this.#links.values()) link.tick();
+    this.dataStreams.tick(this.#deps.clock.monotonic());
   }
 
   connectedSince(id: bigint, since: number): boolean {
@@ -127,22 +132,22 @@ export class Peers implements Connections {
 
   close(): void {
     this.#isClosed = true;
-    for (const timer of this.#leaving.values()) timer.cancel();
-    for (const link of [...this.#links.values(), ...this.#leaving.keys()]) link.close();
+    for (const timer of this.#lingering.values()) timer.cancel();
+    for (const link of [...this.#links.values(), ...this.#lingering.keys()]) link.close();
     this.#links.clear();
-    this.#leaving.clear();
+    this.#lingering.clear();
   }
 
-  #leave(link: PeerLink): void {
-    const timer = this.#deps.clock.setTimer(farewellMs, () => {
-      this.#leaving.delete(link);
+  #linger(link: PeerLink): void {
+    const timer = this.#deps.clock.setTimer(lingerMs, () => {
+      this.#lingering.delete(link);
       link.close();
     });
-    this.#leaving.set(link, timer);
+    this.#lingering.set(link, timer);
   }
 
   #connect(id: bigint, peerUrls: readonly string[]): void {
-    // What was being applied at the end may still tell of members.
+    // The applier may still apply membership changes after `close`.
     if (this.#isClosed) return;
     const { clock, logger, transport, onReady, onRemoved, onUnreachable } = this.#deps;
     const deps = {
@@ -150,7 +155,7 @@ export class Peers implements Connections {
       logger,
       transport,
       onRemoved,
-      onReady: () => onReady(id),
+      onReady,
       onUnreachable: () => onUnreachable(id),
     };
     this.#links.set(id, new PeerLink(this.addressing(id), peerUrls, deps));

@@ -1,11 +1,11 @@
-/** Chunks that arrive faster than they are stored wait here. One reader. */
+/** Buffers the chunks of a snapshot that arrive faster than they are stored. It has one reader. */
 export class SnapshotInbox implements AsyncIterable<Uint8Array> {
   readonly #chunks: Uint8Array[] = [];
   #bytes = 0;
   #end: { readonly error: Error | undefined } | undefined;
   #wake: (() => void) | undefined;
 
-  /** Bytes that wait. */
+  /** The buffered bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -16,7 +16,7 @@ export class SnapshotInbox implements AsyncIterable<Uint8Array> {
     this.#wake?.();
   }
 
-  /** No more will come; with an error, what has come is worth nothing. */
+  /** Ends the stream. With an error, the reader fails without seeing the buffered chunks. */
   end(error?: Error): void {
     this.#end ??= { error };
     this.#wake?.();

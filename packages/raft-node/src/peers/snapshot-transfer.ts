@@ -10,15 +10,16 @@ import type { Peers } from './peers.js';
 import { SnapshotInbox } from './snapshot-inbox.js';
 
 /*
- * A snapshot goes over a separate connection: the raft message, the head, then the state in chunks. The receiver says how much it has
- * stored, and the sender stays at most a window ahead of that, so that a slow disk there fills no memory anywhere.
+ * A snapshot travels on a separate connection: the Raft message, the head, then the state in chunks. The receiver
+ * reports how much it has stored, and the sender stays at most a window ahead. A slow disk therefore causes
+ * backpressure instead of buffering.
  */
 
 const windowBytes = 4 * 1024 * 1024;
 
 /**
- * Resolves when the member that the message is for has stored everything, or is none any more. Rejects when it did not; the snapshot is
- * closed either way.
+ * Resolves when the receiver has stored the whole snapshot, or if it is no longer a member. Rejects if the transfer
+ * fails. The snapshot is closed in every case.
  */
 export async function sendSnapshot(
   peers: Peers,
@@ -42,7 +43,7 @@ async function transfer(
 ): Promise<void> {
   let stored = 0;
   let failure: Error | undefined;
-  let over = false;
+  let isClosed = false;
   let wake: (() => void) | undefined;
   const stream = channel.stream(
     peerPaths.snapshot,
@@ -53,7 +54,7 @@ async function transfer(
         wake?.();
       },
       onEnd(status) {
-        over = true;
+        isClosed = true;
         if (status.code !== StatusCode.OK) failure = new StatusError(status.code, status.message);
         wake?.();
       },
@@ -67,11 +68,11 @@ async function transfer(
     for await (const chunk of snapshot.chunks) {
       stream.send(chunk);
       sent += chunk.length;
-      while (!over && sent - stored > windowBytes) await changed();
-      if (over) break;
+      while (!isClosed && sent - stored > windowBytes) await changed();
+      if (isClosed) break;
     }
     stream.end();
-    while (!over) await changed();
+    while (!isClosed) await changed();
   } catch (error) {
     stream.cancel();
     throw error;
@@ -79,7 +80,7 @@ async function transfer(
   if (failure !== undefined) throw failure;
 }
 
-/** Stores a snapshot and takes in the message that announced it. */
+/** Stores a snapshot, then hands Raft the message that announced it. */
 export type SnapshotReceiver = (
   message: Message,
   head: SnapshotHead,
@@ -98,9 +99,9 @@ export function receiveSnapshot(
   let head: SnapshotHead | undefined;
   const begin = (announced: Message, of: SnapshotHead): void => {
     const onStored = (bytes: number): void => {
-      const answer = new Uint8Array(8);
-      new DataView(answer.buffer).setFloat64(0, bytes);
-      stream.send(answer);
+      const response = new Uint8Array(8);
+      new DataView(response.buffer).setFloat64(0, bytes);
+      stream.send(response);
     };
     receive(announced, of, inbox, onStored).then(
       () => stream.end(),
@@ -118,7 +119,7 @@ export function receiveSnapshot(
       } else if (head === undefined) {
         const decoded = decodeSnapshotHead(bytes);
         if ('laterFormat' in decoded) {
-          const reason = `snapshot format ${decoded.laterFormat} of a later version is not understood here`;
+          const reason = `snapshot format ${decoded.laterFormat} of a later version is not supported`;
           onFailure(reason);
           throw new StatusError(StatusCode.FAILED_PRECONDITION, reason);
         }
@@ -126,11 +127,11 @@ export function receiveSnapshot(
         begin(message, head);
       } else {
         inbox.push(bytes);
-        // A sender that keeps to its window never gets here.
-        if (inbox.bytes > 4 * windowBytes) inbox.end(new Error('the sender does not wait'));
+        // A sender that respects the window never gets here.
+        if (inbox.bytes > 4 * windowBytes) inbox.end(new Error('the sender exceeded the flow-control window'));
       }
     },
     onHalfClose: () => inbox.end(),
-    onClose: () => inbox.end(new Error('the connection is lost')),
+    onClose: () => inbox.end(new Error('the connection was lost')),
   };
 }

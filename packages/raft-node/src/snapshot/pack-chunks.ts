@@ -1,4 +1,4 @@
-/** The same bytes in pieces of `size` bytes, the last one shorter: what makes them may give a byte or a gigabyte at a time. */
+/** Repacks a stream into chunks of `size` bytes, however large its own chunks are. The last chunk may be shorter. */
 export async function* packChunks(chunks: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Uint8Array> {
   let piece = new Uint8Array(size);
   let filled = 0;

@@ -12,17 +12,17 @@ const chunkBytes = 256 * 1024;
 /** A snapshot that is being read. */
 export interface StoredSnapshot {
   readonly head: SnapshotHead;
-  /** Bytes of its file. */
+  /** The size of the file, in bytes. */
   readonly size: number;
   /** The state machine's bytes. Read them once; the file is closed when the loop ends. */
   readonly chunks: AsyncIterable<Uint8Array>;
-  /** For who does not read them. Idempotent. */
+  /** Closes the file without reading `chunks`. Idempotent. */
   close(): Promise<void>;
 }
 
 /**
- * Snapshots as files: the head, the state in chunks and an empty chunk at the end, each in a frame with its checksum. A file gets its
- * name when all of it is on disk.
+ * Stores snapshots as files. A file has the head, the state in chunks and a final empty chunk, each in a checksummed
+ * frame. It gets its final name once it is durable.
  */
 export class SnapshotStore {
   readonly #disk: Disk;
@@ -32,7 +32,7 @@ export class SnapshotStore {
     this.#disk = disk;
   }
 
-  /** Makes the folder, and clears away what was never finished. */
+  /** Creates the folder, and removes unfinished files. */
   async prepare(): Promise<void> {
     await this.#disk.makeFolder(folder);
     for (const name of await this.#disk.list(folder)) {
@@ -40,7 +40,7 @@ export class SnapshotStore {
     }
   }
 
-  /** Resolves when the snapshot survives a power failure. `onStored` is told how many of the state's bytes are written. */
+  /** Resolves when the snapshot is durable. `onStored` receives the number of state bytes written so far. */
   async write(
     head: SnapshotHead,
     chunks: AsyncIterable<Uint8Array>,
@@ -49,12 +49,12 @@ export class SnapshotStore {
     const path = `${folder}/unfinished-${this.#incoming++}`;
     await this.#disk.remove(path);
     const file = await this.#disk.open(path);
-    let place = 0;
+    let frameNumber = 0;
     let stored = 0;
     const append = async (payload: Uint8Array): Promise<void> => {
       const frame = new Uint8Array(payload.length + frameOverheadBytes);
       frame.set(payload, frameHeaderBytes);
-      sealFrame(frame, place++, 0);
+      sealFrame(frame, frameNumber++, 0);
       await file.append(frame);
     };
     try {
@@ -76,7 +76,7 @@ export class SnapshotStore {
     }
   }
 
-  /** Writes a snapshot of a state that the state machine keeps itself, over the whole one of this position if there is one. */
+  /** Writes a snapshot without state, for a state machine with `persist`. It replaces a full one at that position. */
   writeHead(head: SnapshotHead): Promise<void> {
     return this.write({ ...head, isHeadAlone: true }, nothing());
   }
@@ -95,7 +95,7 @@ export class SnapshotStore {
     return this.#read(pathOf(position));
   }
 
-  /** Removes all snapshots before the one at `index`. Who reads one of them reads on. */
+  /** Removes all snapshots before `index`. Open readers are unaffected. */
   async removeBefore(index: bigint): Promise<void> {
     for (const snapshot of await this.#positions()) {
       if (snapshot.index < index) await this.#disk.remove(snapshot.path);
@@ -137,7 +137,7 @@ class FrameReader {
   readonly #path: string;
   readonly #file: DiskFile;
   #offset = 0;
-  #place = 0;
+  #frameNumber = 0;
 
   constructor(path: string, file: DiskFile) {
     this.#path = path;
@@ -150,12 +150,12 @@ class FrameReader {
 
   async next(): Promise<Uint8Array> {
     const head = await this.#file.read(this.#offset, frameHeaderBytes);
-    const length = payloadLengthOf(head, this.#place, 0);
+    const length = payloadLengthOf(head, this.#frameNumber, 0);
     const frame = length === undefined ? undefined : await this.#file.read(this.#offset, length + frameOverheadBytes);
-    const payload = frame === undefined ? undefined : openFrame(frame, this.#place, 0);
+    const payload = frame === undefined ? undefined : openFrame(frame, this.#frameNumber, 0);
     if (payload === undefined || frame === undefined) throw corrupt(this.#path, this.#offset);
     this.#offset += frame.length;
-    this.#place += 1;
+    this.#frameNumber += 1;
     return payload;
   }
 
@@ -172,7 +172,7 @@ function headOf(path: string, payload: Uint8Array): SnapshotHead {
 }
 
 function corrupt(file: string, offset: number): StorageError {
-  return new StorageError('corrupt', `${file} is damaged at offset ${offset}: a checksum does not fit`, {
+  return new StorageError('corrupt', `${file} is damaged at offset ${offset}: checksum mismatch`, {
     file,
     offset,
   });

@@ -12,10 +12,10 @@ const confState: ConfState = { voters: [1n], learners: [], votersOutgoing: [], l
 
 /** Snapshots of a log with 30 entries. */
 async function prepare(
-  limits: Omit<SnapshotLimits, 'heldBytes'>,
+  limits: Omit<SnapshotLimits, 'retainedBytes'>,
   entryBytes = 0,
   stateBytes = 0,
-  heldBytes = Infinity,
+  retainedBytes = Infinity,
 ) {
   const storage = new MemoryStorage();
   const entry = (_: unknown, at: number) => ({
@@ -31,7 +31,7 @@ async function prepare(
     if (stateBytes > 0) yield new Uint8Array(stateBytes);
   }
   const snapshots = new Snapshots(
-    { ...limits, heldBytes },
+    { ...limits, retainedBytes },
     {
       clusterId: 1n,
       stateMachine: {
@@ -54,17 +54,17 @@ test('what follows a snapshot stays until the last member has it', async () => {
   const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: Infinity });
   const save = async (index: bigint): Promise<void> => {
     snapshots.take(index, confState, new Membership());
-    await snapshots.settle();
+    await snapshots.drain();
   };
-  snapshots.hold(2n, 8n);
+  snapshots.retainLog(2n, 8n);
   await save(10n);
-  snapshots.hold(3n, 10n);
+  snapshots.retainLog(3n, 10n);
   await save(20n);
   expect(storage.firstIndex()).toBe(9n);
-  snapshots.letGo(2n);
+  snapshots.releaseLog(2n);
   await save(25n);
   expect(storage.firstIndex()).toBe(11n);
-  snapshots.letGo(3n);
+  snapshots.releaseLog(3n);
   await save(30n);
   expect(storage.firstIndex()).toBe(31n);
 });
@@ -74,11 +74,11 @@ test.each([
   ['as many bytes as the snapshot has', 2_500, 2_000, 6n],
 ])(
   'a member that never comes to an end with its snapshot holds %s of the log at most',
-  async (_most, stateBytes, heldBytes, first) => {
-    const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 500 }, 100, stateBytes, heldBytes);
-    snapshots.hold(2n, 1n);
+  async (_most, stateBytes, retainedBytes, first) => {
+    const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 500 }, 100, stateBytes, retainedBytes);
+    snapshots.retainLog(2n, 1n);
     snapshots.take(30n, confState, new Membership());
-    await snapshots.settle();
+    await snapshots.drain();
     expect(storage.firstIndex()).toBe(first);
   },
 );
@@ -86,7 +86,7 @@ test.each([
 test('tiny entries count with their overhead', async () => {
   const { storage, snapshots } = await prepare({ count: 10, catchUp: 30, bytes: 500, entryOverheadBytes: 99 }, 1);
   snapshots.take(30n, confState, new Membership());
-  await snapshots.settle();
+  await snapshots.drain();
   expect(storage.firstIndex()).toBe(26n);
 });
 
@@ -96,7 +96,7 @@ test('large entries count by their bytes, and a large state is not written for a
   for (let index = 1; index <= 30; index += 1) {
     const before = storage.snapshot().metadata.index;
     snapshots.onApplied({ index: BigInt(index), bytes: 100 }, confState, new Membership());
-    await snapshots.settle();
+    await snapshots.drain();
     if (storage.snapshot().metadata.index > before) taken.push(index);
     // Of those before a snapshot as many stay as the limit allows.
     if (taken.at(-1) === index) expect(storage.firstIndex()).toBe(BigInt(Math.max(1, index - 4)));
@@ -116,7 +116,7 @@ test.each([
     for (let index = 1; index <= 30; index += 1) {
       const before = storage.snapshot().metadata.index;
       snapshots.onApplied({ index: BigInt(index), bytes: 100 }, confState, new Membership());
-      await snapshots.settle();
+      await snapshots.drain();
       if (storage.snapshot().metadata.index > before) taken.push(index);
     }
     expect(taken).toEqual(expected);

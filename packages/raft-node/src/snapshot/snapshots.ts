@@ -17,35 +17,38 @@ export interface SnapshotsDeps {
   readonly fail: (error: unknown) => void;
 }
 
-/** A snapshot for another member. */
-export type LentSnapshot = Pick<StoredSnapshot, 'head' | 'chunks' | 'close'>;
+/** A snapshot to send to another member. */
+export type OutgoingSnapshot = Pick<StoredSnapshot, 'head' | 'chunks' | 'close'>;
 
 export interface SnapshotLimits {
-  /** Entries after which the state is written. */
+  /** The number of entries after which a snapshot is taken. */
   readonly count: number;
-  /** Entries before a snapshot that stay. */
+  /** The number of entries before a snapshot that stay in memory. */
   readonly catchUp: number;
-  /** Neither of the two may hold more bytes. */
+  /** A limit in bytes on the entries of both `count` and `catchUp`. */
   readonly bytes: number;
-  /** What stays for members that install a snapshot may have so many bytes, or as many as the snapshot. */
-  readonly heldBytes: number;
-  /** What each entry counts for besides its data. @default 0 */
+  /** The log retained for members that install a snapshot has at most this many bytes, or the snapshot's size. */
+  readonly retainedBytes: number;
+  /** The memory of an entry besides its data. @default 0 */
   readonly entryOverheadBytes?: number | undefined;
 }
 
-/** A state is small while this share of `bytes` holds it. A larger one is not written before as many bytes of entries have come: that would be most of the work. */
-const smallShare = 1 / 16;
+/**
+ * A state larger than this fraction of `bytes` is written only after entries of its own size have been applied.
+ * Otherwise snapshots would be most of the work.
+ */
+const smallFraction = 1 / 16;
 
 /**
- * Every so many entries, or bytes of them, the state is brought to disk and the log before it cut. A state machine in memory is written as a snapshot, which
- * other members get too; one that keeps itself on disk only says that all is there, and others get its state as it is at that time.
+ * Takes periodic snapshots and truncates the log. An in-memory state machine is written to a snapshot file, which is
+ * also what followers receive. A state machine with `persist` only syncs, and followers receive its current state.
  */
 export class Snapshots {
   readonly #deps: SnapshotsDeps;
   readonly #count: bigint;
   readonly #catchUp: bigint;
   readonly #maxBytes: number;
-  readonly #maxHeldBytes: number;
+  readonly #maxRetainedBytes: number;
   readonly #entryOverheadBytes: number;
   /** Of the entries that were applied since the last snapshot. */
   #bytes = 0;
@@ -59,11 +62,11 @@ export class Snapshots {
     this.#count = BigInt(limits.count);
     this.#catchUp = BigInt(limits.catchUp);
     this.#maxBytes = limits.bytes;
-    this.#maxHeldBytes = limits.heldBytes;
+    this.#maxRetainedBytes = limits.retainedBytes;
     this.#entryOverheadBytes = limits.entryOverheadBytes ?? 0;
   }
 
-  /** To be called between two calls of `apply`. `bytes` includes the overhead of the entries. */
+  /** Takes a snapshot if one is due. Call it between two calls of `apply`. `bytes` includes the entries' overhead. */
   onApplied(
     { index, bytes }: { readonly index: bigint; readonly bytes: number },
     confState: ConfState,
@@ -72,8 +75,8 @@ export class Snapshots {
     this.#bytes += bytes;
     const last = this.#deps.storage.snapshot().metadata.index;
     const isLong = index - last >= this.#count || this.#bytes >= this.#maxBytes;
-    const isWorthIt = this.#snapshotBytes <= smallShare * this.#maxBytes || this.#bytes >= this.#snapshotBytes;
-    if (isLong && isWorthIt) this.take(index, confState, membership);
+    const isAmortized = this.#snapshotBytes <= smallFraction * this.#maxBytes || this.#bytes >= this.#snapshotBytes;
+    if (isLong && isAmortized) this.take(index, confState, membership);
   }
 
   take(index: bigint, confState: ConfState, membership: Membership): void {
@@ -86,12 +89,12 @@ export class Snapshots {
         ? store.write(head, stateMachine.snapshot().chunks, (bytes) => (this.#snapshotBytes = bytes))
         : stateMachine.persist(index).then(() => store.writeHead(head));
     this.#writing = written
-      .then(() => this.#cut(head))
+      .then(() => this.#truncateLog(head))
       .catch(fail)
       .finally(() => (this.#writing = undefined));
   }
 
-  async settle(): Promise<void> {
+  async drain(): Promise<void> {
     await this.#writing;
   }
 
@@ -102,24 +105,24 @@ export class Snapshots {
     return snapshot;
   }
 
-  /** The state of a state machine that keeps it on disk, as it is now. To be called between two calls of `apply`. */
-  current(index: bigint, confState: ConfState, membership: Membership): LentSnapshot {
+  /** The current state of a state machine with `persist`. Call it between two calls of `apply`. */
+  current(index: bigint, confState: ConfState, membership: Membership): OutgoingSnapshot {
     const { stateMachine } = this.#deps;
-    if (stateMachine.appliedIndex > index) throw new Error('the log is still being read');
+    if (stateMachine.appliedIndex > index) throw new Error('the log is still being replayed');
     return { head: this.#headOf(index, confState, membership), ...closable(stateMachine.snapshot().chunks) };
   }
 
-  /** Keeps the log after `index` for a member that gets a snapshot, until `letGo`: without it the member would need another one. */
-  hold(member: bigint, index: bigint): void {
+  /** Retains the log after `index` until `releaseLog`. Without it, the member would need another snapshot. */
+  retainLog(member: bigint, index: bigint): void {
     this.#installing.set(member, index);
   }
 
-  letGo(member: bigint): void {
+  releaseLog(member: bigint): void {
     this.#installing.delete(member);
   }
 
-  /** The last entry that can go: up to `count` before `index` stay, as long as they have no more than `maxBytes`. */
-  #cutFor(index: bigint, count: bigint, maxBytes: number): bigint {
+  /** The last entry that can be dropped. Up to `count` entries before `index` stay, within `maxBytes`. */
+  #compactIndexFor(index: bigint, count: bigint, maxBytes: number): bigint {
     const { storage } = this.#deps;
     const first = storage.firstIndex();
     let cut = index;
@@ -138,32 +141,35 @@ export class Snapshots {
     return { clusterId, index, term, confState, membership: Membership.decode(membership.encode()) };
   }
 
-  async #cut({ index, confState }: SnapshotHead): Promise<void> {
+  async #truncateLog({ index, confState }: SnapshotHead): Promise<void> {
     const { log, logger, storage, store } = this.#deps;
     const last = storage.snapshot().metadata.index;
-    // One from the leader may have come meanwhile.
+    // A snapshot from the leader may have been installed in the meantime.
     if (index <= last) return store.removeBefore(last);
     storage.createSnapshot(index, confState, new Uint8Array());
-    let cut = this.#cutFor(index, this.#catchUp, this.#maxBytes);
-    const most = Math.max(this.#maxHeldBytes, this.#snapshotBytes);
+    let cut = this.#compactIndexFor(index, this.#catchUp, this.#maxBytes);
+    const maxBytes = Math.max(this.#maxRetainedBytes, this.#snapshotBytes);
     for (const [member, from] of this.#installing) {
       if (from >= cut) continue;
-      const held = this.#cutFor(index, index - from, most);
-      if (held > from) {
-        const limit = { peer: member.toString(16), 'snapshot-catchup-bytes': this.#maxHeldBytes };
-        logger.warn('more was written than the log keeps while a member gets a snapshot: it will need another', limit);
+      const retained = this.#compactIndexFor(index, index - from, maxBytes);
+      if (retained > from) {
+        const limit = { peer: member.toString(16), 'snapshot-catchup-bytes': this.#maxRetainedBytes };
+        logger.warn(
+          'the log outgrew its limit while a member was receiving a snapshot; the member will need another one',
+          limit,
+        );
       }
-      if (held < cut) cut = held;
+      if (retained < cut) cut = retained;
     }
     if (cut >= storage.firstIndex()) storage.compact(cut);
     await log.release(index);
     await store.removeBefore(index);
-    logger.info('saved a snapshot and cut the log', { index, 'first-index': storage.firstIndex() });
+    logger.info('saved a snapshot and truncated the log', { index, 'first-index': storage.firstIndex() });
   }
 }
 
-/** Chunks that can be let go of unread: a generator that never began has nothing to end. */
-function closable(chunks: AsyncIterable<Uint8Array>): Pick<LentSnapshot, 'chunks' | 'close'> {
+/** Makes chunks closable without being read. A generator that never started would not run its cleanup. */
+function closable(chunks: AsyncIterable<Uint8Array>): Pick<OutgoingSnapshot, 'chunks' | 'close'> {
   let isRead = false;
   async function* read(): AsyncGenerator<Uint8Array> {
     isRead = true;

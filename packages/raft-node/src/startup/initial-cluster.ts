@@ -1,59 +1,59 @@
 import type { Clock } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
-import type { Beginning } from './begin-member.js';
+import type { BootstrapPlan } from './bootstrap-member.js';
 import type { Identity } from '../directory/identity-file.js';
 import type { Member } from '../model/member.js';
 import { clusterId, memberId } from '../membership/member-id.js';
-import { placeOfUrl } from '../membership/peer-urls.js';
-import { leadToSame, sameUrls } from '../membership/same-places.js';
-import type { AddressOf } from '../membership/same-places.js';
+import { addressOfUrl } from '../membership/peer-urls.js';
+import { resolveToSame, sameUrls } from '../membership/compare-urls.js';
+import type { AddressOf } from '../membership/compare-urls.js';
 import { decodeClusterDescription } from '../peers/cluster-description.js';
 import type { ClusterDescription } from '../peers/cluster-description.js';
 import { peerPaths } from '../peers/peer-protocol.js';
 
-/** What the operator says about a cluster when a member is started for the first time. */
+/** The configuration of a cluster that a member uses on its first start, as in etcd's `--initial-cluster` flags. */
 export interface InitialCluster {
   /** This member's name among `members`. */
   readonly name: string;
-  /** All members, this one too. */
+  /** All members, including this one. */
   readonly members: readonly { readonly name: string; readonly peerUrls: readonly string[] }[];
-  /** `existing`: the cluster runs, and this member was added to it. */
+  /** `existing` means that the cluster is running and has added this member. */
   readonly state: 'new' | 'existing';
-  /** Tells clusters apart that have the same URLs. */
+  /** Distinguishes clusters that have the same URLs. */
   readonly token: string;
-  /** Why no member can begin with it. One that has its data already takes no notice of any of this. */
+  /** An error in this configuration, reported only on a first start. A member with data ignores the configuration. */
   readonly mistake?: string | undefined;
-  /** Peer URLs of this member that are written differently in `members`: a mistake only if they lead elsewhere. */
+  /** This member's peer URLs, if `members` spells them differently. `mistake` is ignored if both resolve alike. */
   readonly advertised?: readonly string[] | undefined;
 }
 
 export interface InitialClusterDeps {
   readonly transport: Transport;
   readonly clock: Clock;
-  /** @default hosts are compared by their names */
+  /** Resolves host names. @default hosts are compared by name */
   readonly addressOf?: AddressOf | undefined;
 }
 
-/** Thrown when a member cannot begin as it was told to. */
+/** Thrown when a member cannot start for the first time with its `InitialCluster`. */
 export class InitialClusterError extends Error {
   override readonly name = 'InitialClusterError';
 }
 
-/** Where a member is served by what its operator says now. */
+/** This member's peer URLs according to its current configuration. */
 export function ownPeerUrls({ name, members, advertised }: InitialCluster): readonly string[] | undefined {
   return advertised ?? members.find((member) => member.name === name)?.peerUrls;
 }
 
-/** How long the others are asked whether they know this member already: a new cluster's are rarely there yet. */
+/** How long to ask the others whether they already know this member. In a new cluster they are rarely running yet. */
 const newClusterTimeoutMs = 1_000;
 const existingClusterTimeoutMs = 10_000;
 
 /**
- * How a member with an empty data directory begins.
+ * Decides how a member with an empty data directory starts.
  * @throws InitialClusterError
  */
-export async function planBeginning(initial: InitialCluster, deps: InitialClusterDeps): Promise<Beginning> {
-  await refuseMistake(initial, deps.addressOf);
+export async function planBootstrap(initial: InitialCluster, deps: InitialClusterDeps): Promise<BootstrapPlan> {
+  await assertValid(initial, deps.addressOf);
   const self = memberNamed(initial);
   const others = initial.members.filter((member) => member !== self).flatMap(({ peerUrls }) => peerUrls);
   if (initial.state === 'existing') {
@@ -65,14 +65,14 @@ export async function planBeginning(initial: InitialCluster, deps: InitialCluste
     }
     return { kind: 'join', identity: await identityIn(description, initial, deps.addressOf) };
   }
-  const beginning = identify(initial);
+  const initialState = identify(initial);
   const known = await describeCluster(others, newClusterTimeoutMs, deps);
-  if (!('failures' in known)) refuseIfStarted(known, beginning.identity.memberId);
-  return { kind: 'bootstrap', ...beginning };
+  if (!('failures' in known)) assertNeverStarted(known, initialState.identity.memberId);
+  return { kind: 'bootstrap', ...initialState };
 }
 
 /**
- * The ids that a new cluster and this member in it have.
+ * Computes the IDs of a new cluster and its members.
  * @throws InitialClusterError
  */
 export function identify(initial: InitialCluster): {
@@ -91,10 +91,10 @@ export function identify(initial: InitialCluster): {
 }
 
 /** @throws InitialClusterError */
-export async function refuseMistake(initial: InitialCluster, addressOf: AddressOf = byName): Promise<void> {
+export async function assertValid(initial: InitialCluster, addressOf: AddressOf = byName): Promise<void> {
   const { advertised, mistake } = initial;
   if (mistake === undefined) return;
-  if (advertised !== undefined && (await leadToSame(memberNamed(initial).peerUrls, advertised, addressOf))) return;
+  if (advertised !== undefined && (await resolveToSame(memberNamed(initial).peerUrls, advertised, addressOf))) return;
   throw new InitialClusterError(mistake);
 }
 
@@ -114,23 +114,23 @@ async function describeCluster(
 ): Promise<ClusterDescription | { readonly failures: readonly string[] }> {
   const found = new AbortController();
   const deadline = clock.monotonic() + timeoutMs;
-  const asked = urls.map(
+  const requests = urls.map(
     (url) =>
       new Promise<ClusterDescription>((resolve, reject) => {
-        const { address, isSecure } = placeOfUrl(url);
+        const { address, isSecure } = addressOfUrl(url);
         const channel = transport.open(address, isSecure ? { tls: {} } : {});
         const options = { deadline, signal: found.signal };
-        channel.unary(peerPaths.cluster, new Uint8Array(), options, (failure, answer) => {
+        channel.unary(peerPaths.cluster, new Uint8Array(), options, (failure, response) => {
           channel.close();
-          // A member that is joining itself knows nothing yet.
-          const description = answer === undefined ? undefined : decodeClusterDescription(answer);
+          // A member that is still joining knows no members.
+          const description = response === undefined ? undefined : decodeClusterDescription(response);
           if (description !== undefined && description.members.length > 0) resolve(description);
           else reject(new Error(`${url}: ${failure?.message ?? 'the member knows no cluster yet'}`));
         });
       }),
   );
   try {
-    return await Promise.any(asked);
+    return await Promise.any(requests);
   } catch (error) {
     return { failures: (error as AggregateError).errors.map((failure: Error) => failure.message) };
   } finally {
@@ -153,11 +153,11 @@ async function identityIn(
     const member = members.find((one) => sameUrls(one.peerUrls, peerUrls));
     if (member !== undefined) known.set(name, member);
   }
-  // Only those that are left: a wrong record must not lead a member to the identity of another one.
+  // Resolve only the unmatched members, so that a wrong DNS record cannot give a member another one's identity.
   for (const { name, peerUrls } of initial.members) {
     if (known.has(name)) continue;
     const left = members.filter((one) => !Array.from(known.values()).includes(one));
-    const same = await Promise.all(left.map((one) => leadToSame(one.peerUrls, peerUrls, addressOf)));
+    const same = await Promise.all(left.map((one) => resolveToSame(one.peerUrls, peerUrls, addressOf)));
     const member = left[same.indexOf(true)];
     if (member === undefined) {
       throw new InitialClusterError(
@@ -167,13 +167,13 @@ async function identityIn(
     known.set(name, member);
   }
   const member = known.get(initial.name)!;
-  refuseIfStarted({ clusterId: id, members }, member.id);
+  assertNeverStarted({ clusterId: id, members }, member.id);
   return { clusterId: id, memberId: member.id, introducedBy: members };
 }
 
-/** What a member has confirmed is counted on, so it must not come back without its data. */
-function refuseIfStarted(known: ClusterDescription, id: bigint): void {
-  // A name it has from the beginning; where clients reach it, it says itself.
+/** The cluster relies on what a member has acknowledged, so the member must not return without its data. */
+function assertNeverStarted(known: ClusterDescription, id: bigint): void {
+  // A member has a name from the start, but publishes its client URLs only once it has run.
   const clientUrls = known.members.find((member) => member.id === id)?.clientUrls ?? [];
   if (clientUrls.length === 0) return;
   throw new InitialClusterError(

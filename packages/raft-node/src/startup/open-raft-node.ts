@@ -1,33 +1,40 @@
-import { beginMember } from './begin-member.js';
-import type { Beginning } from './begin-member.js';
+import { bootstrapMember } from './bootstrap-member.js';
+import type { BootstrapPlan } from './bootstrap-member.js';
 import { openDataDirectory } from '../directory/data-directory.js';
 import { resolveNodeOptions } from '../model/node-options.js';
 import type { RaftNodeDeps, RaftNodeOptions } from '../model/node-options.js';
 import { RaftNode } from '../node/raft-node.js';
-import { readMember } from './read-member.js';
+import { recoverMember } from './recover-member.js';
 import type { StateMachine } from '../model/state-machine.js';
 
 /**
- * Opens the data directory of a member, or begins one with what `begin` says when it is empty. `stateMachine` is fed from the newest
- * snapshot now, and from the log once the node is started.
- * @throws StorageError when the data cannot be read or be trusted, ConfigError for an option that cannot be
+ * Opens a member's data directory. If it is empty, `bootstrap` is called to decide how the member starts.
+ * `stateMachine` is restored from the newest snapshot now, and receives the log after it once the node is started.
+ *
+ * @throws StorageError if the data cannot be read or trusted
+ * @throws ConfigError if an option is invalid
+ * @example
+ * const node = await openRaftNode(counter, () => ({ kind: 'bootstrap', identity, members }), { name: 'a' }, deps);
+ * await listener.listen(node.peerHandlers, { address: '127.0.0.1:2380' });
+ * node.start();
+ * const sum = await node.propose(Uint8Array.of(2));
  */
 export async function openRaftNode<Result>(
   stateMachine: StateMachine<Result>,
-  begin: () => Beginning | Promise<Beginning>,
+  bootstrap: () => BootstrapPlan | Promise<BootstrapPlan>,
   options: RaftNodeOptions,
   deps: RaftNodeDeps,
 ): Promise<RaftNode<Result>> {
-  const settled = resolveNodeOptions(options);
+  const resolved = resolveNodeOptions(options);
   const directory = await openDataDirectory(deps.disk, deps.logDisk);
   try {
     let { identity } = directory;
     if (identity === undefined) {
-      const beginning = await begin();
-      identity = beginning.identity;
-      await beginMember(beginning, directory, deps);
+      const plan = await bootstrap();
+      identity = plan.identity;
+      await bootstrapMember(plan, directory, deps);
     }
-    return new RaftNode(await readMember(stateMachine, identity, directory, settled, deps), settled, deps);
+    return new RaftNode(await recoverMember(stateMachine, identity, directory, resolved, deps), resolved, deps);
   } catch (error) {
     await directory.release();
     throw error;

@@ -1,28 +1,28 @@
-import { beginMember } from './begin-member.js';
+import { bootstrapMember } from './bootstrap-member.js';
 import { openDataDirectory } from '../directory/data-directory.js';
-import { identify, refuseMistake } from './initial-cluster.js';
+import { identify, assertValid } from './initial-cluster.js';
 import type { InitialCluster, InitialClusterDeps } from './initial-cluster.js';
 import type { RaftLogDeps } from '../log/raft-log.js';
 import type { RaftNodeDeps } from '../model/node-options.js';
 import { StorageError } from '../model/storage-error.js';
 
 /**
- * Writes the first state of a member of a new cluster from a snapshot. All members must be given the same one. The member is opened as
- * any other afterwards.
- * @throws StorageError when the directory is in use, or not empty; InitialClusterError
+ * Writes the first state of a member of a new cluster from a snapshot. All members must be given the same snapshot.
+ * Afterwards the member is opened like any other.
+ * @throws StorageError if the directory is in use or not empty, or InitialClusterError
  */
 export async function restoreMember(
   initial: InitialCluster,
   { chunks, term }: { readonly chunks: AsyncIterable<Uint8Array>; readonly term?: bigint | undefined },
   deps: RaftLogDeps & Pick<RaftNodeDeps, 'logDisk'> & Pick<InitialClusterDeps, 'addressOf'>,
 ): Promise<void> {
-  await refuseMistake(initial, deps.addressOf);
+  await assertValid(initial, deps.addressOf);
   const directory = await openDataDirectory(deps.disk, deps.logDisk);
   try {
     if (directory.identity !== undefined) {
       throw new StorageError('in-use', 'the data directory holds a member already: restore into an empty one');
     }
-    await beginMember({ kind: 'restore', ...identify(initial), chunks, term }, directory, deps);
+    await bootstrapMember({ kind: 'restore', ...identify(initial), chunks, term }, directory, deps);
   } finally {
     await directory.release();
   }

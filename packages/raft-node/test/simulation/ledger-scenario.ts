@@ -18,7 +18,7 @@ export type LedgerBug = 'read-without-asking' | 'sync-forgotten' | 'state-not-sy
 /** Where the state machine is: the log is cut behind a snapshot of one in memory, and behind what one on disk has synced. */
 export type LedgerPlace = 'memory' | 'disk';
 
-/** Eight sessions that call now and then, or one that writes as fast as it can around each fault: then followers get batches. */
+/** Eight sessions that call now and then, or one that writes as fast as it can around each fault. */
 export type LedgerPace = 'steady' | 'bursts';
 
 const faultsWithinMs = 20_000;
@@ -62,7 +62,7 @@ class LedgerRun implements MachineProgram {
   }
 
   async run(pace: LedgerPace): Promise<void> {
-    // Nothing is held back where answers take long.
+    // Fast links, so that many writes fall into each burst.
     if (pace === 'bursts') this.#world.links.setDefault({ latency: { kind: 'uniform', fromMs: 0.2, toMs: 0.8 } });
     await this.#faults.startAll();
     const plan = this.#faults.plan(this.#random.fork('faults'), { durationMs: faultsWithinMs, count: 12 });
@@ -114,7 +114,7 @@ class LedgerRun implements MachineProgram {
     const node = await openRaftNode(
       ledger,
       () => ({ kind: 'bootstrap', members, identity }),
-      { name, snapshotCount: 25, snapshotCatchUpEntries: 5, batchAppends: true, fsync: this.#bug !== 'sync-forgotten' },
+      { name, snapshotCount: 25, snapshotCatchUpEntries: 5, fsync: this.#bug !== 'sync-forgotten' },
       { disk, transport: network, clock, random, logger: silentLogger },
     );
     const { peerHandlers } = node;

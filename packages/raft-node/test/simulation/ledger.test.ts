@@ -1,6 +1,5 @@
 import { describeSeed, runSeed } from '@tikv-client/simulator';
-import { expect, test, vi } from 'vitest';
-import { FollowerWay } from '../../src/write/batching/follower-way.js';
+import { expect, test } from 'vitest';
 import { LedgerBroken } from './judge-ledgers.js';
 import { ledgerScenario } from './ledger-scenario.js';
 
@@ -23,14 +22,12 @@ test.each(['memory', 'disk'] as const)(
   },
 );
 
-test('they do so too when it happens while followers get batches', { timeout: 600_000 }, async () => {
-  const hold = vi.spyOn(FollowerWay.prototype, 'hold');
+test('members agree and lose nothing when faults hit bursts of writes', { timeout: 600_000 }, async () => {
   for (let seed = 0; seed < seeds / 2; seed += 1) {
     const result = await runSeed(seed, ledgerScenario('memory', undefined, 'bursts'));
     if (!result.ok) expect.fail(describeSeed(result));
+    expect(result.faults).toBeGreaterThanOrEqual(5);
   }
-  expect(hold.mock.calls.length).toBeGreaterThan(100 * seeds);
-  hold.mockRestore();
 });
 
 test('a member that reads without asking the leader is found out', { timeout: 600_000 }, async () => {

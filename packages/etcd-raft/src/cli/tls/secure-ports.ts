@@ -1,4 +1,4 @@
-import { placeOfUrl } from '@tikv-client/raft-node/internal';
+import { addressOfUrl } from '@tikv-client/raft-node/internal';
 import type { TlsLimits } from '@tikv-client/transport';
 import type { FlagName } from '../flags.js';
 import { FlagError, isTrue } from '../parse-flags.js';
@@ -40,7 +40,7 @@ export function securePorts(side: Side, values: GivenFlags['values'], warnings: 
   const limits = limitsOf(values);
   const urls = urlFlags[side].flatMap((flag) => listOf(values[flag]).map((url) => ({ flag, url })));
   const [secure, plain] = [true, false].map((speaks) =>
-    urls.filter(({ url }) => placeOfUrl(url).isSecure === speaks),
+    urls.filter(({ url }) => addressOfUrl(url).isSecure === speaks),
   ) as [typeof urls, typeof urls];
   const [cert, key] = [values[`${side}cert-file`], values[`${side}key-file`]];
   const isGiven = cert !== '' || key !== '';
@@ -63,7 +63,7 @@ export function securePorts(side: Side, values: GivenFlags['values'], warnings: 
   if (isGiven && (cert === '' || key === '')) {
     throw new FlagError(`KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
   }
-  const addresses = (of: typeof urls): Set<string> => new Set(of.map(({ url }) => placeOfUrl(url).address));
+  const addresses = (of: typeof urls): Set<string> => new Set(of.map(({ url }) => addressOfUrl(url).address));
   const files = isOwn ? { ...withoutFiles, isOwn, limits } : { ...filesOf(side, values), limits };
   return {
     addresses: addresses(secure),
@@ -119,7 +119,7 @@ function filesOf(side: Side, values: GivenFlags['values']): Omit<TlsFiles, 'limi
 function withoutCertificate(flag: string, url: string): string {
   const files = 'TLS key/cert (--cert-file, --key-file) must be provided for';
   if (flag === 'listen-peer-urls') {
-    return `cannot listen on TLS for ${placeOfUrl(url).address}: KeyFile and CertFile are not presented`;
+    return `cannot listen on TLS for ${addressOfUrl(url).address}: KeyFile and CertFile are not presented`;
   }
   return flag === 'listen-metrics-urls'
     ? `client ${files} metrics secure url`

@@ -1,0 +1,62 @@
+import { StatusCode, StatusError } from '@tikv-client/transport';
+import type { Handlers, ServerCall } from '@tikv-client/transport';
+import { encodeClusterDescription } from '../peers/cluster-description.js';
+import type { PeerCalls } from '../peers/peer-calls.js';
+import { removedMessage } from '../peers/peer-link.js';
+import { decodeAddressing, decodeMessages, isDataStream, peerPaths, receiverMetadata } from '../peers/peer-protocol.js';
+import type { PeerAddressing } from '../peers/peer-protocol.js';
+import { receiveSnapshot } from '../peers/snapshot-transfer.js';
+import type { RaftDriver } from '../replication/raft-driver.js';
+
+/** Creates the gRPC service that a member serves on its peer port. */
+export function peerHandlers(driver: RaftDriver, peerCalls: PeerCalls): Handlers {
+  const { peers, snapshots, rateLimitedLogger: logger } = driver;
+  return {
+    unary: {
+      [peerPaths.call]: (request, call) => peerCalls.serve(request, admit(call, driver).from),
+      [peerPaths.cluster]: () => encodeClusterDescription({ clusterId: peers.clusterId, members: driver.members }),
+    },
+    stream: {
+      [peerPaths.messages]: (stream, call) => {
+        const { from, peerUrls = [] } = admit(call, driver);
+        call.sendMetadata(receiverMetadata);
+        let unregister: (() => void) | undefined;
+        if (isDataStream(call.metadata)) unregister = peers.dataStreams.add(from, stream);
+        else if (peerUrls.length > 0) unregister = peers.onInboundConnection(from, peerUrls);
+        return {
+          onClose: () => unregister?.(),
+          onMessage(batch) {
+            if (driver.applier.membership.wasRemoved(from)) {
+              throw new StatusError(StatusCode.FAILED_PRECONDITION, removedMessage);
+            }
+            for (const message of decodeMessages(batch)) driver.receive(message);
+          },
+        };
+      },
+      [peerPaths.snapshot]: (stream, call) => {
+        const { from } = admit(call, driver);
+        return receiveSnapshot(stream, snapshots.receive.bind(snapshots), (reason) =>
+          logger.warn('could not receive a snapshot', { peer: from.toString(16), reason }),
+        );
+      },
+    },
+  };
+}
+
+/** Rejects calls from other clusters and from removed members, and calls for a member that had this address before. */
+function admit(call: ServerCall, { id, peers, applier, rateLimitedLogger }: RaftDriver): PeerAddressing {
+  const addressing = decodeAddressing(call.metadata);
+  const rejection = (reason: string): StatusError => {
+    const sender = typeof addressing === 'string' ? {} : { peer: addressing.from.toString(16) };
+    rateLimitedLogger.warn('rejected a request from a peer', { ...sender, 'remote-addr': call.peer, reason });
+    return new StatusError(StatusCode.FAILED_PRECONDITION, reason);
+  };
+  if (typeof addressing === 'string') throw rejection(addressing);
+  const { clusterId, from, to } = addressing;
+  if (clusterId !== peers.clusterId) {
+    throw rejection(`cluster ID mismatch: this is ${peers.clusterId.toString(16)}, not ${clusterId.toString(16)}`);
+  }
+  if (to !== id) throw rejection(`member ID mismatch: this is ${id.toString(16)}, not ${to.toString(16)}`);
+  if (applier.membership.wasRemoved(from)) throw rejection(removedMessage);
+  return addressing;
+}

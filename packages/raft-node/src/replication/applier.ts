@@ -1,0 +1,196 @@
+import { confChangeOf } from '@tikv-client/raft';
+import type { AnyConfChange, ConfChange, Entry, Message } from '@tikv-client/raft';
+import { decodeMemberChange } from '../membership/member-change.js';
+import type { MemberAttributes, Membership } from '../membership/membership.js';
+import { fromJson } from '../model/bigint-json.js';
+import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
+import type { CommittedEntry, StateMachine } from '../model/state-machine.js';
+import type { OpenedMember } from './opened-member.js';
+import { kindOf, payloadOf } from './proposal-format.js';
+import type { RaftDriver } from './raft-driver.js';
+
+type Driver = Pick<
+  RaftDriver,
+  'proposals' | 'memberProposals' | 'stats' | 'applyConfChange' | 'onMembersChanged' | 'onApplied' | 'fail'
+>;
+type Options = Pick<ResolvedNodeOptions, 'electionMs' | 'warningApplyMs'>;
+type Deps = Pick<RaftNodeDeps, 'clock' | 'logger'>;
+
+/**
+ * Raft's apply thread. It passes committed entries to the state machine in order and in batches, applies membership
+ * changes, and completes the calls that wait for them. It is synchronous if the state machine is.
+ */
+export class Applier {
+  readonly #driver: Driver;
+  readonly #stateMachine: StateMachine<unknown>;
+  readonly #options: Options;
+  readonly #deps: Deps;
+  #membership: Membership;
+  readonly #queue: Message[] = [];
+  /** The state machine's asynchronous call in progress. */
+  #running: Promise<void> | undefined;
+  #idleActions: (() => void)[] = [];
+  #hasFailed = false;
+
+  constructor(
+    driver: Driver,
+    { stateMachine, membership }: Pick<OpenedMember<unknown>, 'stateMachine' | 'membership'>,
+    options: Options,
+    deps: Deps,
+  ) {
+    this.#driver = driver;
+    this.#stateMachine = stateMachine;
+    this.#membership = membership;
+    this.#options = options;
+    this.#deps = deps;
+  }
+
+  get membership(): Membership {
+    return this.#membership;
+  }
+
+  /** Takes a `MsgStorageApply`. */
+  push(message: Message): void {
+    this.#queue.push(message);
+    if (this.#running === undefined && !this.#hasFailed) this.#run();
+  }
+
+  /** Runs `action` while the state machine is idle: now, or right after its current call. */
+  betweenBatches<T>(action: () => T): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const run = (): void => {
+        try {
+          resolve(action());
+        } catch (error) {
+          reject(error as Error);
+        }
+      };
+      if (this.#running === undefined) run();
+      else this.#idleActions.push(run);
+    });
+  }
+
+  /** Waits until the state machine is idle, replaces its state with a snapshot, and continues. */
+  async restore(index: bigint, membership: Membership, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    while (this.#running !== undefined) await this.#running;
+    const restored = this.#stateMachine.restore(index, chunks);
+    this.#running = restored.catch(() => undefined);
+    try {
+      await restored;
+    } catch (error) {
+      // The entries after the snapshot must not be applied to the old state.
+      this.#hasFailed = true;
+      throw error;
+    } finally {
+      this.#onIdle();
+    }
+    this.#membership = membership;
+    this.#run();
+  }
+
+  /** Resolves when the queue has been applied, or applying has failed. */
+  async drain(): Promise<void> {
+    while (this.#running !== undefined) await this.#running;
+  }
+
+  #run(): void {
+    try {
+      for (let message = this.#queue.shift(); message !== undefined; message = this.#queue.shift()) {
+        const applied = this.#apply(message);
+        if (applied === undefined) continue;
+        this.#running = applied.then(
+          () => {
+            this.#onIdle();
+            this.#run();
+          },
+          (error: unknown) => {
+            this.#fail(error);
+            this.#onIdle();
+          },
+        );
+        return;
+      }
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #apply({ entries, responses }: Message): Promise<void> | undefined {
+    const { proposals } = this.#driver;
+    const { clock } = this.#deps;
+    const committed: CommittedEntry[] = [];
+    const requests: number[] = [];
+    const alreadyApplied = this.#stateMachine.appliedIndex;
+    let bytes = 0;
+    let startedTerm = 0n;
+    for (const entry of entries) {
+      const { index, term, data } = entry;
+      bytes += data.length;
+      const change = confChangeOf(entry);
+      if (change !== undefined) this.#changeMembers(change);
+      // Every leader starts its term with an empty entry.
+      else if (data.length === 0) startedTerm = term;
+      else if (kindOf(data) === 'attributes') this.#setAttributes(entry);
+      else if (index > alreadyApplied) {
+        const request = proposals.session.requestOf(data);
+        committed.push({ index, term, data: payloadOf(data), isAwaited: request >= 0 });
+        requests.push(request);
+      }
+    }
+    const startedAt = clock.monotonic();
+    const finish = (results: readonly unknown[]): void => {
+      const now = clock.monotonic();
+      if (committed.length > 0) this.#warnIfSlow(now - startedAt, committed.length);
+      if (results.length !== committed.length) {
+        throw new RangeError(`the state machine returned ${results.length} results for ${committed.length} entries`);
+      }
+      for (let at = 0; at < requests.length; at++)
+        if (requests[at]! >= 0) proposals.resolve(requests[at]!, results[at]!);
+      if (startedTerm > 0n) proposals.onTermStarted(startedTerm, now + this.#options.electionMs);
+      this.#driver.onApplied(entries.at(-1)!.index, responses, bytes);
+    };
+    const results = committed.length === 0 ? [] : this.#stateMachine.apply(committed);
+    if (results instanceof Promise) return results.then(finish);
+    finish(results as readonly unknown[]);
+    return undefined;
+  }
+
+  #changeMembers(confChange: AnyConfChange): void {
+    const { change, request } = decodeMemberChange(confChange as ConfChange);
+    const rejection = this.#membership.apply(change, request);
+    // Raft waits for every change to be applied, so a rejected one is applied as a no-op.
+    this.#driver.applyConfChange(rejection === undefined ? confChange : { ...(confChange as ConfChange), nodeId: 0n });
+    if (rejection !== 'repeated') this.#driver.memberProposals.complete(request, rejection);
+    if (rejection === undefined) this.#driver.onMembersChanged();
+  }
+
+  #setAttributes({ data }: Entry): void {
+    const { proposals } = this.#driver;
+    this.#membership.setAttributes(fromJson(Buffer.from(payloadOf(data)).toString()) as MemberAttributes);
+    const request = proposals.session.requestOf(data);
+    if (request >= 0) proposals.resolve(request, undefined);
+  }
+
+  #warnIfSlow(ms: number, entries: number): void {
+    const { warningApplyMs } = this.#options;
+    if (ms <= warningApplyMs) return;
+    this.#driver.stats.slowApplies += 1;
+    this.#deps.logger.warn('apply request took too long', {
+      took: `${ms.toFixed(3)}ms`,
+      'expected-duration': `${warningApplyMs}ms`,
+      requests: entries,
+    });
+  }
+
+  #onIdle(): void {
+    this.#running = undefined;
+    const actions = this.#idleActions;
+    this.#idleActions = [];
+    for (const action of actions) action();
+  }
+
+  #fail(error: unknown): void {
+    this.#hasFailed = true;
+    this.#driver.fail(error);
+  }
+}

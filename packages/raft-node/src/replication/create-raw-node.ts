@@ -1,0 +1,45 @@
+import { RawNode } from '@tikv-client/raft';
+import type { Logger } from '@tikv-client/runtime';
+import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
+import { entryOverheadBytes } from './entry-memory.js';
+import type { OpenedMember } from './opened-member.js';
+
+/** Unacknowledged entries per follower. This is below the size at which a link drops appends and Raft resends them. */
+const maxInflightBytes = 16 * 1024 * 1024;
+
+/** Configures the Raft core for one member. A tick is one heartbeat interval. */
+export function createRawNode(
+  { identity, storage, applied }: OpenedMember<unknown>,
+  options: ResolvedNodeOptions,
+  { random, logger }: RaftNodeDeps,
+  rateLimited: Logger,
+): RawNode {
+  return new RawNode({
+    id: identity.memberId,
+    storage,
+    random,
+    electionTick: electionTicks(options),
+    heartbeatTick: 1,
+    applied,
+    asyncStorageWrites: true,
+    maxInflightMsgs: 512,
+    maxInflightBytes,
+    // Proposals outlive callers that time out. Without a bound they would fill memory while a quorum's disks stall.
+    maxUncommittedEntriesSize: options.maxPendingBytes,
+    entryOverheadBytes,
+    checkQuorum: true,
+    followersConfirmOwnReads: true,
+    preVote: options.preVote,
+    logger: {
+      debug: (line) => logger.debug(line),
+      // Raft logs this line for overlapping writes, which are routine here.
+      info: (line) => (line.startsWith('entry at index') ? logger.debug(line) : logger.info(line)),
+      warn: (line) => rateLimited.warn(line),
+      error: (line) => logger.error(line),
+    },
+  });
+}
+
+export function electionTicks({ electionMs, heartbeatMs }: ResolvedNodeOptions): number {
+  return Math.ceil(electionMs / heartbeatMs);
+}

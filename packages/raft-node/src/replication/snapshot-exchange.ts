@@ -1,0 +1,157 @@
+import { createMessage } from '@tikv-client/raft';
+import type { Message, Snapshot } from '@tikv-client/raft';
+import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
+import { sendSnapshot } from '../peers/snapshot-transfer.js';
+import type { SnapshotHead } from '../snapshot/snapshot-head.js';
+import { Snapshots } from '../snapshot/snapshots.js';
+import type { OutgoingSnapshot } from '../snapshot/snapshots.js';
+import { entryOverheadBytes } from './entry-memory.js';
+import type { OpenedMember } from './opened-member.js';
+import type { RaftDriver } from './raft-driver.js';
+
+/** The size of the in-memory log that triggers a snapshot, however few entries it has. A larger state raises it. */
+const maxLogBytes = 64 * 1024 * 1024;
+/** How long the log is retained for a member that installs a snapshot: ten minutes at the default heartbeat. */
+const maxInstallTicks = 6_000;
+
+/** Takes this member's snapshots, sends them to followers that are behind the log, and installs those of the leader. */
+export class SnapshotExchange {
+  readonly #driver: RaftDriver;
+  readonly #opened: OpenedMember<unknown>;
+  readonly #snapshots: Snapshots;
+  /** The members that have received a snapshot and have not acknowledged its index yet. */
+  readonly #installing = new Map<bigint, { readonly index: bigint; ticks: number }>();
+
+  constructor(
+    driver: RaftDriver,
+    opened: OpenedMember<unknown>,
+    options: ResolvedNodeOptions,
+    { logger }: RaftNodeDeps,
+  ) {
+    const { identity, stateMachine, snapshots: store, storage, log } = opened;
+    this.#driver = driver;
+    this.#opened = opened;
+    this.#snapshots = new Snapshots(
+      {
+        count: options.snapshotCount,
+        catchUp: options.snapshotCatchUpEntries,
+        bytes: maxLogBytes,
+        retainedBytes: options.snapshotCatchUpBytes,
+        entryOverheadBytes,
+      },
+      { clusterId: identity.clusterId, stateMachine, store, storage, log, logger, fail: (error) => driver.fail(error) },
+    );
+  }
+
+  /** Counts applied entries and the bytes of their data, and takes a snapshot when one is due. */
+  onApplied(entries: number, bytes: number): void {
+    const { applied: index, confState, applier } = this.#driver;
+    this.#snapshots.onApplied({ index, bytes: bytes + entries * entryOverheadBytes }, confState, applier.membership);
+  }
+
+  /** Takes a snapshot now. */
+  async save(): Promise<void> {
+    await this.#snapshots.drain();
+    await this.#driver.applier.betweenBatches(() => {
+      const { isRunning, applied, confState, applier } = this.#driver;
+      if (!isRunning || applied <= this.#opened.storage.snapshot().metadata.index) return;
+      this.#snapshots.take(applied, confState, applier.membership);
+    });
+    await this.#snapshots.drain();
+  }
+
+  /** Takes a `MsgSnap`, streams a snapshot to its receiver, and reports the result to Raft. Never rejects. */
+  async send(message: Message): Promise<void> {
+    const { to } = message;
+    const { data, metadata } = message.snapshot!;
+    const { peers, rateLimitedLogger } = this.#driver;
+    this.#installing.delete(to);
+    // Raft continues after the snapshot that it knows, even if a newer one is sent.
+    this.#snapshots.retainLog(to, metadata.index);
+    try {
+      const snapshot = await this.#snapshotFor(to);
+      const { index, term, confState } = snapshot.head;
+      const announcement = createMessage({ ...message, snapshot: { data, metadata: { index, term, confState } } });
+      await sendSnapshot(peers, announcement, snapshot);
+      this.#installing.set(to, { index, ticks: 0 });
+      this.#driver.withRaft((raft) => raft.reportSnapshot(to, 'finish'));
+    } catch (error) {
+      this.#snapshots.releaseLog(to);
+      rateLimitedLogger.warn('could not send a snapshot', { peer: to.toString(16), reason: String(error) });
+      this.#driver.withRaft((raft) => raft.reportSnapshot(to, 'failure'));
+    }
+  }
+
+  /** Stores a snapshot from the leader, then lets Raft decide whether to install it. A disk error fails the member. */
+  async receive(
+    message: Message,
+    head: SnapshotHead,
+    chunks: AsyncIterable<Uint8Array>,
+    onStored: (bytes: number) => void,
+  ): Promise<void> {
+    let hasStreamFailed = false;
+    const received = (async function* () {
+      try {
+        yield* chunks;
+      } catch (error) {
+        hasStreamFailed = true;
+        throw error;
+      }
+    })();
+    try {
+      await this.#opened.snapshots.write(head, received, onStored);
+    } catch (error) {
+      if (!hasStreamFailed) this.#driver.fail(error);
+      throw error;
+    }
+    this.#driver.withRaft((raft) => raft.step(message));
+  }
+
+  /** Replaces the state with a snapshot that `receive` has stored. */
+  async install({ metadata }: Snapshot): Promise<void> {
+    const { snapshots: store, stateMachine } = this.#opened;
+    const { applier, proposals, stats } = this.#driver;
+    const stored = await store.at(metadata);
+    proposals.onSnapshot();
+    stats.isInstalling = true;
+    try {
+      await applier.restore(metadata.index, stored.head.membership, stored.chunks);
+    } finally {
+      stats.isInstalling = false;
+    }
+    if (stateMachine.persist !== undefined) await store.writeHead(stored.head);
+    // A member that keeps falling behind would otherwise fill its disk.
+    await store.removeBefore(metadata.index);
+    this.#driver.onSnapshotInstalled(metadata);
+  }
+
+  /** Stops retaining the log for members that have installed their snapshot, or have taken too long. */
+  tick(): void {
+    for (const [member, install] of this.#installing) {
+      const match = this.#driver.matchOf(member);
+      install.ticks += 1;
+      if (match !== undefined && match < install.index && install.ticks < maxInstallTicks) continue;
+      this.#installing.delete(member);
+      this.#snapshots.releaseLog(member);
+    }
+  }
+
+  /** Resolves when no snapshot is being written. */
+  async drain(): Promise<void> {
+    await this.#snapshots.drain();
+  }
+
+  async #snapshotFor(member: bigint): Promise<OutgoingSnapshot> {
+    const driver = this.#driver;
+    if (this.#opened.stateMachine.persist !== undefined) {
+      const { applier } = driver;
+      return applier.betweenBatches(() =>
+        this.#snapshots.current(driver.applied, driver.confState, applier.membership),
+      );
+    }
+    // A member ignores a snapshot from before it was added.
+    const { voters, learners } = this.#opened.storage.snapshot().metadata.confState;
+    if (!voters.includes(member) && !learners.includes(member)) await this.save();
+    return this.#snapshots.newest();
+  }
+}

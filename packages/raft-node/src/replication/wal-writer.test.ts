@@ -1,0 +1,88 @@
+import { createMessage, EntryType, MemoryStorage, MessageType } from '@tikv-client/raft';
+import type { Message } from '@tikv-client/raft';
+import { systemClock } from '@tikv-client/runtime';
+import { expect, test } from 'vitest';
+import type { LogBatch } from '../log/log-record.js';
+import type { SnapshotExchange } from './snapshot-exchange.js';
+import { WalWriter } from './wal-writer.js';
+
+const entry = (index: bigint) => ({ type: EntryType.EntryNormal, term: 1n, index, data: new Uint8Array() });
+const response = (index: bigint) => createMessage({ type: MessageType.MsgStorageAppendResp, index });
+const settled = () => new Promise<void>((resolve) => systemClock.nextTurn(resolve));
+
+/** A writer whose disk keeps what it was given, once `append` resolves. */
+function create(append: () => Promise<void> = () => Promise.resolve()) {
+  const written: LogBatch[][] = [];
+  const delivered: bigint[] = [];
+  const writer = new WalWriter(
+    {
+      route: (messages) => void delivered.push(...messages.map(({ index }) => index)),
+      snapshots: {} as SnapshotExchange,
+      fail: (error) => expect.unreachable(String(error)),
+    },
+    {
+      append: async (batches: readonly LogBatch[]) => {
+        await append();
+        written.push(Array.from(batches));
+      },
+    },
+    new MemoryStorage(),
+  );
+  const push = (asked: Partial<Message>): void =>
+    writer.push(createMessage({ type: MessageType.MsgStorageAppend, ...asked }));
+  return { writer, push, written, delivered };
+}
+
+test('what comes at whatever moment of a write that ends is written too', async () => {
+  for (let moment = 0; moment < 20; moment++) {
+    const { push, delivered } = create();
+    push({ entries: [entry(1n)], responses: [response(1n)] });
+    for (let turn = 0; turn < moment; turn++) await Promise.resolve();
+    push({ entries: [entry(2n)], responses: [response(2n)] });
+    await settled();
+    expect(delivered, `${moment} steps later`).toEqual([1n, 2n]);
+  }
+});
+
+test('news of a commit are answered without a write, but not before what was asked earlier', async () => {
+  let finish = (): void => undefined;
+  const { push, written, delivered } = create(() => new Promise((resolve) => (finish = resolve)));
+  push({ term: 1n, vote: 2n, commit: 0n, entries: [entry(1n)], responses: [response(1n)] });
+  push({ term: 1n, vote: 2n, commit: 1n, responses: [response(2n)] });
+  await settled();
+  expect(delivered).toEqual([]);
+  finish();
+  await settled();
+  expect(delivered).toEqual([1n, 2n]);
+  expect(written).toHaveLength(1);
+  push({ term: 2n, vote: 3n, commit: 1n, responses: [response(3n)] });
+  await settled();
+  expect(delivered, 'a vote must be synced first').toEqual([1n, 2n]);
+});
+
+test('a commit index goes along with the next write, or is written when none comes', async () => {
+  const { writer, push, written } = create();
+  push({ term: 1n, vote: 1n, commit: 0n, entries: [entry(1n)] });
+  await settled();
+  push({ term: 1n, vote: 1n, commit: 1n });
+  writer.tick();
+  push({ entries: [entry(2n)] });
+  await settled();
+  writer.tick();
+  push({ term: 1n, vote: 1n, commit: 2n });
+  writer.tick();
+  await settled();
+  const commits = () => written.map((batches) => batches.at(-1)?.hardState?.commit);
+  expect(commits()).toEqual([0n, 1n]);
+  writer.tick();
+  await settled();
+  expect(commits()).toEqual([0n, 1n, 2n]);
+});
+
+test('a commit index that comes while something is written is on disk, too, when all has settled', async () => {
+  const { writer, push, written } = create();
+  push({ term: 1n, vote: 1n, commit: 0n, entries: [entry(1n)] });
+  push({ term: 1n, vote: 1n, commit: 1n });
+  await writer.drain();
+  expect(written.at(-1)?.at(-1)?.hardState?.commit).toBe(1n);
+});
