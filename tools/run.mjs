@@ -83,15 +83,17 @@ const jobs = {
     await step('unused code', installedProgram('knip', 'knip', '--no-progress', '--no-config-hints'));
     await step('generated code', node(...tsx, 'tools/codegen/src/main.ts', '--check'));
     await step('API reports', node(...tsx, 'tools/api/src/main.ts'));
+    await step('reference pages', node(...tsx, 'tools/reference/src/main.ts'));
     await step('Python and Go', node(...tsx, 'tools/languages/src/main.ts'));
     await step('installations', node('tools/install/check.mjs'));
     await step('release dry run', node('tools/release-dry-run.mjs'));
   },
-  /** Rewrites the reports in `api/`. Fails if that would drop something that is not listed in `api/removed.json`. */
+  /** Rewrites the reports in `api/` and the generated blocks in `docs/reference`. Fails on a removal that `api/removed.json` does not list. */
   async api() {
     await bundle();
     await types();
     await step('API reports', node(...tsx, 'tools/api/src/main.ts', '--write'));
+    await step('reference pages', node(...tsx, 'tools/reference/src/main.ts', '--write'));
   },
   /** Builds the documentation site; `npm run docs serve` serves it on loopback. Its dependencies have their own lockfile. */
   async docs() {

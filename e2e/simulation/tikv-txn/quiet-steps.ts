@@ -25,7 +25,7 @@ export async function lockAfterOnePhaseCommit(client: TikvClient): Promise<void>
 export async function commitAfterRollback(client: TikvClient): Promise<void> {
   const txn = await client.begin();
   txn.put('q late', 'v');
-  const { kind } = await client.txn.askOutcome({ primary: 'q late', startTs: txn.startTs });
+  const { kind } = await client.txn.getOutcome({ primary: 'q late', startTs: txn.startTs });
   try {
     await txn.commit();
   } catch (error) {

@@ -370,7 +370,7 @@ describe('what cannot be, of the whole client', () => {
     [
       'the outcome of milliseconds',
       'transaction.startTs',
-      async ({ txn }) => txn.askOutcome({ primary: 'a', startTs: ms }),
+      async ({ txn }) => txn.getOutcome({ primary: 'a', startTs: ms }),
     ],
     ['garbage collection up to milliseconds', 'target', async ({ txn, pd }) => txn.collectGarbage(pd, ms)],
     ['locks up to milliseconds', 'maxTs', async ({ txn }) => txn.resolveLocks({}, ms)],

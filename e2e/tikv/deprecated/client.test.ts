@@ -1,6 +1,7 @@
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedClusterDeps, StoreMutations } from '@tikv-client/embedded-tikv';
-import { commands } from '@tikv-client/kvproto';
+import { BodyMissingError } from '@tikv-client/errors';
+import { commands, kvrpcpb } from '@tikv-client/kvproto';
 import { createPdClient } from '@tikv-client/pd-client';
 import { createRegionCache } from '@tikv-client/region-cache';
 import { RegionRequester } from '@tikv-client/region-request';
@@ -27,6 +28,37 @@ async function startRequesterDeps() {
   onTestFinished(() => [rpc, cache, pd].forEach((part) => part.close()));
   return { pd, deps: { cache, rpc, clock, random, logger } };
 }
+
+test('askOutcome, onUnheard, trouble and obstacle are the renamed members', async () => {
+  const { cluster, network } = await startCluster();
+  await using client = await createTikvClient({ pd: cluster.pdEndpoints }, { transport: network });
+  const txn = await client.begin();
+  txn.put('a', '1');
+  const { commitTs } = await txn.commit();
+  expect(await client.txn.askOutcome({ primary: 'a', startTs: txn.startTs })).toEqual({ kind: 'committed', commitTs });
+
+  const { pd, deps } = await startRequesterDeps();
+  const onUnheard = vi.fn<() => void>();
+  const rpc: typeof deps.rpc = Object.assign(Object.create(null), {
+    onHealthFeedback: () => () => undefined,
+    send: (...args: unknown[]) =>
+      queueMicrotask(() => (args.at(-1) as (error: Error) => void)(new BodyMissingError('RawPut'))),
+  });
+  const key = new Uint8Array([1]);
+  const put = new RegionRequester({ clusterId: pd.clusterId }, { ...deps, rpc }).send(
+    commands.RawPut,
+    kvrpcpb.RawPutRequest.fromPartial({ key, value: key }),
+    { key, deadline: clock.monotonic() + 5000, onUnheard },
+    () => undefined,
+  );
+  await expect(put).rejects.toMatchObject({ code: 'BODY_MISSING' });
+  expect(onUnheard).toHaveBeenCalled();
+
+  await deps.rpc.liveness('nowhere:1');
+  expect(deps.rpc.obstacle('nowhere:1')).toEqual(expect.any(String));
+  expect(deps.rpc.obstacle('nowhere:1')).toBe(deps.rpc.lastError?.('nowhere:1'));
+  expect(pd.trouble).toBe(pd.lastError);
+});
 
 test('deps.mutations seeds bugs', async () => {
   const mutations: StoreMutations = { splitDropsBorderKey: true };

@@ -116,7 +116,7 @@ describe('no request raises max_ts above the timestamps that PD has issued', () 
     const client = await cluster.connect({}, { interceptors: [tap] });
     const future = (await client.pd.getTimestamp()) + (20_000n << 18n);
     const rejected = { code: 'FUTURE_TIMESTAMP', timestamp: future };
-    await expect(client.txn.askOutcome({ primary: cluster.key('k'), startTs: future })).rejects.toMatchObject(rejected);
+    await expect(client.txn.getOutcome({ primary: cluster.key('k'), startTs: future })).rejects.toMatchObject(rejected);
     await expect(client.snapshot({ timestamp: future })).rejects.toMatchObject(rejected);
     await expect(client.begin({ startTs: future })).rejects.toMatchObject(rejected);
     expect(sent).toEqual([]);

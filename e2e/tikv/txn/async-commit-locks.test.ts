@@ -114,7 +114,7 @@ describe('client-go: integration_tests/async_commit_fail_test.go', () => {
       const snapshot = await client.snapshot({ timestamp: newest });
       expect(text(await snapshot.get('a'))).toBe('new');
       expect(text(await snapshot.get('b'))).toBe('new');
-      expect(await client.txn.askOutcome({ primary: 'a', startTs: txn.startTs })).toEqual({
+      expect(await client.txn.getOutcome({ primary: 'a', startTs: txn.startTs })).toEqual({
         kind: 'committed',
         commitTs,
       });
@@ -171,7 +171,7 @@ describe('client-go: integration_tests/lock_test.go', () => {
       expect(setup.sim.clock.monotonic() - began).toBeLessThan(1000);
       expect(setup.locks()).toEqual([]);
       expect(await values(client, 'a1', 'b2', 'a3', 'b4')).toEqual([undefined, undefined, 'v', 'v']);
-      expect(await client.txn.askOutcome({ primary: 'a3', startTs: second.startTs })).toEqual({
+      expect(await client.txn.getOutcome({ primary: 'a3', startTs: second.startTs })).toEqual({
         kind: 'committed',
         commitTs,
       });

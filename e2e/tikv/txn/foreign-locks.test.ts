@@ -16,17 +16,17 @@ describe('client-go: integration_tests/lock_test.go', () => {
       const open = await ForeignTxn.begin(setup, client, 'a');
       await open.prewrite({ a: 'v' }, { lockTtl: 60_000n });
       const id = { primary: 'a', startTs: open.startTs };
-      expect(await failure(client.txn.askOutcome(id, { timeoutMs: 300 }))).toMatchObject({
+      expect(await failure(client.txn.getOutcome(id, { timeoutMs: 300 }))).toMatchObject({
         code: 'DEADLINE_EXCEEDED',
         cause: { code: 'KEY_LOCKED', lockTs: open.startTs, ttlMs: 60_000n },
       });
       await client.txn.resolveLocks({}, open.startTs);
-      for (let i = 0; i < 2; i += 1) expect(await client.txn.askOutcome(id)).toEqual({ kind: 'rolledBack' });
+      for (let i = 0; i < 2; i += 1) expect(await client.txn.getOutcome(id)).toEqual({ kind: 'rolledBack' });
       const done = await ForeignTxn.begin(setup, client, 'b');
       await done.prewrite({ b: 'v' });
       const commitTs = await client.pd.getTimestamp();
       await done.commit(['b'], commitTs);
-      expect(await client.txn.askOutcome({ primary: 'b', startTs: done.startTs })).toEqual({
+      expect(await client.txn.getOutcome({ primary: 'b', startTs: done.startTs })).toEqual({
         kind: 'committed',
         commitTs,
       });

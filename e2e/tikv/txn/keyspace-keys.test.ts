@@ -50,7 +50,7 @@ describe('under API v2, keys are the user’s wherever they come from', () => {
         expect(text(dead.primaryKey)).toBe('a');
         const id = { primary: dead.primaryKey ?? '', startTs: dead.startTs };
         expect(await values(other, 'c')).toEqual([undefined]);
-        expect(await other.txn.askOutcome(id)).toEqual({ kind: 'rolledBack' });
+        expect(await other.txn.getOutcome(id)).toEqual({ kind: 'rolledBack' });
         const now = await other.pd.getTimestamp();
         await other.txn.resolveLocks({ start: 'a', end: 'd' }, now);
         expect(setup.locks()).toEqual([]);

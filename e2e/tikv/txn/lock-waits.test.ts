@@ -188,7 +188,7 @@ describe('a lock that nobody keeps alive', () => {
       await setup.dieAfterPrewrite(dead);
       const expiry = expiryOf(setup, 'a');
       const { startTs, primaryKey = 'a' } = dead;
-      const outcome = await client.txn.askOutcome({ primary: primaryKey, startTs }, { timeoutMs: 60_000 });
+      const outcome = await client.txn.getOutcome({ primary: primaryKey, startTs }, { timeoutMs: 60_000 });
       expect(outcome).toEqual({ kind: 'rolledBack' });
       const now = await physical(client);
       expect(now).toBeGreaterThanOrEqual(expiry);

@@ -146,7 +146,7 @@ describe('locks of a client that died after its primary', () => {
     const { on, client } = setup;
     const committed = await abandoned(setup, 'KvCommit', 2);
     const { startTs, primaryKey } = committed;
-    const outcome = await on.run(client.txn.askOutcome({ primary: primaryKey ?? 'a', startTs }));
+    const outcome = await on.run(client.txn.getOutcome({ primary: primaryKey ?? 'a', startTs }));
     expect(outcome).toMatchObject({ kind: 'committed' });
   });
 });

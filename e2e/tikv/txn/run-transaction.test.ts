@@ -149,7 +149,7 @@ describe('asking for an outcome', () => {
       await txn.commit();
       expect(setup.locks()).toEqual(['c']);
       const { startTs } = txn;
-      expect(await other.txn.askOutcome({ primary: 'b', startTs })).toEqual({ kind: 'rolledBack' });
+      expect(await other.txn.getOutcome({ primary: 'b', startTs })).toEqual({ kind: 'rolledBack' });
       expect(await values(other, 'a', 'c')).toEqual(['1', '1']);
       open();
       await client.txn.backgroundIdle();

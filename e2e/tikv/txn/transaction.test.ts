@@ -331,13 +331,13 @@ describe('the truth later', () => {
       txn.put('c', '1');
       await setup.dieAfterPrewrite(txn);
       const id = { primary: txn.primaryKey ?? '', startTs: txn.startTs };
-      expect(await failure(other.txn.askOutcome(id, { timeoutMs: 500 }))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
-      expect(await other.txn.askOutcome(id)).toEqual({ kind: 'rolledBack' });
+      expect(await failure(other.txn.getOutcome(id, { timeoutMs: 500 }))).toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+      expect(await other.txn.getOutcome(id)).toEqual({ kind: 'rolledBack' });
       await put(client, { a: '2' });
       const done = await client.begin();
       done.put('b', 'x');
       const { commitTs } = await done.commit();
-      expect(await other.txn.askOutcome({ primary: 'b', startTs: done.startTs })).toEqual({
+      expect(await other.txn.getOutcome({ primary: 'b', startTs: done.startTs })).toEqual({
         kind: 'committed',
         commitTs,
       });

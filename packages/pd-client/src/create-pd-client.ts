@@ -142,8 +142,12 @@ class DirectPdClient implements PdClient {
     return this.#directory.health;
   }
 
+  get lastError(): PdError | ClusterMismatchError | undefined {
+    return this.#directory.lastError;
+  }
+
   get trouble(): PdError | ClusterMismatchError | undefined {
-    return this.#directory.trouble;
+    return this.lastError;
   }
 
   getTimestamp(options?: PdCallOptions): Promise<bigint> {

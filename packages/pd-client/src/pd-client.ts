@@ -301,7 +301,9 @@ export interface PdClient {
   members(options?: PdCallOptions): Promise<PdMember[]>;
   /** PD's state as of the last contact. Reading it sends no request. */
   readonly health: PdHealth;
-  /** Why PD could not be asked the last time; undefined while `health` is `ready`. */
+  /** The error of the last failed contact with PD, or `undefined` while `health` is `ready`. */
+  readonly lastError?: PdError | ClusterMismatchError | undefined;
+  /** @deprecated Use `lastError`. */
   readonly trouble: PdError | ClusterMismatchError | undefined;
   /** Calls `listener` with the new leader's endpoint after each change. Returns a function that removes it. */
   onLeaderChange(listener: (endpoint: string) => void): () => void;

@@ -6,7 +6,7 @@ export interface RegionBreakerOptions {
   readonly failurePercent: number;
   /** Length of the window in which failures are counted. At least 100. @default 10,000 */
   readonly windowMs?: number | undefined;
-  /** Fewer questions within a window tell nothing, at least 1. @default 100 */
+  /** Minimum number of lookups in a window before the breaker can open. At least 1. @default 100 */
   readonly leastCalls?: number | undefined;
   /** How long the breaker stays open before it sends probes. At least 1. @default 10,000 */
   readonly pauseMs?: number | undefined;

@@ -28,7 +28,9 @@ export interface LoadRange {
 
 /** Loads regions and stores. `PdClient` implements it, and a keyspace wraps it to map keys. */
 export interface RegionLoader {
-  /** Why lookups may be failing right now, if anything is known. */
+  /** The likely cause of current lookup failures, if one is known. */
+  readonly lastError?: Error | undefined;
+  /** @deprecated Use `lastError`. */
   readonly trouble?: Error | undefined;
   /** Whether responses may come from PD followers, which can lag. @default false */
   readonly readsFollowers?: boolean | undefined;

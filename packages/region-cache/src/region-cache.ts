@@ -136,7 +136,7 @@ export class RegionCache {
       const hit = this.index.byId(id, this.#clock.monotonic());
       if (hit !== undefined) return hit;
       try {
-        return await boundedWait(this.#lookups.byId(id), this.#clock, options, this.#trouble);
+        return await boundedWait(this.#lookups.byId(id), this.#clock, options, this.#lastError);
       } catch (error) {
         await this.#afterFailure(error, options);
       }
@@ -297,7 +297,7 @@ export class RegionCache {
       if (this.#closed) throw new ClosedError('client');
       this.#waiting += 1;
       try {
-        const found = await boundedWait(flight().done, this.#clock, options, this.#trouble);
+        const found = await boundedWait(flight().done, this.#clock, options, this.#lastError);
         // The cache may know something newer and have refused it: what was found is used all the same, and the store's
         // answer puts the matter right.
         const region = find() ?? found.find((one) => one.valid && fits(one));
@@ -335,7 +335,7 @@ export class RegionCache {
     for (let i = 0; i < unknown.length; i += rangesPerScan) {
       const work = this.#lookups.inRanges(unknown.slice(i, i + rangesPerScan));
       try {
-        for (const info of await boundedWait(work, this.#clock, options, this.#trouble))
+        for (const info of await boundedWait(work, this.#clock, options, this.#lastError))
           await this.#lookups.accept(info);
       } catch (error) {
         // Whatever is still missing is looked up range by range.
@@ -344,8 +344,10 @@ export class RegionCache {
     }
   }
 
-  readonly #trouble = (): Error =>
-    this.#loader.trouble ?? new PdError({ kind: 'unreachable', message: 'no response to the lookup yet' });
+  readonly #lastError = (): Error =>
+    this.#loader.lastError ??
+    this.#loader.trouble ??
+    new PdError({ kind: 'unreachable', message: 'no response to the lookup yet' });
 
   /** Whoever knows all regions anew in time needs no collector. */
   async #keepFresh(): Promise<void> {

@@ -36,8 +36,8 @@ interface Failure {
 }
 
 /**
- * One request on its way to the region of its key: locate, choose a replica, send, and on failure decide and try again.
- * The way of a request that meets no obstacle has no promise and no timer in it; all obstacles are handled in `#recover`.
+ * One request to the region of its key: locate, choose a replica, send, and retry on failure. A request that succeeds
+ * at its first attempt creates no promise and no timer. `#recover` handles every failure.
  */
 export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T> {
   readonly #parts: RequesterParts;
@@ -55,23 +55,23 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   /** Where the attempt went: the store may have moved meanwhile. */
   #address = '';
   #startedAt = 0;
-  /** An attempt may have been carried out, and its answer has not been heard. */
-  #unheard = false;
-  /** The same of the attempts before the current one. */
-  #unheardBefore = false;
+  /** Whether an attempt may have been applied without a response. */
+  #outcomeUnknown = false;
+  /** Whether that is true of an attempt before the current one. */
+  #earlierOutcomeUnknown = false;
   /** Set for reads of values, and for any other request once a response was too large. */
   #values: AskedValues | undefined;
   /** The current attempt has the short timeout of `failoverMs`. */
   #failsOver = false;
-  /** No replica has answered within the caller's own time for an attempt. */
+  /** Whether all replicas have exceeded the caller's own attempt timeout. */
   #patient = false;
-  /** To whom the first attempt went: see `wayTo`. */
+  /** The replica type of the first attempt. See `wayTo`. */
   #firstWay = leaderWay;
-  /** Of the attempt, where its store is waited for longer than usual. */
+  /** Watches for a leader change while the attempt has a raised timeout. */
   #watch: LeaderWatch | undefined;
   /** See `WatchedAttempt`. */
   #leftFor: bigint | undefined;
-  /** Of the next attempt, from when it starts to wait for admission until it is sent. */
+  /** The next attempt's permit, from the start of its admission wait until it is sent. */
   #permit: Permit | undefined;
 
   constructor(
@@ -125,7 +125,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     else this.#recover(this.#pay(region, target, owed));
   }
 
-  /** Sleeps what is owed to the store before it is asked again. */
+  /** Sleeps the store's deferred backoff before sending to it again. */
   async #pay(region: Region, target: Target, owed: PendingBackoff): Promise<void> {
     await this.#backoff().backoff(regionBackoffKinds[owed.kind], owed.reason);
     this.#dispatch(region, target, this.#parts.clock.monotonic());
@@ -162,7 +162,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       fullTimeout > failoverMs &&
       canFailOver(region, target, this.#options);
     const timeout = this.#failsOver ? failoverMs : fullTimeout;
-    this.#unheardBefore = this.#unheard;
+    this.#earlierOutcomeUnknown = this.#outcomeUnknown;
     // Without a selector it goes to the leader.
     const isPlain = this.#attempt === 1 && this.#selector === undefined && this.#options.context === undefined;
     const isUsual = isPlain && timeout === contexts.usualMs;
@@ -195,8 +195,8 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     const own = this.#options.interceptors;
     if (interceptors === undefined && own === undefined) {
       rpc.send(address, this.#command, request, attempt, (error, answer) => {
-        if (this.#options.decisive === true || this.#options.onUnheard !== undefined || !this.#repeatable) {
-          this.#unheard ||= mayBeApplied(error, answer);
+        if (this.#options.decisive === true || this.#onOutcomeUnknown !== undefined || !this.#repeatable) {
+          this.#outcomeUnknown ||= mayBeApplied(error, answer);
         }
         this.#done(error, answer);
       });
@@ -211,11 +211,11 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       chain(interceptors, own),
       { ...attempt, traffic },
       {
-        settled: (error, answer, unheard) => {
-          this.#unheard ||= unheard;
+        settled: (error, answer, outcomeUnknown) => {
+          this.#outcomeUnknown ||= outcomeUnknown;
           this.#done(error, answer as Res);
         },
-        abandoned: (why, names, unheard) => this.#abandon(why, names, unheard),
+        abandoned: (why, names, outcomeUnknown) => this.#abandon(why, names, outcomeUnknown),
       },
     );
   }
@@ -264,9 +264,9 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   /** Ends the call although interceptors have not settled. */
-  #abandon(why: Abandonment, names: readonly string[], unheard: boolean): void {
-    this.#unheard ||= unheard;
-    this.#tellUnheard();
+  #abandon(why: Abandonment, names: readonly string[], outcomeUnknown: boolean): void {
+    this.#outcomeUnknown ||= outcomeUnknown;
+    this.#reportOutcomeUnknown();
     const hasLeft = this.#endWatch();
     if (why === 'aborted') {
       if (hasLeft) this.#recover(this.#follow());
@@ -277,7 +277,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       why === 'closed'
         ? new ClosedError('client')
         : deadlineError(`${this.#operation}: waiting for interceptors (${names.join(', ')})`, this.#backoffer);
-    this.#fail(unheard && !this.#repeatable ? new UndeterminedError(this.#operation, { cause: error }) : error);
+    this.#fail(outcomeUnknown && !this.#repeatable ? new UndeterminedError(this.#operation, { cause: error }) : error);
   }
 
   #done(error: unknown, answer: Res | undefined): void {
@@ -288,7 +288,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       target.replica.store.health.record(this.#parts.clock.monotonic() - this.#startedAt);
     }
     if (this.#endWatch() && error !== undefined) {
-      this.#tellUnheard();
+      this.#reportOutcomeUnknown();
       this.#recover(this.#follow());
       return;
     }
@@ -310,7 +310,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
         return;
       }
       learnFromAnswer(this.#parts.cache, region, target, this.#options.items === undefined ? undefined : response);
-      this.#unheard = this.#unheardBefore && !settlesEarlierAttempts(response);
+      this.#outcomeUnknown = this.#earlierOutcomeUnknown && !settlesEarlierAttempts(response);
       result = this.#read(response, region, this.#values?.count ?? 0);
     } catch (failure) {
       this.#fail(redacted(failure, this.#parts.options.redactKeys));
@@ -319,7 +319,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     this.#end(result, undefined);
   }
 
-  /** The one exit: what a call comes to is told here, and only here. */
+  /** Completes the call. This is its only exit. */
   #end(result: T | Regroup | undefined, failure: Failure | undefined): void {
     this.#parts.running.calls -= 1;
     this.#permit?.cancel();
@@ -330,12 +330,16 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   #fail(reason: unknown): void {
-    this.#tellUnheard();
-    const open = this.#unheard && this.#options.decisive === true && !(reason instanceof UndeterminedError);
+    this.#reportOutcomeUnknown();
+    const open = this.#outcomeUnknown && this.#options.decisive === true && !(reason instanceof UndeterminedError);
     this.#end(undefined, { reason: open ? new UndeterminedError(this.#operation, { cause: reason }) : reason });
   }
 
-  /** The caller would rather ask another replica than wait for this one. */
+  get #onOutcomeUnknown(): (() => void) | undefined {
+    return this.#options.onOutcomeUnknown ?? this.#options.onUnheard;
+  }
+
+  /** Whether the caller prefers trying another replica to waiting for this one. */
   get #hurries(): boolean {
     const { attemptTimeoutMs = longestAttemptMs } = this.#options;
     return attemptTimeoutMs < longestAttemptMs && !this.#patient && this.#command.access === 'read';
@@ -359,7 +363,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     return new ReplicaSelector(region, wanted, random);
   }
 
-  /** The selector of the region at hand, with the attempt that was made without one counted in. */
+  /** The selector of the current region, which also counts an attempt made without one. */
   #selectorFor(region: Region, target: Target): ReplicaSelector {
     if (this.#selector === undefined) {
       this.#selector = this.#newSelector(region);
@@ -383,7 +387,10 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     return { deadline, signal, retry: async (reason) => this.#backoff().backoff(backoffKinds.pdRpc, reason) };
   }
 
-  /** Goes on at the store that leads now. A batch is not grouped anew for that: its next call would not know whom this one has left for. */
+  /**
+   * Retries on the new leader's store. A batch is not regrouped for that, because the next call would not know which
+   * leader this one found.
+   */
   async #follow(): Promise<void> {
     const { region: given } = this.#options;
     if (given === undefined) return this.#handUp();
@@ -415,18 +422,18 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     await this.#handUp();
   }
 
-  #tellUnheard(): void {
-    if (this.#unheard) this.#options.onUnheard?.();
+  #reportOutcomeUnknown(): void {
+    if (this.#outcomeUnknown) this.#onOutcomeUnknown?.();
   }
 
   async #afterRegionError(region: Region, target: Target, error: errorpb.Error): Promise<void> {
-    this.#tellUnheard();
+    this.#reportOutcomeUnknown();
     const selector = this.#selectorFor(region, target);
     selector.spent(target.index, this.#parts.clock.monotonic() - this.#startedAt);
     const met = { region, target, selector, error, address: this.#address };
     const caller = { repeatable: this.#repeatable, shortTimeout: this.#hurries || this.#failsOver };
     const { action, backoff, reason } = await settleRegionError(this.#parts, { ...met, ...caller }, this.#options);
-    if (!this.#repeatable && (this.#unheard || reason.kind === 'undeterminedResult')) {
+    if (!this.#repeatable && (this.#outcomeUnknown || reason.kind === 'undeterminedResult')) {
       throw new UndeterminedError(this.#operation, { cause: reason });
     }
     if (action === 'fail') throw reason;
@@ -436,13 +443,14 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   }
 
   async #afterFailure(region: Region, target: Target, error: unknown): Promise<void> {
-    this.#tellUnheard();
+    this.#reportOutcomeUnknown();
     const { deadline, signal } = this.#options;
     const { clock, cache, rpc, options } = this.#parts;
     if (signal?.aborted === true) throw signal.reason;
     if (!(error instanceof RpcError)) {
-      // Closed in flight, answered without a body, or failed by an interceptor: the store may have applied it.
-      const open = this.#unheard || error instanceof BodyMissingError || error instanceof ClosedError;
+      // Closed in flight, a response without a body, or an interceptor's failure: the store may have applied the
+      // request.
+      const open = this.#outcomeUnknown || error instanceof BodyMissingError || error instanceof ClosedError;
       throw open && !this.#repeatable ? new UndeterminedError(this.#operation, { cause: error }) : error;
     }
     if (error.tooLarge && this.#repeatable) {

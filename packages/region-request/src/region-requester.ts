@@ -58,7 +58,7 @@ export class RegionRequester {
     this.#parts = args.length === 1 ? args[0] : createParts(...args);
   }
 
-  /** The same requester for one caller, who hears of the reason of every backoff. */
+  /** Returns a view of this requester that reports the reason of every backoff to one caller. */
   noting(hear: (kind: BackoffKind, reason: Error) => void): RegionRequester {
     const { onBackoff } = this.#parts;
     return new RegionRequester({

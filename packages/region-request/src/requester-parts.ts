@@ -10,7 +10,7 @@ import type { RpcInterceptor } from './interceptors/intercepted.js';
 import type { InterceptorWaits } from './interceptors/interceptor-wait.js';
 import type { RequestCodec } from './codec/request-codec.js';
 
-/** What a requester uses of a `StoreRpc`. Without `obstacle`, errors do not report why a store is unreachable. */
+/** The part of a `StoreRpc` that a requester uses. Without `lastError`, errors do not report why a store is unreachable. */
 export interface RequesterRpc extends Omit<StoreRpc, 'obstacle'>, Partial<Pick<StoreRpc, 'obstacle'>> {}
 
 /** The components that the calls of one requester share. */

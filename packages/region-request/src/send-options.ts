@@ -71,9 +71,11 @@ export interface SendOptions extends RouteOptions {
    */
   readonly decisive?: boolean | undefined;
   /**
-   * Called for each attempt that may have been carried out and whose answer has not been heard. Unlike `decisive` it tells of those too
-   * that a later answer has followed: what was sent may still arrive after it.
+   * Called for each attempt that may have been applied without a response. Unlike `decisive`, it also reports attempts
+   * that a later response followed, because the earlier request may still arrive.
    */
+  readonly onOutcomeUnknown?: (() => void) | undefined;
+  /** @deprecated Use `onOutcomeUnknown`. */
   readonly onUnheard?: (() => void) | undefined;
   /**
    * For reads of values: the maximum number in the response. With `key`, a request function receives how many to

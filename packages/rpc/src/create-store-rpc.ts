@@ -110,8 +110,12 @@ class StoreRpcClient implements StoreRpc {
     return left < this.#settings.livenessTimeoutMs ? this.#within(left, probe) : probe;
   }
 
+  lastError(address: string): string | undefined {
+    return this.#prober.lastError(address);
+  }
+
   obstacle(address: string): string | undefined {
-    return this.#prober.obstacle(address);
+    return this.lastError(address);
   }
 
   closeAddress(address: string, version: number, unlessConnected = false): void {

@@ -4,7 +4,7 @@ import type { Channel, ChannelOptions, Transport } from '@tikv-client/transport'
 import type { Liveness } from './store-rpc.js';
 
 /** Addresses whose failure is remembered. */
-const maxObstacles = 1000;
+const maxLastErrors = 1000;
 
 const healthCheckPath = '/grpc.health.v1.Health/Check';
 
@@ -23,7 +23,7 @@ export class LivenessProber {
   readonly #options: LivenessProberOptions;
   readonly #running = new Map<string, Promise<Liveness>>();
   readonly #channels = new Set<Channel>();
-  readonly #obstacles = new Map<string, string>();
+  readonly #lastErrors = new Map<string, string>();
   #closed = false;
 
   constructor(options: LivenessProberOptions) {
@@ -41,8 +41,8 @@ export class LivenessProber {
   }
 
   /** What the last probe of an address met; undefined when it was answered, or when there was none. */
-  obstacle(address: string): string | undefined {
-    return this.#obstacles.get(address);
+  lastError(address: string): string | undefined {
+    return this.#lastErrors.get(address);
   }
 
   /** Running probes end with `unknown`. */
@@ -51,13 +51,13 @@ export class LivenessProber {
     for (const channel of this.#channels) channel.close();
   }
 
-  #note(address: string, obstacle: string | undefined): void {
-    this.#obstacles.delete(address);
-    if (obstacle === undefined) return;
-    this.#obstacles.set(address, obstacle);
+  #note(address: string, lastError: string | undefined): void {
+    this.#lastErrors.delete(address);
+    if (lastError === undefined) return;
+    this.#lastErrors.set(address, lastError);
     // Addresses come and go; the oldest failure is forgotten first.
-    const [oldest] = this.#obstacles.keys();
-    if (this.#obstacles.size > maxObstacles && oldest !== undefined) this.#obstacles.delete(oldest);
+    const [oldest] = this.#lastErrors.keys();
+    if (this.#lastErrors.size > maxLastErrors && oldest !== undefined) this.#lastErrors.delete(oldest);
   }
 
   #check(address: string): Promise<Liveness> {

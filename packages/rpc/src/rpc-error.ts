@@ -2,6 +2,7 @@ import { TikvError } from '@tikv-client/errors';
 import type { TikvErrorOptions } from '@tikv-client/errors';
 import type { StatusCode } from '@tikv-client/transport';
 
+/** Constructor fields of `RpcError`. */
 export interface RpcErrorFields {
   readonly status: StatusCode;
   readonly message: string;

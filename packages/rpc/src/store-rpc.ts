@@ -86,7 +86,12 @@ export interface StoreRpc {
    * rejects.
    */
   liveness(address: string, deadline?: number): Promise<Liveness>;
-  /** What the last `liveness` of an address met, in words; undefined when it was answered or has not been asked. */
+  /**
+   * Why the last `liveness` probe of an address failed, or `undefined` if it succeeded or none has run. The result of
+   * `createStoreRpc` always has this method.
+   */
+  lastError?(address: string): string | undefined;
+  /** @deprecated Use `lastError`. */
   obstacle(address: string): string | undefined;
   /**
    * Closes the address's connection pool if it has this `version` (`RpcError.poolVersion`), or any pool with

@@ -40,7 +40,7 @@ interface SendLike {
   readonly context?: ContextFields | undefined;
   readonly interceptors?: RpcInterceptor | undefined;
   readonly decisive?: boolean | undefined;
-  readonly onUnheard?: (() => void) | undefined;
+  readonly onOutcomeUnknown?: (() => void) | undefined;
   readonly items?: number | undefined;
 }
 
@@ -161,7 +161,7 @@ export class ScriptedStores {
     const call = { command, request } as unknown as RpcCall;
     const response = await (options.interceptors?.intercept(call, attempt) ?? attempt()).catch((error: unknown) => {
       // Whatever ended it, the store may have heard of it.
-      options.onUnheard?.();
+      options.onOutcomeUnknown?.();
       throw options.decisive === true ? new UndeterminedError('commit', { cause: error }) : error;
     });
     if ((response as { regionError?: object }).regionError !== undefined) return regroup;

@@ -18,7 +18,7 @@ export function optionTable(options: readonly OptionDoc[], omitted: readonly str
 function defaultCell(text: string): string {
   if (/^(true|false|'[^']*'|\[\]|\{\})$/.test(text)) return `\`${text}\``;
   if (/^\d+$/.test(text)) return BigInt(text).toLocaleString('en-US');
-  return cell(text.charAt(0).toUpperCase() + text.slice(1));
+  return cell(text.replace(/^[a-z](?=[a-z]*\b)/, (initial) => initial.toUpperCase()));
 }
 
 function cell(text: string): string {

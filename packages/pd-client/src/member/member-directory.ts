@@ -122,7 +122,7 @@ export class MemberDirectory {
    * Why calls may be failing. Members can report a leader that is unreachable from here, as when a forwarded port serves GetMembers
    * and the leader advertises an internal address.
    */
-  get trouble(): PdError | ClusterMismatchError | undefined {
+  get lastError(): PdError | ClusterMismatchError | undefined {
     const { leader } = this;
     if (this.#health !== 'ready' || leader === undefined) return this.lastFailure;
     const state = this.#endpoints.stateOf(leader);

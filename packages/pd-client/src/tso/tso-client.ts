@@ -372,8 +372,8 @@ export class TsoClient {
   #deadlineError(): DeadlineExceededError {
     const { clock, directory } = this.#deps;
     // The deadline may pass before the first attempt has failed.
-    const { trouble } = directory;
-    const pending = trouble === undefined ? undefined : { kind: undefined, reason: trouble, time: clock.now() };
+    const { lastError } = directory;
+    const pending = lastError === undefined ? undefined : { kind: undefined, reason: lastError, time: clock.now() };
     const last = this.#failures > 0 ? this.#lastFailure : pending;
     return new DeadlineExceededError({ what: 'PD Tso', attempts: last === undefined ? [] : [last] });
   }

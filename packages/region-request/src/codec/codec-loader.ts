@@ -18,8 +18,11 @@ export function codecLoader(loader: RegionLoader, codec: KeyspaceCodec): RegionL
     return info === undefined ? undefined : decode(info);
   };
   return {
+    get lastError() {
+      return loader.lastError ?? loader.trouble;
+    },
     get trouble() {
-      return loader.trouble;
+      return this.lastError;
     },
     readsFollowers: loader.readsFollowers,
     getRegion: async (key, options) => one(loader.getRegion(codec.encodeRegionKey(key), options)),

@@ -6,14 +6,14 @@ import type { StoreRpc } from '@tikv-client/rpc';
 export function regionUnavailable(
   region: Region,
   selector: ReplicaSelector | undefined,
-  rpc: Partial<Pick<StoreRpc, 'obstacle'>>,
+  rpc: Partial<Pick<StoreRpc, 'lastError' | 'obstacle'>>,
 ): RegionUnavailableError {
   const problems = region.replicas.map((replica, index) => {
     const { id, address } = replica.store;
     return {
       storeId: id,
       address,
-      problem: problemOf(replica, selector?.errorsOf(index) ?? [], rpc.obstacle?.(address)),
+      problem: problemOf(replica, selector?.errorsOf(index) ?? [], rpc.lastError?.(address) ?? rpc.obstacle?.(address)),
       index,
     };
   });
@@ -24,10 +24,10 @@ export function regionUnavailable(
   );
 }
 
-function problemOf({ store, storeEpoch }: Replica, errors: readonly string[], obstacle: string | undefined): string {
+function problemOf({ store, storeEpoch }: Replica, errors: readonly string[], lastError: string | undefined): string {
   if (store.state === 'tombstone') return 'has been removed';
   if (store.liveness !== 'reachable') {
-    return `cannot be reached${obstacle === undefined ? '' : `: ${obstacle}`}`;
+    return `cannot be reached${lastError === undefined ? '' : `: ${lastError}`}`;
   }
   if (errors.length > 0) return `answered ${errors.join(', ')}`;
   return store.failEpoch === storeEpoch ? 'is not the leader' : 'has failed since the region was looked up';

@@ -25,12 +25,12 @@ export function areInterceptors(value: unknown): value is readonly RpcIntercepto
   );
 }
 
-/** Hears once how an attempt ended. `unheard`: a store may have carried it out, and whoever made the call has not heard of it. */
+/** Receives an attempt's result, once. `outcomeUnknown` means that a store may have applied it without the caller knowing. */
 export interface InterceptedEnd {
   /** The interceptors are through. `answer` is theirs if `error` is undefined. */
-  settled(error: unknown, answer: unknown, unheard: boolean): void;
+  settled(error: unknown, answer: unknown, outcomeUnknown: boolean): void;
   /** Nobody waits for the interceptors of these names any longer. */
-  abandoned(why: Abandonment, names: readonly string[], unheard: boolean): void;
+  abandoned(why: Abandonment, names: readonly string[], outcomeUnknown: boolean): void;
 }
 
 /** One attempt through the onion, the first layer outermost, for as long as its call lasts. */
@@ -42,17 +42,17 @@ export function startIntercepted(
   end: InterceptedEnd,
 ): void {
   const { deadline, signal } = options;
-  const wait = waits.open(deadline, signal, (why, { unheard }) => {
+  const wait = waits.open(deadline, signal, (why, { outcomeUnknown }) => {
     const names = layers.interceptors.map(({ name }) => name);
-    end.abandoned(why, names, unheard);
+    end.abandoned(why, names, outcomeUnknown);
   });
   sendThrough(rpc, call, layers, options, wait).then(
     (answer) => {
-      if (wait.settle()) end.settled(undefined, answer, wait.unheard);
+      if (wait.settle()) end.settled(undefined, answer, wait.outcomeUnknown);
     },
     (error: unknown) => {
       if (wait.settle())
-        end.settled(error ?? new Error('an interceptor threw undefined or null'), undefined, wait.unheard);
+        end.settled(error ?? new Error('an interceptor threw undefined or null'), undefined, wait.outcomeUnknown);
     },
   );
 }
@@ -71,10 +71,10 @@ async function sendThrough(
         reject(new ClosedError('call'));
         return;
       }
-      const before = wait.unheard;
-      wait.unheard = true;
+      const before = wait.outcomeUnknown;
+      wait.outcomeUnknown = true;
       rpc.send(one.target.address, one.command, one.request, options, (error, response) => {
-        wait.unheard = before || mayBeApplied(error, response);
+        wait.outcomeUnknown = before || mayBeApplied(error, response);
         if (error !== undefined) reject(error);
         else if (response === undefined) reject(new BodyMissingError(one.command.name, one.target.address));
         else resolve(response);

@@ -71,7 +71,7 @@ export class InterceptorWaits {
 export class InterceptorWait {
   handle: DeadlineHandle = -1;
   /** Whether a store may have applied the request without the caller knowing. */
-  unheard = false;
+  outcomeUnknown = false;
   readonly #waits: InterceptorWaits;
   readonly #signal: AbortSignal | undefined;
   readonly #onAbandoned: (why: Abandonment, wait: InterceptorWait) => void;

@@ -57,8 +57,8 @@ export class ObservedLoader implements RegionLoader {
         : async (lookup, work) => inSpan(tracer, `tikv.${lookup}`, {}, async () => measured(lookup, work));
   }
 
-  get trouble(): Error | undefined {
-    return this.#loader.trouble;
+  get lastError(): Error | undefined {
+    return this.#loader.lastError;
   }
 
   get readsFollowers(): boolean | undefined {

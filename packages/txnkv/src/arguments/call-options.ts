@@ -4,7 +4,7 @@ export const callOptionNames: ReadonlySet<string> = new Set(['signal', 'timeoutM
 export const scanOptionNames: ReadonlySet<string> = new Set([...callOptionNames, 'keyOnly', 'limit']);
 
 /** Refuses options where a call takes none: a time to live would be passed over without a word. */
-export function refuseOptions(given: unknown): void {
+export function rejectOptions(given: unknown): void {
   if (!isRecord(given)) return;
   for (const name of Object.keys(given)) {
     throw new InvalidArgumentError(`options.${name}`, 'omitted: writes in a transaction take no options');

@@ -14,7 +14,7 @@ import { Committer } from '../commit/committer.js';
 import type { SplitRegions } from '../commit/split-first.js';
 import { Heartbeat } from '../lock/heartbeat.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
-import { askOutcome } from '../commit/outcome.js';
+import { getOutcome } from '../commit/outcome.js';
 import { BackgroundWork } from '../lock/background-work.js';
 import { LockResolver } from '../lock/lock-resolver.js';
 import { ObservedLockResolver } from '../lock/observed-lock-resolver.js';
@@ -57,7 +57,7 @@ import type { Snapshot } from '../snapshot/snapshot.js';
 import { BorrowedTimestamps, StartTsCheck } from '../snapshot/start-ts-check.js';
 import { watchRange } from '../snapshot/watch-range.js';
 import type { TimestampOracle } from '../timestamp/timestamp-oracle.js';
-import { Trouble } from '../request/trouble.js';
+import { RetryCause } from '../request/retry-cause.js';
 import type { TxnRequester } from '../request/txn-requester.js';
 import type { RunOptions } from '../transaction/run-transaction.js';
 import { runOptionNames, runTransaction } from '../transaction/run-transaction.js';
@@ -178,9 +178,9 @@ export class TxnClient {
       throw InvalidArgumentError.of('options.maxRetries', 'an integer of at least 0', maxRetries);
     }
     const limits = this.#limits(options);
-    const trouble = new Trouble(this.#components.clock, limits.deadline);
-    return runTransaction({ ...this.#components, trouble }, fn, {
-      begin: async () => this.#begin(settings, undefined, limits, trouble),
+    const retryCause = new RetryCause(this.#components.clock, limits.deadline);
+    return runTransaction({ ...this.#components, retryCause }, fn, {
+      begin: async () => this.#begin(settings, undefined, limits, retryCause),
       maxRetries,
       limits,
     });
@@ -199,11 +199,11 @@ export class TxnClient {
     const own = withRequestSettings(this.#components, requests);
     // It may take hours (client-go: a day).
     const maxTxnAgeMs = Math.max(own.settings.maxTxnAgeMs, longestPipelinedMs);
-    const trouble = new Trouble(own.clock);
-    const components = { ...own, settings: { ...own.settings, maxTxnAgeMs }, broadcast: this.#broadcast, trouble };
+    const retryCause = new RetryCause(own.clock);
+    const components = { ...own, settings: { ...own.settings, maxTxnAgeMs }, broadcast: this.#broadcast, retryCause };
     await this.#stores.demandPipelining?.(limits);
     const startTs = await components.timestamps.fresh(limits);
-    this.#demandOpen();
+    this.#assertOpen();
     const { clock, settings } = components;
     const core = new TransactionCore({
       startTs,
@@ -224,7 +224,7 @@ export class TxnClient {
 
   /** Opens a read-only snapshot at a timestamp, by default the current one. */
   async snapshot(options?: OpenSnapshotOptions): Promise<Snapshot> {
-    this.#demandOpen();
+    this.#assertOpen();
     return openSnapshot(this.#components, options);
   }
 
@@ -240,16 +240,16 @@ export class TxnClient {
    * for await (const { changes, timestamp } of feed) await apply(changes, timestamp);
    */
   async watch(range: TxnRange, options?: WatchOptions): Promise<ChangeFeed> {
-    this.#demandOpen();
+    this.#assertOpen();
     return watchRange(this.#components, toRange(range), options);
   }
 
   /**
-   * What became of any transaction, by its primary key and start timestamp: for those whose `commit` rejected with
-   * `UndeterminedError`, also in another process. Waits while its primary lock lives. Rejects with `FutureTimestampError` for a
-   * `startTs` that PD has not issued.
+   * Determines the outcome of any transaction from its primary key and start timestamp. Use it after an
+   * `UndeterminedError`, also from another process. It waits while the primary lock is live. Rejects with
+   * `FutureTimestampError` for a `startTs` that PD has not issued.
    */
-  async askOutcome(
+  async getOutcome(
     transaction: { readonly primary: Bytes; readonly startTs: bigint },
     options?: CallOptions,
   ): Promise<TransactionOutcome> {
@@ -260,8 +260,16 @@ export class TxnClient {
     const primary = toKey(transaction.primary, 'transaction.primary', this.#options.maxKeyBytes);
     const startTs = checkTimestamp('transaction.startTs', transaction.startTs);
     const limits = this.#limits(options);
-    await this.#components.timestamps.demandIssued(startTs, limits);
-    return askOutcome(this.#components, { primary, startTs }, limits);
+    await this.#components.timestamps.assertIssued(startTs, limits);
+    return getOutcome(this.#components, { primary, startTs }, limits);
+  }
+
+  /** @deprecated Use `getOutcome`. */
+  askOutcome(
+    transaction: { readonly primary: Bytes; readonly startTs: bigint },
+    options?: CallOptions,
+  ): Promise<TransactionOutcome> {
+    return this.getOutcome(transaction, options);
   }
 
   /**
@@ -272,7 +280,7 @@ export class TxnClient {
    */
   async resolveLocks(range: TxnRange, maxTs: bigint, options?: CallOptions): Promise<ResolvedLocks> {
     checkOptions(options, callOptionNames);
-    this.#demandOpen();
+    this.#assertOpen();
     return resolveLocks(
       this.#components,
       toRange(range),
@@ -293,7 +301,7 @@ export class TxnClient {
    */
   async collectGarbage(control: GcControl, target: bigint, options?: CallOptions): Promise<CollectedGarbage> {
     checkOptions(options, callOptionNames);
-    this.#demandOpen();
+    this.#assertOpen();
     const given: Partial<GcControl> = (control as GcControl | undefined | null) ?? {};
     if (typeof given.advanceTxnSafePoint !== 'function' || typeof given.advanceGcSafePoint !== 'function') {
       throw InvalidArgumentError.of('control', 'a PdClient', control);
@@ -313,7 +321,7 @@ export class TxnClient {
    */
   async deleteRange(range: TxnRange, options?: CallOptions): Promise<number> {
     checkOptions(options, callOptionNames);
-    this.#demandOpen();
+    this.#assertOpen();
     return deleteRange(this.#components, toRange(range), this.#limits(options));
   }
 
@@ -375,10 +383,10 @@ export class TxnClient {
     { requests, mode, assertionLevel, hooks, policy: wanted }: ResolvedTransactionOptions,
     given: bigint | undefined,
     limits: CallLimits,
-    trouble?: Trouble,
+    retryCause?: RetryCause,
   ): Promise<Transaction> {
-    this.#demandOpen();
-    let components = withRequestSettings(this.#noting(trouble), requests);
+    this.#assertOpen();
+    let components = withRequestSettings(this.#noting(retryCause), requests);
     const startTs = given ?? (await components.timestamps.fresh(limits));
     let ageMs = 0;
     if (given !== undefined) {
@@ -391,7 +399,7 @@ export class TxnClient {
       components = { ...components, settings: { ...components.settings, fairLocking: false } };
     }
     // Whoever closes the client rolls back those that have begun.
-    this.#demandOpen();
+    this.#assertOpen();
     const buffer = new MemBuffer(components.settings);
     const policy = {
       asyncCommit: wanted.asyncCommit ?? this.#options.asyncCommit,
@@ -413,11 +421,11 @@ export class TxnClient {
   }
 
   /** The components of the client, for a transaction whose obstacles somebody wants to hear of. */
-  #noting(trouble: Trouble | undefined): CommitComponents {
+  #noting(retryCause: RetryCause | undefined): CommitComponents {
     const shared = this.#components;
-    if (trouble === undefined) return shared;
-    const requester = shared.requester.noting?.(({ name }, reason) => trouble.note(name, reason));
-    return { ...shared, trouble, requester: requester ?? shared.requester };
+    if (retryCause === undefined) return shared;
+    const requester = shared.requester.noting?.(({ name }, reason) => retryCause.note(name, reason));
+    return { ...shared, retryCause, requester: requester ?? shared.requester };
   }
 
   async #close(): Promise<void> {
@@ -430,12 +438,12 @@ export class TxnClient {
     abort.abort();
   }
 
-  #demandOpen(): void {
+  #assertOpen(): void {
     if (this.#closing !== undefined) throw new ClosedError('client');
   }
 
   #limits(options: CallOptions | undefined, timeoutMs = this.#options.timeoutMs): CallLimits {
-    this.#demandOpen();
+    this.#assertOpen();
     return resolveCall(this.#components.clock, options, timeoutMs, InvalidArgumentError.of);
   }
 }

@@ -9,27 +9,27 @@ import type { TransactionCore } from '../state/transaction-core.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
 import type { LockComponents } from '../lock/components.js';
 import type { CommitWait } from '../timestamp/timestamp-wait.js';
-import type { CommitDemands } from './commit-demands.js';
-import { demandSchema } from './commit-demands.js';
+import type { CommitConstraints } from './commit-constraints.js';
+import { assertSchema } from './commit-constraints.js';
 import { timestampWaitedFor } from '../timestamp/timestamp-wait.js';
 import { firstAtOrAfter, sendKeyList } from '../request/key-batches.js';
 
-/** A pushed min_commit_ts this far above what we tried is no reader's doing: an hour, in timestamp units. */
+/** A `min_commit_ts` this far above the attempted timestamp cannot come from a reader: one hour, in timestamp units. */
 const tooFarAhead = 3_600_000n << 18n;
 
-/** A commit after this time cannot be told from one that garbage collection has forgotten (client-go: 24 h). */
+/** After this age, garbage collection may have removed the records that a commit needs (client-go: 24 h). */
 export const maxCommitAgeMs = 24 * 3_600_000;
 
 export interface PrimaryCommit {
   readonly commitTs: bigint;
-  /** Indexes, from and below, of the keys that were committed together with the primary. */
+  /** Index range, with an exclusive end, of the keys that were committed together with the primary. */
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * Commits the primary, and the keys around it that lie in its region and fit into one request. Throws `UndeterminedError` when
- * an attempt may have been carried out and no store could be asked about it; any other error means: not committed.
+ * Commits the primary key, with the neighbouring keys of its region that fit in one request. Throws `UndeterminedError`
+ * if an attempt may have been applied and no store could confirm it. Any other error means that nothing was committed.
  */
 export async function commitPrimary(
   components: LockComponents,
@@ -38,21 +38,22 @@ export async function commitPrimary(
     readonly keys: readonly Uint8Array[];
     /** Index of the primary. */
     readonly primary: number;
-    readonly demands: CommitDemands;
+    readonly constraints: CommitConstraints;
   },
   limits: CallLimits,
 ): Promise<PrimaryCommit> {
-  const { keys, primary, demands } = given;
+  const { keys, primary, constraints } = given;
   const backoffer = lazyBackoffer(components, backoffBudgets.commitPrimary, limits);
-  let { wait } = demands;
+  let { wait } = constraints;
   for (;;) {
     const commitTs = await timestampAbove(components, core, wait, limits);
-    if (demands.checkSchema !== undefined) await demandSchema(demands.checkSchema, commitTs, components.clock, limits);
-    if (demands.acceptCommitTs?.(commitTs) === false) throw new CommitTsTooLargeError(commitTs);
+    if (constraints.checkSchema !== undefined)
+      await assertSchema(constraints.checkSchema, commitTs, components.clock, limits);
+    if (constraints.acceptCommitTs?.(commitTs) === false) throw new CommitTsTooLargeError(commitTs);
     const outcome = await attemptPrimary(components, core, { keys, primary, commitTs }, limits, backoffer);
-    if (!('demandedTs' in outcome)) return outcome;
-    // Readers have pushed it past their time, which may be later than the placement driver's.
-    wait = { untilTs: outcome.demandedTs - 1n, timeoutMs: limits.deadline - components.clock.monotonic() };
+    if (!('requiredTs' in outcome)) return outcome;
+    // Readers pushed `min_commit_ts` past their timestamp, which may be ahead of PD's.
+    wait = { untilTs: outcome.requiredTs - 1n, timeoutMs: limits.deadline - components.clock.monotonic() };
   }
 }
 
@@ -63,7 +64,7 @@ async function timestampAbove(
   limits: CallLimits,
 ): Promise<bigint> {
   const commitTs = await timestampWaitedFor(components, wait, limits);
-  // A start timestamp from the future cannot be committed after; stores would refuse it in words.
+  // The start timestamp is in the future, so stores would reject this commit timestamp.
   if (commitTs <= core.startTs) {
     throw new InvalidArgumentError('startTs', `below the commit timestamp ${commitTs}`, String(core.startTs));
   }
@@ -79,7 +80,7 @@ async function attemptPrimary(
   commit: { readonly keys: readonly Uint8Array[]; readonly primary: number; readonly commitTs: bigint },
   { deadline, signal }: CallLimits,
   backoffer: ReturnType<typeof lazyBackoffer>,
-): Promise<PrimaryCommit | { readonly demandedTs: bigint }> {
+): Promise<PrimaryCommit | { readonly requiredTs: bigint }> {
   const { keys, primary, commitTs } = commit;
   const { redactKeys, commitBatchBytes, commitBatchKeys } = components.settings;
   const primaryKey = keys[primary];
@@ -93,10 +94,10 @@ async function attemptPrimary(
     { key: primaryKey, deadline, signal, backoffer, operation: 'commit', decisive: true },
     ({ error }, region) => {
       const expired = error?.commitTsExpired;
-      // The store names the first key of the request that demands a later timestamp, which need not be the primary.
+      // The store names the first key of the request that needs a later timestamp, which may not be the primary.
       if (expired !== undefined) {
         if (expired.minCommitTs - expired.attemptedCommitTs <= tooFarAhead) {
-          return { demandedTs: expired.minCommitTs };
+          return { requiredTs: expired.minCommitTs };
         }
         throw new InvalidArgumentError(
           'commitTs',
@@ -131,8 +132,8 @@ function around(
 }
 
 /**
- * Commits keys of a transaction that is committed: what is left once the primary is, or after an async commit all of them. Whoever
- * meets a lock that stays does the same.
+ * Commits the remaining keys of a committed transaction: the secondaries, or all keys after an async commit. Any client
+ * that encounters a leftover lock does the same.
  */
 export async function commitRest(
   components: LockComponents,
@@ -151,7 +152,7 @@ export async function commitRest(
     keys,
     budget: backoffBudgets.commitSecondaries,
     limits,
-    // Each is as good without the others; client-go goes on with them too.
+    // Batches are independent, so one failure does not stop the others. client-go does the same.
     independent: true,
     send: (part, { region, deadline, signal, backoffer }) =>
       components.requester.sendToRegion(

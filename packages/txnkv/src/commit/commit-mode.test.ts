@@ -1,6 +1,6 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { describe, expect, test } from 'vitest';
-import { shorterWays } from './commit-mode.js';
+import { allowedProtocols } from './commit-mode.js';
 
 const mutation = (key: Uint8Array, op: kvrpcpb.Op = kvrpcpb.Op.Put): kvrpcpb.Mutation => ({
   op,
@@ -13,7 +13,7 @@ const keys = (count: number, length: number): kvrpcpb.Mutation[] =>
 const all = { asyncCommit: true, onePhaseCommit: true };
 const nothingAsked = { acceptCommitTs: undefined };
 
-describe('ways of committing', () => {
+describe('protocols of committing', () => {
   test.each([
     ['256 short keys', keys(256, 16), { async: true, onePhase: true }],
     ['257 keys', keys(257, 1), { async: false, onePhase: true }],
@@ -25,20 +25,23 @@ describe('ways of committing', () => {
       { async: false, onePhase: true },
     ],
     ['a shared lock', [mutation(new Uint8Array(1), kvrpcpb.Op.SharedLock)], { async: false, onePhase: false }],
-  ])('%s', (_name, mutations, ways) => {
-    expect(shorterWays({ mutations, primary: 0 }, all, nothingAsked)).toEqual(ways);
+  ])('%s', (_name, mutations, protocols) => {
+    expect(allowedProtocols({ mutations, primary: 0 }, all, nothingAsked)).toEqual(protocols);
   });
 
   test('the caller allows none, or one, or wants to see the timestamp first', () => {
     const plan = { mutations: keys(1, 1), primary: 0 };
     const neither = { async: false, onePhase: false };
-    expect(shorterWays(plan, { asyncCommit: false, onePhaseCommit: false }, nothingAsked)).toEqual(neither);
-    expect(shorterWays(plan, { ...all, asyncCommit: false }, nothingAsked)).toEqual({ async: false, onePhase: true });
-    expect(shorterWays(plan, { ...all, onePhaseCommit: false }, nothingAsked)).toEqual({
+    expect(allowedProtocols(plan, { asyncCommit: false, onePhaseCommit: false }, nothingAsked)).toEqual(neither);
+    expect(allowedProtocols(plan, { ...all, asyncCommit: false }, nothingAsked)).toEqual({
+      async: false,
+      onePhase: true,
+    });
+    expect(allowedProtocols(plan, { ...all, onePhaseCommit: false }, nothingAsked)).toEqual({
       async: true,
       onePhase: false,
     });
-    expect(shorterWays(plan, all, { acceptCommitTs: () => true })).toEqual(neither);
-    expect(shorterWays({ ...plan, primary: -1 }, all, nothingAsked)).toEqual(neither);
+    expect(allowedProtocols(plan, all, { acceptCommitTs: () => true })).toEqual(neither);
+    expect(allowedProtocols({ ...plan, primary: -1 }, all, nothingAsked)).toEqual(neither);
   });
 });

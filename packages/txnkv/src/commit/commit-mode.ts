@@ -6,13 +6,13 @@ import type { CommitPolicy } from '../state/commit-policy.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import { timestampWaitedFor } from '../timestamp/timestamp-wait.js';
 import { maxCommitAgeMs } from './commit-keys.js';
-import type { CommitDemands } from './commit-demands.js';
-import { demandSchema } from './commit-demands.js';
+import type { CommitConstraints } from './commit-constraints.js';
+import { assertSchema } from './commit-constraints.js';
 import { leavesLock } from './mutation-plan.js';
 import type { MutationPlan } from './mutation-plan.js';
 
-/** The shorter ways that a transaction may take. */
-export interface ShorterWays {
+/** The faster commit protocols that a transaction may use. */
+export interface AllowedProtocols {
   readonly async: boolean;
   readonly onePhase: boolean;
 }
@@ -21,25 +21,28 @@ export interface ShorterWays {
 const asyncCommitKeys = 256;
 const asyncCommitKeyBytes = 4096;
 
-/** What the writes were made for has to hold so long after it was checked: 2 s, in timestamp units (client-go: AsyncCommit.SafeWindow). */
+/** How long a schema check remains valid: 2 s, in timestamp units (client-go: AsyncCommit.SafeWindow). */
 const schemaWindow = 2000n << 18n;
 
-const neither: ShorterWays = Object.freeze({ async: false, onePhase: false });
+const neither: AllowedProtocols = Object.freeze({ async: false, onePhase: false });
 
-/** Which ways the writes and the caller allow; whether all fits into one request is seen only when it is sent. */
-export function shorterWays(
+/**
+ * The protocols that the writes and the caller allow. Whether all writes fit in one request is known only when it is
+ * sent.
+ */
+export function allowedProtocols(
   { mutations, primary }: Pick<MutationPlan, 'mutations' | 'primary'>,
   policy: Pick<CommitPolicy, 'asyncCommit' | 'onePhaseCommit'>,
-  { acceptCommitTs }: Pick<CommitDemands, 'acceptCommitTs'>,
-): ShorterWays {
-  // Stores choose the timestamp on the shorter ways, and nobody is asked about it.
+  { acceptCommitTs }: Pick<CommitConstraints, 'acceptCommitTs'>,
+): AllowedProtocols {
+  // In 1PC and async commit the stores choose the timestamp, so `acceptCommitTs` could not be consulted.
   if (primary < 0 || acceptCommitTs !== undefined) return neither;
   if (!policy.asyncCommit && !policy.onePhaseCommit) return neither;
   let keyBytes = 0;
   let leavesAllLocks = true;
   for (const mutation of mutations) {
     if (mutation.op === kvrpcpb.Op.SharedLock) return neither;
-    // Whoever finds the other locks would commit them, also after a check has failed: it has left nothing that could be missing.
+    // A check leaves no lock. A resolver that found the other locks would commit them even if the check had failed.
     if (!leavesLock(mutation)) leavesAllLocks = false;
     keyBytes += mutation.key.length;
   }
@@ -50,25 +53,25 @@ export function shorterWays(
 export const twoPhase: CommitMode = Object.freeze({ kind: '2pc' });
 
 /**
- * The way to begin with. The shorter ones need to know the least timestamp that they may commit at: without asking for one, a
- * transaction could be ordered before another that had ended when its own commit began.
+ * Chooses the initial protocol. 1PC and async commit need a fresh timestamp as their minimum. Without it, a transaction
+ * could be ordered before another that finished before its commit began.
  */
 export async function chooseCommitMode(
   components: LockComponents,
   core: TransactionCore,
-  { async, onePhase }: ShorterWays,
-  { wait, checkSchema }: CommitDemands,
+  { async, onePhase }: AllowedProtocols,
+  { wait, checkSchema }: CommitConstraints,
   limits: CallLimits,
 ): Promise<CommitMode> {
   if (!async && !onePhase) return twoPhase;
   const { startTs, policy } = core;
   const now =
     policy.causalConsistency && wait === undefined ? startTs : await timestampWaitedFor(components, wait, limits);
-  // What began ahead of the placement driver's time, or too long ago, is refused by the two phases, in words.
+  // Two-phase commit gives the clear error for a start timestamp that is ahead of PD or too old.
   if (now < startTs || core.ageMs > maxCommitAgeMs) return twoPhase;
   const elapsed = startTs + (BigInt(Math.max(0, Math.floor(core.ageMs))) << 18n);
   const checkedAt = elapsed > now ? elapsed : now;
-  if (checkSchema !== undefined) await demandSchema(checkSchema, checkedAt, components.clock, limits);
+  if (checkSchema !== undefined) await assertSchema(checkSchema, checkedAt, components.clock, limits);
   return {
     kind: onePhase ? '1pc' : 'async',
     minCommitTs: now + 1n,
@@ -84,7 +87,7 @@ export async function chooseCommitMode(
  */
 export function windowRenewal(
   core: TransactionCore,
-  { checkSchema }: Pick<CommitDemands, 'checkSchema'>,
+  { checkSchema }: Pick<CommitConstraints, 'checkSchema'>,
 ): ((mode: CommitMode) => CommitMode) | undefined {
   if (checkSchema !== undefined) return undefined;
   const chosenAtMs = core.ageMs;

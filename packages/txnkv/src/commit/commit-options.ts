@@ -1,7 +1,7 @@
 import { InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 import { callOptionNames } from '../arguments/call-options.js';
-import type { CommitDemands } from './commit-demands.js';
+import type { CommitConstraints } from './commit-constraints.js';
 import type { CommitWait } from '../timestamp/timestamp-wait.js';
 
 /** Options of `commit`. */
@@ -35,10 +35,14 @@ export const commitOptionNames: ReadonlySet<string> = new Set([
 /** client-go: the default of SetCommitWaitUntilTSOTimeout. */
 const defaultTimeoutMs = 1000;
 
-const noDemands: CommitDemands = Object.freeze({ wait: undefined, acceptCommitTs: undefined, checkSchema: undefined });
+const noConstraints: CommitConstraints = Object.freeze({
+  wait: undefined,
+  acceptCommitTs: undefined,
+  checkSchema: undefined,
+});
 
-export function resolveCommitDemands(options: CommitOptions | undefined): CommitDemands {
-  if (options === undefined) return noDemands;
+export function resolveCommitConstraints(options: CommitOptions | undefined): CommitConstraints {
+  if (options === undefined) return noConstraints;
   const { acceptCommitTs, checkSchema } = options;
   for (const [name, check] of Object.entries({ acceptCommitTs, checkSchema })) {
     if (check === undefined || typeof check === 'function') continue;

@@ -8,17 +8,17 @@ import type { LockTarget } from '../request/pessimistic-lock.js';
 import type { CommitMode } from '../request/prewrite.js';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 import type { TransactionCore } from '../state/transaction-core.js';
-import type { CommitDemands } from './commit-demands.js';
-import { chooseCommitMode, shorterWays, twoPhase, windowRenewal } from './commit-mode.js';
+import type { CommitConstraints } from './commit-constraints.js';
+import { chooseCommitMode, allowedProtocols, twoPhase, windowRenewal } from './commit-mode.js';
 import { commitPrimary, commitRest } from './commit-keys.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import type { Heartbeat } from '../lock/heartbeat.js';
-import { CommitLife } from './commit-life.js';
-import { demandOwnPrimary, leavesLock, planMutations } from './mutation-plan.js';
+import { CommitHeartbeat } from './commit-heartbeat.js';
+import { assertOwnPrimary, leavesLock, planMutations } from './mutation-plan.js';
 import type { MutationPlan } from './mutation-plan.js';
 import type { TransactionOutcome } from './outcome.js';
-import { askOutcome } from './outcome.js';
-import { entriesPerTurn, planInTurns } from './plan-in-turns.js';
+import { getOutcome } from './outcome.js';
+import { entriesPerChunk, planInChunks } from './plan-in-chunks.js';
 import type { Prewritten } from './prewrite.js';
 import { Prewrite } from './prewrite.js';
 import { splitFirst } from './split-first.js';
@@ -26,13 +26,13 @@ import type { SplitRegions } from './split-first.js';
 import { rollbackKeys } from '../lock/rollback-keys.js';
 import { withDeadline } from './with-deadline.js';
 
-/** What goes on after the call that caused it, ms (client-go: budgets of secondaries and clean-up). */
+/** Timeout of background commits and clean-ups, in milliseconds (client-go's budgets). */
 const secondariesMs = 41_000;
 const cleanupMs = 20_000;
 
 /**
- * A transaction older than this asks for the safe point before it writes: of a key that was deleted since it began, stores may have
- * forgotten all, and with that the conflict. Nobody collects what is younger.
+ * A transaction older than this checks the safe point before it writes. Garbage collection may have removed every trace
+ * of a key that was deleted since it began, and with it the conflict. Younger versions are never collected.
  */
 const youngMs = 10_000;
 
@@ -55,7 +55,7 @@ export interface CommitResult {
   readonly mode: CommitMode['kind'] | undefined;
 }
 
-/** What a commit comes to: the keys of `rest` still have to be committed at the same timestamp. */
+/** A decided commit. The keys in `rest` must still be committed at the same timestamp. */
 interface Committed extends CommitResult {
   readonly rest: readonly Uint8Array[];
 }
@@ -66,7 +66,7 @@ const nothingCommitted: Committed = Object.freeze({ commitTs: undefined, mode: u
 export class Committer {
   readonly #components: CommitComponents;
   readonly #core: TransactionCore;
-  /** Undefined: the transaction is optimistic. */
+  /** The pessimistic locks, or `undefined` in an optimistic transaction. */
   readonly #locks: PessimisticLocks | undefined;
   readonly #heartbeat: Heartbeat;
   /** Keys that prewrite leaves locks on, in order. */
@@ -88,7 +88,7 @@ export class Committer {
    * Commits under the caller's constraints. After any error but `UndeterminedError`, the transaction will never commit,
    * and its locks are cleaned up in the background.
    */
-  async commit(demands: CommitDemands, limits: CallLimits): Promise<CommitResult> {
+  async commit(constraints: CommitConstraints, limits: CallLimits): Promise<CommitResult> {
     const core = this.#core;
     const { clock, latches, safePoint, startTsCheck, borrowed } = this.#components;
     core.moveTo({ kind: 'committing' });
@@ -98,16 +98,16 @@ export class Committer {
       if (core.ageMs > youngMs && core.buffer.count > 0) await safePoint.checkFresh(core.startTs, limits);
       if (this.#locks !== undefined) await this.#lockWrites(this.#locks, limits);
       const plan =
-        core.buffer.count > entriesPerTurn
-          ? await planInTurns(core.buffer.entries(), core, clock)
+        core.buffer.count > entriesPerChunk
+          ? await planInChunks(core.buffer.entries(), core, clock)
           : planMutations(core.buffer.entries(), core);
-      demandOwnPrimary(plan);
+      assertOwnPrimary(plan);
       core.primary ??= plan.mutations[Math.max(0, plan.primary)]?.key;
       if (plan.mutations.length > 0) {
-        if (startTsCheck === undefined) borrowed?.demandUnused(core.startTs);
-        else await startTsCheck.demandUnused(plan.mutations, limits);
+        if (startTsCheck === undefined) borrowed?.assertUnused(core.startTs);
+        else await startTsCheck.assertUnused(plan.mutations, limits);
         if (latches !== undefined && !core.pessimistic) latch = await this.#latch(latches, plan, limits);
-        done = await this.#commitPlan(plan, demands, limits);
+        done = await this.#commitPlan(plan, constraints, limits);
       }
       core.moveTo({ kind: 'committed', commitTs: done.commitTs });
     } catch (error) {
@@ -119,7 +119,7 @@ export class Committer {
       latch?.release(done.commitTs);
     }
     const { commitTs, mode } = done;
-    // The locks of an async commit decide together, and not the record of the primary.
+    // In an async commit all locks together decide the outcome, so the primary needs no separate commit.
     if (commitTs !== undefined) await this.#finish(done.rest, commitTs, mode === 'async');
     return jsonReady({ commitTs, mode });
   }
@@ -136,7 +136,7 @@ export class Committer {
     } catch (error) {
       this.#components.logger.warn('locks could not be released in time', { startTs: core.startTs, error });
       this.#cleanUp();
-      // A caller that gives up waiting is told so; the outcome is the same.
+      // A caller that cancels the wait gets the abort reason. The outcome is unaffected.
       limits.signal?.throwIfAborted();
     } finally {
       core.moveTo({ kind: 'rolledBack' });
@@ -154,8 +154,8 @@ export class Committer {
     const core = this.#core;
     if (core.state.kind === 'undetermined' && core.primary !== undefined) {
       const { primary, startTs } = core;
-      const outcome = await askOutcome(this.#components, { primary, startTs }, limits);
-      // Somebody else may have asked meanwhile.
+      const outcome = await getOutcome(this.#components, { primary, startTs }, limits);
+      // A concurrent call may have recorded the outcome already.
       if (core.state.kind === 'undetermined') this.#learn(outcome);
     }
     const { state } = core;
@@ -171,8 +171,8 @@ export class Committer {
   }
 
   /**
-   * Locks what a pessimistic transaction has written without locking it: at its start timestamp, so that what others have
-   * committed since is a conflict and not lost.
+   * Locks the keys that a pessimistic transaction wrote without locking. It locks them at the start timestamp, so that
+   * a later commit by another transaction is a conflict instead of a lost update.
    */
   async #lockWrites(locks: PessimisticLocks, limits: CallLimits): Promise<void> {
     const unlocked: LockTarget[] = [];
@@ -188,10 +188,10 @@ export class Committer {
     if (unlocked.length + inserted.length === 0) return;
     const wait = { kind: 'until', untilMs: limits.deadline } as const;
     const checkExistence = this.#core.assertionLevel !== kvrpcpb.AssertionLevel.Off;
-    const wish = { returnValues: false, checkExistence, lockOnlyIfExists: false, shared: false, wait };
-    // What was locked at a newer state than the start is looked at in that state.
-    if (inserted.length > 0) await locks.lock(inserted, wish, limits);
-    if (unlocked.length > 0) await locks.lockUnchanged(unlocked, wish, limits);
+    const lockSettings = { returnValues: false, checkExistence, lockOnlyIfExists: false, shared: false, wait };
+    // Inserted keys are checked against the latest state, not the start timestamp.
+    if (inserted.length > 0) await locks.lock(inserted, lockSettings, limits);
+    if (unlocked.length > 0) await locks.lockUnchanged(unlocked, lockSettings, limits);
   }
 
   async #latch(latches: LatchScheduler, plan: MutationPlan, limits: CallLimits): Promise<LatchGuard> {
@@ -205,7 +205,7 @@ export class Committer {
     throw new LatchConflictError(startTs);
   }
 
-  async #commitPlan(plan: MutationPlan, demands: CommitDemands, limits: CallLimits): Promise<Committed> {
+  async #commitPlan(plan: MutationPlan, constraints: CommitConstraints, limits: CallLimits): Promise<Committed> {
     const core = this.#core;
     const { mutations, locked, primary, bytes } = plan;
     const splitting = splitFirst(this.#components, plan, limits);
@@ -215,11 +215,26 @@ export class Committer {
     const failed = locks === undefined ? undefined : this.#failedAssertion(locks, plan);
     const mode =
       failed === undefined
-        ? await chooseCommitMode(this.#components, core, shorterWays(plan, core.policy, demands), demands, limits)
+        ? await chooseCommitMode(
+            this.#components,
+            core,
+            allowedProtocols(plan, core.policy, constraints),
+            constraints,
+            limits,
+          )
         : twoPhase;
-    const life = new CommitLife(this.#heartbeat, plan, locks !== undefined && locks.count > 0);
+    const commitHeartbeat = new CommitHeartbeat(this.#heartbeat, plan, locks !== undefined && locks.count > 0);
     const lockTime = (key: Uint8Array): bigint | undefined => locks?.fairTs(key);
-    const job = { mutations, locked, primary, bytes, mode, lockTime, life, renewWindow: windowRenewal(core, demands) };
+    const job = {
+      mutations,
+      locked,
+      primary,
+      bytes,
+      mode,
+      lockTime,
+      commitHeartbeat,
+      renewWindow: windowRenewal(core, constraints),
+    };
     const prewrite = new Prewrite(this.#components, core, job);
     let written: Prewritten;
     try {
@@ -227,20 +242,20 @@ export class Committer {
     } finally {
       if (prewrite.leavesLocks) this.#keys = keysWithLocks(plan);
     }
-    // After prewrite: a lost lock or a conflict explains an assertion that fails.
+    // Thrown after the prewrite, because a lost lock or a conflict would explain the failed assertion.
     if (failed !== undefined) throw failed;
     core.buffer.discardValues();
     if (primaryKey === undefined) return nothingCommitted;
     const keys = this.#keys;
     if (written.kind !== '2pc') return { commitTs: written.commitTs, mode: written.kind, rest: keys };
-    life.onWritten();
-    const commit = { keys, primary: keys.indexOf(primaryKey), demands };
+    commitHeartbeat.onWritten();
+    const commit = { keys, primary: keys.indexOf(primaryKey), constraints };
     const { commitTs, from, to } = await commitPrimary(this.#components, core, commit, limits);
     const rest = to - from === keys.length ? [] : [...keys.slice(0, from), ...keys.slice(to)];
     return { commitTs, mode: '2pc', rest };
   }
 
-  /** What was found when the keys were locked against what was asserted of them. */
+  /** Compares the assertions with what locking found out about the keys. */
   #failedAssertion(locks: PessimisticLocks, { mutations }: MutationPlan): AssertionFailedError | undefined {
     const { startTs, assertionLevel } = this.#core;
     if (assertionLevel === kvrpcpb.AssertionLevel.Off) return undefined;
@@ -255,7 +270,7 @@ export class Committer {
     return undefined;
   }
 
-  /** Commits the other keys; when there is no room in the background, before the caller goes on. */
+  /** Commits the remaining keys in the background, or inline if the limit of background tasks is reached. */
   #finish(keys: readonly Uint8Array[], commitTs: bigint, isAsync: boolean): Promise<void> | undefined {
     if (keys.length === 0) return undefined;
     return this.#inBackground('commit of secondaries', async (signal) => {

@@ -7,9 +7,10 @@ import type { ReadComponents } from '../snapshot/components.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 
 /**
- * Sees to locks of others that a write has met: cleans up after what has ended, and waits for the rest. An optimistic transaction gives
- * way to one that began later: waiting for it would end in a conflict anyway. `isOpen`: a store may have committed the transaction, or may
- * still do so. Then it waits all the same: once the key is free, the store tells.
+ * Handles other transactions' locks that block a write. It resolves those of finished transactions and waits for the
+ * rest. An optimistic transaction fails instead of waiting for a newer one, because that would end in a conflict
+ * anyway. With `isOpen`, a store may already have committed this transaction, so it waits regardless: once the key is
+ * free, the store reports the outcome.
  */
 export async function passForeignLocks(
   { resolver, settings }: ReadComponents,

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import type { FlagOp } from '../state/membuffer/key-flags.js';
 import { applyFlagOps } from '../state/membuffer/key-flags.js';
 import { MemBuffer, tombstone } from '../state/membuffer/mem-buffer.js';
-import { shorterWays } from './commit-mode.js';
-import { demandOwnPrimary, leavesLock, opOf, planMutations } from './mutation-plan.js';
+import { allowedProtocols } from './commit-mode.js';
+import { assertOwnPrimary, leavesLock, opOf, planMutations } from './mutation-plan.js';
 
 const limits = { maxKeyBytes: 100, maxEntryBytes: 1000, maxTxnBytes: 100_000 };
 const bytes = (text: string): Uint8Array => Buffer.from(text);
@@ -100,7 +100,7 @@ describe('a plan', () => {
       for (const primary of [undefined, bytes('a')]) {
         const plan = planMutations(shared('a', 'b').entries(), { pessimistic: true, primary });
         expect(plan.primary).toBe(-1);
-        expect(() => demandOwnPrimary(plan)).toThrow(
+        expect(() => assertOwnPrimary(plan)).toThrow(
           expect.objectContaining({ code: 'INVALID_ARGUMENT', field: 'transaction' }) as Error,
         );
       }
@@ -111,22 +111,22 @@ describe('a plan', () => {
       mixed.setFlags(bytes('b'), 'setLocked');
       const plan = planMutations(mixed.entries(), { pessimistic: true, primary: bytes('b') });
       expect([plan.primary, plan.mutations.map(({ op }) => op)]).toEqual([1, [kvrpcpb.Op.SharedLock, kvrpcpb.Op.Lock]]);
-      demandOwnPrimary(plan);
+      assertOwnPrimary(plan);
       const checks = new MemBuffer(limits);
       checks.set(bytes('a'), bytes('v'), 'setPresumeNotExists');
       checks.delete(bytes('a'));
-      demandOwnPrimary(planMutations(checks.entries(), { pessimistic: false }));
+      assertOwnPrimary(planMutations(checks.entries(), { pessimistic: false }));
     });
 
     test('DisableAsyncCommitAndOnePC: what shares a key takes neither', () => {
       const plain = new MemBuffer(limits);
       plain.setFlags(bytes('primary-key'), 'setLocked');
       const policy = { asyncCommit: true, onePhaseCommit: true };
-      const ways = (buffer: MemBuffer): unknown =>
-        shorterWays(planMutations(buffer.entries(), { pessimistic: true }), policy, { acceptCommitTs: undefined });
-      expect(ways(plain)).toEqual({ async: true, onePhase: true });
+      const protocols = (buffer: MemBuffer): unknown =>
+        allowedProtocols(planMutations(buffer.entries(), { pessimistic: true }), policy, { acceptCommitTs: undefined });
+      expect(protocols(plain)).toEqual({ async: true, onePhase: true });
       plain.setFlags(bytes('shared-key'), 'setLockedShared');
-      expect(ways(plain)).toEqual({ async: false, onePhase: false });
+      expect(protocols(plain)).toEqual({ async: false, onePhase: false });
     });
   });
 

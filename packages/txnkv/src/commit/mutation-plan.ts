@@ -3,7 +3,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import { assertionOf, keyFlags } from '../state/membuffer/key-flags.js';
 import type { MemEntry } from '../state/membuffer/mem-buffer.js';
 
-/** What a transaction is going to prewrite, in the order of keys. */
+/** The mutations that a transaction will prewrite, in key order. */
 export interface MutationPlan {
   readonly mutations: readonly kvrpcpb.Mutation[];
   /** Whether a pessimistic lock is held on the key of the mutation with the same index. */
@@ -16,7 +16,7 @@ export interface MutationPlan {
 
 export interface PlanOptions {
   readonly pessimistic: boolean;
-  /** The primary that pessimistic locks name already. */
+  /** The primary key that existing pessimistic locks name. */
   readonly primary?: Uint8Array | undefined;
 }
 
@@ -42,7 +42,7 @@ export function opOf(entry: Pick<MemEntry, 'value' | 'flags'>, pessimistic: bool
   return Op.Del;
 }
 
-/** Turns the entries of a buffer into mutations and chooses the primary: the first key that will have a record of its own. */
+/** Turns buffer entries into mutations, and chooses as primary the first key that will get a commit record. */
 export function planMutations(entries: Iterable<MemEntry>, options: PlanOptions): MutationPlan {
   const mutations: kvrpcpb.Mutation[] = [];
   const locked: boolean[] = [];
@@ -63,8 +63,8 @@ export function planMutations(entries: Iterable<MemEntry>, options: PlanOptions)
   return { mutations, locked, primary, bytes };
 }
 
-/** Throws for a transaction that only shares keys: none of them can decide what becomes of it. */
-export function demandOwnPrimary({ mutations, primary }: MutationPlan): void {
+/** Throws if the transaction has only shared locks, because none of them can be its primary key. */
+export function assertOwnPrimary({ mutations, primary }: MutationPlan): void {
   if (primary >= 0 || !mutations.some(({ op }) => op === Op.SharedLock)) return;
   throw new InvalidArgumentError(
     'transaction',

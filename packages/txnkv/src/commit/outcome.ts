@@ -14,23 +14,23 @@ export type TransactionOutcome =
     }
   | { readonly kind: 'rolledBack' };
 
-/** Names a transaction whose outcome is wanted. */
+/** Identifies a transaction. */
 export interface TransactionId {
-  /** The key whose record decides. */
+  /** The primary key, whose record decides the outcome. */
   readonly primary: Uint8Array;
   readonly startTs: bigint;
 }
 
 /** The deadline of the call is the only limit. */
 const noBudget = { maxSleepMs: 0, weighted: false };
-/** Between two questions, when the first has changed what the second is about. */
+/** Minimum pause between two status checks, when the first has changed the state that the second reads. */
 const shortestPauseMs = 20;
 
 /**
- * Asks the primary what became of a transaction. While its lock lives the outcome is open: it is waited for, at most until the
+ * Determines a transaction's outcome from its primary key. While the primary lock is live it waits, at most until the
  * lock expires, which rolls the transaction back.
  */
-export async function askOutcome(
+export async function getOutcome(
   components: ReadComponents,
   { primary, startTs }: TransactionId,
   limits: CallLimits,
@@ -40,15 +40,15 @@ export async function askOutcome(
     const status = await components.resolver.getTxnStatus(primary, startTs, 0n, context);
     if (status.kind === 'committed') return jsonReady({ kind: 'committed', commitTs: status.commitTs });
     if (status.kind === 'rolledBack') return { kind: 'rolledBack' };
-    // Its secondaries decide, and resolving the lock asks them.
+    // The secondary locks decide the outcome, and resolving the primary lock checks them.
     if (status.kind === 'asyncCommit') await components.resolver.resolveForWrite([status.primaryLock], 0n, context);
     const ttlMs = status.kind === 'alive' ? status.ttlMs : 0n;
     const reason = new KeyLockedError(
       { key: primary, primary, lockTs: startTs, ttlMs },
       { redact: components.settings.redactKeys },
     );
-    // Not longer than the lock can live.
-    const longestMs = status.kind === 'alive' ? components.timestamps.waitMs(startTs, ttlMs) : shortestPauseMs;
-    await context.backoffer().backoffWithMax(backoffKinds.txnLock, longestMs, reason);
+    // Wait at most until the lock expires.
+    const maxWaitMs = status.kind === 'alive' ? components.timestamps.waitMs(startTs, ttlMs) : shortestPauseMs;
+    await context.backoffer().backoffWithMax(backoffKinds.txnLock, maxWaitMs, reason);
   }
 }

@@ -14,7 +14,7 @@ import type { BatchTarget } from '../request/key-batches.js';
 import { countInRegion, sendKeyBatches } from '../request/key-batches.js';
 import { twoPhase } from './commit-mode.js';
 import { passForeignLocks } from './foreign-locks.js';
-import type { CommitLife } from './commit-life.js';
+import type { CommitHeartbeat } from './commit-heartbeat.js';
 import { rulesOutCommit } from './final-rejection.js';
 import { lockTtlMs } from './lock-ttl.js';
 import type { MutationPlan } from './mutation-plan.js';
@@ -23,37 +23,39 @@ import { leavesLock } from './mutation-plan.js';
 const nothing = new Uint8Array(0);
 
 export interface PrewritePlan extends MutationPlan {
-  /** The way to begin with. */
+  /** The initial commit protocol. */
   readonly mode: CommitMode;
-  /** Of the lock of a key: see `PrewriteBatch.lockTimes`. */
+  /** The timestamp that a key's lock must have. See `PrewriteBatch.lockTimes`. */
   readonly lockTime: (key: Uint8Array) => bigint | undefined;
-  readonly life: Pick<CommitLife, 'onPrimary' | 'onForeignLocks'>;
+  readonly commitHeartbeat: Pick<CommitHeartbeat, 'onPrimary' | 'onForeignLocks'>;
   /** The mode to send with once a request has waited for admission: see `windowRenewal`. */
   readonly renewWindow?: ((mode: CommitMode) => CommitMode) | undefined;
 }
 
-/** What has been written, and what that means for the transaction. */
+/** The result of a prewrite. */
 export type Prewritten =
-  /** Its primary has to be committed. */
+  /** The primary key must still be committed. */
   | { readonly kind: '2pc' }
-  /** Committed at this timestamp; after an async commit the keys still have to be told. */
+  /** Committed at this timestamp. After an async commit, the keys are still to be committed. */
   | { readonly kind: 'async' | '1pc'; readonly commitTs: bigint };
 
 const lockedOnly: Prewritten = Object.freeze({ kind: '2pc' });
 
-/** Writes the locks and values of all mutations, and on the shorter ways decides the transaction by that. */
+/** Writes the locks and values of all mutations. In 1PC and async commit, this also decides the transaction. */
 export class Prewrite {
   readonly #components: ReadComponents;
   readonly #core: TransactionCore;
   readonly #plan: PrewritePlan;
   #mode: CommitMode;
-  /** What a store has committed at, or the latest that any lock demands. */
+  /** The timestamp at which a store committed, or the highest `min_commit_ts` of any lock. */
   #commitTs = 0n;
-  /** Mutations whose region has changed under way; undefined: none. */
+  /** Mutations whose region changed during the prewrite, if any. */
   #regrouped: Set<number> | undefined;
-  /** Mutations that a store may have taken without a word, or may still take; undefined: none. */
-  #unheard: Set<number> | undefined;
-  /** Some mutations are certainly not written, and will not be: whatever became of the others, nothing is committed by that. */
+  /** Mutations with an unknown outcome, which a store may have applied or may still apply. */
+  #outcomeUnknown: Set<number> | undefined;
+  /**
+   * Whether some mutations are certain never to be written, which rules out a commit whatever happened to the others.
+   */
   #isIncomplete = false;
   /** A store has processed a request, or may have. Until then there is nothing to roll back. */
   #hasReachedStore = false;
@@ -69,12 +71,12 @@ export class Prewrite {
 
   /** Whether it has left locks, or may have. */
   get leavesLocks(): boolean {
-    return this.#mode.kind === '1pc' ? this.#unheard !== undefined : this.#hasReachedStore;
+    return this.#mode.kind === '1pc' ? this.#outcomeUnknown !== undefined : this.#hasReachedStore;
   }
 
   /**
-   * Throws the first failure once no batch is under way any more: `UndeterminedError` if the transaction may be committed all the
-   * same, and anything else if it is not.
+   * Runs the prewrite. After a failure it waits for the batches in flight, and then throws `UndeterminedError` if the
+   * transaction may still be committed, or else the first failure.
    */
   async run(limits: CallLimits): Promise<Prewritten> {
     const { mutations } = this.#plan;
@@ -88,10 +90,10 @@ export class Prewrite {
         send: (indexes, target) => this.#sendBatch(indexes, target),
       });
     } catch (error) {
-      // Of a store that does not know itself whether it has carried it out.
+      // A store can itself report an undetermined outcome.
       const reason: unknown = error instanceof UndeterminedError ? (error.cause ?? error) : error;
-      // In two phases locks that may or may not be there decide nothing.
-      const isOpen = this.#mode.kind !== '2pc' && this.#unheard !== undefined && !this.#isIncomplete;
+      // In two-phase commit, prewritten locks do not decide the outcome.
+      const isOpen = this.#mode.kind !== '2pc' && this.#outcomeUnknown !== undefined && !this.#isIncomplete;
       throw isOpen ? new UndeterminedError('commit', { cause: reason }) : reason;
     }
     const { kind } = this.#mode;
@@ -106,7 +108,7 @@ export class Prewrite {
 
   async #sendBatch(indexes: readonly number[], target: BatchTarget): Promise<unknown> {
     if (this.#mode.kind === '1pc' && indexes.length < this.#plan.mutations.length) this.#leaveOnePhase(this.#mode);
-    const batch: Batch = { indexes, isRefused: false };
+    const batch: Batch = { indexes, isRejected: false };
     let isRetryRequest = isAnyOf(indexes, this.#regrouped);
     const txnSize = isRetryRequest ? unknownTxnSize : this.#sizeIn(target.region, indexes);
     try {
@@ -117,21 +119,21 @@ export class Prewrite {
           return regroup;
         }
         if (locks.length === 0) {
-          const { mutations, primary, life } = this.#plan;
-          if (indexes.length < mutations.length && indexes.includes(primary)) life.onPrimary();
+          const { mutations, primary, commitHeartbeat } = this.#plan;
+          if (indexes.length < mutations.length && indexes.includes(primary)) commitHeartbeat.onPrimary();
           return undefined;
         }
-        this.#plan.life.onForeignLocks();
-        await passForeignLocks(this.#components, this.#core, locks, target, isAnyOf(indexes, this.#unheard));
+        this.#plan.commitHeartbeat.onForeignLocks();
+        await passForeignLocks(this.#components, this.#core, locks, target, isAnyOf(indexes, this.#outcomeUnknown));
         isRetryRequest = true;
       }
     } catch (error) {
-      if (batch.isRefused || !isAnyOf(indexes, this.#unheard)) this.#isIncomplete = true;
+      if (batch.isRejected || !isAnyOf(indexes, this.#outcomeUnknown)) this.#isIncomplete = true;
       throw error;
     }
   }
 
-  /** Resolves to the locks that stand in the way. */
+  /** Sends one batch, and resolves to the locks that block it. */
   #send(
     batch: Batch,
     txnSize: bigint,
@@ -140,13 +142,13 @@ export class Prewrite {
   ): Promise<readonly kvrpcpb.LockInfo[] | Regroup> {
     const mode = this.#mode;
     const { indexes } = batch;
-    const onUnheard = (): void => {
+    const onOutcomeUnknown = (): void => {
       this.#hasReachedStore = true;
-      if (mode.kind !== '2pc') this.#unheard = withAll(this.#unheard, indexes);
+      if (mode.kind !== '2pc') this.#outcomeUnknown = withAll(this.#outcomeUnknown, indexes);
     };
     return this.#components.requester.sendToRegion(
       commands.KvPrewrite,
-      // Made for each attempt: a lock lives from when it is written, and a store may have been busy for longer than that.
+      // Built for each attempt, so that the TTL covers the time already spent on a busy store.
       () => this.#request(indexes, this.#renewWindow?.(mode) ?? mode, txnSize),
       {
         region,
@@ -156,13 +158,13 @@ export class Prewrite {
         operation: 'prewrite',
         onAdmissionWait: this.#onAdmissionWait,
         context: isRetryRequest ? retryContext : undefined,
-        onUnheard,
+        onOutcomeUnknown,
       },
       (response) => this.#read(response, mode, batch),
     );
   }
 
-  /** How many keys of the transaction lie in a region that some of them are sent to. */
+  /** Number of the transaction's keys in a region. */
   #sizeIn(region: BatchTarget['region'], indexes: readonly number[]): bigint {
     const { length } = this.#plan.mutations;
     return BigInt(indexes.length === length ? length : countInRegion(length, this.#key, region));
@@ -172,24 +174,25 @@ export class Prewrite {
     this.#hasReachedStore = true;
     if (response.errors.length > 0) {
       const mutations = chosen(this.#plan.mutations, batch.indexes);
-      batch.isRefused = response.errors.some((error) => rulesOutCommit(error, mutations));
+      batch.isRejected = response.errors.some((error) => rulesOutCommit(error, mutations));
       return locksInPrewrite(response, this.#components.settings.redactKeys);
     }
     if (mode.kind === '2pc') return noLocks;
     const commitTs = mode.kind === '1pc' ? response.onePcCommitTs : response.minCommitTs;
-    // Zero: the store has written locks that wait for their primary.
+    // Zero means that the store fell back to two-phase commit.
     if (commitTs === 0n) this.#mode = twoPhase;
     else if (commitTs > this.#commitTs) this.#commitTs = commitTs;
     return noLocks;
   }
 
   /**
-   * Its keys do not lie in one region, or not any more. A store may have committed them all before it split its region, and would
-   * not say so to two phases: an async commit is told the timestamp.
+   * Falls back from 1PC when the keys span several regions. A store may have committed them all before its region
+   * split. It would not report that to a two-phase prewrite, but it returns the commit timestamp to an async one.
    */
   #leaveOnePhase(mode: Exclude<CommitMode, { kind: '2pc' }>): void {
-    const mayBeCommitted = this.#unheard !== undefined;
-    // Of checks alone nothing would be missing if one failed (see `shorterWays`): its primary knows what became of it.
+    const mayBeCommitted = this.#outcomeUnknown !== undefined;
+    // Async commit cannot cover keys that are only checked (see `allowedProtocols`), so the primary key must give the
+    // outcome.
     if (mayBeCommitted && !this.#plan.mutations.every(leavesLock)) {
       throw new Error('the region was split before it reported whether the transaction committed');
     }
@@ -214,7 +217,7 @@ export class Prewrite {
     const { startTs, ageMs, pessimistic } = this.#core;
     const ttlMs = lockTtlMs(this.#plan.bytes, ageMs);
     if (mode.kind !== 'async' || !pessimistic) return ttlMs;
-    // Nobody is to take it for dead before the latest time that it can commit at.
+    // The lock must not expire before the latest possible commit timestamp.
     const least = BigInt(extractPhysical(mode.maxCommitTs) - extractPhysical(startTs) + 1);
     return ttlMs > least ? ttlMs : least;
   }
@@ -229,11 +232,11 @@ export class Prewrite {
   }
 }
 
-/** Mutations on their way in one request. */
+/** The mutations of one request. */
 interface Batch {
   readonly indexes: readonly number[];
-  /** No attempt has written them, and none will: see `rulesOutCommit`. */
-  isRefused: boolean;
+  /** Whether it is certain that no attempt has written them or will. See `rulesOutCommit`. */
+  isRejected: boolean;
 }
 
 function isAnyOf(indexes: readonly number[], some: ReadonlySet<number> | undefined): boolean {

@@ -10,7 +10,7 @@ type Components = Parameters<typeof splitFirst>[0];
 const utf8 = (value: string): Uint8Array => Buffer.from(value);
 
 /** Regions that end at `g` and at `p`, and a last one. */
-async function borders(
+async function splitKeys(
   keys: string,
   settings: { readonly splitFromKeys: number; readonly splitBytes?: number },
   split?: (keys: readonly Uint8Array[], limits: CallLimits) => Promise<void>,
@@ -52,25 +52,25 @@ describe('regions that get very much are split', () => {
     ['qrst', 4, ['r', 't']],
     ['', 1, []],
   ])('%s, from %i keys on', async (keys, splitFromKeys, expected) => {
-    const { asked, warnings } = await borders(keys, { splitFromKeys });
+    const { asked, warnings } = await splitKeys(keys, { splitFromKeys });
     expect([asked, warnings]).toEqual([expected, []]);
   });
 
   test('not where all of it makes one part', async () => {
-    expect((await borders('abcdef', { splitFromKeys: 1, splitBytes: 13 })).deadlines).toEqual([]);
+    expect((await splitKeys('abcdef', { splitFromKeys: 1, splitBytes: 13 })).deadlines).toEqual([]);
   });
 
   test('within ten seconds, and a quarter of what the call has', async () => {
     const wanted = { splitFromKeys: 1 };
-    expect((await borders('ab', wanted)).deadlines).toEqual([10_000]);
-    expect((await borders('ab', wanted, undefined, { deadline: 500, signal: undefined })).deadlines).toEqual([125]);
+    expect((await splitKeys('ab', wanted)).deadlines).toEqual([10_000]);
+    expect((await splitKeys('ab', wanted, undefined, { deadline: 500, signal: undefined })).deadlines).toEqual([125]);
   });
 
   test('or not: a failure stops no commit, unless the caller has given up', async () => {
     const wanted = { splitFromKeys: 1 };
     const fail = async (): Promise<void> => Promise.reject(new Error('no'));
-    expect((await borders('ab', wanted, fail)).warnings).toHaveLength(1);
+    expect((await splitKeys('ab', wanted, fail)).warnings).toHaveLength(1);
     const signal = AbortSignal.abort(new Error('enough'));
-    await expect(borders('ab', wanted, fail, { deadline: Infinity, signal })).rejects.toThrow('enough');
+    await expect(splitKeys('ab', wanted, fail, { deadline: Infinity, signal })).rejects.toThrow('enough');
   });
 });

@@ -1,15 +1,17 @@
 import { DeadlineExceededError } from '@tikv-client/errors';
 import { runWithin } from '@tikv-client/runtime';
 import type { CallLimits, Clock } from '@tikv-client/runtime';
-import type { Trouble } from '../request/trouble.js';
+import type { RetryCause } from '../request/retry-cause.js';
 
-/** Runs work that knows signals but no deadlines: its signal is aborted at the deadline, with `DeadlineExceededError`. */
+/**
+ * Runs work that takes a signal but no deadline. The signal is aborted with `DeadlineExceededError` at the deadline.
+ */
 export async function withDeadline<T>(
   clock: Clock,
   limits: CallLimits,
   what: string,
   work: (signal: AbortSignal) => Promise<T>,
-  trouble?: Trouble,
+  retryCause?: RetryCause,
 ): Promise<T> {
-  return runWithin(work, clock, limits, () => new DeadlineExceededError({ what, attempts: trouble?.attempts }));
+  return runWithin(work, clock, limits, () => new DeadlineExceededError({ what, attempts: retryCause?.attempts }));
 }

@@ -10,23 +10,23 @@ import { lazyBackoffer } from '../request/new-backoffer.js';
 import type { LockComponents } from './components.js';
 
 /**
- * Beats in the life of a lock. A short life lets others go on soon after a process was killed, many beats let a live one miss some:
- * three quarters of the life may pass without one.
+ * Heartbeats per TTL. A short TTL unblocks other transactions soon after a process is killed. Several heartbeats per
+ * TTL let a live process miss some: it may be silent for three quarters of the TTL.
  */
-const beatsPerLife = 4;
+const beatsPerTtl = 4;
 
-/** So many failures in a row mean that the lock is not kept alive any more (client-go). */
+/** Heartbeats stop after this many consecutive failures (as in client-go). */
 const maxFailures = 10;
 
-/** The lock that is kept alive, and how that goes. */
+/** The state of the heartbeats for one lock. */
 interface Beating {
   readonly primary: Uint8Array;
-  /** Gets so long to live with each beat, ms. */
-  readonly lifeMs: number;
-  /** Ends the beat under way: most transactions end before their first one. */
+  /** The TTL that each heartbeat grants, in milliseconds. */
+  readonly ttlMs: number;
+  /** Cancels the heartbeat in flight. It is created lazily, because most transactions end before their first one. */
   abort: AbortController | undefined;
   timer: Timer | undefined;
-  /** In a row. */
+  /** Consecutive failures. */
   failures: number;
   readonly large: LargeTransaction | undefined;
 }
@@ -58,12 +58,12 @@ export class Heartbeat {
    */
   start(
     primary: Uint8Array,
-    { large, lifeMs }: { readonly large?: LargeTransaction; readonly lifeMs?: number } = {},
+    { large, ttlMs }: { readonly large?: LargeTransaction; readonly ttlMs?: number } = {},
   ): void {
     const { background, settings } = this.#components;
     if (this.#beating !== undefined || background.closed) return;
-    const life = lifeMs ?? settings.managedLockTtlMs;
-    this.#beating = { primary, lifeMs: life, abort: undefined, timer: undefined, failures: 0, large };
+    const grantedMs = ttlMs ?? settings.managedLockTtlMs;
+    this.#beating = { primary, ttlMs: grantedMs, abort: undefined, timer: undefined, failures: 0, large };
     background.heartbeats.add(this);
     this.#schedule(this.#beating);
   }
@@ -84,7 +84,7 @@ export class Heartbeat {
 
   #schedule(beating: Beating): void {
     const { clock, background, logger } = this.#components;
-    beating.timer = clock.setTimer(beating.lifeMs / beatsPerLife, () => {
+    beating.timer = clock.setTimer(beating.ttlMs / beatsPerTtl, () => {
       if (background.tryStart('heartbeat', async (closing) => this.#beat(beating, closing))) return;
       logger.warn('heartbeat not started: too many background tasks (txn.maxBackgroundTasks)', {
         startTs: this.#core.startTs,
@@ -128,22 +128,25 @@ export class Heartbeat {
     if (this.#beating === beating) this.#schedule(beating);
   }
 
-  /** 0n: it may commit at any time after its start. Once it commits, its own timestamp counts. */
-  async #minCommitTs({ large, lifeMs }: Beating, signal: AbortSignal): Promise<bigint> {
+  /**
+   * The `min_commit_ts` to send. 0n allows any time after the start. Once the transaction is committing, its own
+   * timestamp applies.
+   */
+  async #minCommitTs({ large, ttlMs }: Beating, signal: AbortSignal): Promise<bigint> {
     if (large === undefined || this.#core.state.kind !== 'active') return 0n;
     const { timestamps, clock } = this.#components;
-    return timestamps.within(lifeMs / beatsPerLife, { deadline: clock.monotonic() + lifeMs, signal });
+    return timestamps.within(ttlMs / beatsPerTtl, { deadline: clock.monotonic() + ttlMs, signal });
   }
 
-  /** What the store has against it; undefined when the lock lives on. */
-  async #send({ primary, lifeMs }: Beating, minCommitTs: bigint, signal: AbortSignal): Promise<Error | undefined> {
+  /** Sends one heartbeat. Resolves to the store's key error, or `undefined` if the lock was extended. */
+  async #send({ primary, ttlMs }: Beating, minCommitTs: bigint, signal: AbortSignal): Promise<Error | undefined> {
     const { requester, clock, settings } = this.#components;
-    const limits = { deadline: clock.monotonic() + lifeMs, signal };
+    const limits = { deadline: clock.monotonic() + ttlMs, signal };
     const core = this.#core;
     return requester.send(
       commands.KvTxnHeartBeat,
-      // Made for each attempt: the new life counts from now.
-      () => txnHeartBeatRequest(primary, core.startTs, Math.floor(core.ageMs) + lifeMs, minCommitTs),
+      // Built for each attempt, so that the new TTL counts from now.
+      () => txnHeartBeatRequest(primary, core.startTs, Math.floor(core.ageMs) + ttlMs, minCommitTs),
       {
         ...limits,
         key: primary,

@@ -133,8 +133,8 @@ export class LockCleaner {
 
   /** Whoever comes second waits for the first, within its own time; when that fails (its time may have been short) the next one does the work. */
   async #once(name: string, context: ResolveContext, work: () => Promise<Region>): Promise<Region> {
-    const { clock, trouble } = this.#components;
-    const late = (): Error => new DeadlineExceededError({ what: 'lock clean-up', attempts: trouble?.attempts });
+    const { clock, retryCause } = this.#components;
+    const late = (): Error => new DeadlineExceededError({ what: 'lock clean-up', attempts: retryCause?.attempts });
     for (let other = this.#underWay.get(name); other !== undefined; other = this.#underWay.get(name)) {
       const done = other.catch(() => undefined);
       const region = await waitWithin(done, clock, context, late);

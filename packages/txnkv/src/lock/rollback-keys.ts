@@ -10,7 +10,7 @@ import type { TransactionCore } from '../state/transaction-core.js';
 import type { RequestComponents } from '../request/components.js';
 import { sendKeyList } from '../request/key-batches.js';
 
-/** Rolls keys back for good: locks of both kinds go, and a prewrite that arrives later is refused. */
+/** Rolls keys back permanently. It removes both kinds of locks, and a prewrite that arrives later is rejected. */
 export async function rollbackKeys(
   components: RequestComponents,
   core: TransactionCore,
@@ -33,7 +33,10 @@ export async function rollbackKeys(
   });
 }
 
-/** Takes pessimistic locks back, those taken at `forUpdateTs` or before. Leaves no record: the transaction may go on. */
+/**
+ * Releases the pessimistic locks taken at or before `forUpdateTs`. It leaves no record, so the transaction can
+ * continue.
+ */
 export async function releasePessimisticLocks(
   components: RequestComponents,
   core: TransactionCore,
@@ -57,7 +60,7 @@ export async function releasePessimisticLocks(
   });
 }
 
-/** Rolls a key back for good, also when a store still waits for its lock on behalf of the transaction. */
+/** Rolls a key back permanently, even if a lock request for it is still waiting in a store. */
 export async function refuseLock(
   components: RequestComponents,
   core: TransactionCore,

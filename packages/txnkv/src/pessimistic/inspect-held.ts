@@ -3,7 +3,7 @@ import type { LockFinding, LockTarget } from '../request/pessimistic-lock.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import { lockKeys } from './lock-keys.js';
-import type { LockWish } from './lock-options.js';
+import type { LockSettings } from './lock-options.js';
 import type { Held } from './statement-locks.js';
 
 /** A key that the transaction holds, and whose value or existence a call needs. */
@@ -20,7 +20,7 @@ export async function inspectHeld(
   components: ReadComponents,
   core: TransactionCore,
   targets: readonly HeldTarget[],
-  wish: LockWish,
+  lockSettings: LockSettings,
   limits: CallLimits,
 ): Promise<Held[]> {
   const byTimestamp = new Map<bigint, HeldTarget[]>();
@@ -32,10 +32,10 @@ export async function inspectHeld(
   const inspected: Held[] = [];
   for (const [forUpdateTs, group] of byTimestamp) {
     const primary = core.primary ?? new Uint8Array(0);
-    const attempt = { primary, forUpdateTs, isFirstLock: false, isFair: false, wish };
+    const attempt = { primary, forUpdateTs, isFirstLock: false, isFair: false, lockSettings };
     const found = await lockKeys(components, core, group, attempt, false, limits);
     for (const [index, target] of group.entries())
-      inspected.push({ ...target.held, ...learnt(target, found[index], wish) });
+      inspected.push({ ...target.held, ...learnt(target, found[index], lockSettings) });
   }
   return inspected;
 }
@@ -44,9 +44,9 @@ export async function inspectHeld(
 export function learnt(
   { mustBeAbsent }: LockTarget,
   finding: LockFinding | undefined,
-  wish: LockWish,
+  lockSettings: LockSettings,
 ): Pick<Held, 'exists' | 'value' | 'valueKnown'> {
   const exists = finding?.exists ?? (mustBeAbsent ? false : undefined);
   const value = finding?.value;
-  return { exists, value, valueKnown: wish.returnValues || exists === false || value !== undefined };
+  return { exists, value, valueKnown: lockSettings.returnValues || exists === false || value !== undefined };
 }

@@ -11,7 +11,7 @@ import type { LockAttempt, LockFinding, LockTarget } from '../request/pessimisti
 import { pessimisticLockRequest, readPessimisticLocks } from '../request/pessimistic-lock.js';
 import { singleLocks } from '../request/single-locks.js';
 import type { TransactionCore } from '../state/transaction-core.js';
-import type { LockWish } from './lock-options.js';
+import type { LockSettings } from './lock-options.js';
 import { storeWaitMs } from './lock-options.js';
 
 /** A lock whose holder changed less than this ago is alive; no use in asking after it (client-go: skip resolving). */
@@ -25,13 +25,13 @@ export async function lockBatch(
   components: ReadComponents,
   core: TransactionCore,
   targets: readonly LockTarget[],
-  attempt: LockAttempt<LockWish>,
+  attempt: LockAttempt<LockSettings>,
   target: BatchTarget,
 ): Promise<readonly LockFinding[] | Regroup> {
-  const { clock, requester, settings, resolver, trouble } = components;
-  const { wish, onReachedStore } = attempt;
-  const deadline = Math.min(target.deadline, trouble?.deadline ?? Infinity);
-  let lifeMs: number | undefined;
+  const { clock, requester, settings, resolver, retryCause } = components;
+  const { lockSettings, onReachedStore } = attempt;
+  const deadline = Math.min(target.deadline, retryCause?.deadline ?? Infinity);
+  let holderTtlMs: number | undefined;
   let obstacle: Error | undefined;
   for (;;) {
     const askedAt = clock.monotonic();
@@ -41,20 +41,20 @@ export async function lockBatch(
         // Made for each attempt: both the life of the lock and the wait for it count from now.
         () => {
           const now = clock.monotonic();
-          const waitMs = storeWaitMs(wish.wait, now, deadline - now, lifeMs);
+          const waitMs = storeWaitMs(lockSettings.wait, now, deadline - now, holderTtlMs);
           return pessimisticLockRequest(core, targets, attempt, settings.managedLockTtlMs, waitMs);
         },
-        { ...target, operation: 'lock keys', onUnheard: onReachedStore },
+        { ...target, operation: 'lock keys', onOutcomeUnknown: onReachedStore },
         (response) => {
           onReachedStore?.();
-          return readPessimisticLocks(response, targets, wish, settings.redactKeys);
+          return readPessimisticLocks(response, targets, lockSettings, settings.redactKeys);
         },
       )
       .catch((error: unknown) => {
         throw naming(obstacle, error, clock.now());
       });
     if (answer === regroup || Array.isArray(answer)) {
-      trouble?.end(obstacle);
+      retryCause?.end(obstacle);
       return answer as readonly LockFinding[] | Regroup;
     }
     const met = answer as kvrpcpb.LockInfo;
@@ -62,7 +62,7 @@ export async function lockBatch(
     // What the error tells: one of those who share the key is as good as another.
     const lock = locks[0] ?? met;
     let ttlMs = freshLockMs;
-    lifeMs = undefined;
+    holderTtlMs = undefined;
     const changedMsAgo = Number(met.durationToLastUpdateMs);
     if (changedMsAgo === 0 || changedMsAgo >= freshLockMs) {
       ({ ttlMs } = await resolver.resolveForWrite(locks, 0n, {
@@ -70,15 +70,15 @@ export async function lockBatch(
         pessimisticRegionResolve: true,
       }));
       // Where one lock of a dead transaction was there may be more: 0 makes the store tell of them at once.
-      lifeMs = ttlMs;
+      holderTtlMs = ttlMs;
     }
     if (ttlMs <= 0) continue;
-    if (wish.wait.kind === 'noWait') throw keyLockedError(lock, settings.redactKeys, 'noWait');
+    if (lockSettings.wait.kind === 'noWait') throw keyLockedError(lock, settings.redactKeys, 'noWait');
     const now = clock.monotonic();
-    if (now >= wish.wait.untilMs) throw keyLockedError(lock, settings.redactKeys, 'waitTimeout');
+    if (now >= lockSettings.wait.untilMs) throw keyLockedError(lock, settings.redactKeys, 'waitTimeout');
     target.signal?.throwIfAborted();
     obstacle = keyLockedError(lock, settings.redactKeys);
-    trouble?.note(backoffKinds.txnLockFast.name, obstacle);
+    retryCause?.note(backoffKinds.txnLockFast.name, obstacle);
     // The store has waited on our behalf; here only the call's time is left to watch.
     if (deadline - now < leastRestMs) {
       const waited = keyLockedError(lock, settings.redactKeys, 'waitTimeout');

@@ -8,7 +8,7 @@ import type { LockAttempt, LockFinding, LockTarget } from '../request/pessimisti
 import type { ReadComponents } from '../snapshot/components.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import { lockBatch } from './lock-batch.js';
-import type { LockWish } from './lock-options.js';
+import type { LockSettings } from './lock-options.js';
 
 const nothing = new Uint8Array(0);
 const unknown: LockFinding = Object.freeze({ exists: undefined, value: undefined });
@@ -18,7 +18,7 @@ export async function lockKeys(
   components: ReadComponents,
   core: TransactionCore,
   targets: readonly LockTarget[],
-  attempt: LockAttempt<LockWish>,
+  attempt: LockAttempt<LockSettings>,
   primaryFirst: boolean,
   limits: CallLimits,
 ): Promise<LockFinding[]> {
@@ -32,7 +32,7 @@ export async function lockKeys(
       bytes: (at) => targets[indexes[at] ?? 0]?.key.length ?? 0,
       budget: backoffBudgets.pessimisticLock,
       limits,
-      readsValues: attempt.wish.returnValues,
+      readsValues: attempt.lockSettings.returnValues,
       send: async (part, where) => {
         const mine = part.flatMap((at) => indexes[at] ?? []);
         const its = mine.flatMap((index) => targets[index] ?? []);

@@ -1,12 +1,12 @@
 import type { InvalidArgumentError } from '@tikv-client/errors';
 import { describe, expect, test } from 'vitest';
 import type { LockKeysOptions } from './lock-options.js';
-import { resolveLockWish, storeWaitMs } from './lock-options.js';
+import { resolveLockSettings, storeWaitMs } from './lock-options.js';
 
 describe('what a lock call wishes', () => {
   test('nothing: waits as long as the call may take', () => {
-    const wish = resolveLockWish(undefined, 50);
-    expect(wish).toEqual({
+    const lockSettings = resolveLockSettings(undefined, 50);
+    expect(lockSettings).toEqual({
       returnValues: false,
       checkExistence: false,
       lockOnlyIfExists: false,
@@ -16,7 +16,7 @@ describe('what a lock call wishes', () => {
   });
 
   test('locking only what exists reads the values', () => {
-    expect(resolveLockWish({ lockOnlyIfExists: true }, 0).returnValues).toBe(true);
+    expect(resolveLockSettings({ lockOnlyIfExists: true }, 0).returnValues).toBe(true);
   });
 
   test.each<[LockKeysOptions, string]>([
@@ -26,7 +26,7 @@ describe('what a lock call wishes', () => {
     [{ returnValues: 'x' as unknown as boolean }, 'options.returnValues'],
     [{ shared: true, lockOnlyIfExists: true }, 'options.shared'],
   ])('%o is refused', (options, field) => {
-    expect(() => resolveLockWish(options, 0)).toThrow(expect.objectContaining({ field }) as InvalidArgumentError);
+    expect(() => resolveLockSettings(options, 0)).toThrow(expect.objectContaining({ field }) as InvalidArgumentError);
   });
 });
 
@@ -42,6 +42,6 @@ describe('how long a store is told to wait', () => {
     ['so that the answer comes in time', {}, 0, 950n, 1000],
     ['at the very end', {}, 0, 20n, 40],
   ])('%s', (_name, options, laterMs, wait, restMs = 30_000) => {
-    expect(storeWaitMs(resolveLockWish(options, 1000).wait, 1000 + laterMs, restMs)).toBe(wait);
+    expect(storeWaitMs(resolveLockSettings(options, 1000).wait, 1000 + laterMs, restMs)).toBe(wait);
   });
 });

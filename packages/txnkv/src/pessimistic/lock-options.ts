@@ -42,7 +42,7 @@ export interface LockedKey {
 }
 
 /** `LockKeysOptions` after validation, with the defaults filled in. */
-export interface LockWish extends LockQuestion {
+export interface LockSettings extends LockQuestion {
   readonly wait: LockWait;
 }
 
@@ -64,7 +64,7 @@ export const lockKeysOptionNames: ReadonlySet<string> = new Set([
   ...(['returnValues', 'checkExistence', 'lockOnlyIfExists', 'shared'] satisfies (keyof LockKeysOptions)[]),
 ]);
 
-export function resolveLockWish(options: LockKeysOptions | undefined, nowMs: number): LockWish {
+export function resolveLockSettings(options: LockKeysOptions | undefined, nowMs: number): LockSettings {
   const flag = (name: 'noWait' | 'returnValues' | 'checkExistence' | 'lockOnlyIfExists' | 'shared'): boolean => {
     const value: unknown = options?.[name] ?? false;
     if (typeof value !== 'boolean') throw new InvalidArgumentError(`options.${name}`, 'a boolean', typeof value);
@@ -88,7 +88,7 @@ export function resolveLockWish(options: LockKeysOptions | undefined, nowMs: num
   };
 }
 
-/** A store waits no longer than this, so that silence still means trouble; then it is asked again. */
+/** A store waits no longer than this, so that silence still indicates a failure. The request is then sent again. */
 export const longestStoreWaitMs = 2000;
 
 /** Up to this much time left, an attempt may use up all of it; of more, half (see `attemptTimeout` of the requester). */
@@ -98,12 +98,12 @@ const answerMs = 50;
 
 /**
  * `wait_timeout` of a request: -1 does not wait, 0 would be the store's default. Nobody tells a store when a lock expires, so it is
- * not left waiting beyond `lifeMs`, what the lock in the way has left to live. Nor beyond what `restMs`, the time left of the
- * call, leaves for one attempt: then it answers and says who holds the lock, where silence would look like trouble.
+ * not left waiting beyond `ttlMs`, what the lock in the way has left to live. Nor beyond what `restMs`, the time left of the
+ * call, leaves for one attempt: then it answers and says who holds the lock, where silence would look like a failure.
  */
-export function storeWaitMs(wait: LockWait, nowMs: number, restMs: number, lifeMs = Infinity): bigint {
+export function storeWaitMs(wait: LockWait, nowMs: number, restMs: number, ttlMs = Infinity): bigint {
   if (wait.kind === 'noWait') return -1n;
   const patience = restMs > undividedMs ? restMs * 0.4 : Math.max(restMs - answerMs, restMs / 2);
-  const left = Math.min(wait.untilMs - nowMs, longestStoreWaitMs, patience, Math.max(1, lifeMs));
+  const left = Math.min(wait.untilMs - nowMs, longestStoreWaitMs, patience, Math.max(1, ttlMs));
   return left < 1 ? -1n : BigInt(Math.floor(left));
 }

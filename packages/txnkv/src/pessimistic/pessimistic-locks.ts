@@ -11,7 +11,7 @@ import type { LockAttempt, LockFinding, LockTarget } from '../request/pessimisti
 import type { HeldTarget } from './inspect-held.js';
 import { inspectHeld, learnt } from './inspect-held.js';
 import { lockKeys } from './lock-keys.js';
-import type { LockWish } from './lock-options.js';
+import type { LockSettings } from './lock-options.js';
 import { LockReleases } from './lock-releases.js';
 import type { Held } from './statement-locks.js';
 import { StatementLocks } from './statement-locks.js';
@@ -58,12 +58,12 @@ export class PessimisticLocks {
   }
 
   /** Whether the last attempt to lock the key failed without revealing anything about its value. */
-  wasRefused(key: Uint8Array): boolean {
+  lastLockFailed(key: Uint8Array): boolean {
     return this.#refused.size > 0 && this.#refused.has(textOf(key));
   }
 
   /** Throws if the transaction holds only a shared lock on the key. */
-  demandUnshared(field: string, key: Uint8Array): void {
+  assertUnshared(field: string, key: Uint8Array): void {
     if (this.#held.size === 0 || this.#held.get(textOf(key))?.shared !== true) return;
     throw new InvalidArgumentError(field, 'a key without a shared lock', 'a key that was locked with shared: true');
   }
@@ -87,13 +87,13 @@ export class PessimisticLocks {
    * Locks the keys at their latest versions, retrying write conflicts at a new timestamp. On failure it releases the
    * locks that this call took, and keeps earlier ones.
    */
-  async lock(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
+  async lock(targets: readonly LockTarget[], lockSettings: LockSettings, limits: CallLimits): Promise<LockFinding[]> {
     await this.#ready(targets, limits);
-    if (!wish.shared) for (const { key } of targets) this.demandUnshared('keys', key);
-    const findings = await (wish.shared
-      ? this.#lockShared(targets, wish, limits)
-      : this.#lockNewest(targets, wish, limits));
-    if (wish.returnValues || wish.checkExistence) this.#noteSeen(targets);
+    if (!lockSettings.shared) for (const { key } of targets) this.assertUnshared('keys', key);
+    const findings = await (lockSettings.shared
+      ? this.#lockShared(targets, lockSettings, limits)
+      : this.#lockNewest(targets, lockSettings, limits));
+    if (lockSettings.returnValues || lockSettings.checkExistence) this.#noteSeen(targets);
     return findings;
   }
 
@@ -107,7 +107,11 @@ export class PessimisticLocks {
     }
   }
 
-  async #lockNewest(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
+  async #lockNewest(
+    targets: readonly LockTarget[],
+    lockSettings: LockSettings,
+    limits: CallLimits,
+  ): Promise<LockFinding[]> {
     if (targets.length === 0) return [];
     const core = this.#core;
     let forUpdateTs = core.forUpdateTs > core.startTs ? core.forUpdateTs : core.startTs;
@@ -120,11 +124,15 @@ export class PessimisticLocks {
       const wait = { untilTs: after, timeoutMs: limits.deadline - this.#components.clock.monotonic() };
       return timestampWaitedFor(this.#components, wait, limits);
     };
-    return this.#lockSorted(targets, wish, limits, forUpdateTs, newTs);
+    return this.#lockSorted(targets, lockSettings, limits, forUpdateTs, newTs);
   }
 
   /** Shares the keys, but for those that the transaction has for itself already. */
-  async #lockShared(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
+  async #lockShared(
+    targets: readonly LockTarget[],
+    lockSettings: LockSettings,
+    limits: CallLimits,
+  ): Promise<LockFinding[]> {
     const core = this.#core;
     for (const { key } of targets) {
       if (core.buffer.get(key)?.value === undefined) continue;
@@ -145,8 +153,8 @@ export class PessimisticLocks {
       );
     }
     if (shared.length > 0) await this.#components.demandSharedLocks?.(limits);
-    const ofOwn = await this.#lockNewest(own, { ...wish, shared: false }, limits);
-    const ofShared = await this.#share(shared, wish, limits);
+    const ofOwn = await this.#lockNewest(own, { ...lockSettings, shared: false }, limits);
+    const ofShared = await this.#share(shared, lockSettings, limits);
     return targets.map((target) => (isOwn(target) ? ofOwn.shift() : ofShared.shift()) ?? unknown);
   }
 
@@ -154,10 +162,10 @@ export class PessimisticLocks {
    * What is asked about the keys is read under the locks: of a request for shared locks that comes twice, as any may, a store
    * answers that they are absent.
    */
-  async #share(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
+  async #share(targets: readonly LockTarget[], lockSettings: LockSettings, limits: CallLimits): Promise<LockFinding[]> {
     const taken = targets.filter(({ key }) => !this.holds(key));
-    await this.#lockNewest(targets, { ...wish, returnValues: false, checkExistence: false }, limits);
-    if ((!wish.returnValues && !wish.checkExistence) || targets.length === 0) {
+    await this.#lockNewest(targets, { ...lockSettings, returnValues: false, checkExistence: false }, limits);
+    if ((!lockSettings.returnValues && !lockSettings.checkExistence) || targets.length === 0) {
       return targets.map(({ key }) => this.#held.get(textOf(key)) ?? unknown);
     }
     const { forUpdateTs, primary = nothing } = this.#core;
@@ -185,9 +193,13 @@ export class PessimisticLocks {
   }
 
   /** Locks the keys only if they have not changed since the transaction began; `WriteConflictError` if one has. */
-  async lockUnchanged(targets: readonly LockTarget[], wish: LockWish, limits: CallLimits): Promise<LockFinding[]> {
+  async lockUnchanged(
+    targets: readonly LockTarget[],
+    lockSettings: LockSettings,
+    limits: CallLimits,
+  ): Promise<LockFinding[]> {
     await this.#ready(targets, limits);
-    return this.#lockSorted(targets, wish, limits, this.#core.startTs, undefined);
+    return this.#lockSorted(targets, lockSettings, limits, this.#core.startTs, undefined);
   }
 
   /** Releases all locks. */
@@ -253,14 +265,14 @@ export class PessimisticLocks {
   }
 
   /** The lock of the run before, taken over by this one: of another primary it would have to be written anew. */
-  #takeOver(target: LockTarget, wish: LockWish): Held | undefined {
+  #takeOver(target: LockTarget, lockSettings: LockSettings): Held | undefined {
     const statement = this.#statement;
     const name = textOf(target.key);
     const spare = statement?.reuse(name, this.#components.clock.monotonic());
-    if (statement === undefined || spare === undefined || spare.shared !== wish.shared) return undefined;
+    if (statement === undefined || spare === undefined || spare.shared !== lockSettings.shared) return undefined;
     const core = this.#core;
     const isSame = equalBytes(core.primary ?? target.key, spare.primary);
-    if (!isSame || !this.#suffices(spare, target, wish)) return undefined;
+    if (!isSame || !this.#suffices(spare, target, lockSettings)) return undefined;
     core.primary = spare.primary;
     statement.spare.delete(name);
     this.#hold(spare);
@@ -272,15 +284,15 @@ export class PessimisticLocks {
     if (this.#core.ageMs > settings.maxTxnAgeMs) {
       throw new InvalidArgumentError('transaction', `at most ${settings.maxTxnAgeMs} ms old to take locks`);
     }
-    if (startTsCheck === undefined) borrowed?.demandUnused(this.#core.startTs);
-    else await startTsCheck.demandUnused(targets, limits);
+    if (startTsCheck === undefined) borrowed?.assertUnused(this.#core.startTs);
+    else await startTsCheck.assertUnused(targets, limits);
     await this.#releases.before(targets, limits);
   }
 
   /** Findings in the order of `targets`, which may repeat keys. */
   async #lockSorted(
     targets: readonly LockTarget[],
-    wish: LockWish,
+    lockSettings: LockSettings,
     limits: CallLimits,
     firstTs: bigint,
     newTs: NewTimestamp | undefined,
@@ -290,30 +302,30 @@ export class PessimisticLocks {
     const unread = new Map<string, HeldTarget>();
     for (const target of targets) {
       const name = textOf(target.key);
-      const held = this.#held.get(name) ?? this.#takeOver(target, wish);
+      const held = this.#held.get(name) ?? this.#takeOver(target, lockSettings);
       if (held === undefined) wanted.set(name, target);
-      else if (this.#suffices(held, target, wish)) findings.set(name, held);
+      else if (this.#suffices(held, target, lockSettings)) findings.set(name, held);
       else unread.set(name, { ...target, held });
     }
-    if (unread.size > 0) await this.#inspect(inKeyOrder(unread), wish, limits, findings);
+    if (unread.size > 0) await this.#inspect(inKeyOrder(unread), lockSettings, limits, findings);
     const missing = inKeyOrder(wanted);
     let forUpdateTs = firstTs;
     // Which key can be the primary shows only when one has been found to exist.
-    while (missing.length > 1 && wish.lockOnlyIfExists && this.#core.primary === undefined) {
-      forUpdateTs = await this.#lockAnew(missing.splice(0, 1), wish, limits, forUpdateTs, newTs, findings);
+    while (missing.length > 1 && lockSettings.lockOnlyIfExists && this.#core.primary === undefined) {
+      forUpdateTs = await this.#lockAnew(missing.splice(0, 1), lockSettings, limits, forUpdateTs, newTs, findings);
     }
-    if (missing.length > 0) await this.#lockAnew(missing, wish, limits, forUpdateTs, newTs, findings);
+    if (missing.length > 0) await this.#lockAnew(missing, lockSettings, limits, forUpdateTs, newTs, findings);
     return targets.map(({ key }) => findings.get(textOf(key)) ?? unknown);
   }
 
   async #inspect(
     targets: readonly HeldTarget[],
-    wish: LockWish,
+    lockSettings: LockSettings,
     limits: CallLimits,
     findings: Map<string, LockFinding>,
   ): Promise<void> {
     try {
-      for (const held of await inspectHeld(this.#components, this.#core, targets, wish, limits)) {
+      for (const held of await inspectHeld(this.#components, this.#core, targets, lockSettings, limits)) {
         this.#hold(held);
         findings.set(textOf(held.key), held);
       }
@@ -324,17 +336,17 @@ export class PessimisticLocks {
   }
 
   /** Whether what is known about a held key answers the call. */
-  #suffices(held: Held, target: LockTarget, wish: LockWish): boolean {
+  #suffices(held: Held, target: LockTarget, lockSettings: LockSettings): boolean {
     if (target.mustBeAbsent && held.exists === true) {
       throw new KeyExistsError({ key: target.key }, { redact: this.#components.settings.redactKeys });
     }
-    if (wish.returnValues && !held.valueKnown) return false;
-    return !(target.mustBeAbsent || wish.checkExistence) || held.exists !== undefined;
+    if (lockSettings.returnValues && !held.valueKnown) return false;
+    return !(target.mustBeAbsent || lockSettings.checkExistence) || held.exists !== undefined;
   }
 
   async #lockAnew(
     targets: readonly LockTarget[],
-    wish: LockWish,
+    lockSettings: LockSettings,
     limits: CallLimits,
     firstTs: bigint,
     newTs: NewTimestamp | undefined,
@@ -349,15 +361,16 @@ export class PessimisticLocks {
     let forUpdateTs = isSwitch ? await this.#components.timestamps.fresh(limits) : firstTs;
     const isFirstLock = this.#held.size === 0 && !isSwitch && targets.length === 1;
     // What must not have changed is refused when it has.
-    const isFair = this.#components.settings.fairLocking && newTs !== undefined && targets.length === 1 && !wish.shared;
+    const isFair =
+      this.#components.settings.fairLocking && newTs !== undefined && targets.length === 1 && !lockSettings.shared;
     if (isFair) for (const { key } of targets) this.#requestedFairly.add(textOf(key));
     let hasReachedStore = false;
     const onReachedStore = (): void => void (hasReachedStore = true);
     for (;;) {
-      const attempt = { primary, forUpdateTs, isFirstLock, isFair, wish, onReachedStore };
+      const attempt = { primary, forUpdateTs, isFirstLock, isFair, lockSettings, onReachedStore };
       try {
         const found = await lockKeys(this.#components, this.#core, targets, attempt, chosen !== undefined, limits);
-        this.#note(targets, found, wish, attempt, findings);
+        this.#note(targets, found, lockSettings, attempt, findings);
         if (chosen !== undefined) {
           if (this.holds(chosen)) {
             this.#heartbeat.beatFor(chosen);
@@ -384,7 +397,7 @@ export class PessimisticLocks {
   #note(
     targets: readonly LockTarget[],
     found: readonly LockFinding[],
-    wish: LockWish,
+    lockSettings: LockSettings,
     { primary, forUpdateTs }: LockAttempt,
     findings: Map<string, LockFinding>,
   ): void {
@@ -393,10 +406,19 @@ export class PessimisticLocks {
       const { key } = target;
       const lockTs = found[index]?.conflictTs ?? forUpdateTs;
       if (lockTs > this.#core.forUpdateTs) this.#core.forUpdateTs = lockTs;
-      const { exists, value, valueKnown } = learnt(target, found[index], wish);
+      const { exists, value, valueKnown } = learnt(target, found[index], lockSettings);
       findings.set(textOf(key), { exists, value });
-      if (wish.lockOnlyIfExists && exists === false) continue;
-      this.#hold({ key, primary, exists, value, valueKnown, shared: wish.shared, forUpdateTs: lockTs, lockedAt });
+      if (lockSettings.lockOnlyIfExists && exists === false) continue;
+      this.#hold({
+        key,
+        primary,
+        exists,
+        value,
+        valueKnown,
+        shared: lockSettings.shared,
+        forUpdateTs: lockTs,
+        lockedAt,
+      });
     }
   }
 

@@ -14,7 +14,7 @@ import type { TransactionCore } from '../state/transaction-core.js';
 const nothing = new Uint8Array(0);
 const retryContext = Object.freeze({ isRetryRequest: true });
 /** Locks that a heartbeat keeps alive by their primary live so long at least, ms (client-go). */
-const leastTtlMs = 20_000;
+const minTtlMs = 20_000;
 
 /** Writes what belongs to one generation of a pipelined transaction, in the order of keys. */
 export async function flushMutations(
@@ -25,7 +25,7 @@ export async function flushMutations(
   limits: CallLimits,
 ): Promise<void> {
   const { requester, settings } = components;
-  const ttlMs = Math.max(leastTtlMs, settings.managedLockTtlMs);
+  const ttlMs = Math.max(minTtlMs, settings.managedLockTtlMs);
   const primaryKey = core.primary ?? mutations[0]?.key ?? nothing;
   const send = async (indexes: readonly number[], target: BatchTarget): Promise<unknown> => {
     const part = indexes.flatMap((index) => mutations[index] ?? []);

@@ -5,7 +5,7 @@ import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, textOf, toKey, toKeys, toValue } from '../arguments/bytes.js';
 import { callOptionNames, checkOptions } from '../arguments/call-options.js';
 import type { CommitOptions } from '../commit/commit-options.js';
-import { commitOptionNames, resolveCommitDemands } from '../commit/commit-options.js';
+import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import { SnapshotReader } from '../snapshot/snapshot-reader.js';
@@ -101,7 +101,7 @@ export class PipelinedTransaction {
 
   /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
   async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
-    this.#writes.demandActive();
+    this.#writes.assertActive();
     const wanted = toKeys(keys, 'keys', this.#components.settings.maxKeyBytes);
     const limits = this.#limits(options);
     // Before anything is waited for: what is here now may be flushed by then.
@@ -117,7 +117,7 @@ export class PipelinedTransaction {
     }
     const stored = wanted.filter((key) => !own.has(textOf(key)));
     const values = stored.length === 0 ? [] : await this.#reader.batchGet(stored, limits);
-    this.#writes.demandActive();
+    this.#writes.assertActive();
     return wanted.map((key) => {
       const value = own.get(textOf(key));
       if (value === undefined) return values.shift();
@@ -132,8 +132,8 @@ export class PipelinedTransaction {
    */
   async commit(options?: CommitOptions): Promise<{ readonly commitTs: bigint | undefined }> {
     const limits = this.#limits(options, commitOptionNames);
-    const demands = resolveCommitDemands(options);
-    const commit = async () => ({ commitTs: await this.#writes.commit(demands, limits), mode: '2pc' });
+    const constraints = resolveCommitConstraints(options);
+    const commit = async () => ({ commitTs: await this.#writes.commit(constraints, limits), mode: '2pc' });
     const { observe } = this.#components;
     const about = { name: 'commit', startTs: this.startTs, ...this.written } as const;
     const { commitTs } = await (observe === undefined ? commit() : observe(about, commit));
@@ -163,7 +163,7 @@ export class PipelinedTransaction {
   ): Promise<void> {
     try {
       const limits = this.#limits(options);
-      this.#writes.demandActive();
+      this.#writes.assertActive();
       return work(toKey(key, 'key', this.#components.settings.maxKeyBytes), limits);
     } catch (error) {
       return Promise.reject(error as Error);

@@ -2,11 +2,11 @@ import { compareBytes, nextKey } from '@tikv-client/codec';
 import { InvalidArgumentError, KeyExistsError, UndeterminedError } from '@tikv-client/errors';
 import type { CallLimits } from '@tikv-client/runtime';
 import { deadlineAfter, jsonReady } from '@tikv-client/runtime';
-import type { CommitDemands } from '../commit/commit-demands.js';
+import type { CommitConstraints } from '../commit/commit-constraints.js';
 import { commitPrimary } from '../commit/commit-keys.js';
 import { leavesLock, planMutations } from '../commit/mutation-plan.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
-import { askOutcome } from '../commit/outcome.js';
+import { getOutcome } from '../commit/outcome.js';
 import type { Heartbeat, LargeTransaction } from '../lock/heartbeat.js';
 import { rollbackKeys } from '../lock/rollback-keys.js';
 import { until } from '../lock/until.js';
@@ -112,9 +112,9 @@ export class PipelinedWrites {
   }
 
   /** Throws unless the transaction is active. If a failure ended it, throws that failure. */
-  demandActive(): void {
+  assertActive(): void {
     if (this.#failure !== undefined) throw this.#failure.error;
-    this.core.demandActive();
+    this.core.assertActive();
   }
 
   /** The buffered value of a key. An empty value is a delete. */
@@ -151,8 +151,8 @@ export class PipelinedWrites {
     return this.#room(limits);
   }
 
-  async commit(demands: CommitDemands, limits: CallLimits): Promise<bigint | undefined> {
-    this.demandActive();
+  async commit(constraints: CommitConstraints, limits: CallLimits): Promise<bigint | undefined> {
+    this.assertActive();
     const { core } = this;
     core.moveTo({ kind: 'committing' });
     try {
@@ -167,7 +167,7 @@ export class PipelinedWrites {
       const { commitTs } = await commitPrimary(
         this.#components,
         core,
-        { keys: [primary], primary: 0, demands },
+        { keys: [primary], primary: 0, constraints },
         limits,
       );
       core.moveTo({ kind: 'committed', commitTs });
@@ -186,7 +186,7 @@ export class PipelinedWrites {
   /** Discards the buffered writes, and rolls back the flushed ones in the background. */
   rollback(): void {
     if (this.core.state.kind === 'rolledBack') return;
-    this.core.demandActive();
+    this.core.assertActive();
     this.#giveUp();
   }
 
@@ -194,7 +194,7 @@ export class PipelinedWrites {
     const { core } = this;
     const { primary, startTs } = core;
     if (core.state.kind === 'undetermined' && primary !== undefined) {
-      const outcome = await askOutcome(this.#components, { primary, startTs }, limits);
+      const outcome = await getOutcome(this.#components, { primary, startTs }, limits);
       // Somebody else may have asked meanwhile.
       if (core.state.kind === 'undetermined') {
         core.moveTo(outcome);
@@ -259,17 +259,17 @@ export class PipelinedWrites {
   }
 
   async #waitForRoom(limits: CallLimits): Promise<void> {
-    const { clock, trouble } = this.#components;
+    const { clock, retryCause } = this.#components;
     while (this.#flush !== undefined && this.#isFull) {
-      await until(this.#flush, 'buffer space for further writes (this write is kept)', clock, limits, trouble);
+      await until(this.#flush, 'buffer space for further writes (this write is kept)', clock, limits, retryCause);
     }
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
   /** Waits until no flush is under way, and throws what the last one failed with. */
   async #flushed(limits: CallLimits): Promise<void> {
-    const { clock, trouble } = this.#components;
-    while (this.#flush !== undefined) await until(this.#flush, 'a flush of the transaction', clock, limits, trouble);
+    const { clock, retryCause } = this.#components;
+    while (this.#flush !== undefined) await until(this.#flush, 'a flush of the transaction', clock, limits, retryCause);
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 

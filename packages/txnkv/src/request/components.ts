@@ -1,6 +1,6 @@
 import type { Clock, Random } from '@tikv-client/runtime';
 import type { ObserveWork } from './observed-work.js';
-import type { Trouble } from './trouble.js';
+import type { RetryCause } from './retry-cause.js';
 import type { TxnRequester } from './txn-requester.js';
 import type { TxnSettings } from './txn-settings.js';
 
@@ -11,7 +11,7 @@ export interface RequestComponents {
   readonly random: Random;
   readonly settings: TxnSettings;
   /** Records the cause of each retry, if a caller needs it. */
-  readonly trouble?: Trouble | undefined;
+  readonly retryCause?: RetryCause | undefined;
   /** Wraps multi-request work, if metrics or tracing are enabled. */
   readonly observe?: ObserveWork | undefined;
 }

@@ -22,7 +22,7 @@ export interface KeyBatchJob {
   readonly bytes: (index: number) => number;
   readonly budget: BackoffBudget;
   readonly limits: CallLimits;
-  /** A batch that fails ends no other. @default false */
+  /** Sends all batches even if one fails. @default false */
   readonly independent?: boolean | undefined;
   /** Responses hold a value for each key: a batch whose response is too large is split. @default false */
   readonly readsValues?: boolean | undefined;
@@ -30,14 +30,17 @@ export interface KeyBatchJob {
   readonly send: (indexes: readonly number[], target: BatchTarget) => Promise<unknown>;
 }
 
-/** Sends all batches in parallel. The first failure ends those under way, unless they are independent, and is thrown after the last. */
+/**
+ * Sends all batches in parallel. The first failure cancels the others unless they are independent, and is thrown once
+ * all have finished.
+ */
 export async function sendKeyBatches(components: RequestComponents, job: KeyBatchJob): Promise<void> {
   const { settings, requester } = components;
   const { count, key, bytes, budget, limits, send } = job;
   if (count === 0) return;
   const region = regionOfAll(components, job);
   if (region !== undefined) {
-    // Every small transaction comes by here: plain loops and spelt-out objects cost a fraction of `Array.from` and spreads.
+    // Hot path of every small transaction: plain loops and object literals cost far less than `Array.from` and spreads.
     const indexes: number[] = [];
     for (let index = 0; index < count; index += 1) indexes.push(index);
     const { deadline, signal } = limits;
@@ -67,13 +70,13 @@ export async function sendKeyBatches(components: RequestComponents, job: KeyBatc
   });
 }
 
-/** A list of keys: each request is made for the part of them that goes with it. */
+/** A job over a list of keys. Each request is built from its own part of the list. */
 export interface KeyListJob extends Pick<KeyBatchJob, 'budget' | 'limits' | 'independent'> {
   readonly keys: readonly Uint8Array[];
   readonly send: (part: Uint8Array[], target: BatchTarget) => Promise<unknown>;
 }
 
-/** As `sendKeyBatches`, for what takes nothing but keys. */
+/** Like `sendKeyBatches`, for requests that contain only keys. */
 export function sendKeyList(components: RequestComponents, job: KeyListJob): Promise<void> {
   const { keys, budget, limits, independent, send } = job;
   const key = (index: number): Uint8Array => keys[index] ?? nothing;
@@ -90,7 +93,7 @@ export function sendKeyList(components: RequestComponents, job: KeyListJob): Pro
 
 const nothing = new Uint8Array(0);
 
-/** The region that all keys lie in, if the cache knows it and they make one batch: the way of small transactions. */
+/** The cached region of all keys, if they form one batch. This is the fast path of small transactions. */
 function regionOfAll({ requester, settings }: RequestComponents, job: KeyBatchJob): Region | undefined {
   const { count, key, bytes } = job;
   if (count > settings.commitBatchKeys) return undefined;
@@ -100,7 +103,7 @@ function regionOfAll({ requester, settings }: RequestComponents, job: KeyBatchJo
   if (region.endKey.length > 0 && Buffer.compare(last, region.endKey) >= 0) return undefined;
   let total = 0;
   for (let index = 0; index < count; index += 1) {
-    // One that is larger than a batch travels alone.
+    // An item larger than a batch is sent alone.
     if (index > 0 && total >= settings.commitBatchBytes) return undefined;
     total += bytes(index);
   }

@@ -27,8 +27,8 @@ const conflictReasons: readonly WriteConflictReason[] = [
 const assertions = ['none', 'exist', 'notExist'] as const;
 
 /**
- * The typed error for what a store says about a key. Locks, existing keys and other answers that an operation deals with
- * itself are looked at by it first; whatever it leaves comes here (client-go: extractKeyErr).
+ * Converts a store's key error to a typed error (client-go: extractKeyErr). Operations first handle the errors that
+ * they expect, such as locks and existing keys.
  */
 export function keyErrorOf(error: kvrpcpb.KeyError, redact: RedactMode): Error {
   const options = { redact };
@@ -62,7 +62,7 @@ export function keyErrorOf(error: kvrpcpb.KeyError, redact: RedactMode): Error {
   return new ServerError({ message: `unexpected key error: ${describe(error)}` });
 }
 
-/** What the store tells of the key, as the cause. */
+/** The store's debug information about the key, as the error's cause. */
 function detailsOf(error: kvrpcpb.KeyError, redact: RedactMode): { readonly cause?: Error } {
   const text = debugTextOf(error, redact);
   return text === undefined ? {} : { cause: new Error(`the store reported: ${text}`) };
@@ -87,7 +87,7 @@ export function deadlockError(deadlock: kvrpcpb.Deadlock, retryable: boolean, re
   return new DeadlockError({ lockTs, lockKey, deadlockKeyHash, deadlockKey, waitChain: edges, retryable }, { redact });
 }
 
-/** Which members are set; their contents may hold keys. */
+/** Names the fields that are set, without their contents, which may include keys. */
 function describe(error: kvrpcpb.KeyError): string {
   const names = Object.entries(error).flatMap(([name, value]) => (value === undefined || value === '' ? [] : [name]));
   return names.length === 0 ? 'none' : names.join(', ');

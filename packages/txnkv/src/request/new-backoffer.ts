@@ -3,7 +3,7 @@ import type { BackoffBudget, BackoffKind } from '@tikv-client/backoff';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { RequestComponents } from './components.js';
 
-/** A backoffer for one call, made at its first obstacle. Closing the client ends its sleeps too. */
+/** Creates a call's backoffer at its first retry. Closing the client also cancels its sleeps. */
 export function lazyBackoffer(
   components: RequestComponents,
   budget: BackoffBudget,
@@ -14,13 +14,13 @@ export function lazyBackoffer(
 }
 
 export function newBackoffer(components: RequestComponents, budget: BackoffBudget, limits: CallLimits): Backoffer {
-  const { clock, random, settings, requester, trouble } = components;
+  const { clock, random, settings, requester, retryCause } = components;
   const { deadline, signal } = limits;
   const { closing } = requester.cache;
   const onSleep =
-    trouble === undefined
+    retryCause === undefined
       ? undefined
-      : (kind: BackoffKind, _ms: number, reason: Error): void => trouble.note(kind.name, reason);
+      : (kind: BackoffKind, _ms: number, reason: Error): void => retryCause.note(kind.name, reason);
   const deps = { clock, random, signal, closing, deadline, onSleep };
   return new Backoffer({ ...budget, weight: settings.backoffWeight }, deps);
 }

@@ -18,8 +18,8 @@ const nothingAsked: LockQuestion = {
 const { PessimisticLockKeyResultType: Type } = kvrpcpb;
 
 function read(response: Parameters<typeof kvrpcpb.PessimisticLockResponse.fromPartial>[0], asked = {}): unknown {
-  const wish = { ...nothingAsked, ...asked };
-  return readPessimisticLocks(kvrpcpb.PessimisticLockResponse.fromPartial(response), targets, wish, 'off');
+  const lockSettings = { ...nothingAsked, ...asked };
+  return readPessimisticLocks(kvrpcpb.PessimisticLockResponse.fromPartial(response), targets, lockSettings, 'off');
 }
 
 describe('answers to a request for locks', () => {

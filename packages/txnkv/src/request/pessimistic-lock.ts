@@ -40,7 +40,7 @@ export interface LockAttempt<Wish extends LockQuestion = LockQuestion> {
   readonly isFirstLock: boolean;
   /** A store that has waited for the key hands the lock over, also when the key has changed meanwhile. For a single key. */
   readonly isFair: boolean;
-  readonly wish: Wish;
+  readonly lockSettings: Wish;
   /** Called when a store has processed one of the requests, or may have. */
   readonly onReachedStore?: (() => void) | undefined;
 }
@@ -49,14 +49,14 @@ export interface LockAttempt<Wish extends LockQuestion = LockQuestion> {
 export function pessimisticLockRequest(
   core: TransactionCore,
   targets: readonly LockTarget[],
-  { wish, forUpdateTs, primary, isFirstLock, isFair }: LockAttempt,
+  { lockSettings, forUpdateTs, primary, isFirstLock, isFair }: LockAttempt,
   managedLockTtlMs: number,
   waitTimeout: bigint,
 ): kvrpcpb.PessimisticLockRequest {
   return {
     context: undefined,
     mutations: targets.map(({ key, mustBeAbsent }) => ({
-      op: wish.shared ? kvrpcpb.Op.SharedPessimisticLock : kvrpcpb.Op.PessimisticLock,
+      op: lockSettings.shared ? kvrpcpb.Op.SharedPessimisticLock : kvrpcpb.Op.PessimisticLock,
       key,
       value: nothing,
       assertion: mustBeAbsent ? kvrpcpb.Assertion.NotExist : kvrpcpb.Assertion.None,
@@ -68,10 +68,10 @@ export function pessimisticLockRequest(
     isFirstLock,
     waitTimeout,
     force: false,
-    returnValues: wish.returnValues,
+    returnValues: lockSettings.returnValues,
     minCommitTs: forUpdateTs + 1n,
-    checkExistence: wish.checkExistence,
-    lockOnlyIfExists: wish.lockOnlyIfExists,
+    checkExistence: lockSettings.checkExistence,
+    lockOnlyIfExists: lockSettings.lockOnlyIfExists,
     wakeUpMode: isFair ? WakeUpMode.WakeUpModeForceLock : WakeUpMode.WakeUpModeNormal,
   };
 }
@@ -80,7 +80,7 @@ export function pessimisticLockRequest(
 export function readPessimisticLocks(
   { errors: [error], values, notFounds, results }: kvrpcpb.PessimisticLockResponse,
   targets: readonly LockTarget[],
-  wish: LockQuestion,
+  lockSettings: LockQuestion,
   redact: RedactMode,
 ): readonly LockFinding[] | kvrpcpb.LockInfo {
   if (error !== undefined) {
@@ -89,10 +89,10 @@ export function readPessimisticLocks(
     if (error.deadlock !== undefined) throw deadlockError(error.deadlock, isOurs(error.deadlock, targets), redact);
     throw keyErrorOf(error, redact);
   }
-  if (results.length > 0) return results.map((result) => fairFinding(result, wish));
+  if (results.length > 0) return results.map((result) => fairFinding(result, lockSettings));
   return targets.map((_, index): LockFinding => {
     const absent = notFounds[index];
-    if (!wish.returnValues) return { exists: absent === undefined ? undefined : !absent, value: undefined };
+    if (!lockSettings.returnValues) return { exists: absent === undefined ? undefined : !absent, value: undefined };
     // An old store tells an absent key by the empty value alone.
     const value = values[index];
     const exists = absent === undefined ? (value?.length ?? 0) > 0 : !absent;
@@ -100,12 +100,12 @@ export function readPessimisticLocks(
   });
 }
 
-function fairFinding(result: kvrpcpb.PessimisticLockKeyResult, wish: LockQuestion): LockFinding {
+function fairFinding(result: kvrpcpb.PessimisticLockKeyResult, lockSettings: LockQuestion): LockFinding {
   const { type, value, existence, lockedWithConflictTs } = result;
   const hasConflict = type === ResultType.LockResultLockedWithConflict;
   // With a conflict everything is told, asked for or not.
-  const exists = hasConflict || wish.returnValues || wish.checkExistence ? existence : undefined;
-  const isValueKnown = exists === true && (hasConflict || wish.returnValues);
+  const exists = hasConflict || lockSettings.returnValues || lockSettings.checkExistence ? existence : undefined;
+  const isValueKnown = exists === true && (hasConflict || lockSettings.returnValues);
   return {
     exists,
     value: isValueKnown ? new Uint8Array(value) : undefined,

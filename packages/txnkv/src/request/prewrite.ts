@@ -8,7 +8,7 @@ import { singleLocks } from './single-locks.js';
 const { PrewriteRequest_PessimisticAction: PessimisticAction } = kvrpcpb;
 const nothing = new Uint8Array(0);
 
-/** A transaction whose keys in a region are not known any more: its locks must not be resolved key by key. */
+/** Marks the number of keys in a region as unknown, so that the locks are not resolved key by key. */
 export const unknownTxnSize = 2n ** 64n - 1n;
 
 /** The commit protocol, with the fields that its prewrite and commit requests carry. */
@@ -33,7 +33,7 @@ export interface PrewriteBatch {
   readonly mutations: kvrpcpb.Mutation[];
   /** Whether the transaction holds a pessimistic lock on the key of the mutation with the same index. */
   readonly locked: readonly boolean[];
-  /** Timestamps that locks have to have, where it matters: one of a request that came late has another. */
+  /** The timestamp that each lock must have, where it matters. A lock from a delayed request has a different one. */
   readonly lockTimes: readonly (bigint | undefined)[];
   /** Keys of the transaction in the region. */
   readonly txnSize: bigint;
@@ -42,7 +42,7 @@ export interface PrewriteBatch {
   readonly secondaries: Uint8Array[];
 }
 
-/** KvPrewrite: writes locks, and beside them what a commit makes visible. */
+/** KvPrewrite: writes locks, and the values that a commit makes visible. */
 export function prewriteRequest(core: TransactionCore, batch: PrewriteBatch): kvrpcpb.PrewriteRequest {
   const { mode } = batch;
   const { startTs, forUpdateTs, pessimistic, primary = nothing, assertionLevel } = core;
@@ -79,7 +79,7 @@ function constraintsOf(lockTimes: PrewriteBatch['lockTimes']): kvrpcpb.PrewriteR
   );
 }
 
-/** Locks of others that stand in the way; throws for anything else that does. */
+/** Returns the other transactions' locks that block a prewrite, and throws for any other key error. */
 export function locksInPrewrite(
   { errors }: Pick<kvrpcpb.PrewriteResponse, 'errors'>,
   redact: RedactMode,

@@ -74,8 +74,8 @@ test('requests carry what they have to and nothing else', () => {
 });
 
 test('a request for pessimistic locks', () => {
-  const wish = { returnValues: false, checkExistence: true, lockOnlyIfExists: false, shared: false };
-  const attempt = { primary, forUpdateTs: 20n, isFirstLock: false, isFair: false, wish };
+  const lockSettings = { returnValues: false, checkExistence: true, lockOnlyIfExists: false, shared: false };
+  const attempt = { primary, forUpdateTs: 20n, isFirstLock: false, isFair: false, lockSettings };
   const targets = [
     { key, mustBeAbsent: true },
     { key: primary, mustBeAbsent: false },

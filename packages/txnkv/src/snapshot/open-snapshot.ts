@@ -139,7 +139,7 @@ async function checkHasCome(components: ReadComponents, timestamp: bigint, limit
   if (checkTimestamp('timestamp', timestamp) > maxInt64) {
     throw new InvalidArgumentError('timestamp', `from 1 to ${maxInt64}, or ${maxTs}`, String(timestamp));
   }
-  await components.timestamps.demandIssued(timestamp, limits);
+  await components.timestamps.assertIssued(timestamp, limits);
 }
 
 function checkSnapshotOptions(options: OpenSnapshotOptions): void {

@@ -24,7 +24,7 @@ export class BorrowedTimestamps {
    * Throws `InvalidArgumentError` if another transaction has used `startTs`. The transaction to which PD issued it
    * calls this.
    */
-  demandUnused(startTs: bigint): void {
+  assertUnused(startTs: bigint): void {
     if (this.#timestamps.size > 0 && this.#timestamps.has(startTs)) throw reuseError(startTs);
   }
 }
@@ -50,7 +50,7 @@ export class StartTsCheck {
   }
 
   /** Throws `InvalidArgumentError` if another transaction with this start timestamp has locked or committed one of the keys. */
-  async demandUnused(targets: readonly { readonly key: Uint8Array }[], limits: CallLimits): Promise<void> {
+  async assertUnused(targets: readonly { readonly key: Uint8Array }[], limits: CallLimits): Promise<void> {
     const unchecked = targets.filter(({ key }) => !this.#checked.has(textOf(key)));
     for (let from = 0; from < unchecked.length; from += concurrency) {
       await Promise.all(unchecked.slice(from, from + concurrency).map(async ({ key }) => this.#check(key, limits)));

@@ -73,7 +73,7 @@ export class TransactionCore {
   }
 
   /** Throws unless the transaction is active. */
-  demandActive(): void {
+  assertActive(): void {
     if (this.#state.kind !== 'active') throw this.refusal;
   }
 

@@ -100,7 +100,7 @@ export class RecentTimestamp {
   }
 
   /** Throws `FutureTimestampError` for a timestamp that PD has not reached. */
-  async demandIssued(timestamp: bigint, limits: TimestampLimits): Promise<void> {
+  async assertIssued(timestamp: bigint, limits: TimestampLimits): Promise<void> {
     const now = await this.notAhead(timestamp, limits);
     if (now < timestamp) throw new FutureTimestampError(timestamp, now);
   }

@@ -8,37 +8,37 @@ import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 export class LockStatement {
   readonly #locks: PessimisticLocks;
   /** Throws while the transaction cannot take it. */
-  readonly #demandQuiet: () => void;
+  readonly #assertIdle: () => void;
   #isOver = false;
 
-  constructor(locks: PessimisticLocks, demandQuiet: () => void) {
+  constructor(locks: PessimisticLocks, assertIdle: () => void) {
     this.#locks = locks;
-    this.#demandQuiet = demandQuiet;
+    this.#assertIdle = assertIdle;
     locks.beginStatement();
   }
 
   /** Begins another run, and releases the locks that the previous run did not request. */
   repeat(): void {
-    this.#demandOpen();
+    this.#assertOpen();
     this.#locks.repeatStatement();
   }
 
   /** Keeps the locks of the last run, and releases the rest. */
   end(): void {
-    this.#demandOpen();
+    this.#assertOpen();
     this.#isOver = true;
     this.#locks.endStatement(true);
   }
 
   /** Releases all locks that the statement took. */
   cancel(): void {
-    this.#demandOpen();
+    this.#assertOpen();
     this.#isOver = true;
     this.#locks.endStatement(false);
   }
 
-  #demandOpen(): void {
+  #assertOpen(): void {
     if (this.#isOver) throw new InvalidArgumentError('statement', 'open', 'a statement that has ended');
-    this.#demandQuiet();
+    this.#assertIdle();
   }
 }

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { LockFinding, LockTarget } from '../request/pessimistic-lock.js';
-import type { LockWish } from '../pessimistic/lock-options.js';
+import type { LockSettings } from '../pessimistic/lock-options.js';
 import type { ReadView } from '../snapshot/read-view.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 
@@ -9,23 +9,23 @@ import type { TransactionCore } from '../state/transaction-core.js';
 export async function lockOptimistically(
   { view, core }: { readonly view: ReadView; readonly core: TransactionCore },
   targets: readonly LockTarget[],
-  wish: LockWish,
+  lockSettings: LockSettings,
   limits: CallLimits,
 ): Promise<LockFinding[]> {
-  if (wish.shared)
+  if (lockSettings.shared)
     throw new InvalidArgumentError('options.shared', 'used in a pessimistic transaction', 'an optimistic transaction');
-  const reads = wish.returnValues || wish.checkExistence;
+  const reads = lockSettings.returnValues || lockSettings.checkExistence;
   const values = reads
     ? await view.reader.batchGet(
         targets.map(({ key }) => key),
         limits,
       )
     : [];
-  core.demandActive();
+  core.assertActive();
   return targets.map(({ key }, index) => {
     const value = values[index];
     const exists = reads ? value !== undefined : undefined;
-    if (!wish.lockOnlyIfExists || exists === true) core.buffer.setFlags(key, 'setLocked');
+    if (!lockSettings.lockOnlyIfExists || exists === true) core.buffer.setFlags(key, 'setLocked');
     return { exists, value };
   });
 }

@@ -18,7 +18,7 @@ const verdicts: Readonly<Partial<Record<TikvErrorCode, RetryVerdict | ((error: T
   // The caller said how long to wait; only what nobody asked for is worth another try.
   KEY_LOCKED: (error) => (error instanceof KeyLockedError && error.reason === 'unresolved' ? 'retry' : 'fail'),
   KEY_TXN_ABORTED: (error) => (error instanceof TxnAbortedError && lostLock.test(error.message) ? 'retry' : 'fail'),
-  // Regions and stores in trouble before anything was committed.
+  // Region and store failures before anything was committed.
   RETRIES_EXHAUSTED: 'retry',
   RPC: 'retry',
   BODY_MISSING: 'retry',
@@ -39,7 +39,7 @@ const lasting: ReadonlySet<RegionErrorKind> = new Set([
   'invalidMaxTsUpdate',
 ]);
 
-/** Trouble of the placement driver that passes. */
+/** RetryCause of the placement driver that passes. */
 const passing: ReadonlySet<PdErrorKind> = new Set(['noLeader', 'notLeader', 'unreachable']);
 
 /**

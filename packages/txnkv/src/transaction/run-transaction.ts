@@ -23,7 +23,7 @@ export const runOptionNames: ReadonlySet<string> = new Set([
   'maxRetries' satisfies keyof RunOptions,
 ]);
 
-/** Between attempts; the deadline of the call is the only limit. */
+/** Backoff between attempts. The call's deadline is the only limit. */
 const txnRetry: BackoffKind = Object.freeze({
   name: 'txnRetry',
   baseMs: 2,
@@ -41,7 +41,7 @@ export interface TransactionRun {
   readonly limits: CallLimits;
 }
 
-/** Runs `fn` in transactions until one commits, or fails in a way that another attempt would not heal. */
+/** Runs `fn` in new transactions until one commits, or fails with an error that a retry cannot fix. */
 export async function runTransaction<T>(
   components: LockComponents,
   fn: (txn: Transaction, signal: AbortSignal) => Promise<T>,
@@ -56,7 +56,7 @@ export async function runTransaction<T>(
     } catch (error) {
       if (txn?.state === 'active') await release(txn, components, limits);
       const again = txn === undefined || txn.state === 'rolledBack';
-      // Before anything is said about an abort: a commit that was sent may have been carried out.
+      // This comes before the abort check, because a commit that was sent may have been applied.
       if (!again || retries >= maxRetries || retryVerdict(error) === 'fail') throw error;
       limits.signal?.throwIfAborted();
       await backoffer().backoff(txnRetry, error as Error);
@@ -67,20 +67,20 @@ export async function runTransaction<T>(
 async function attempt<T>(
   fn: (txn: Transaction, signal: AbortSignal) => Promise<T>,
   txn: Transaction,
-  { clock, trouble }: LockComponents,
+  { clock, retryCause }: LockComponents,
   limits: CallLimits,
 ): Promise<T> {
   const run = async (signal: AbortSignal): Promise<T> => {
     const work = fn(txn, signal);
-    // Whoever does not listen to the signal is not waited for; the transaction takes no more calls then.
+    // Do not wait for a callback that ignores the signal. The transaction rejects its further calls.
     return Promise.race([work, whenAborted(signal)]);
   };
-  const result = await withDeadline(clock, limits, 'runTransaction', run, trouble);
-  // One that was rolled back behind the back of `fn` refuses to commit.
+  const result = await withDeadline(clock, limits, 'runTransaction', run, retryCause);
+  // If closing the client rolled the transaction back, `commit` reports that.
   if (txn.state === 'active' || txn.isClosed) {
     const { deadline, signal } = limits;
     const timeoutMs = deadline - clock.monotonic();
-    if (timeoutMs <= 0) throw new DeadlineExceededError({ what: 'runTransaction', attempts: trouble?.attempts });
+    if (timeoutMs <= 0) throw new DeadlineExceededError({ what: 'runTransaction', attempts: retryCause?.attempts });
     await txn.commit({ signal, timeoutMs });
   }
   return result;
@@ -95,13 +95,15 @@ function whenAborted(signal: AbortSignal): Promise<never> {
   });
 }
 
-/** Gives locks back, in the background once the time of the call is up. Failures are not told: those locks expire. */
+/**
+ * Releases the locks, in the background once the call has timed out. Failures are ignored, because the locks expire.
+ */
 async function release(txn: Transaction, { background, clock }: LockComponents, limits: CallLimits): Promise<void> {
   const rollback = async (): Promise<void> => txn.rollback({ timeoutMs: releaseMs }).catch(ignore);
   let released: Promise<void> | undefined;
   const started = background.tryStart('lock release', async () => (released = rollback()));
   if (!started) released = rollback();
-  // Whether the time is up or the locks are gone: what is told is the failure of the attempt.
+  // The caller gets the attempt's failure, whether or not the release finishes in time.
   await until(released, 'lock release', clock, limits).catch(ignore);
 }
 const releaseMs = 2000;

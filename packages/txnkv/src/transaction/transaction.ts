@@ -5,7 +5,7 @@ import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { copyOf, toBytes, toKeys, toOwnKey, toValue } from '../arguments/bytes.js';
-import { callOptionNames, checkOptions, refuseOptions } from '../arguments/call-options.js';
+import { callOptionNames, checkOptions, rejectOptions } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import type { CommitResult, Committer } from '../commit/committer.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
@@ -13,8 +13,8 @@ import type { FlagOp } from '../state/membuffer/key-flags.js';
 import { keyFlags } from '../state/membuffer/key-flags.js';
 import type { Checkpoint } from '../state/membuffer/mem-buffer.js';
 import type { LockFinding, LockTarget } from '../request/pessimistic-lock.js';
-import type { LockKeysOptions, LockWaitOptions, LockWish, LockedKey } from '../pessimistic/lock-options.js';
-import { lockKeysOptionNames, lockWaitOptionNames, resolveLockWish } from '../pessimistic/lock-options.js';
+import type { LockKeysOptions, LockWaitOptions, LockSettings, LockedKey } from '../pessimistic/lock-options.js';
+import { lockKeysOptionNames, lockWaitOptionNames, resolveLockSettings } from '../pessimistic/lock-options.js';
 import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
 import { until } from '../lock/until.js';
 import type { ReadComponents } from '../snapshot/components.js';
@@ -22,7 +22,7 @@ import { ReadView } from '../snapshot/read-view.js';
 import { SnapshotReader } from '../snapshot/snapshot-reader.js';
 import type { SnapshotIterateOptions, SnapshotScanOptions, TxnPair } from '../snapshot/snapshot-options.js';
 import type { CommitOptions } from '../commit/commit-options.js';
-import { commitOptionNames, resolveCommitDemands } from '../commit/commit-options.js';
+import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
 import { LockStatement } from './lock-statement.js';
 import { lockOptimistically } from './optimistic-locks.js';
 import type { TransactionCore, TransactionMode } from '../state/transaction-core.js';
@@ -54,13 +54,13 @@ export interface TransactionParts {
  */
 export class Transaction {
   readonly #own: TransactionParts;
-  /** Told when the transaction has ended, or is of undetermined outcome. */
+  /** Called when the transaction has ended or its outcome is undetermined. */
   readonly #onEnd: () => void;
   /** Made by the first read, as many transactions only write. */
   #reads: ReadView | undefined;
-  /** The lock call under way: one at a time, as they choose the primary and share its timestamp. */
+  /** The lock call in flight. Calls run one at a time, because they choose the primary key and share a timestamp. */
   #locking: Promise<void> | undefined;
-  /** Ends lock calls under way; made by the first of them, as most transactions make none. */
+  /** Cancels lock calls in flight. It is created lazily, because most transactions make none. */
   #end: AbortController | undefined;
 
   constructor(own: TransactionParts, onEnd: () => void) {
@@ -111,7 +111,7 @@ export class Transaction {
   /** Reads a key, seeing the transaction's own writes. Resolves to `undefined` if it is absent. */
   get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
     try {
-      this.#own.core.demandActive();
+      this.#own.core.assertActive();
       return this.#view.get(key, options);
     } catch (error) {
       return Promise.reject(error as Error);
@@ -120,7 +120,7 @@ export class Transaction {
 
   /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
   async batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
-    this.#own.core.demandActive();
+    this.#own.core.assertActive();
     return this.#view.batchGet(keys, options);
   }
 
@@ -139,13 +139,13 @@ export class Transaction {
    * its position.
    */
   scanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
-    this.#own.core.demandActive();
+    this.#own.core.assertActive();
     return whileActive(this.#own.core, this.#view.iterate(range, options, false));
   }
 
   /** Like `scanIterator`, in descending key order. */
   reverseScanIterator(range: TxnRange, options?: SnapshotIterateOptions): AsyncIterableIterator<TxnPair> {
-    this.#own.core.demandActive();
+    this.#own.core.assertActive();
     return whileActive(this.#own.core, this.#view.iterate(range, options, true));
   }
 
@@ -163,7 +163,7 @@ export class Transaction {
   /** Writes a value of at least one byte. Key and value are copied. */
   put(key: Bytes, value: Bytes): void;
   put(key: Bytes, value: Bytes, options?: unknown): void {
-    refuseOptions(options);
+    rejectOptions(options);
     const bytes = this.#writable(key);
     this.#own.core.buffer.set(bytes, toValue(value, 'value'), ...this.#noInsert(bytes));
   }
@@ -175,7 +175,7 @@ export class Transaction {
    */
   insert(key: Bytes, value: Bytes): void;
   insert(key: Bytes, value: Bytes, options?: unknown): void {
-    refuseOptions(options);
+    rejectOptions(options);
     const bytes = this.#writable(key);
     const { buffer } = this.#own.core;
     const there = buffer.get(bytes);
@@ -193,7 +193,7 @@ export class Transaction {
   /** Deletes `key`, whether or not it exists. */
   delete(key: Bytes): void;
   delete(key: Bytes, options?: unknown): void {
-    refuseOptions(options);
+    rejectOptions(options);
     const bytes = this.#writable(key);
     this.#own.core.buffer.delete(bytes, ...this.#noInsert(bytes));
   }
@@ -213,7 +213,7 @@ export class Transaction {
 
   /** Creates a savepoint for `revertToCheckpoint`. */
   checkpoint(): Checkpoint {
-    this.#own.core.demandActive();
+    this.#own.core.assertActive();
     return this.#own.core.buffer.checkpoint();
   }
 
@@ -222,7 +222,7 @@ export class Transaction {
    * repeatedly, but becomes invalid after reverting to an earlier one.
    */
   revertToCheckpoint(checkpoint: Checkpoint): void {
-    this.#own.core.demandActive();
+    this.#own.core.assertActive();
     this.#own.core.buffer.revertToCheckpoint(checkpoint);
   }
 
@@ -255,16 +255,16 @@ export class Transaction {
    */
   beginStatement(): LockStatement {
     const { core, locks } = this.#own;
-    core.demandActive();
+    core.assertActive();
     if (locks === undefined) throw new InvalidArgumentError('transaction', 'pessimistic', 'an optimistic transaction');
     if (locks.inStatement)
       throw new InvalidArgumentError('transaction', 'free of open statements (call end() or cancel() first)');
-    const demandQuiet = (): void => {
-      core.demandActive();
-      this.#demandUnlocking('its statement continues');
+    const assertIdle = (): void => {
+      core.assertActive();
+      this.#assertNotLocking('its statement continues');
     };
-    demandQuiet();
-    return new LockStatement(locks, demandQuiet);
+    assertIdle();
+    return new LockStatement(locks, assertIdle);
   }
 
   /**
@@ -293,10 +293,10 @@ export class Transaction {
    */
   async commit(options?: CommitOptions): Promise<CommitResult> {
     const { core, locks, committer } = this.#own;
-    core.demandActive();
+    core.assertActive();
     const limits = this.#limits(options, commitOptionNames);
-    const demands = resolveCommitDemands(options);
-    this.#demandUnlocking('it commits');
+    const demands = resolveCommitConstraints(options);
+    this.#assertNotLocking('it commits');
     if (locks?.inStatement === true)
       throw new InvalidArgumentError('transaction', 'free of open statements (call end() or cancel() first)');
     try {
@@ -313,7 +313,7 @@ export class Transaction {
   async rollback(options?: CallOptions): Promise<void> {
     const { components, core, committer } = this.#own;
     if (core.state.kind === 'rolledBack') return;
-    core.demandActive();
+    core.assertActive();
     const limits = this.#limits(options);
     core.moveTo({ kind: 'rollingBack' });
     this.#end?.abort(core.refusal);
@@ -344,39 +344,39 @@ export class Transaction {
   }
 
   async #scan(range: TxnRange, options: SnapshotScanOptions | undefined, reverse: boolean): Promise<TxnPair[]> {
-    this.#own.core.demandActive();
+    this.#own.core.assertActive();
     const pairs = await this.#view.scan(range, options, reverse);
-    // What was written is not to be read any more once the transaction ends.
-    this.#own.core.demandActive();
+    // The buffer must not be read after the transaction ends.
+    this.#own.core.assertActive();
     return pairs;
   }
 
   /** A copy of a key that may be written now. */
   #writable(key: Bytes): Uint8Array {
     const bytes = this.#ownKey(key);
-    this.#own.locks?.demandUnshared('key', bytes);
+    this.#own.locks?.assertUnshared('key', bytes);
     return bytes;
   }
 
-  /** A copy of a key that the commit may have to do with. */
+  /** Validates and copies a key that may become part of the commit. */
   #ownKey(key: Bytes): Uint8Array {
     const { components, core, locks } = this.#own;
-    core.demandActive();
+    core.assertActive();
     const bytes = toOwnKey(key, 'key', components.settings.maxKeyBytes);
-    if (locks?.wasRefused(bytes) === true) {
+    if (locks?.lastLockFailed(bytes) === true) {
       throw new InvalidArgumentError('key', 'locked before it is written, because the last attempt to lock it failed');
     }
     return bytes;
   }
 
-  /** An insert that has failed is not made up for by later writes. */
+  /** The flag operations that stop a later write from counting as an insert, after the insert failed. */
   #noInsert(key: Uint8Array): readonly FlagOp[] {
     return this.#own.locks?.foundExisting(key) === true ? ['deletePresumeNotExists', 'deleteNewlyInserted'] : [];
   }
 
   #keys(keys: readonly Bytes[]): LockTarget[] {
     const { components, core } = this.#own;
-    core.demandActive();
+    core.assertActive();
     return toKeys(keys, 'keys', components.settings.maxKeyBytes).map((key) => {
       const mustBeAbsent = (core.buffer.flags(key) & keyFlags.presumeNotExists) !== 0;
       return { key: copyOf(key), mustBeAbsent };
@@ -386,20 +386,20 @@ export class Transaction {
   async #lock(
     targets: readonly LockTarget[],
     options: LockKeysOptions | undefined,
-    more: Partial<LockWish>,
+    more: Partial<LockSettings>,
   ): Promise<LockFinding[]> {
     const { components, core, locks } = this.#own;
     const { clock, settings } = components;
     const limits = resolveCall(clock, options, settings.timeoutMs, InvalidArgumentError.of);
-    const wish = { ...resolveLockWish(options, clock.monotonic()), ...more };
+    const lockSettings = { ...resolveLockSettings(options, clock.monotonic()), ...more };
     if (targets.length === 0) return [];
-    if (locks === undefined) return lockOptimistically({ view: this.#view, core }, targets, wish, limits);
+    if (locks === undefined) return lockOptimistically({ view: this.#view, core }, targets, lockSettings, limits);
     const { signal } = limits;
     this.#end ??= new AbortController();
     const end = this.#end.signal;
     const either = followSignals(signal, end);
     const before = this.#locking;
-    const locking = this.#lockAfter(before, locks, targets, wish, { ...limits, signal: either.signal });
+    const locking = this.#lockAfter(before, locks, targets, lockSettings, { ...limits, signal: either.signal });
     const over = locking.then(ignore, ignore);
     this.#locking = over;
     try {
@@ -414,14 +414,14 @@ export class Transaction {
     before: Promise<void> | undefined,
     locks: PessimisticLocks,
     targets: readonly LockTarget[],
-    wish: LockWish,
+    lockSettings: LockSettings,
     limits: CallLimits,
   ): Promise<LockFinding[]> {
     await until(before, 'an earlier lock call of the transaction', this.#own.components.clock, limits);
-    return locks.lock(targets, wish, limits);
+    return locks.lock(targets, lockSettings, limits);
   }
 
-  #demandUnlocking(when: string): void {
+  #assertNotLocking(when: string): void {
     if (this.#locking === undefined) return;
     throw new InvalidArgumentError(
       'transaction',
@@ -449,12 +449,12 @@ function whileActive(core: TransactionCore, pairs: AsyncIterableIterator<TxnPair
 
 async function* steps(core: TransactionCore, pairs: AsyncIterable<TxnPair>): AsyncGenerator<TxnPair, void, undefined> {
   for await (const pair of pairs) {
-    core.demandActive();
+    core.assertActive();
     yield pair;
-    core.demandActive();
+    core.assertActive();
   }
 }
 
 function ignore(): void {
-  // The caller of the lock call hears of it.
+  // The caller of the lock call receives the error.
 }

@@ -12,7 +12,7 @@ import type {
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
-import { refuseOptions } from '../arguments/call-options.js';
+import { rejectOptions } from '../arguments/call-options.js';
 import type { LockWaitOptions } from '../pessimistic/lock-options.js';
 
 /** The part of a transaction that a view works with. */
@@ -36,21 +36,21 @@ export class TxnPrefix<V, K = string> extends PrefixView<V, CallOptions, K> {
   /** Writes the value of a key. Nothing is sent before the commit. */
   put(key: K, value: V): void;
   put(key: K, value: V, options?: unknown): void {
-    refuseOptions(options);
+    rejectOptions(options);
     this.#txn.put(this.keyOf(key), this.encodeValue(value));
   }
 
   /** Writes a key that must be absent. If it exists, the transaction fails with `KeyExistsError`. */
   insert(key: K, value: V): void;
   insert(key: K, value: V, options?: unknown): void {
-    refuseOptions(options);
+    rejectOptions(options);
     this.#txn.insert(this.keyOf(key), this.encodeValue(value));
   }
 
   /** Deletes a key. Nothing is sent before the commit. */
   delete(key: K): void;
   delete(key: K, options?: unknown): void {
-    refuseOptions(options);
+    rejectOptions(options);
     this.#txn.delete(this.keyOf(key));
   }
 

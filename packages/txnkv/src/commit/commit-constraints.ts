@@ -4,7 +4,7 @@ import { waitWithin } from '@tikv-client/runtime';
 import type { CommitWait } from '../timestamp/timestamp-wait.js';
 
 /** The caller's constraints on a commit timestamp. */
-export interface CommitDemands {
+export interface CommitConstraints {
   readonly wait: CommitWait | undefined;
   /** Returns `false` to reject a commit at this timestamp. */
   readonly acceptCommitTs: ((commitTs: bigint) => boolean) | undefined;
@@ -12,9 +12,12 @@ export interface CommitDemands {
   readonly checkSchema: ((timestamp: bigint) => unknown) | undefined;
 }
 
-/** Throws what the check throws. One that does not end is not waited for: locks may be there already, and live as long as their commit. */
-export async function demandSchema(
-  checkSchema: NonNullable<CommitDemands['checkSchema']>,
+/**
+ * Runs the caller's schema check and throws its error. A check that hangs is abandoned at the deadline, because locks
+ * may already exist and live as long as the commit.
+ */
+export async function assertSchema(
+  checkSchema: NonNullable<CommitConstraints['checkSchema']>,
   timestamp: bigint,
   clock: Clock,
   limits: CallLimits,

@@ -2,17 +2,18 @@ import type { Heartbeat } from '../lock/heartbeat.js';
 import { lockTtlMs } from './lock-ttl.js';
 import type { MutationPlan } from './mutation-plan.js';
 
-/** A commit of more than this many bytes keeps its locks also while it waits for others (client-go). */
+/** A commit larger than this sends heartbeats even while it waits for other transactions (as in client-go). */
 const largeBytes = 32 * 1024 * 1024;
 
 /**
- * Keeps the primary lock of a commit alive where that takes longer than its locks live: a store is busy, or the placement driver away.
- * Not while it waits for somebody else, who may wait for it in turn, which no store sees: then locks end with their time.
+ * Sends heartbeats for a commit that outlasts its lock TTL, for example because a store is busy or PD is unavailable.
+ * It pauses while the commit waits for another transaction: no store detects such a deadlock, so the locks must be able
+ * to expire.
  */
-export class CommitLife {
+export class CommitHeartbeat {
   readonly #heartbeat: Heartbeat;
   readonly #plan: MutationPlan;
-  /** The heart beats in any case: for locks from before the commit, or for very many. */
+  /** Whether heartbeats never pause, because the transaction already held locks or is very large. */
   readonly #isKept: boolean;
   #isWaiting = false;
 
@@ -22,18 +23,18 @@ export class CommitLife {
     this.#isKept = holdsLocks || plan.bytes > largeBytes;
   }
 
-  /** The primary is written, and other keys are not. */
+  /** Reports that the primary key is prewritten and other keys are not yet. */
   onPrimary(): void {
     if (this.#isKept || !this.#isWaiting) this.#begin();
   }
 
-  /** Locks of others are in the way. */
+  /** Reports that other transactions' locks block the prewrite. */
   onForeignLocks(): void {
     this.#isWaiting = true;
     if (!this.#isKept) this.#heartbeat.stop();
   }
 
-  /** All keys are written, and the primary is to be committed. */
+  /** Reports that all keys are prewritten, and the primary is about to be committed. */
   onWritten(): void {
     this.#begin();
   }
@@ -41,6 +42,6 @@ export class CommitLife {
   #begin(): void {
     const { mutations, primary, bytes } = this.#plan;
     const key = mutations[primary]?.key;
-    if (key !== undefined) this.#heartbeat.start(key, this.#isKept ? {} : { lifeMs: Number(lockTtlMs(bytes, 0)) });
+    if (key !== undefined) this.#heartbeat.start(key, this.#isKept ? {} : { ttlMs: Number(lockTtlMs(bytes, 0)) });
   }
 }

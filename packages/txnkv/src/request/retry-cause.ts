@@ -5,7 +5,7 @@ import type { Clock } from '@tikv-client/runtime';
 const recentMs = 10_000;
 
 /** Holds the latest retry cause of a transaction's requests, so that a timeout can report it. */
-export class Trouble {
+export class RetryCause {
   readonly #clock: Clock;
   /** The caller's deadline on the monotonic scale. The cause must be recorded before it. */
   readonly deadline: number;

@@ -4,11 +4,11 @@ import type { MemEntry } from '../state/membuffer/mem-buffer.js';
 import { planMutations } from './mutation-plan.js';
 import type { MutationPlan, PlanOptions } from './mutation-plan.js';
 
-/** So many entries are planned in one turn of the event loop: a few milliseconds. */
-export const entriesPerTurn = 8192;
+/** Entries planned per event-loop iteration, which takes a few milliseconds. */
+export const entriesPerChunk = 8192;
 
-/** As `planMutations`, while other calls go on. Nobody may change the entries meanwhile. */
-export async function planInTurns(
+/** Like `planMutations`, but yields to the event loop between chunks. The entries must not change meanwhile. */
+export async function planInChunks(
   entries: readonly MemEntry[],
   options: PlanOptions,
   clock: Pick<Clock, 'nextTurn'>,
@@ -17,8 +17,8 @@ export async function planInTurns(
   const locked: boolean[] = [];
   let primary = -1;
   let bytes = 0;
-  for (let from = 0; from < entries.length; from += entriesPerTurn) {
-    const part = planMutations(entries.slice(from, from + entriesPerTurn), options);
+  for (let from = 0; from < entries.length; from += entriesPerChunk) {
+    const part = planMutations(entries.slice(from, from + entriesPerChunk), options);
     if (primary < 0 && part.primary >= 0) primary = mutations.length + part.primary;
     mutations.push(...part.mutations);
     locked.push(...part.locked);
