@@ -147,7 +147,7 @@ export class EtcdWorkload {
     demandKept([
       { ...members, name: 'members have one history' },
       checkWatches(truth, await Promise.all(watches), { partly: true }),
-      ...this.#registers.judge(truth.filter(({ key }) => keys.includes(key))),
+      ...this.#registers.check(truth.filter(({ key }) => keys.includes(key))),
       judgeLeases(truth, calls, this.#leased),
     ]);
     return truth.length;

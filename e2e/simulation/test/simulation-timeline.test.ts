@@ -34,7 +34,7 @@ test('members, sessions and faults have lanes, and it opens at the call that the
 test.each([
   ['get → "1" (process s1, 20.2–22.0 ms)\nput "2" (process s0, 1.0–2.0 ms)', 'get a at n2'],
   ['put "2" (process s1, 30.0–no reply)', 'put a 2 at n1'],
-  ['get b has revision 7, and 8 was answered before it began', 'get b at n1'],
+  ['get b has revision 7, but 8 was returned before it began', 'get b at n1'],
 ])('a judge that says %j means %j', (said, text) => {
   const lines = [
     '2.000 s0 put a 1 at n1: revision 8, 1 ms',

@@ -46,10 +46,10 @@ test('what was not recorded fails by name', async () => {
   );
   const connection = await replayServer(recording).connect({ name: 'A' });
   await expect(connection.query('SELECT 2')).rejects.toThrow(
-    'A: not in the recording: SELECT 2 (statement 1 is SELECT 1)',
+    'A: not in the recording: SELECT 2 (recorded statement 1 is SELECT 1)',
   );
   await connection.query('SELECT 1');
-  await expect(connection.query('SELECT 1')).rejects.toThrow('after its end');
+  await expect(connection.query('SELECT 1')).rejects.toThrow('the recorded session ends before statement 2');
   await expect(replayServer(recording).connect({ name: 'B' })).rejects.toThrow(NotRecordedError);
 
   const asksMore = defineTest({
@@ -130,7 +130,7 @@ test('LOAD DATA with another file is not what was recorded', async () => {
     (await server.connect({ name: 'A' })).query('LOAD DATA', { infile: bytes(text) });
   const reading = new ScriptedServer();
   const recording = await recordingOf(reading, ask('1,2'));
-  await expect(ask('1,3')(replayServer(recording))).rejects.toThrow('another file');
+  await expect(ask('1,3')(replayServer(recording))).rejects.toThrow('the file differs');
 });
 
 test('a damaged file names its line', () => {

@@ -167,7 +167,7 @@ test('what the server cannot do is skipped with its name, and so is what the tes
     testOf(async () => {}, { needs: ['import-into'] }),
     new PlainServer(),
   );
-  expect(missing).toMatchObject({ outcome: 'skipped', reason: 'mariadb 10.11.0-MariaDB has no import-into' });
+  expect(missing).toMatchObject({ outcome: 'skipped', reason: 'mariadb 10.11.0-MariaDB does not support import-into' });
   const given = await run(async (t) => t.skip('not on a Sunday'));
   expect(given).toMatchObject({ outcome: 'skipped', reason: 'not on a Sunday' });
   const remote = await run(async (t) => void (await t.file('a.csv', [])));
@@ -211,7 +211,7 @@ test('a fault that a test leaves is over before its schema is dropped, on a new 
     async (t) => {
       await t.fault('kill-server');
       t.expect.equal(faults.isDown, true, 'the fault happened');
-      await expect(t.fault('lost-answers')).rejects.toThrow('does not have lost-answers among its faults');
+      await expect(t.fault('lost-answers')).rejects.toThrow('does not declare lost-answers in its faults');
     },
     { faults: ['kill-server'] },
   );
@@ -222,5 +222,7 @@ test('a fault that a test leaves is over before its schema is dropped, on a new 
     outcome: 'skipped',
     reason: expect.stringContaining('--start'),
   });
-  expect(() => testOf(async () => {}, { faults: ['flood'] })).toThrow('there is no fault "flood"; known: reset-conn');
+  expect(() => testOf(async () => {}, { faults: ['flood'] })).toThrow(
+    'unknown fault "flood"; known faults: reset-conn',
+  );
 });

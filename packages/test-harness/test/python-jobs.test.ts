@@ -61,7 +61,7 @@ test('each handler has a schema of its own, and one that hurts the server comes 
   const server = new ScriptedServer(() => (faults.isDown ? failure(2013) : undefined));
   const results = await run(server, { trouble: { server, faults } });
   expect(results.map(({ title, outcome, reason }) => [title, outcome, reason])).toEqual([
-    ['Undeclared', 'failed', 'ValueError in execute: the test does not have kill-server among its faults (line 16)'],
+    ['Undeclared', 'failed', 'ValueError in execute: the test does not declare kill-server in its faults (line 16)'],
     ['Peaceful', 'passed', undefined],
     ['Striking', 'passed', undefined],
   ]);

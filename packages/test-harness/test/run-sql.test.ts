@@ -28,7 +28,7 @@ test('a server that refuses everything has kept no promise', async () => {
   const deps = { clock, signal: new AbortController().signal, onProgress: () => undefined };
   const result = await clock.runUntil(runSql(server, sqlWorkloads['set']!(), { operations: 50 }, options, deps));
   expect(result?.invariants.map(({ name, result: outcome }) => [name, outcome])).toEqual([
-    ['every acknowledged row is there', 'held'],
+    ['every acknowledged row is present', 'held'],
     ['something was done', 'unknown'],
   ]);
 });

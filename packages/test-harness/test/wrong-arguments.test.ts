@@ -10,16 +10,16 @@ const server = new ScriptedServer();
 const url = 'tidb://root@127.0.0.1:4000';
 
 test.each<[string, string, ...unknown[]]>([
-  ['names must be a list of names', 'openSessions', server, 'Ann'],
-  ['names must be a list of names', 'openSessions', server],
-  ['names[1] must be a name', 'openSessions', server, ['Ann', undefined]],
-  ['server must be a server, as `await openSqlServer(…)` gives one, got tidb:', 'openSessions', url, ['Ann']],
+  ['names must be an array of names', 'openSessions', server, 'Ann'],
+  ['names must be an array of names', 'openSessions', server],
+  ['names[1] must be a non-empty string', 'openSessions', server, ['Ann', undefined]],
+  ['server must be a server returned by `await openSqlServer(…)`, got tidb:', 'openSessions', url, ['Ann']],
   ['got an object (Promise)', 'openSessions', Promise.resolve(server), ['Ann']],
-  ['schedule must be a text, got undefined', 'runSchedule', server],
+  ['schedule must be a string, got undefined', 'runSchedule', server],
   ['server must be', 'recordSchedule', url, 'A: SELECT 1'],
-  ['workload must be a workload, as sqlBank() makes one, got bank', 'runSqlWorkload', server, 'bank'],
+  ['workload must be a workload such as sqlBank(), got bank', 'runSqlWorkload', server, 'bank'],
   ['got a function', 'runSqlWorkload', server, harness.sqlWorkloads['bank']],
-  ['clients must be an integer above 0', 'runSqlWorkload', server, harness.sqlBank(), { clients: 0 }],
+  ['clients must be a positive integer', 'runSqlWorkload', server, harness.sqlBank(), { clients: 0 }],
   ['anomaly must be one of G0, ', 'probeIsolation', server, 'write skew'],
   ['test must be an object with id', 'runTest', {}, server],
   ['server must be', 'runTest', server, harness.suiteTests[0]],
@@ -44,6 +44,6 @@ test.each<[string, () => unknown]>([
 
 test('a session is asked in text; an address is a text or an object', async () => {
   await using sessions = await harness.openSessions(server, ['Ann']);
-  expect(() => sessions.Ann.start(undefined as unknown as string)).toThrow('statement must be a text');
-  await expect(untyped['openSqlServer']!()).rejects.toThrow('address must be a text like mysql://');
+  expect(() => sessions.Ann.start(undefined as unknown as string)).toThrow('statement must be a string');
+  await expect(untyped['openSqlServer']!()).rejects.toThrow('address must be a URL such as mysql://');
 });

@@ -56,7 +56,7 @@ export function parseImport(words: Words): ImportOrder {
   if (words.skip('FORMAT')) {
     const format = words.take('text');
     if (format.toLowerCase() !== 'csv') {
-      if (/^(sql|parquet)$/i.test(format)) throw notServed(`files in the format ${format}`);
+      if (/^(sql|parquet)$/i.test(format)) throw notServed(`the file format ${format}`);
       throw new ServerError(8157, `The FORMAT '${format}' is not supported`);
     }
   }

@@ -28,7 +28,7 @@ export function select(words: Words, tableOf: (name: string) => Table): ResultSe
       : [item],
   );
   const totals = all.filter(({ total }) => total !== undefined).length;
-  if (totals > 0 && totals < all.length) throw notServed('totals beside columns');
+  if (totals > 0 && totals < all.length) throw notServed('aggregates together with plain columns');
   const columns = all.map((item) => resultColumn(item, table));
   if (totals > 0) return { columns, rows: [all.map((item) => totalOf(item, table, rows))] };
   const sorted = order === undefined ? rows : rows.toSorted((a, b) => compare(a[order], b[order]));

@@ -11,7 +11,7 @@ export class ServerError extends Error {
 
 /** For what this server does not know: it must never look like an answer of TiDB. */
 export function notServed(what: string): ServerError {
-  return new ServerError(1105, `the import-job server of the harness does not know ${what}`);
+  return new ServerError(1105, `the TiDB import mock does not support ${what}`);
 }
 
 /** For a file that no import may or can read. */

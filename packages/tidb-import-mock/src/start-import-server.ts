@@ -7,24 +7,34 @@ import type { ImportData } from './import-session.js';
 import { serveConnection } from './protocol.js';
 import type { ProtocolConnection } from './protocol.js';
 
+/** A running mock server. */
 export interface ImportServer extends AsyncDisposable {
-  /** `tidb://root@127.0.0.1:port`. */
+  /** Its address, `tidb://root@127.0.0.1:PORT`. */
   readonly url: string;
+  /** The port that it listens on. */
   readonly port: number;
+  /** Closes every connection and stops listening. */
   close(): Promise<void>;
 }
 
+/** Options of {@link startImportServer}. */
 export interface ImportServerOptions {
-  /** Default: one that the system gives. */
+  /** The loopback port to listen on. Default: a free port. */
   readonly port?: number | undefined;
 }
 
-/** Without a number of its own: it answers as a build of July 2026 does. */
+/** The text has no TiDB version number. The mock behaves like a build from July 2026. */
 const version = '8.0.11-TiDB-import-jobs-of-the-harness';
 
 /**
- * Serves TiDB's import jobs over MySQL's protocol, on this machine alone, to try out what imports: IMPORT INTO of CSV files with its options,
- * SHOW and CANCEL IMPORT JOB, and as much SQL about tables as it takes to look at what came in. Everything else is refused with 1105.
+ * Starts a mock of TiDB's import jobs that speaks the MySQL protocol on the loopback interface.
+ *
+ * It supports IMPORT INTO from CSV files with its options, SHOW and CANCEL IMPORT JOB, and enough SQL to create tables
+ * and inspect the imported rows. Other statements fail with error 1105.
+ *
+ * @example
+ * await using mock = await startImportServer();
+ * const connection = await mysql.createConnection({ host: '127.0.0.1', port: mock.port, user: 'root' });
  */
 export async function startImportServer(
   { port = 0 }: ImportServerOptions = {},
@@ -41,7 +51,7 @@ export async function startImportServer(
     client.on('end', () => open.delete(client));
     serveConnection(client, id, version, (schema) => new ImportSession(data, id, schema));
   });
-  // mysql2 keeps the socket's server to itself, and its listen() knows no host.
+  // mysql2 does not expose its TCP server, and its listen() takes no host.
   const { _server: socket } = server as unknown as { _server: NetServer };
   await new Promise<void>((resolve, reject) => {
     socket.once('error', reject);

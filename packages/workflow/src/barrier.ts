@@ -1,18 +1,20 @@
 import { deadlineAfter, systemClock, waitWithin } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 
+/** Options of a {@link Barrier}. */
 export interface BarrierOptions {
+  /** The clock that measures the timeout. Default: the system clock. */
   readonly clock?: Clock | undefined;
-  /** How long the first one waits for the last. Default 30,000. */
+  /** How long the first party waits for the last, in milliseconds. Default 30,000. */
   readonly timeoutMs?: number | undefined;
 }
 
-/** Not everybody came in time. Whoever waited gets it. */
+/** The error that every waiting party receives when the others do not arrive in time. */
 export class BarrierError extends Error {
   override readonly name = 'BarrierError';
 }
 
-/** A point that everybody has to reach before anybody goes on. It can be used again and again. */
+/** A reusable synchronization point: no party continues until all parties have arrived. */
 export class Barrier {
   #parties: number;
   readonly #clock: Clock;
@@ -21,13 +23,13 @@ export class Barrier {
 
   constructor(parties: number, { clock = systemClock, timeoutMs = 30_000 }: BarrierOptions = {}) {
     if (!Number.isInteger(parties) || parties < 1)
-      throw new RangeError(`parties must be an integer above 0, got ${parties}`);
+      throw new RangeError(`parties must be a positive integer, got ${parties}`);
     this.#parties = parties;
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Resolves when all have arrived. Whoever gives up by `signal` is no longer counted. */
+  /** Waits until all parties have arrived. A party that aborts through `signal` no longer counts as arrived. */
   async arrive(signal?: AbortSignal): Promise<void> {
     const round = this.#round;
     round.arrived++;
@@ -44,7 +46,7 @@ export class Barrier {
     }
   }
 
-  /** One party fewer from now on: it will not come any more. */
+  /** Removes one party permanently, so that the others stop waiting for it. */
   leave(): void {
     this.#parties--;
     if (this.#round.arrived > 0) this.#opens();

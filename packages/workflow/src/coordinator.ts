@@ -5,30 +5,36 @@ import { Barrier } from './barrier.js';
 import { Broadcast } from './broadcast.js';
 import type { WaitOptions } from './broadcast.js';
 
-/** How far one of those who work together is. */
+/** The progress of one member of a coordinated group. */
 export type MemberState = 'waiting' | 'ready' | 'running' | 'completed' | 'failed';
 
+/** The latest state that a member reported. */
 export interface MemberStatus {
+  /** The member's name. */
   readonly member: string;
+  /** The reported state. */
   readonly state: MemberState;
+  /** The error that the member reported, if any. */
   readonly error?: unknown;
-  /** When that was told, on the clock's monotonic scale. */
+  /** When the state was reported, in milliseconds on the monotonic clock. */
   readonly at: number;
 }
 
+/** Options of a {@link Coordinator}. */
 export interface CoordinatorOptions {
-  /** What one failure means to the others: `stop` aborts `signal`. Default `continue`. */
+  /** What happens when a member fails: `stop` aborts `Coordinator.signal`. Default `continue`. */
   readonly onFailure?: 'stop' | 'continue' | undefined;
-  /** How long anybody waits for the others. Default 30,000. */
+  /** How long a member waits for the others, in milliseconds. Default 30,000. */
   readonly timeoutMs?: number | undefined;
+  /** The clock for timeouts and timestamps. Default: the system clock. */
   readonly clock?: Clock | undefined;
 }
 
-/** What those who work together share: who is how far, what was told to all, and where they wait for each other. */
+/** The shared state of a group of concurrent members: their statuses, an event channel and named barriers. */
 export class Coordinator {
-  /** Aborted with the first failure when that is to stop the others. */
+  /** A signal that the first failure aborts if `onFailure` is `stop`. */
   readonly signal: AbortSignal;
-  /** What members tell each other: anything. */
+  /** A channel for arbitrary messages between members. */
   readonly events: Broadcast<unknown>;
   readonly #members: Map<string, MemberStatus>;
   readonly #states: Broadcast<MemberStatus>;
@@ -48,14 +54,18 @@ export class Coordinator {
     this.signal = this.#stop.signal;
   }
 
-  /** Everybody's last word. */
+  /** The latest status of every member. */
   get statuses(): readonly MemberStatus[] {
     return [...this.#members.values()];
   }
 
+  /**
+   * Records a member's state. A member that has completed or failed leaves all barriers. Throws RangeError for an
+   * unknown member.
+   */
   report(member: string, state: MemberState, error?: unknown): void {
     const before = this.#members.get(member);
-    if (before === undefined) throw new RangeError(`nobody here is called ${member}`);
+    if (before === undefined) throw new RangeError(`unknown member ${member}`);
     const status = { member, state, at: this.#clock.monotonic(), ...(error === undefined ? {} : { error }) };
     this.#members.set(member, status);
     this.#states.publish(status);
@@ -63,7 +73,10 @@ export class Coordinator {
     if (state === 'failed' && this.#options.onFailure === 'stop') this.#stop.abort(error);
   }
 
-  /** Resolves when everybody is ready or beyond. Rejects when one fails before, or takes too long; the error says who. */
+  /**
+   * Waits until no member is in the `waiting` state. Rejects, naming the members at fault, if one fails first or the
+   * wait times out.
+   */
   async allReady(options: WaitOptions = {}): Promise<void> {
     const behind = (): string[] => this.#where((state) => state === 'waiting');
     const failed = (): string[] => this.#where((state) => state === 'failed');
@@ -77,7 +90,7 @@ export class Coordinator {
     if (failed().length > 0) throw new Error(`failed before all were ready: ${failed().join(', ')}`);
   }
 
-  /** Waits at the barrier of that name until all members that have not ended stand there. */
+  /** Waits at the named barrier until every member that is still active has arrived. */
   async barrier(name: string, signal: AbortSignal = this.signal): Promise<void> {
     const { timeoutMs } = this.#options;
     const parties = this.#where((state) => !hasEnded(state)).length;
@@ -97,8 +110,8 @@ function hasEnded(state: MemberState): boolean {
 
 function checkMembers(members: readonly string[]): void {
   if (!Array.isArray(members))
-    throw InvalidArgumentError.of('members', "a list of names, as in ['Ann', 'Bob']", members);
+    throw InvalidArgumentError.of('members', "an array of names, such as ['Ann', 'Bob']", members);
   for (const [index, member] of members.entries())
     if (typeof member !== 'string' || member === '')
-      throw InvalidArgumentError.of(`members[${index}]`, 'a name, which is a text that is not empty', member);
+      throw InvalidArgumentError.of(`members[${index}]`, 'a non-empty string', member);
 }

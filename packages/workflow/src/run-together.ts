@@ -4,25 +4,33 @@ import type { CoordinatorOptions, MemberStatus } from './coordinator.js';
 import { runWorkflow } from './run-workflow.js';
 import type { RunWorkflowOptions, WorkflowRun } from './run-workflow.js';
 
-/** One of several workflows: what it runs, given its options and, in coordinated mode, what it shares with the others. */
+/** A function that runs one workflow of a group. It receives its run options and the group's coordinator. */
 type Member<Context> = (options: RunWorkflowOptions, coordinator: Coordinator) => Promise<WorkflowRun<Context>>;
 
+/** The result of {@link runTogether}. */
 export interface TogetherRun<Name extends string, Context> {
-  /** `failed` when any of them did. */
+  /** The overall outcome: `failed` if any member failed. */
   readonly outcome: 'completed' | 'failed';
+  /** Each member's result, by name. */
   readonly runs: Readonly<Record<Name, WorkflowRun<Context>>>;
+  /** Each member's final status. */
   readonly statuses: readonly MemberStatus[];
 }
 
+/** Options of {@link runTogether}. The run options apply to each member. */
 export interface RunTogetherOptions extends RunWorkflowOptions, Pick<CoordinatorOptions, 'onFailure'> {
-  /** How long members wait for each other. Default 30,000. */
+  /** How long members wait for each other, in milliseconds. Default 30,000. */
   readonly waitTimeoutMs?: number | undefined;
 }
 
 /**
- * Runs workflows at the same time. By itself a failure stays with the one that failed; with `onFailure: 'stop'` the others are
- * aborted. Members may use the coordinator: to tell that they are ready, to wait until all are, to meet at barriers, to tell
- * each other things.
+ * Runs workflows concurrently. By default a failure affects only its own member. With `onFailure: 'stop'` it aborts the
+ * others.
+ *
+ * Members can use the coordinator to report readiness, wait for each other, meet at barriers and exchange events.
+ *
+ * @example
+ * const { outcome, runs } = await runTogether(eachOf(workflow, { a: contextA, b: contextB }));
  */
 export async function runTogether<const Name extends string, Context>(
   members: Readonly<Record<Name, Member<Context>>>,
@@ -46,7 +54,7 @@ export async function runTogether<const Name extends string, Context>(
   };
 }
 
-/** The same workflow for each of several contexts: `runTogether(eachOf(standardWorkflow, { a: …, b: … }))`. */
+/** Builds members for {@link runTogether} that run the same workflow, one for each context. */
 export function eachOf<const Name extends string, State extends string, Context>(
   definition: Parameters<typeof runWorkflow<State, Context>>[0],
   contexts: Readonly<Record<Name, Context>>,

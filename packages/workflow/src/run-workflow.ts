@@ -1,46 +1,60 @@
 import { deadlineAfter, runWithin, systemClock, waitWithin } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
-import { completed, whyNot } from './workflow.js';
+import { completed, transitionProblem } from './workflow.js';
 import type { StateScope, WorkflowDefinition } from './workflow.js';
 
+/** Options of {@link runWorkflow}. */
 export interface RunWorkflowOptions {
-  /** States it may pass through: a workflow that runs in circles ends there. Default 1,000. */
+  /** The maximum number of states to visit, which stops a workflow that loops. Default 1,000. */
   readonly maxSteps?: number | undefined;
-  /** For each of `enter`, `execute` and `exit`. Default 60,000. */
+  /** The timeout for each of `enter`, `execute` and `exit`, in milliseconds. Default 60,000. */
   readonly stateTimeoutMs?: number | undefined;
-  /** For all of it. Default: no limit. */
+  /** The timeout for the whole run, in milliseconds. Default: no limit. */
   readonly timeoutMs?: number | undefined;
+  /** Cancels the run. The current state's `exit` and the workflow's `release` still run. */
   readonly signal?: AbortSignal | undefined;
+  /** The clock for timeouts and the trace. Default: the system clock. */
   readonly clock?: Clock | undefined;
-  /** Told of every phase when it has ended. */
+  /** Called after each phase finishes. */
   readonly observe?: ((entry: TraceEntry) => void) | undefined;
 }
 
-/** One phase of one state. Times are the clock's, in milliseconds. */
+/** The record of one phase of one state. */
 export interface TraceEntry {
+  /** The number of the state visit, starting at 1. */
   readonly step: number;
+  /** The state's name. */
   readonly state: string;
+  /** The handler function that ran. */
   readonly phase: 'enter' | 'execute' | 'exit';
+  /** When the phase started, in milliseconds on the monotonic clock. */
   readonly startedAt: number;
+  /** How long the phase took, in milliseconds. */
   readonly durationMs: number;
-  /** Of `execute`. */
+  /** The state that `execute` returned. */
   readonly next?: string | undefined;
+  /** The error, if the phase failed. */
   readonly error?: unknown;
 }
 
-/** How a workflow ended, and how it got there. */
+/** The result of a workflow run. */
 export interface WorkflowRun<Context> {
+  /** Whether the workflow reached `completed` and released its resources. */
   readonly outcome: 'completed' | 'failed';
-  /** The last state that was reached. */
+  /** The last state reached. */
   readonly state: string;
+  /** The first error, if the run failed. */
   readonly error?: unknown;
+  /** The context as the workflow left it. */
   readonly context: Context;
+  /** Every phase that ran, in order. */
   readonly trace: readonly TraceEntry[];
 }
 
-/** A workflow went where it may not, too far, or took too long. */
+/** The error for a forbidden transition, too many steps, or a timeout. */
 export class WorkflowError extends Error {
   override readonly name = 'WorkflowError';
+  /** The state in which the error occurred. */
   readonly state: string;
 
   constructor(state: string, problem: string) {
@@ -49,17 +63,22 @@ export class WorkflowError extends Error {
   }
 }
 
-/** Goes from state to state until `completed`. Failures are told by the result; nothing is thrown. */
+/**
+ * Runs a workflow from its initial state until `completed`. It never rejects: the result reports any failure.
+ *
+ * @example
+ * const { outcome, error, trace } = await runWorkflow(workflow, { attempts: 0 }, { timeoutMs: 5_000 });
+ */
 export async function runWorkflow<State extends string, Context>(
   definition: WorkflowDefinition<State, Context>,
   context: Context,
   options: RunWorkflowOptions = {},
 ): Promise<WorkflowRun<Context>> {
   const trace: TraceEntry[] = [];
-  const journey = new Journey(definition, context, options, trace);
+  const runner = new WorkflowRunner(definition, context, options, trace);
   let error: unknown;
   try {
-    await journey.travel();
+    await runner.run();
   } catch (problem) {
     error = problem;
   }
@@ -68,11 +87,11 @@ export async function runWorkflow<State extends string, Context>(
   } catch (problem) {
     error ??= problem;
   }
-  const end = { state: journey.state, context, trace };
+  const end = { state: runner.state, context, trace };
   return error === undefined ? { ...end, outcome: 'completed' } : { ...end, outcome: 'failed', error };
 }
 
-class Journey<State extends string, Context> {
+class WorkflowRunner<State extends string, Context> {
   state: string;
   readonly #definition: WorkflowDefinition<State, Context>;
   readonly #context: Context;
@@ -95,13 +114,13 @@ class Journey<State extends string, Context> {
     this.#trace = trace;
   }
 
-  async travel(): Promise<void> {
+  async run(): Promise<void> {
     const { maxSteps = 1_000, timeoutMs = Infinity, signal } = this.#options;
     const deadline = timeoutMs === Infinity ? Infinity : deadlineAfter(this.#clock, timeoutMs);
     let state: State = this.#definition.initial;
     let previous: State | undefined;
     for (let step = 1; ; step++) {
-      if (step > maxSteps) throw new WorkflowError(state, `no end after ${maxSteps} steps`);
+      if (step > maxSteps) throw new WorkflowError(state, `did not complete within ${maxSteps} steps (maxSteps)`);
       const late = (): Error => new WorkflowError(state, `the run took longer than ${timeoutMs} ms`);
       const next = await runWithin(
         (ends) => this.#visit(state, previous, step, ends),
@@ -109,7 +128,7 @@ class Journey<State extends string, Context> {
         { deadline, signal },
         late,
       );
-      const problem = whyNot(this.#definition, state, next);
+      const problem = transitionProblem(this.#definition, state, next);
       if (problem !== undefined) throw new WorkflowError(state, problem);
       this.state = next;
       if (next === completed) return;
@@ -134,16 +153,16 @@ class Journey<State extends string, Context> {
       await phase('enter', signal, (all) => handler.enter?.(all));
       next = await phase('execute', signal, (all) => handler.execute(all));
     } catch (error) {
-      // The first failure is the one to tell; the trace has the other.
+      // Report the first failure. The trace keeps a second one from `exit`.
       await phase('exit', undefined, (all) => handler.exit?.(all)).catch(() => {});
       throw error;
     }
-    // What has to be tidied up is, even after the time of the run.
+    // Cleanup runs even after the run's deadline.
     await phase('exit', undefined, (all) => handler.exit?.(all));
     return next;
   }
 
-  /** A handler that does not listen to its signal is left behind: the workflow goes on without it. */
+  /** Runs one phase. A handler that ignores its signal is abandoned, and the workflow continues without it. */
   async #phase<T>(
     which: Pick<TraceEntry, 'step' | 'state' | 'phase'>,
     ends: AbortSignal | undefined,
@@ -152,7 +171,7 @@ class Journey<State extends string, Context> {
     const { stateTimeoutMs = 60_000 } = this.#options;
     const startedAt = this.#clock.monotonic();
     const stop = new AbortController();
-    const tell = (rest: Pick<TraceEntry, 'next' | 'error'>): void => {
+    const record = (rest: Pick<TraceEntry, 'next' | 'error'>): void => {
       const entry = { ...which, startedAt, durationMs: this.#clock.monotonic() - startedAt, ...rest };
       this.#trace.push(entry);
       this.#options.observe?.(entry);
@@ -162,11 +181,11 @@ class Journey<State extends string, Context> {
     try {
       const begun = (async () => await work(stop.signal))();
       const result = await waitWithin(begun, this.#clock, limits, late);
-      tell(which.phase === 'execute' ? { next: String(result) } : {});
+      record(which.phase === 'execute' ? { next: String(result) } : {});
       return result;
     } catch (error) {
       stop.abort(error);
-      tell({ error });
+      record({ error });
       throw error;
     }
   }

@@ -55,7 +55,7 @@ describe('a workflow', () => {
     expect(run.outcome).toBe('completed');
     const circle = defineWorkflow({ initial: 'a', states: { a: { execute: () => 'a' } } });
     expect((await runWorkflow(circle, {}, { maxSteps: 6 })).error).toMatchObject({
-      message: 'a: no end after 6 steps',
+      message: 'a: did not complete within 6 steps (maxSteps)',
     });
   });
 

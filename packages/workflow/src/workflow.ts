@@ -1,45 +1,60 @@
-/** What a handler is given when its state is reached. */
+/** The argument that a state's handler functions receive. */
 export interface StateScope<Context> {
+  /** The current state's name. */
   readonly state: string;
-  /** Where it came from; undefined in the first state. */
+  /** The previous state, or undefined in the first step. */
   readonly previous: string | undefined;
-  /** From 1. */
+  /** The number of this state visit, starting at 1. */
   readonly step: number;
-  /** Shared by all states: whatever the workflow is about. */
+  /** The data that all states share. */
   readonly context: Context;
-  /** Of this state alone; still there when it is reached again. */
+  /** Storage private to this state. It persists between visits. */
   readonly local: Map<string, unknown>;
-  /** What another state keeps. */
+  /** Returns another state's `local` storage. */
   readonly localOf: (state: string) => Map<string, unknown>;
-  /** Aborted when the state or the run has taken too long, or the run is cancelled. */
+  /** A signal that aborts when the state or the run times out, or the run is cancelled. */
   readonly signal: AbortSignal;
 }
 
-/** What happens in one state: `enter`, then `execute`, which says where to go, then `exit`, whatever happened before. */
+/** The behaviour of one state: `enter`, then `execute`, then `exit`. */
 export interface StateHandler<Context, Next extends string> {
+  /** Prepares the state. If it fails, `execute` is skipped. */
   readonly enter?: (scope: StateScope<Context>) => Promise<void> | void;
+  /** Does the state's work and returns the next state, or `completed`. */
   readonly execute: (scope: StateScope<Context>) => Promise<Next> | Next;
+  /** Cleans up. It runs even if `enter` or `execute` failed. */
   readonly exit?: (scope: StateScope<Context>) => Promise<void> | void;
 }
 
-/** Ends a workflow well. Anything else that ends it is a failure. */
+/** The final state of a successful workflow. */
 export const completed = 'completed';
 
+/** A state machine: its states, their handlers and the allowed transitions. */
 export interface WorkflowDefinition<State extends string, Context> {
+  /** The first state. */
   readonly initial: State;
+  /** The handler of each state. */
   readonly states: Readonly<Record<State, StateHandler<Context, State | typeof completed>>>;
-  /** Where a state may lead. One that is not listed may lead anywhere. */
+  /** The allowed successors of each state. A state that is not listed can lead to any state. */
   readonly transitions?: { readonly [S in State]?: readonly (State | typeof completed)[] };
-  /** Gives back what the context holds; always runs, last. */
+  /** Releases the context's resources. It always runs, after the last state. */
   readonly release?: (context: Context) => Promise<void> | void;
 }
 
-/** A workflow that names a state which does not exist. */
+/** The error for a definition that names a state without a handler. */
 export class WorkflowDefinitionError extends Error {
   override readonly name = 'WorkflowDefinitionError';
 }
 
-/** Checks that every state that is named exists. */
+/**
+ * Validates a workflow definition and returns it. Throws WorkflowDefinitionError if it names an unknown state.
+ *
+ * @example
+ * const workflow = defineWorkflow({
+ * initial: 'greet',
+ * states: { greet: { execute: () => 'completed' } },
+ * });
+ */
 export function defineWorkflow<State extends string, Context>(
   definition: WorkflowDefinition<State, Context>,
 ): WorkflowDefinition<State, Context> {
@@ -55,8 +70,8 @@ export function defineWorkflow<State extends string, Context>(
   return definition;
 }
 
-/** Why a workflow may not go from one state to the next; undefined when it may. */
-export function whyNot<State extends string, Context>(
+/** Returns the reason why a transition is forbidden, or undefined if it is allowed. */
+export function transitionProblem<State extends string, Context>(
   { states, transitions }: WorkflowDefinition<State, Context>,
   from: State,
   to: string,
@@ -65,5 +80,5 @@ export function whyNot<State extends string, Context>(
   if (allowed !== undefined && !allowed.includes(to))
     return `${from} may lead to ${allowed.join(', ') || 'nothing'}, not to ${to}`;
   if (to === completed || Object.hasOwn(states, to)) return undefined;
-  return `${from} led to ${to}, which has no handler; known: ${[...Object.keys(states), completed].join(', ')}`;
+  return `${from} led to ${to}, which has no handler; known states: ${[...Object.keys(states), completed].join(', ')}`;
 }

@@ -1,4 +1,4 @@
-/** Who waits for whom, where nobody thought of it. */
+/** Schedules with unexpected lock waits. */
 export const locks = {
   'update-meets-open-insert': `
     # Does UPDATE wait for a row that another session has inserted but not committed?

@@ -1,4 +1,4 @@
-/** Two clients write, one of them for nothing. */
+/** Schedules in which one of two concurrent writes is lost. */
 export const lostUpdates = {
   'whole-row-save-undoes-other-column': `
     # Two users change different columns; a save that writes the whole row undoes one of them

@@ -1,4 +1,4 @@
-/** A transaction does not see what is there, or sees what it should not. */
+/** Schedules in which a transaction misses existing data or sees data that it should not. */
 export const oldReads = {
   'snapshot-starts-at-begin-or-first-read': `
     # When does a transaction stop seeing other commits: at BEGIN or at its first read?

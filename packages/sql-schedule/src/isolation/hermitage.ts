@@ -3,19 +3,22 @@ import type { Interleaved, Move } from '../run/interleave.js';
 
 export type Client = 'T1' | 'T2' | 'T3';
 
-/** What an anomaly is recognised by. */
+/** The observations from which an anomaly is detected. */
 export interface Evidence {
-  /** The answer to a move, by its place: a value for each row, or `id:value` where whole rows were asked for. */
+  /** The result of the move at an index: one value per row, or `id:value` if whole rows were selected. */
   readonly read: (place: number) => readonly string[];
   readonly changed: (place: number) => number;
   readonly waited: (place: number) => boolean;
-  /** Transactions that were not given up. */
+  /** Whether the server did not abort the client's transaction. */
   readonly committed: (client: Client) => boolean;
-  /** The table in the end, as `id:value`. */
+  /** The final table, as `id:value`. */
   readonly final: readonly string[];
 }
 
-/** A schedule that shows an anomaly where the isolation level allows it. The table `test` begins with rows (1, 10) and (2, 20). */
+/**
+ * A schedule that exhibits an anomaly if the isolation level allows it. The table `test` starts with (1, 10) and (2,
+ * 20).
+ */
 export interface HermitageTest {
   readonly title: string;
   readonly moves: readonly Move<Client>[];
@@ -27,12 +30,12 @@ const read = (id: number): string => `SELECT value FROM test WHERE id = ${id}`;
 const write = (id: number, value: number): string => `UPDATE test SET value = ${value} WHERE id = ${id}`;
 const where = (predicate: string): string => `SELECT id, value FROM test WHERE ${predicate} ORDER BY id`;
 
-/** `T1: …` one after the other; every client begins before the first. */
+/** Builds the moves of a test. Every client begins its transaction before the first move. */
 function moves(...steps: readonly [Client, string][]): Move<Client>[] {
   return steps.map(([session, sql]) => ({ session, sql }));
 }
 
-/** After Martin Kleppmann's Hermitage, which names its anomalies after Adya. */
+/** The isolation tests by anomaly, after Martin Kleppmann's Hermitage, which uses Adya's names. */
 export const hermitage = {
   G0: {
     title: 'write cycles: two transactions mix their writes',
@@ -114,7 +117,7 @@ export const hermitage = {
       ['T2', all],
       ['T2', 'COMMIT'],
     ),
-    // Before T1 had committed, row 2 was the one.
+    // Row 2 was the matching row before T1 committed.
     seen: ({ waited, committed, final }) => !waited(1) && committed('T2') && !final.some((row) => row.startsWith('1:')),
   },
   P4: {
@@ -208,6 +211,7 @@ export const hermitage = {
   },
 } as const satisfies Record<string, HermitageTest>;
 
+/** The name of an anomaly in {@link hermitage}. */
 export type Anomaly = keyof typeof hermitage;
 
 export function evidenceOf({ made, aborted }: Interleaved, final: readonly string[]): Evidence {

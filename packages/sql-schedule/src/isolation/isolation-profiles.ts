@@ -2,7 +2,7 @@ import type { Capability, SqlProduct } from '@tikv-client/sql-session';
 import type { Anomaly } from './hermitage.js';
 import type { AnomalyVerdict, ProbeOptions } from './probe-isolation.js';
 
-/** What transactions may ask for, whatever a server calls it. */
+/** The isolation levels, under names that are independent of the server. */
 export const isolationLevels = {
   RU: 'READ UNCOMMITTED',
   RC: 'READ COMMITTED',
@@ -11,13 +11,19 @@ export const isolationLevels = {
   SER: 'SERIALIZABLE',
 } as const;
 
-/** A way to run transactions on a server, and which anomalies it lets through. */
+/** A server configuration for transactions, and the anomalies that it allows. */
 export interface IsolationProfile {
+  /** The profile's display name. */
   readonly name: string;
+  /** The isolation level that it provides. */
   readonly level: keyof typeof isolationLevels;
+  /** The servers that it applies to. */
   readonly products: readonly SqlProduct[];
+  /** The features that it requires. */
   readonly needs: readonly Capability[];
+  /** The options that select it. */
   readonly options: Pick<ProbeOptions, 'isolation' | 'prepare' | 'begin'>;
+  /** The expected verdict for each anomaly. */
   readonly expected: Readonly<Record<Anomaly, AnomalyVerdict>>;
 }
 
@@ -38,7 +44,7 @@ const order = [
   'G2 two edges',
 ] as const satisfies readonly Anomaly[];
 
-/** A column of the matrix, its rows in that order. */
+/** Parses a column of the matrix, with its rows in the order above. */
 function column(text: string): Record<Anomaly, AnomalyVerdict> {
   const verdicts = text.split(' ').map((word) => (/^\d+$/.test(word) ? Number(word) : (word as AnomalyVerdict)));
   return Object.fromEntries(order.map((anomaly, place) => [anomaly, verdicts[place]])) as Record<
@@ -50,8 +56,9 @@ function column(text: string): Record<Anomaly, AnomalyVerdict> {
 const innodb = ['mariadb', 'mysql'] as const;
 
 /**
- * InnoDB's were measured on MariaDB 10.11 and MySQL 9.6. TiDB's follow from its source, and from the answers that its own tests of locks and
- * conflicts record. Its snapshots begin with BEGIN, not with the first read: a reader that began before all others explains nothing wrong.
+ * The known isolation profiles. InnoDB's were measured on MariaDB 10.11 and MySQL 9.6. TiDB's are derived from its
+ * source and from the results recorded by its own lock and conflict tests. TiDB takes its snapshot at BEGIN rather than
+ * at the first read, so a reader that began before all others sees no anomaly.
  */
 export const isolationProfiles: readonly IsolationProfile[] = [
   {

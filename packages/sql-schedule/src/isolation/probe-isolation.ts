@@ -9,18 +9,23 @@ import { evidenceOf, hermitage, rowText } from './hermitage.js';
 import type { Anomaly, HermitageTest } from './hermitage.js';
 
 /**
- * What became of an anomaly: `seen`; or how the server kept it away. `versions`: everybody read what fits together. `waits`: somebody
- * had to wait until it was over. A number: somebody's transaction was refused with it. `damaged`: worse than all of these, the table does
- * not hold what the committed writes leave when they are done one after the other, in the order of their answers.
+ * Whether an anomaly occurred, or how the server prevented it.
+ *
+ * - `seen`: the anomaly occurred.
+ * - `versions`: every read was consistent, without waiting.
+ * - `waits`: a statement blocked until the other transaction ended.
+ * - A number: a transaction was aborted with this error number.
+ * - `damaged`: the table differs from the result of applying the committed writes in response order.
  */
 export type AnomalyVerdict = 'seen' | 'versions' | 'waits' | 'damaged' | number;
 
+/** Options of {@link probeIsolation}. */
 export interface ProbeOptions extends OpenSessionsOptions {
-  /** How transactions begin. Default `BEGIN`; TiDB also knows `BEGIN OPTIMISTIC`. */
+  /** The statement that starts each transaction. Default `BEGIN`. TiDB also accepts `BEGIN OPTIMISTIC`. */
   readonly begin?: string | undefined;
 }
 
-/** Plays one of Hermitage's schedules, in `options.database` or a schema of its own, and says what came of it. */
+/** Runs one Hermitage test, in `options.database` or a temporary schema, and reports whether its anomaly occurred. */
 export async function probeIsolation(
   server: SqlServer,
   anomaly: Anomaly,
@@ -41,16 +46,16 @@ export async function probeIsolation(
     await connection.query(firstRows);
     await using sessions = await openSessions(server, ['T1', 'T2', 'T3'], { ...options, database });
     for (const name of ['T1', 'T2', 'T3'] as const) await sessions[name].query(options.begin ?? 'BEGIN');
-    const played = await interleave(sessions, moves);
+    const run = await interleave(sessions, moves);
     const final = await tableOf(connection);
     await connection.query('DELETE FROM test');
     await connection.query(firstRows);
-    for (const statement of committedWrites(moves, played)) await connection.query(statement);
+    for (const statement of committedWrites(moves, run)) await connection.query(statement);
     if ((await tableOf(connection)).join() !== final.join()) return 'damaged';
-    if (seen(evidenceOf(played, final))) return 'seen';
-    const [refusal] = played.aborted.values();
-    if (refusal !== undefined) return refusal.errno;
-    return played.made.some((one) => one?.waited === true) ? 'waits' : 'versions';
+    if (seen(evidenceOf(run, final))) return 'seen';
+    const [abortError] = run.aborted.values();
+    if (abortError !== undefined) return abortError.errno;
+    return run.made.some((one) => one?.waited === true) ? 'waits' : 'versions';
   } finally {
     await connection.query(database === own ? `DROP DATABASE ${own}` : 'DROP TABLE IF EXISTS test');
   }

@@ -57,9 +57,9 @@ test('what does not hold in turn either says so', async () => {
 });
 
 test.each([
-  ['A: SELECT 1\nB: SELECT 1', 'nothing says what holds in every order'],
-  ['A: SELECT 1\nfinally: SELECT 1 => 1', 'one session has one order'],
-  ['A: SELECT 1\nB: [drop]\nfinally: SELECT 1 => 1', 'line 2: in other orders sessions do statements alone'],
+  ['A: SELECT 1\nB: SELECT 1', 'interleaving needs a rule to check'],
+  ['A: SELECT 1\nfinally: SELECT 1 => 1', 'interleaving needs at least two sessions'],
+  ['A: SELECT 1\nB: [drop]\nfinally: SELECT 1 => 1', 'line 2: only plain statements can be interleaved'],
 ])('%j is refused', async (text, why) => {
   await expect(findFailingOrder(counter(), text)).rejects.toThrow(why);
 });

@@ -9,41 +9,46 @@ import type { QueryLine, Schedule } from '../syntax/parse-schedule.js';
 import { assertAllowed, planSandbox } from '../sandbox/plan-sandbox.js';
 import { dropSchema, Sandbox } from '../sandbox/sandbox.js';
 import type { RunScheduleOptions } from '../run/schedule-run.js';
-import { playOrder } from './run-order.js';
-import type { Order, PlayedOrder, PlayOrderOptions, StatementLine } from './run-order.js';
+import { runOrder } from './run-order.js';
+import type { Order, OrderResult, RunOrderOptions, StatementLine } from './run-order.js';
 
+/** Options of {@link findFailingOrder}. */
 export interface FindFailingOrderOptions
-  extends Partial<PlayOrderOptions>, Pick<RunScheduleOptions, 'allow' | 'onUndo' | 'onCleanupFailure'> {
-  /** How many to play. Default 100. */
+  extends Partial<RunOrderOptions>, Pick<RunScheduleOptions, 'allow' | 'onUndo' | 'onCleanupFailure'> {
+  /** The number of interleavings to try. Default 100. */
   readonly orders?: number | undefined;
-  /** Default 1. */
+  /** The seed that selects the interleavings. Default 1. */
   readonly seed?: number | string | undefined;
-  /** Plays that may be spent on making what fails smaller. Default 200. */
+  /** The maximum number of runs spent on shrinking a failure. Default 200. */
+  readonly maxShrinkRuns?: number | undefined;
+  /** @deprecated Use `maxShrinkRuns`. */
   readonly maxPlays?: number | undefined;
 }
 
-/** What came of playing sessions in other orders. */
+/** The result of {@link findFailingOrder}. */
 export interface FoundOrder {
-  /** Different ones that were played, the one of the text among them. */
+  /** The number of distinct interleavings tried, including the written one. */
   readonly orders: number;
-  /** Absent: every rule held in all of them. */
+  /** The failure, or absent if every rule held in every interleaving. */
   readonly failure?:
     | {
-        /** The smallest schedule that still fails, with the server's answers. */
+        /** The smallest schedule that still fails, with the server's results. */
         readonly text: string;
         readonly rule: string;
         readonly expected: string;
         readonly actual: string;
-        /** It fails although no session works beside another. */
+        /** Whether it fails even when the sessions run serially. */
         readonly inTurn: boolean;
       }
     | undefined;
 }
 
 /**
- * Plays the sessions of a schedule in other orders than the one of its text, each with its own lines in their order, until one breaks what
- * its lines `always:` and `finally:` say. That one is made smaller for as long as it fails side by side and holds when one session follows
- * the other. Throws ScheduleSyntaxError where there is nothing to judge by, or nothing to reorder, and SandboxError like runSchedule.
+ * Searches for an interleaving of a schedule's sessions that violates its `always:` or `finally:` lines. Each session
+ * keeps the order of its own lines.
+ *
+ * A failure is shrunk as long as it still fails concurrently and passes serially. Rejects with ScheduleSyntaxError if
+ * the schedule has no rule or only one session, and with SandboxError as `runSchedule` does.
  */
 export async function findFailingOrder(
   server: SqlServer,
@@ -51,7 +56,8 @@ export async function findFailingOrder(
   options: FindFailingOrderOptions = {},
 ): Promise<FoundOrder> {
   checkServer(server);
-  const { orders = 100, seed = 1, maxPlays = 200, clock = systemClock } = options;
+  const { orders = 100, seed = 1, clock = systemClock } = options;
+  const maxRuns = options.maxShrinkRuns ?? options.maxPlays ?? 200;
   const schedule = parseSchedule(text);
   const written = orderOf(schedule);
   const database = options.database ?? `orders_${Math.trunc(clock.now())}`;
@@ -61,15 +67,19 @@ export async function findFailingOrder(
     for (const failure of failures) options.onCleanupFailure?.(failure);
   };
   const uniqueName = `orders_${Math.trunc(clock.now())}`;
-  const play = async (order: Order): Promise<PlayedOrder> => {
+  const run = async (order: Order): Promise<OrderResult> => {
     const sandbox = new Sandbox({ server, plan, database, uniqueName, clock, onUndo: options.onUndo });
     try {
-      return await playOrder(server, order, sandbox, { ...options, clock, database });
+      return await runOrder(server, order, sandbox, { ...options, clock, database });
     } finally {
       report(await sandbox.close());
     }
   };
-  const told = (order: Order, { told: lines, broken }: PlayedOrder, inTurn: boolean): FoundOrder['failure'] => ({
+  const failureOf = (
+    order: Order,
+    { transcript: lines, broken }: OrderResult,
+    inTurn: boolean,
+  ): FoundOrder['failure'] => ({
     text: textOf(schedule.title, order, [...lines, `${broken!.rule.text} => ${broken!.expected}`]),
     rule: broken!.rule.text,
     expected: broken!.expected,
@@ -77,22 +87,22 @@ export async function findFailingOrder(
     inTurn,
   });
   try {
-    for (const order of inTurn(written)) {
-      const played = await play(order);
-      if (played.broken !== undefined) return { orders: 1, failure: told(order, played, true) };
+    for (const order of serialOrders(written)) {
+      const result = await run(order);
+      if (result.broken !== undefined) return { orders: 1, failure: failureOf(order, result, true) };
     }
     const random = new SeededRandom(String(seed)).fork('orders');
     const seen = new Set<string>();
-    // Short schedules have fewer orders than are asked for.
+    // A short schedule may have fewer interleavings than requested.
     for (let draws = 0; seen.size < orders && draws < orders * 10; draws++) {
-      const order = draws === 0 ? written : { ...written, lines: drawOrder(written.lines, random) };
+      const order = draws === 0 ? written : { ...written, lines: randomOrder(written.lines, random) };
       const name = order.lines.map(({ session }) => session).join();
       if (seen.has(name)) continue;
       seen.add(name);
-      const played = await play(order);
-      if (played.broken === undefined) continue;
-      const [smallest, last] = await shrink(order, played, play, maxPlays);
-      return { orders: seen.size, failure: told(smallest, last, false) };
+      const result = await run(order);
+      if (result.broken === undefined) continue;
+      const [smallest, last] = await shrink(order, result, run, maxRuns);
+      return { orders: seen.size, failure: failureOf(smallest, last, false) };
     }
     return { orders: seen.size };
   } finally {
@@ -100,27 +110,27 @@ export async function findFailingOrder(
   }
 }
 
-/** What is to be played in other orders. Throws ScheduleSyntaxError where there is nothing to judge by, or nothing to reorder. */
+/** Extracts the lines to interleave. Throws ScheduleSyntaxError if the schedule has no rule or only one session. */
 export function orderOf({ setup, lines, always, finally: last }: Schedule): Order {
   const other = lines.find((line) => line.type === 'event' || (line.type === 'statement' && line.eventually));
   if (other !== undefined)
-    throw new ScheduleSyntaxError(other.number, `in other orders sessions do statements alone, not "${other.text}"`);
+    throw new ScheduleSyntaxError(other.number, `only plain statements can be interleaved, not "${other.text}"`);
   const statements = lines.filter((line): line is StatementLine => line.type === 'statement');
   if (new Set(statements.map(({ session }) => session)).size < 2)
-    throw new ScheduleSyntaxError(1, 'one session has one order: another one has to work beside it');
+    throw new ScheduleSyntaxError(1, 'interleaving needs at least two sessions');
   const rules = { always: always.filter(isRule), finally: last.filter(isRule) };
   if (rules.always.length + rules.finally.length === 0)
     throw new ScheduleSyntaxError(
       1,
-      'nothing says what holds in every order: add a line such as finally: SELECT SUM(coins) FROM purse => 10',
+      'interleaving needs a rule to check: add a line such as finally: SELECT SUM(coins) FROM purse => 10',
     );
   return { setup, lines: statements, ...rules };
 }
 
 const isRule = ({ variants }: QueryLine): boolean => variants.length > 0;
 
-/** One session after the other, in both directions: what holds then is broken by working side by side. */
-function inTurn(order: Order): readonly Order[] {
+/** The serial orders, forwards and backwards. If a rule holds in both, a violation is caused by concurrency. */
+function serialOrders(order: Order): readonly Order[] {
   const names = [...new Set(order.lines.map(({ session }) => session))];
   return [names, names.toReversed()].map((turns) => ({
     ...order,
@@ -128,8 +138,8 @@ function inTurn(order: Order): readonly Order[] {
   }));
 }
 
-/** Each order of the sessions is as likely as any other. */
-function drawOrder(lines: readonly StatementLine[], random: Random): readonly StatementLine[] {
+/** Picks an interleaving uniformly at random. */
+function randomOrder(lines: readonly StatementLine[], random: Random): readonly StatementLine[] {
   const left = [...lines];
   return lines.map(() => {
     const { session } = left[random.below(left.length)]!;
@@ -140,25 +150,25 @@ function drawOrder(lines: readonly StatementLine[], random: Random): readonly St
   });
 }
 
-/** Leaves out what it does not take, then changes from session to session as rarely as it can. */
+/** Removes unnecessary lines, then minimizes the number of switches between sessions. */
 async function shrink(
   failed: Order,
-  played: PlayedOrder,
-  play: (order: Order) => Promise<PlayedOrder>,
-  maxPlays: number,
-): Promise<readonly [Order, PlayedOrder]> {
-  let smallest: readonly [Order, PlayedOrder] = [failed, played];
-  let plays = 0;
+  result: OrderResult,
+  run: (order: Order) => Promise<OrderResult>,
+  maxRuns: number,
+): Promise<readonly [Order, OrderResult]> {
+  let smallest: readonly [Order, OrderResult] = [failed, result];
+  let runs = 0;
   const fails = async (order: Order): Promise<boolean> => {
-    plays++;
+    runs++;
     try {
-      const again = await play(order);
-      if (again.broken?.rule !== played.broken?.rule) return false;
-      for (const one of inTurn(order)) if ((await play(one)).broken !== undefined) return false;
+      const again = await run(order);
+      if (again.broken?.rule !== result.broken?.rule) return false;
+      for (const one of serialOrders(order)) if ((await run(one)).broken !== undefined) return false;
       smallest = [order, again];
       return true;
     } catch (error) {
-      // Without the line that makes its table, say.
+      // The candidate is invalid, for example because it lacks the line that creates its table.
       if (error instanceof SqlError && error.class !== 'connection') return false;
       throw error;
     }
@@ -169,8 +179,8 @@ async function shrink(
     const { setup, lines: all } = failed;
     return { ...failed, setup: setup.filter((one) => lines.has(one)), lines: all.filter((one) => lines.has(one)) };
   };
-  await smallestPart(parts, async (kept) => fails(without(kept)), maxPlays / 2);
-  for (let from = 0; from < smallest[0].lines.length && plays < maxPlays;) {
+  await smallestPart(parts, async (kept) => fails(without(kept)), maxRuns / 2);
+  for (let from = 0; from < smallest[0].lines.length && runs < maxRuns;) {
     const [order] = smallest;
     const joined = joinAt(order.lines, from);
     if (joined === undefined || !(await fails({ ...order, lines: joined }))) from++;
@@ -178,7 +188,7 @@ async function shrink(
   return smallest;
 }
 
-/** Statements, and each transaction's first and last line together: neither makes sense alone. */
+/** The units to remove: single statements, and each transaction's first and last line as a pair. */
 function partsOf(lines: readonly StatementLine[]): StatementLine[][] {
   const parts: StatementLine[][] = [];
   const open = new Map<string, StatementLine[]>();
@@ -195,7 +205,7 @@ function partsOf(lines: readonly StatementLine[]): StatementLine[][] {
   return parts;
 }
 
-/** The session that is left at this place does its next line before. Undefined where that saves no change of sessions. */
+/** Moves a session's next line directly after the line at `place`. Returns undefined if that saves no switch. */
 function joinAt(lines: readonly StatementLine[], place: number): readonly StatementLine[] | undefined {
   const { session } = lines[place]!;
   const next = lines.findIndex((line, at) => at > place && line.session === session);
@@ -213,6 +223,6 @@ function changes(lines: readonly StatementLine[]): number {
   return lines.filter(({ session }, at) => at > 0 && lines[at - 1]?.session !== session).length;
 }
 
-function textOf(title: string, { setup }: Order, told: readonly string[]): string {
-  return [...(title === '' ? [] : [`# ${title}`]), ...setup.map((line) => line.text), ...told, ''].join('\n');
+function textOf(title: string, { setup }: Order, transcript: readonly string[]): string {
+  return [...(title === '' ? [] : [`# ${title}`]), ...setup.map((line) => line.text), ...transcript, ''].join('\n');
 }

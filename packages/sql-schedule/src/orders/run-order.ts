@@ -8,7 +8,7 @@ import type { Sandbox } from '../sandbox/sandbox.js';
 
 export type StatementLine = ScheduleLine & { readonly type: 'statement' };
 
-/** What is played: the sessions' lines in the order in which they are to be sent, and what must hold. */
+/** One interleaving: the sessions' lines in sending order, and the rules that must hold. */
 export interface Order {
   readonly setup: readonly QueryLine[];
   readonly lines: readonly StatementLine[];
@@ -16,38 +16,43 @@ export interface Order {
   readonly finally: readonly QueryLine[];
 }
 
-export interface PlayOrderOptions {
-  /** Made anew for each play. */
+/** Options of a single run of an interleaving. */
+export interface RunOrderOptions {
+  /** The schema to work in. It is dropped and recreated for each run. */
   readonly database: string;
+  /** The statement timeout in milliseconds. Default 30,000. */
   readonly timeoutMs?: number | undefined;
+  /** Cancels the run. */
   readonly signal?: AbortSignal | undefined;
+  /** The clock for timeouts. */
   readonly clock: Clock;
 }
 
-export interface PlayedOrder {
-  /** The sessions' lines with their answers, as a schedule has them. */
-  readonly told: readonly string[];
+export interface OrderResult {
+  /** The executed lines with their results, in schedule syntax. */
+  readonly transcript: readonly string[];
   /** The first rule that did not hold. */
   readonly broken?: { readonly rule: QueryLine; readonly expected: string; readonly actual: string } | undefined;
 }
 
 /**
- * Plays lines in this order as far as the server lets them: while a session waits, the others go on. One whose statement is refused gives its
- * transaction up and does nothing more, as a program does; `finally` is for plays in which all got through, `always` for every one. Rejects with
- * the SqlError of a statement that the server cannot read.
+ * Runs lines in this order as far as locks allow: while one session is blocked, the others continue.
+ *
+ * A session whose statement fails rolls back and stops, as an application would. `always` rules are checked in every
+ * run, and `finally` rules only if no session failed. Rejects with the SqlError of an invalid statement.
  */
-export async function playOrder(
+export async function runOrder(
   server: SqlServer,
   order: Order,
   sandbox: Sandbox,
-  options: PlayOrderOptions,
-): Promise<PlayedOrder> {
+  options: RunOrderOptions,
+): Promise<OrderResult> {
   const { database, clock, signal, timeoutMs } = options;
   const names = [...new Set(order.lines.map(({ session }) => session))];
   const values = new Map<string, SqlValue>();
-  const told: string[] = [];
-  let broken: PlayedOrder['broken'];
-  let refusals = 0;
+  const transcript: string[] = [];
+  let broken: OrderResult['broken'];
+  let aborts = 0;
   await using observer = await server.connect({ name: 'observer', signal });
   await observer.query(`DROP DATABASE IF EXISTS ${database}`);
   await observer.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
@@ -57,7 +62,7 @@ export async function playOrder(
   const statementOf = (line: QueryLine): string => sandbox.statementOf(line, values, (id) => nameOf(id) !== undefined);
   for (const line of order.setup) await observer.query(statementOf(line), { signal });
 
-  const look = async (rule: QueryLine): Promise<void> => {
+  const check = async (rule: QueryLine): Promise<void> => {
     const outcome = await observer.query(statementOf(rule)).then(
       (result): StepOutcome => ({ ok: true, result }),
       (error: unknown): StepOutcome => ({ ok: false, error }),
@@ -84,22 +89,22 @@ export async function playOrder(
       const outcome = await step.outcome();
       const expected = expectedOf(line.variants, server);
       const isExpected = fits(outcome, expected, values, sandbox.shown);
-      // What names stand for is not the same in every play.
+      // Placeholder values differ between runs.
       const named = expected.some((one) => one.type === 'rows' && describeExpectations([one]).includes('$'));
       const answer = isExpected && named ? describeExpectations(expected) : describeOutcome(outcome, sandbox.shown);
       const isPlain = answer === '0 changed' && !waited;
-      told.push(`${waited ? `${session}:` : line.text}${isPlain ? '' : ` => ${answer}`}`);
+      transcript.push(`${waited ? `${session}:` : line.text}${isPlain ? '' : ` => ${answer}`}`);
       if (outcome.ok || isExpected) return;
       if (!(outcome.error instanceof SqlError) || outcome.error.class === 'statement') throw outcome.error;
-      refusals++;
+      aborts++;
       left = left.filter((one) => one.session !== session);
       await sessions[session]?.query('ROLLBACK');
-      told.push(`${session}: ROLLBACK`);
+      transcript.push(`${session}: ROLLBACK`);
     };
-    /** Whoever was let go by the last line answers before the next one. */
+    /** Collects the results of statements that the last line unblocked, before the next line starts. */
     const settle = async (): Promise<void> => {
       for (const { step, line } of waiting.values()) if (!(await step.blocked())) await take(step, line);
-      for (const rule of order.always) await look(rule);
+      for (const rule of order.always) await check(rule);
     };
 
     while (left.length > 0 || waiting.size > 0) {
@@ -112,14 +117,14 @@ export async function playOrder(
         if (wait === undefined) await take(step, next);
         else {
           waiting.set(next.session, { step, line: next });
-          told.push(`${next.text} => ${describeWait(wait, nameOf)}`);
+          transcript.push(`${next.text} => ${describeWait(wait, nameOf)}`);
         }
       }
       await settle();
     }
   }
-  if (refusals === 0) for (const rule of order.finally) await look(rule);
-  return { told, broken };
+  if (aborts === 0) for (const rule of order.finally) await check(rule);
+  return { transcript, broken };
 }
 
 function expectedOf(variants: readonly Variant[], { product }: SqlServer): readonly Expectation[] {

@@ -46,7 +46,7 @@ function checkConcurrency(steps: readonly Step[], tokens: readonly Token[]): Not
     .slice(0, steps.indexOf(second))
     .findLast(({ sql }) => opensTransaction(sql) || endsTransaction(sql));
   if (last !== undefined && opensTransaction(last.sql))
-    return [{ line: mention.line, text: 'speaks of concurrency, but the sessions run one after the other' }];
+    return [{ line: mention.line, text: 'mentions concurrency, but the sessions run one after the other' }];
   throw new ScheduleSyntaxError(
     second.line,
     `line ${mention.line} says that the sessions run concurrently, but not in which order; number the steps, or add a finally: line and use --interleavings`,

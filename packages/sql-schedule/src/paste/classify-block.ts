@@ -27,7 +27,7 @@ export function reasonToSkip({ language, lines }: Block): string | undefined {
   if (programs.test(language)) return 'program code';
   if (configuration.test(language)) return 'configuration';
   const texts = lines.map(({ text }) => text.trim());
-  if (texts.some((text) => /^\w+=[*!]?# /.test(text))) return 'a transcript of PostgreSQL';
+  if (texts.some((text) => /^\w+=[*!]?# /.test(text))) return 'a PostgreSQL transcript';
   const script = lines.find(({ text }) => /^(?:\$ )?(?:mysql|mariadb) (?:.* )?(?:-e ?|--execute|<)/.test(text.trim()));
   if (script !== undefined && !/version/i.test(script.text))
     throw new ScheduleSyntaxError(

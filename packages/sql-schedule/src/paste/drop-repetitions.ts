@@ -42,7 +42,7 @@ export function dropRepetitions(candidates: readonly Candidate[]): { steps: Step
       const excerpt = all.slice(at, end < 0 ? undefined : end);
       const places = placesOf(excerpt, kept);
       if (Array.isArray(places)) merge(excerpt, places);
-      else if (places === 'ambiguous') for (const one of excerpt) ignore(one, 'quotes a step, but does not say which');
+      else if (places === 'ambiguous') for (const one of excerpt) ignore(one, 'quotes a step, but it is unclear which');
       else
         for (const one of excerpt) {
           if (!isPlainRead(one.sql) || (one.isNamed && one.section === 'expected'))

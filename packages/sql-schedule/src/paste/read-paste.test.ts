@@ -219,7 +219,7 @@ describe('text that is not a step', () => {
     ['sql', 'Server version: 10.11.6-MariaDB', 'version information'],
     ['bash', 'tiup playground v7.1.0\nset -e', 'shell commands'],
     ['', '[mysqld]\nautocommit = 0', 'configuration'],
-    ['sql', 'db=*# /* T1 */ commit;\nCOMMIT', 'a transcript of PostgreSQL'],
+    ['sql', 'db=*# /* T1 */ commit;\nCOMMIT', 'a PostgreSQL transcript'],
     ['yaml', 'a: select 1', 'configuration'],
     ['go', 'db.Exec(`\ndelete from acct;\n`)', 'program code'],
     ['', '*** (1) TRANSACTION:\nupdate acct set cash = 1', 'a server log'],
@@ -457,8 +457,8 @@ test.each([
   ],
   ['a loop of mysqltest', '--connection one\nlet $n = 3;', 2, 'not supported'],
   ['a report without sessions', `Intro\n${fenced(table)}`, 3, 'no statement has a session'],
-  ['a wrong result in a paste', `${table}\n\n\ns1> select 1 => (1`, 4, 'cannot read'],
-  ['a wrong result in a schedule', 'A: DO 1 => done\n  when tidb => done\nA: DO 2 => (1', 3, 'cannot read'],
+  ['a wrong result in a paste', `${table}\n\n\ns1> select 1 => (1`, 4, 'cannot parse'],
+  ['a wrong result in a schedule', 'A: DO 1 => done\n  when tidb => done\nA: DO 2 => (1', 3, 'cannot parse'],
 ])('%s is rejected at its line', (_, report, line, remedy) => {
   expect(() => readScheduleFile(report)).toThrow(
     expect.objectContaining({ line, message: expect.stringContaining(remedy) }),

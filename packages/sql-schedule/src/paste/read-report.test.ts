@@ -187,13 +187,13 @@ test('a schedule stays as it is, but for several statements in a line', () => {
 });
 
 test.each([
-  ['A SELECT 1\nB: SELECT 2', 'line 1: a line begins with a session'],
+  ['A SELECT 1\nB: SELECT 2', 'line 1: a line must start with a session name'],
   [
     's1> begin;\nthen I saw this:\n',
     'line 2: "then I saw this:" is not a statement; correct it, or put # in front of it',
   ],
   ['mysql> begin;\nmysql> commit;', 'line 1: this prompt names a program and no session'],
-  ['Dear all,\nit hangs', 'line 1: a line begins with a session'],
+  ['Dear all,\nit hangs', 'line 1: a line must start with a session name'],
 ])('%j is refused', (text, why) => {
   expect(() => readReport(text)).toThrow(why);
 });

@@ -1,30 +1,37 @@
 import { SqlError } from '@tikv-client/sql-session';
 import type { Session, Step, StepOutcome } from '@tikv-client/sql-session';
 
-/** What one session is to do next. */
+/** One statement of one session in an interleaving. */
 export interface Move<Name extends string = string> {
+  /** The session's name. */
   readonly session: Name;
+  /** The SQL text. */
   readonly sql: string;
 }
 
+/** What happened when a move was executed. */
 export interface MoveResult {
+  /** The statement's result or error. */
   readonly outcome: StepOutcome;
-  /** It had to wait for another session. */
+  /** Whether the statement waited for another session. */
   readonly waited: boolean;
-  /** Place of its answer among all answers, from 0. */
+  /** The position of its response among all responses, starting at 0. */
   readonly answered: number;
 }
 
+/** The result of {@link interleave}. */
 export interface Interleaved {
-  /** By the place of the move. Undefined for what came after the end of its transaction. */
+  /** The result of each move, by index. Undefined for a move skipped because its transaction was aborted. */
   readonly made: readonly (MoveResult | undefined)[];
-  /** Sessions whose transaction the server gave up, and with what. */
+  /** The sessions whose transaction the server aborted, each with its error. */
   readonly aborted: ReadonlyMap<string, SqlError>;
 }
 
 /**
- * Makes moves in their order, as far as the server lets them: while one session waits, the others go on. A transaction that is refused
- * (a conflict, a deadlock, a lock wait that took too long) is rolled back, and its session does nothing more.
+ * Executes moves in order as far as locks allow: while one session is blocked, the others continue.
+ *
+ * A transaction that fails with a conflict, deadlock, lock wait timeout or schema change is rolled back, and its
+ * session's remaining moves are skipped. Any other error rejects.
  */
 export async function interleave<Name extends string>(
   sessions: Readonly<Record<Name, Session>>,
@@ -45,7 +52,7 @@ export async function interleave<Name extends string>(
     aborted.set(session, outcome.error);
     await sessions[session].query('ROLLBACK');
   };
-  /** Whoever was let go by the last move answers before the next one. */
+  /** Collects the results of statements that the last move unblocked, before the next move starts. */
   const settle = async (): Promise<void> => {
     const states = await Promise.all(
       [...waiting].map(async ([session, one]) => ({ session, ...one, free: !(await one.step.blocked()) })),

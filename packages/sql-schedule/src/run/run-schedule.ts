@@ -4,7 +4,7 @@ import type { SqlServer } from '@tikv-client/sql-session';
 import { checkServer } from '@tikv-client/sql-session/internal';
 import { parseSchedule } from '../syntax/parse-schedule.js';
 import type { QueryLine, Schedule, ScheduleLine, Variant } from '../syntax/parse-schedule.js';
-import { Player } from './schedule-runner.js';
+import { ScheduleRunner } from './schedule-runner.js';
 import { splitComment } from '../syntax/quoted-text.js';
 import { replayPermissions } from '../sandbox/permissions.js';
 import { assertAllowed, planSandbox } from '../sandbox/plan-sandbox.js';
@@ -16,9 +16,19 @@ export { ScheduleError };
 export type { RunScheduleOptions, ScheduleRun };
 
 /**
- * Plays a schedule: sessions do what its lines say, one after the other, and every answer is compared. Throws ScheduleError at the
- * first difference, ScheduleSyntaxError for text that cannot be read, CapabilityMissingError when the server cannot play it.
- * Throws SandboxError, before any statement is sent, for lines that could change the server outside the schedule's own schemas.
+ * Runs a schedule line by line and compares every result with the expected one.
+ *
+ * Rejects with ScheduleError at the first mismatch, ScheduleSyntaxError for invalid text, and CapabilityMissingError if
+ * the server lacks a required feature. Rejects with SandboxError, before any statement is sent, if a line could change
+ * the server outside the schedule's own schemas.
+ *
+ * @example
+ * await runSchedule(server, `
+ * setup: CREATE TABLE t (id INT PRIMARY KEY)
+ * A: BEGIN
+ * A: INSERT INTO t VALUES (1) => 1 changed
+ * B: SELECT id FROM t => no rows
+ * `);
  */
 export async function runSchedule(
   server: SqlServer,
@@ -44,7 +54,7 @@ export async function runSchedule(
   try {
     await sandbox.open(signal);
     await connection.query(`USE ${database}`);
-    return { ...(await new Player(server, parsed, connection, sandbox, options).play()), cleanupFailures };
+    return { ...(await new ScheduleRunner(server, parsed, connection, sandbox, options).run()), cleanupFailures };
   } finally {
     // Setup may have left a transaction or a lock open, which would block the clean-up.
     await connection.close();
@@ -55,8 +65,8 @@ export async function runSchedule(
 }
 
 /**
- * Plays a schedule that expects nothing yet and gives its text back with the answers that came: what two people saw in their terminals
- * becomes a test. Lines that do expect something are held to it, and stay as they are.
+ * Runs a schedule and returns its text with the server's results filled in, which turns a transcript into a test. Lines
+ * that already have an expectation are checked and left unchanged.
  */
 export async function recordSchedule(
   server: SqlServer,
@@ -65,9 +75,9 @@ export async function recordSchedule(
 ): Promise<string> {
   const parsed = parseSchedule(schedule);
   const open: Variant = { when: [], expected: [{ type: 'anything' }] };
-  const opened = <Asked extends ScheduleLine | QueryLine>(line: Asked): Asked =>
+  const opened = <Line extends ScheduleLine | QueryLine>(line: Line): Line =>
     line.variants.length > 0 ? line : { ...line, variants: [open] };
-  const asking: Schedule = {
+  const recording: Schedule = {
     ...parsed,
     isRecorded: true,
     lines: parsed.lines.map(opened),
@@ -76,7 +86,7 @@ export async function recordSchedule(
   const warnings: ScheduleWarning[] = [];
   let found: readonly FoundAnswer[] = [];
   try {
-    ({ found } = await runSchedule(server, asking, { ...options, onWarning: (warning) => warnings.push(warning) }));
+    ({ found } = await runSchedule(server, recording, { ...options, onWarning: (warning) => warnings.push(warning) }));
     return writeAnswers(schedule, found);
   } catch (error) {
     if (error instanceof ScheduleError) ({ found } = error);
@@ -86,12 +96,12 @@ export async function recordSchedule(
   }
 }
 
-/** The number that a line has once these answers are written into its schedule. */
+/** Returns the number that a line will have after these results are written into its schedule. */
 export function lineAfterWriting(line: number, found: readonly FoundAnswer[]): number {
   return line + found.filter((answer) => answer.late && answer.line < line).length;
 }
 
-/** The text of a schedule with answers that came. Throws ScheduleSyntaxError rather than give what cannot be read again. */
+/** Writes results into a schedule's text. Throws ScheduleSyntaxError if the new text would not parse. */
 export function writeAnswers(schedule: string, found: readonly FoundAnswer[]): string {
   const written = schedule
     .split('\n')

@@ -2,19 +2,23 @@ import type { Clock } from '@tikv-client/runtime';
 import type { IsolationLevel, SessionEvent, SqlValue } from '@tikv-client/sql-session';
 import type { Permission } from '../sandbox/permissions.js';
 
+/** Options of {@link runSchedule} and {@link recordSchedule}. */
 export interface RunScheduleOptions {
-  /** An empty schema to work in. Default: one of its own, dropped in the end. */
+  /** An existing empty schema to work in. Default: a temporary schema that is dropped afterwards. */
   readonly database?: string | undefined;
-  /** Of every session. Default: the server's. */
+  /** The isolation level of every session. Default: the server's. */
   readonly isolation?: IsolationLevel | undefined;
-  /** Session variables, by name; lines may ask for them with `when name=value`. */
+  /** Session variables by name. Lines can depend on them with `when name=value`. */
   readonly settings?: Readonly<Record<string, string | number>> | undefined;
-  /** How long a statement may take. Default 30,000. */
+  /** The statement timeout in milliseconds. Default 30,000. */
   readonly timeoutMs?: number | undefined;
+  /** Cancels the run. */
   readonly signal?: AbortSignal | undefined;
+  /** Called with every event of every session. */
   readonly observe?: ((event: SessionEvent) => void) | undefined;
+  /** The clock for timeouts and schema names. Default: the system clock. */
   readonly clock?: Clock | undefined;
-  /** What the schedule may change outside its own schemas. Default: nothing. */
+  /** The changes that the schedule may make outside its own schemas. Default: none. */
   readonly allow?: readonly Permission[] | undefined;
   /** Called for each check that holds, also in a run that fails later. */
   readonly onCheck?: (() => void) | undefined;
@@ -28,52 +32,64 @@ export interface RunScheduleOptions {
 
 /** A reason to doubt that a line tests what it says. */
 export interface ScheduleWarning {
+  /** The line number, starting at 1. */
   readonly line: number;
+  /** The description of the problem. */
   readonly message: string;
 }
 
-/** What a schedule did: its lines with the answers that came, in the language itself. */
+/** The result of a schedule that passed. */
 export interface ScheduleRun {
+  /** The schedule's leading comment. */
   readonly title: string;
+  /** The executed lines with their actual results, in schedule syntax. */
   readonly text: string;
-  /** How many were compared. */
+  /** The number of results that were compared. */
   readonly answers: number;
-  /** Answers that came where none was written, in the order in which they came. */
+  /** The results of lines that had no expectation, in order of arrival. */
   readonly found: readonly FoundAnswer[];
-  /** What names in the schedule stand for. */
+  /** The values captured by `$name` placeholders. */
   readonly values: ReadonlyMap<string, SqlValue>;
+  /** The warnings raised during the run. */
   readonly warnings?: readonly ScheduleWarning[] | undefined;
   /** The clean-up steps that failed, one line each. */
   readonly cleanupFailures?: readonly string[] | undefined;
 }
 
-/** An answer to be written into the text of a schedule. */
+/** A result to be written into a schedule's text. */
 export interface FoundAnswer {
-  /** The line after which it belongs. */
+  /** The number of the line that it belongs to or follows. */
   readonly line: number;
+  /** The result in schedule syntax. */
   readonly text: string;
-  /** It answers what waited: a line of its own, which begins with its session. */
+  /** Whether it completes a blocked statement, and therefore needs a separate line that starts with its session. */
   readonly late: boolean;
 }
 
 /** A statement as it was sent, and the name of its connection. */
 export interface SentStatement {
+  /** The connection's name. */
   readonly session: string;
+  /** The SQL text, after schema names and placeholders were substituted. */
   readonly statement: string;
 }
 
-/** A server answered otherwise than a schedule says. */
+/** The error for a result that differs from the schedule's expectation. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
+  /** The number of the failed line. */
   readonly line: number;
+  /** The expected result, in schedule syntax. */
   readonly expected: string;
+  /** The actual result, in schedule syntax. */
   readonly actual: string;
-  /** How the server explained a refusal that nobody expected; else empty. */
+  /** The server's message for an unexpected error. Otherwise empty. */
   readonly explanation: string;
-  /** What came until then where no answer was written. */
+  /** The results collected before the failure for lines that had no expectation. */
   readonly found: readonly FoundAnswer[];
   /** The failed line, without its expectation. */
   readonly text?: string | undefined;
+  /** The statement that was sent for the failed line, if any. */
   readonly sent?: SentStatement | undefined;
 
   constructor(
@@ -89,7 +105,7 @@ export class ScheduleError extends Error {
     }: { so: string; found?: readonly FoundAnswer[]; explanation?: string; sent?: SentStatement | undefined },
   ) {
     super(
-      `${title === '' ? 'schedule' : title}\nline ${number}: ${text}\n  expected: ${expected}\n  answered: ${actual}${explanation}\nso far:\n${so}`,
+      `${title === '' ? 'schedule' : title}\nline ${number}: ${text}\n  expected: ${expected}\n  actual: ${actual}${explanation}\nso far:\n${so}`,
     );
     this.line = number;
     this.expected = expected;

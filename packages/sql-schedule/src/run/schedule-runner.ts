@@ -18,15 +18,15 @@ import type { Sandbox } from '../sandbox/sandbox.js';
 import { ScheduleError } from './schedule-run.js';
 import type { FoundAnswer, RunScheduleOptions, ScheduleRun, ScheduleWarning, SentStatement } from './schedule-run.js';
 
-/** A wait that nobody expected may be over in a moment: then it was none. */
-const passingMs = 500;
+/** An unexpected wait that ends within this time is ignored. */
+const transientWaitMs = 500;
 /** How much longer a statement must be silent before a wait is recorded that no lock view confirms. */
 const silenceMs = 2_000;
 
 const syntaxError = 1064;
 const noSchemaSelected = 1046;
-const unreadAdvice =
-  'SQL that this server can read, one statement a line (if the refusal is what you test, write => error 1064 behind it)';
+const syntaxErrorAdvice =
+  'valid SQL for this server, one statement per line (to test for the syntax error, append => error 1064)';
 
 interface Waiting {
   readonly step: Step;
@@ -36,7 +36,7 @@ interface Waiting {
 }
 
 /** Runs the lines of a schedule once, and compares every result. */
-export class Player {
+export class ScheduleRunner {
   readonly #server: SqlServer;
   readonly #schedule: Schedule;
   readonly #observer: SqlConnection;
@@ -47,12 +47,12 @@ export class Player {
   readonly #values = new Map<string, SqlValue>();
   readonly #waiting = new Map<string, Waiting>();
   readonly #outcomes: { readonly session: string; readonly outcome: StepOutcome }[] = [];
-  readonly #told: string[] = [];
+  readonly #transcript: string[] = [];
   readonly #found: FoundAnswer[] = [];
   readonly #warnings: ScheduleWarning[] = [];
   /** By line. A line that only has a result refers to the statement that was blocked. */
   readonly #sent = new Map<object, SentStatement>();
-  #answers = 0;
+  #checks = 0;
   #nameOf: (serverId: number) => string | undefined = () => undefined;
 
   constructor(
@@ -72,12 +72,12 @@ export class Player {
     this.#facts = new Set([server.product, (options.isolation ?? 'repeatable read').toLowerCase(), ...settings]);
   }
 
-  async play(): Promise<ScheduleRun> {
+  async run(): Promise<ScheduleRun> {
     const { title, setup, lines, finally: last, always, exactlyOne } = this.#schedule;
     for (const line of setup) {
-      await this.#look(line);
-      // That they succeed shows nothing of what is tested.
-      if (line.variants.length > 0) this.#countAnswer();
+      await this.#query(line);
+      // A setup line counts as a check only if it states an expectation.
+      if (line.variants.length > 0) this.#countCheck();
     }
     const names = [...new Set(lines.map(({ session }) => session))];
     const database = this.#sandbox.startDatabase;
@@ -91,23 +91,23 @@ export class Player {
         const session = sessions[line.session];
         const expected = this.#expected(line.variants);
         if (session === undefined || expected.some(({ type }) => type === 'skipped')) continue;
-        if (line.type === 'answer') await this.#answer(line, expected);
+        if (line.type === 'answer') await this.#awaitBlocked(line, expected);
         else {
-          this.#refuseEarly(line);
+          this.#failIfUnblockedEarly(line);
           this.#noteActivity(line);
           if (line.type === 'statement')
-            await this.#statement(line, expected, (sql) => session.start(sql, { loseAnswer: line.loseAnswer }));
+            await this.#statement(line, expected, (sql) => session.start(sql, { loseResponse: line.loseAnswer }));
           else {
             if (line.event === 'drop') session.drop();
             else await (line.event === 'release' ? session.reset() : session.reconnect());
-            this.#told.push(line.text);
+            this.#transcript.push(line.text);
           }
         }
-        await this.#gather(line);
+        await this.#recordUnblocked(line);
         for (const rule of always) await this.#check(rule);
       }
       const [left] = this.#waiting.values();
-      if (left !== undefined) await this.#refuseWait(left);
+      if (left !== undefined) await this.#failStillBlocked(left);
     }
     for (const line of [...last, ...always]) await this.#check(line);
     for (const { sessions, ...line } of exactlyOne) {
@@ -117,13 +117,13 @@ export class Player {
         this.#outcomes.some(({ session, outcome }) => session === name && this.#fits(outcome, expected)),
       );
       if (had.length !== 1)
-        this.#refuse(line, `exactly one: ${describeExpectations(expected)}`, had.join(', ') || 'none');
+        this.#fail(line, `exactly one: ${describeExpectations(expected)}`, had.join(', ') || 'none');
       this.#options.onCheck?.();
     }
     return {
       title,
-      text: this.#told.join('\n'),
-      answers: this.#answers,
+      text: this.#transcript.join('\n'),
+      answers: this.#checks,
       found: this.#found,
       values: this.#values,
       warnings: this.#warnings,
@@ -136,26 +136,29 @@ export class Player {
     start: (sql: string) => Step,
   ): Promise<void> {
     const pending = this.#waiting.get(line.session);
-    if (pending !== undefined) await this.#refuseWait(pending, line);
+    if (pending !== undefined) await this.#failStillBlocked(pending, line);
     const deadline = this.#clock.monotonic() + (this.#options.timeoutMs ?? 30_000);
     for (;;) {
       const step = start(this.#statementOf(line, line.session));
       const wait = await this.#waitOf(step, expected);
       if (wait !== undefined) {
         if (waitFits(wait, expected, this.#nameOf)) return this.#beginWait(line, step, wait, expected);
-        if (!(await this.#endsWithin(step, passingMs)))
-          this.#refuse(line, describeExpectations(expected), describeWait(wait, this.#nameOf));
+        if (!(await this.#endsWithin(step, transientWaitMs)))
+          this.#fail(line, describeExpectations(expected), describeWait(wait, this.#nameOf));
       }
       const outcome = await step.outcome();
       if (!line.eventually || this.#fits(outcome, expected) || this.#clock.monotonic() >= deadline) {
-        this.#judge(line, outcome, expected);
+        this.#checkOutcome(line, outcome, expected);
         return;
       }
       await this.#clock.sleep(10, this.#options.signal);
     }
   }
 
-  /** What a statement waits for. Silence alone counts only where the line expects a wait, or records one. */
+  /**
+   * Returns the statement's lock wait. A timeout alone counts as a wait only if the line expects one or is being
+   * recorded.
+   */
   async #waitOf(step: Step, expected: readonly Expectation[]): Promise<LockWait | undefined> {
     const wait = await step.waitsFor();
     if (wait?.kind !== 'unknown' || expected.some(({ type }) => type === 'waits')) return wait;
@@ -177,21 +180,21 @@ export class Player {
     if (wait.kind === 'unknown')
       this.#warn(
         line,
-        'the wait cannot be told from a slow statement: no lock view reports it (the user may lack the PROCESS privilege)',
+        'the wait cannot be distinguished from a slow statement: no lock view reports it (the user may lack the PROCESS privilege)',
       );
     this.#options.onCheck?.();
-    this.#tell(line, describeWait(wait, this.#nameOf), expected);
+    this.#transcribe(line, describeWait(wait, this.#nameOf), expected);
   }
 
-  async #answer(line: ScheduleLine, expected: readonly Expectation[]): Promise<void> {
+  async #awaitBlocked(line: ScheduleLine, expected: readonly Expectation[]): Promise<void> {
     const waiting = this.#waiting.get(line.session);
-    // On this server it did not have to wait.
+    // The statement did not block on this server.
     if (waiting === undefined) return;
     this.#waiting.delete(line.session);
     const outcome = await waiting.step.outcome();
     this.#checkBlocker(waiting, outcome);
     this.#sent.set(line, waiting.step);
-    this.#judge(line, outcome, expected);
+    this.#checkOutcome(line, outcome, expected);
   }
 
   #noteActivity(line: ScheduleLine): void {
@@ -206,7 +209,7 @@ export class Player {
     const verdict = blockerCheck.verdict(outcome);
     const expected = describeExpectations(this.#expected(line.variants));
     if (verdict === 'refuted')
-      this.#refuse(
+      this.#fail(
         line,
         expected,
         `${describeWait(wait, this.#nameOf)} until a line of ${blockerCheck.active.join(' or ')}`,
@@ -219,55 +222,57 @@ export class Player {
       );
   }
 
-  /** `next`: what its session is to do although it waits. Without: all lines were played. */
-  async #refuseWait({ step, line, wait }: Waiting, next?: ScheduleLine): Promise<never> {
-    // By now it may be another one that it waits for.
+  /** Fails because a statement is still blocked when its session reaches `next`, or when the schedule ends. */
+  async #failStillBlocked({ step, line, wait }: Waiting, next?: ScheduleLine): Promise<never> {
+    // The blocker may have changed since the wait began.
     const now = (await step.waitsFor()) ?? wait;
     const names = now.blockers.map(this.#nameOf).filter((name) => name !== undefined);
-    const end = `a line with which ${names.join(' and ') || 'whoever holds the lock'} ends the transaction`;
-    return this.#refuse(
+    const end = `a line in which ${names.join(' and ') || 'the lock holder'} ends the transaction`;
+    return this.#fail(
       line,
-      `an answer before ${next === undefined ? 'the end' : `"${next.text}"`}`,
+      `a result before ${next === undefined ? 'the end' : `"${next.text}"`}`,
       `still ${describeWait(now, this.#nameOf)}; ${next === undefined ? `add ${end}` : `move "${next.text}" below ${end}`}`,
     );
   }
 
-  /** While recording, answers of what waited are taken down as they come, but for those that a line tells. */
-  async #gather(after: ScheduleLine): Promise<void> {
+  /**
+   * While recording, collects the results of statements that became unblocked, unless a later line states the result.
+   */
+  async #recordUnblocked(after: ScheduleLine): Promise<void> {
     for (const [session, waiting] of this.#waiting) {
       const { step, line } = waiting;
       const { lines, isRecorded = false } = this.#schedule;
-      const isTold = lines.find((one) => one.session === session && one.number > line.number)?.type === 'answer';
-      if (!isRecorded || isTold || (await step.blocked())) continue;
+      const hasResultLine = lines.find((one) => one.session === session && one.number > line.number)?.type === 'answer';
+      if (!isRecorded || hasResultLine || (await step.blocked())) continue;
       this.#waiting.delete(session);
       const outcome = await step.outcome();
       this.#checkBlocker(waiting, outcome);
       this.#warnOfRecordedError(line, outcome);
       this.#outcomes.push({ session, outcome });
       const text = `${session}: => ${this.#describe(outcome)}`;
-      this.#told.push(text);
+      this.#transcript.push(text);
       this.#found.push({ line: after.until, text, late: true });
     }
   }
 
-  #judge(line: ScheduleLine, outcome: StepOutcome, expected: readonly Expectation[]): void {
+  #checkOutcome(line: ScheduleLine, outcome: StepOutcome, expected: readonly Expectation[]): void {
     this.#outcomes.push({ session: line.session, outcome });
     this.#compare(line, outcome, expected);
-    this.#countAnswer();
-    this.#tell(line, this.#describe(outcome), expected);
+    this.#countCheck();
+    this.#transcribe(line, this.#describe(outcome), expected);
   }
 
   #compare(line: ScheduleLine | QueryLine, outcome: StepOutcome, expected: readonly Expectation[]): void {
-    // A recording would make a test of what was only mistyped.
-    const isUnread = !outcome.ok && outcome.error instanceof SqlError && outcome.error.errno === syntaxError;
-    if (isUnread && expected.some(({ type }) => type === 'anything'))
-      this.#refuse(line, unreadAdvice, describeOutcome(outcome));
+    // Recording a syntax error would turn a typo into a passing test.
+    const isSyntaxError = !outcome.ok && outcome.error instanceof SqlError && outcome.error.errno === syntaxError;
+    if (isSyntaxError && expected.some(({ type }) => type === 'anything'))
+      this.#fail(line, syntaxErrorAdvice, describeOutcome(outcome));
     if (expected.some(({ type }) => type === 'anything')) this.#warnOfRecordedError(line, outcome);
     if (this.#fits(outcome, expected)) return;
-    // Nobody wrote what is to come, so nobody knows this number either.
+    // The line expected no error, so add the server's message to the error number.
     const isSurprise = !outcome.ok && outcome.error instanceof SqlError && expected.some(({ type }) => type === 'done');
     const explanation = isSurprise ? ` (${this.#sandbox.shown(outcome.error.serverMessage)})` : '';
-    this.#refuse(line, describeExpectations(expected), this.#describe(outcome), explanation);
+    this.#fail(line, describeExpectations(expected), this.#describe(outcome), explanation);
   }
 
   /** A missing table or privilege is rarely what a schedule is about. Once recorded, the error would pass forever. */
@@ -286,8 +291,8 @@ export class Player {
     this.#options.onWarning?.({ line: number, message });
   }
 
-  #countAnswer(): void {
-    this.#answers++;
+  #countCheck(): void {
+    this.#checks++;
     this.#options.onCheck?.();
   }
 
@@ -305,12 +310,12 @@ export class Player {
     return statement;
   }
 
-  #tell(line: ScheduleLine | QueryLine, answer: string, expected: readonly Expectation[]): void {
-    this.#told.push(`${line.text} => ${answer}`);
-    const isAsked = expected.some(({ type }) => type === 'anything');
-    // That these succeed goes without saying.
+  #transcribe(line: ScheduleLine | QueryLine, answer: string, expected: readonly Expectation[]): void {
+    this.#transcript.push(`${line.text} => ${answer}`);
+    const isRecording = expected.some(({ type }) => type === 'anything');
+    // Omit the obvious result of transaction control and DDL statements.
     if (
-      isAsked &&
+      isRecording &&
       !(
         answer === '0 changed' && /: (?:BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|SET|CREATE|ALTER|DROP)\b/i.test(line.text)
       )
@@ -318,18 +323,18 @@ export class Player {
       this.#found.push({ line: line.until, text: answer, late: false });
   }
 
-  /** What waits is to wait until the line that tells its answer. */
-  #refuseEarly(next: ScheduleLine): void {
+  /** A blocked statement must stay blocked until the line that states its result. */
+  #failIfUnblockedEarly(next: ScheduleLine): void {
     for (const { step, line } of this.#waiting.values())
-      if (step.ended) this.#refuse(line, `a wait beyond "${next.text}"`, 'answered before');
+      if (step.ended) this.#fail(line, `a wait beyond "${next.text}"`, 'it finished earlier');
   }
 
   async #check(line: QueryLine): Promise<void> {
-    await this.#look(line);
-    this.#countAnswer();
+    await this.#query(line);
+    this.#countCheck();
   }
 
-  async #look(line: QueryLine): Promise<void> {
+  async #query(line: QueryLine): Promise<void> {
     const { signal } = this.#options;
     const outcome = await this.#observer.query(this.#statementOf(line, 'observer'), { signal }).then(
       (result): StepOutcome => ({ ok: true, result }),
@@ -338,17 +343,17 @@ export class Player {
     signal?.throwIfAborted();
     const expected = this.#expected(line.variants);
     this.#compare(line, outcome, expected);
-    if (expected.some(({ type }) => type === 'anything')) this.#tell(line, this.#describe(outcome), expected);
+    if (expected.some(({ type }) => type === 'anything')) this.#transcribe(line, this.#describe(outcome), expected);
   }
 
   #expected(variants: readonly Variant[]): readonly Expectation[] {
     return variants.findLast(({ when }) => when.every((fact) => this.#facts.has(fact)))?.expected ?? [{ type: 'done' }];
   }
 
-  #refuse(line: { number: number; text: string }, expected: string, actual: string, explanation = ''): never {
+  #fail(line: { number: number; text: string }, expected: string, actual: string, explanation = ''): never {
     const sent = this.#sent.get(line);
     throw new ScheduleError(this.#schedule.title, line, expected, actual, {
-      so: this.#told.map((told) => `  ${told}`).join('\n'),
+      so: this.#transcript.map((entry) => `  ${entry}`).join('\n'),
       found: [...this.#found],
       explanation,
       sent: sent && { session: sent.session, statement: sent.statement },

@@ -116,22 +116,22 @@ describe('the text of a schedule', () => {
   });
 
   it.each([
-    ['SELECT 1', /^line 1: a line begins with a session/],
-    ['A: SELECT 1\nA: => 1', /^line 2: A has no statement that waits/],
-    ['A: SELECT 1 => (1, 2', /^line 1: cannot read \(1, 2/],
-    ['A: SELECT 1 => perhaps', /^line 1: cannot read perhaps/],
+    ['SELECT 1', /^line 1: a line must start with a session name/],
+    ['A: SELECT 1\nA: => 1', /^line 2: A has no earlier statement that is expected to wait/],
+    ['A: SELECT 1 => (1, 2', /^line 1: cannot parse \(1, 2/],
+    ['A: SELECT 1 => perhaps', /^line 1: cannot parse perhaps/],
     ['A: [explode]', /^line 1: \[explode\] is not/],
-    ['A: SELECT 1\n+---+\n| 1 |\n+---+', /^line 2: an answer stands behind its statement/],
-    ['A: SELECT 1\n| 1 |', /^line 2: an answer stands behind its statement/],
-    ['A: SELECT 1\ns-2: SELECT 2', /^line 2: s-2: names of sessions have letters/],
-    ['A: SELECT 1\nSession 2: SELECT 2', /^line 2: Session 2: names of sessions have letters/],
-    ['A: SELECT 1\n  when nosuchserver => 8', /^line 2: when nosuchserver: neither a server/],
-    ['A: SELECT 1\n  when tidb and slow => 8', /^line 2: when slow: neither a server/],
-    ['A: SELECT 1\n  when tidb and mysql => 8', /^line 2: when tidb and mysql: never all of it/],
+    ['A: SELECT 1\n+---+\n| 1 |\n+---+', /^line 2: write a result after its statement/],
+    ['A: SELECT 1\n| 1 |', /^line 2: write a result after its statement/],
+    ['A: SELECT 1\ns-2: SELECT 2', /^line 2: s-2: a session name can contain only letters/],
+    ['A: SELECT 1\nSession 2: SELECT 2', /^line 2: Session 2: a session name can contain only letters/],
+    ['A: SELECT 1\n  when nosuchserver => 8', /^line 2: when nosuchserver: expected a server/],
+    ['A: SELECT 1\n  when tidb and slow => 8', /^line 2: when slow: expected a server/],
+    ['A: SELECT 1\n  when tidb and mysql => 8', /^line 2: when tidb and mysql: these conditions can never all hold/],
     ['A: SELECT 1 => error confict', /^line 1: error confict: .*conflict/],
-    ['A: SELECT 1 => 1\nexactly one of A, Z: => 1', /^line 2: no line is of a session Z, only of A/],
-    ['A: SELECT 1\nB: SELECT 1 => waits for C', /^line 2: no line is of a session C, only of A, B/],
-    ['needs: magic', /^line 1: no capability is called magic/],
+    ['A: SELECT 1 => 1\nexactly one of A, Z: => 1', /^line 2: unknown session Z; the sessions are A/],
+    ['A: SELECT 1\nB: SELECT 1 => waits for C', /^line 2: unknown session C; the sessions are A, B/],
+    ['needs: magic', /^line 1: unknown capability magic/],
   ])('%j is refused', (text, problem) => {
     expect(() => parseSchedule(text)).toThrow(problem);
   });
@@ -181,8 +181,8 @@ describe('a schedule', () => {
     [
       'an answer that never came',
       'A: lock\nB: lock => waits\nA: get',
-      'an answer before the end',
-      'still waits for A (row); add a line with which A ends the transaction',
+      'a result before the end',
+      'still waits for A (row); add a line in which A ends the transaction',
     ],
     ['a rule that does not hold', 'always: get => 0\nA: lock', '0', '1'],
     [
@@ -234,7 +234,7 @@ describe('a recording', () => {
     const text = 'A: BEGIN\nA: set x; begin;';
     const error = await refusal(recordSchedule(server(), text));
     expect(error).toMatchObject({ line: 2, actual: 'error 1064' });
-    expect((error as Error).message).toContain('one statement a line');
+    expect((error as Error).message).toContain('one statement per line');
     expect(await recordSchedule(server(), `${text} => error 1064`)).toBe(`${text} => error 1064`);
   });
 });

@@ -6,8 +6,11 @@ import type { Effects, EmbeddedSql } from './effects.js';
 
 /** The effects of a text, and those of the SQL inside its literals. */
 export interface Analysis {
+  /** The analyzed SQL text. */
   readonly sql: string;
+  /** What the text itself can change. */
   readonly effects: Effects;
+  /** The analysis of each piece of SQL inside its string literals. */
   readonly embedded: readonly (readonly [EmbeddedSql, Analysis])[];
 }
 

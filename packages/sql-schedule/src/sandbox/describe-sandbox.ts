@@ -6,7 +6,7 @@ const standIns = {
   new: 'a temporary schema that the schedule may create',
 } as const;
 
-/** What the sandbox does to a schedule, as lines for a dry run. Empty if the schedule runs as it is written. */
+/** Describes what the sandbox does to a schedule, as lines for a dry run. Empty if the schedule runs as written. */
 export function describeSandbox({ schemas, readSchemas, globals, rejections }: SandboxPlan): string[] {
   const entries: (readonly [line: number, text: string])[] = [
     ...schemas.map(({ line, name, role }) => [line, `schema ${name} is mapped to ${standIns[role]}`] as const),

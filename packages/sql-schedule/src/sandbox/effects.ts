@@ -3,6 +3,7 @@ import type { Token } from './tokenize.js';
 
 /** A place where a statement names a schema. */
 export interface SchemaUse {
+  /** The token that names the schema. */
   readonly token: Token;
   /** `mention` is a string that is compared with schema names, as in `WHERE table_schema = 'shop'`. */
   readonly access: 'read' | 'write' | 'use' | 'create' | 'drop' | 'drop-if-exists' | 'mention';
@@ -12,13 +13,17 @@ export interface SchemaUse {
 
 /** SQL inside a string literal, as PREPARE takes it. */
 export interface EmbeddedSql {
+  /** The start offset of the literal in the enclosing text. */
   readonly start: number;
+  /** The end offset of the literal, exclusive. */
   readonly end: number;
+  /** The SQL that the literal contains. */
   readonly sql: string;
 }
 
 /** What the statements of one line can do to a server. */
 export class Effects {
+  /** The references to schemas. */
   readonly schemas: SchemaUse[] = [];
   /** What needs a permission. A reason is a complete clause: `GRANT changes accounts or privileges`. */
   readonly needs: { readonly permission: Permission; readonly reason: string }[] = [];
@@ -26,6 +31,7 @@ export class Effects {
   readonly globals: string[] = [];
   /** The tables and views that are created, in lower case. */
   readonly created: { readonly schema: string | undefined; readonly name: string }[] = [];
+  /** The SQL found inside string literals. */
   readonly embedded: EmbeddedSql[] = [];
   /** The user variables whose values are executed as SQL. */
   readonly executedVariables: string[] = [];
@@ -40,6 +46,7 @@ export class Effects {
   /** Whether a lock is taken that blocks other users of the server. */
   locksServer = false;
 
+  /** Records that the statement needs a permission. */
   need(permission: Permission, reason: string): void {
     this.needs.push({ permission, reason });
   }

@@ -2,16 +2,19 @@ import type { AnalyzedLine } from './analyze-lines.js';
 import { isSystemSchema } from './effects.js';
 import type { SchemaUse } from './effects.js';
 
-/** A schema that a schedule names, and that a temporary one stands in for. */
+/** A schema that a schedule names and that is replaced by a temporary one. */
 export interface MappedSchema {
-  /** As the schedule first writes it. */
+  /** The name as the schedule first spells it. */
   readonly name: string;
+  /** The number of the first line that names the schema. */
   readonly line: number;
   /** `home`: the test's own schema. `existing`: another one, created beforehand. `new`: left to the schedule to create. */
   readonly role: 'home' | 'existing' | 'new';
 }
 
+/** The mapping from a schedule's schema names to temporary schemas. */
 export interface SchemaMapping {
+  /** The schemas that are replaced by temporary ones. */
   readonly schemas: readonly MappedSchema[];
   /** Real schemas that are only read, apart from the system schemas. */
   readonly readSchemas: readonly { readonly name: string; readonly line: number }[];

@@ -8,23 +8,27 @@ import type { SchemaMapping } from './map-schemas.js';
 import { isAllowed, parsePermissions } from './permissions.js';
 import type { Permission } from './permissions.js';
 
+/** Options of {@link planSandbox}. */
 export interface SandboxOptions {
-  /** What the schedule may change outside its own schemas. Default: nothing. */
+  /** The changes that the schedule may make outside its own schemas. Default: none. */
   readonly allow?: readonly Permission[] | undefined;
   /** The real name of the test's schema. A schedule that uses this name stays inside the sandbox. */
   readonly database?: string | undefined;
 }
 
-/** A line that may not run. */
+/** A line that the sandbox does not allow to run. */
 export interface Rejection {
+  /** The line number, starting at 1. */
   readonly line: number;
+  /** The text of the line. */
   readonly text: string;
-  /** What would allow it. */
+  /** The permission that would allow the line. */
   readonly permission: Permission;
+  /** The reason, and how to allow the line. */
   readonly message: string;
 }
 
-/** How a schedule is confined. It depends on the text alone. */
+/** The plan that confines a schedule. It depends only on the schedule's text. */
 export interface SandboxPlan extends SchemaMapping {
   /** The global variables to restore, each with the first line that sets it. */
   readonly globals: readonly { readonly name: string; readonly line: number }[];
@@ -32,15 +36,17 @@ export interface SandboxPlan extends SchemaMapping {
   readonly preparedXids: readonly string[];
   /** Whether other tests on the same server would be affected while the schedule runs. */
   readonly isExclusive: boolean;
+  /** The lines that need a permission that was not granted. */
   readonly rejections: readonly Rejection[];
-  /** By the SQL of a line. */
+  /** The analysis of each line, keyed by its SQL. */
   readonly analyses: ReadonlyMap<string, Analysis>;
   /** Captured values that are passed to KILL, and that must be checked at run time to be ids of the schedule's sessions. */
   readonly uncheckedIds: ReadonlySet<string>;
 }
 
-/** A schedule could change the server outside its own schemas. The message lists every such line. */
+/** The error for a schedule that could change the server outside its own schemas. The message lists every such line. */
 export class SandboxError extends ScheduleSyntaxError {
+  /** Every rejected line, in order. */
   readonly rejections: readonly Rejection[];
 
   constructor(first: Rejection, ...others: readonly Rejection[]) {

@@ -6,7 +6,9 @@ export interface Token {
   readonly value: string;
   /** What keywords and punctuation are compared with: the upper-case text of a word or mark, and empty otherwise. */
   readonly key: string;
+  /** The start offset in the text. */
   readonly start: number;
+  /** The end offset, exclusive. */
   readonly end: number;
   /** The marker of the surrounding executable comment, if some servers skip that comment. */
   readonly condition: string | undefined;

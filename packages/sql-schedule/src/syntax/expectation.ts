@@ -5,10 +5,10 @@ import { describeValue, parseRows, sameValue } from './literal.js';
 import type { Literal, ShowText } from './literal.js';
 import { hideQuoted } from './quoted-text.js';
 
-/** What a line may expect: one of several. */
+/** One result that a line accepts. */
 export type Expectation =
   | { readonly type: 'done' }
-  /** No text stands for it: what a recording expects. */
+  /** Matches any result. It has no syntax and is used while recording. */
   | { readonly type: 'anything' }
   | { readonly type: 'skipped' }
   | { readonly type: 'changed'; readonly rows: number }
@@ -16,7 +16,10 @@ export type Expectation =
   | { readonly type: 'error'; readonly which: number | string }
   | { readonly type: 'waits'; readonly behind: readonly string[]; readonly kind: string | undefined };
 
-/** Reads what stands after an arrow: `1 changed`, `(1, 'a'), (2, 'b')`, `waits for A (row)`, `error 1062 or error conflict`. */
+/**
+ * Parses the text after an arrow: `1 changed`, `(1, 'a'), (2, 'b')`, `waits for A (row)`, `error 1062 or error
+ * conflict`.
+ */
 export function parseExpectations(text: string): Expectation[] {
   const ends = [...hideQuoted(text).matchAll(/ or |$/g)].map(({ index }) => index);
   return ends.map((end, place) => parseOne(text.slice(place === 0 ? 0 : (ends[place - 1] ?? 0) + 4, end).trim()));
@@ -30,14 +33,14 @@ function parseOne(text: string): Expectation {
   if (changed !== null) return { type: 'changed', rows: Number(changed[1]) };
   const error = /^error (?:(\d+)|([a-z-]+))$/.exec(text);
   if (error?.[2] !== undefined && !errorClasses.includes(error[2]))
-    throw new SyntaxError(`error ${error[2]}: errors have a number or a class (${errorClasses.join(', ')})`);
+    throw new SyntaxError(`error ${error[2]}: expected an error number or class (${errorClasses.join(', ')})`);
   if (error !== null) return { type: 'error', which: error[2] ?? Number(error[1]) };
   const waits = /^waits(?: for ([\w, ]+?))?(?: \((row|table|metadata|global|named)\))?$/.exec(text);
   if (waits !== null) return { type: 'waits', behind: waits[1]?.split(/, */) ?? [], kind: waits[2] };
   return { type: 'rows', rows: parseRows(text) };
 }
 
-/** Whether an answer is one of those expected. `values` gets those that have a new name. */
+/** Whether an outcome matches one of the expectations. Newly captured placeholders are added to `values`. */
 export function fits(
   outcome: StepOutcome,
   expected: readonly Expectation[],
@@ -59,7 +62,7 @@ export function fits(
   });
 }
 
-/** Whether it waits as expected. `nameOf` says which session a connection is. */
+/** Whether a lock wait matches one of the expectations. `nameOf` maps a connection to its session. */
 export function waitFits(
   wait: LockWait,
   expected: readonly Expectation[],
@@ -91,11 +94,11 @@ function valuesOf({ columns, rows }: SqlResult, place: number): SqlValue[] {
   return columns.map((name) => rows[place]?.[name] ?? null);
 }
 
-/** An answer in the words of the language. */
+/** Formats an outcome in schedule syntax. */
 export function describeOutcome(outcome: StepOutcome, shown: ShowText = (text) => text): string {
   if (!outcome.ok) {
     const { error } = outcome;
-    return error instanceof SqlError ? `error ${error.errno}` : `no answer: ${String(error)}`;
+    return error instanceof SqlError ? `error ${error.errno}` : `no response: ${String(error)}`;
   }
   const { result } = outcome;
   if (result.columns.length === 0) return `${result.affectedRows} changed`;
@@ -133,7 +136,7 @@ function describeOne(expected: Expectation): string {
     case 'rows': {
       const rows = expected.rows.map((row) => row.map(({ text }) => text));
       if (rows.length === 0) return 'no rows';
-      // As answers are described, so that both can be compared at a glance.
+      // Use the format of `describeOutcome`, so that expected and actual results are easy to compare.
       return rows.length === 1 && rows[0]?.length === 1
         ? `${rows[0][0]}`
         : rows.map((row) => `(${row.join(', ')})`).join(', ');

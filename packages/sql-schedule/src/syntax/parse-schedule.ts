@@ -5,23 +5,30 @@ import type { Expectation } from './expectation.js';
 import { parseFacts } from './facts.js';
 import { hideQuoted, splitComment, withSessionInFront } from './quoted-text.js';
 
-/** What holds for a run: the server, the isolation level, settings. Lines may expect different things under each. */
+/** The results that a line expects under a condition on the server, isolation level or settings. */
 export interface Variant {
-  /** All must hold: `tidb`, `read committed`, `innodb_lock_wait_timeout=1`. None: always. */
+  /**
+   * The conditions that must all hold, such as `tidb`, `read committed` or `innodb_lock_wait_timeout=1`. Empty means
+   * always.
+   */
   readonly when: readonly string[];
+  /** The acceptable results. */
   readonly expected: readonly Expectation[];
 }
 
+/** The fields that every schedule line has. */
 interface Line {
-  /** In the text, from 1. */
+  /** The line number, starting at 1. */
   readonly number: number;
-  /** The last line of the text that belongs to it. */
+  /** The number of its last continuation line. */
   readonly until: number;
+  /** The line without its expectations. */
   readonly text: string;
-  /** In the order of the text: the last one that holds counts. */
+  /** Its expectations in source order. The last one whose condition holds applies. */
   readonly variants: readonly Variant[];
 }
 
+/** A line that belongs to a session: a statement, the result of a blocked statement, or a connection event. */
 export type ScheduleLine = Line &
   (
     | {
@@ -31,36 +38,44 @@ export type ScheduleLine = Line &
         readonly loseAnswer: boolean;
         readonly eventually: boolean;
       }
-    /** The answer of the statement that this session waits with. */
+    /** The result of this session's blocked statement. */
     | { readonly type: 'answer'; readonly session: string }
     | { readonly type: 'event'; readonly session: string; readonly event: 'drop' | 'reconnect' | 'release' }
   );
 
+/** A `setup:`, `always:` or `finally:` line, which runs on a separate connection. */
 export interface QueryLine extends Line {
+  /** The SQL text. */
   readonly sql: string;
 }
 
+/** A parsed schedule. */
 export interface Schedule {
-  /** The comment at its head. */
+  /** The leading comment. */
   readonly title: string;
-  /** What the server must be able to do. */
+  /** The features that the server must have. */
   readonly needs: readonly Capability[];
-  /** Asked before all sessions. */
+  /** The statements that run before the sessions start. */
   readonly setup: readonly QueryLine[];
+  /** The sessions' lines, in execution order. */
   readonly lines: readonly ScheduleLine[];
-  /** Looked at when all sessions have ended. */
+  /** The checks that run after all sessions have closed. */
   readonly finally: readonly QueryLine[];
-  /** Looked at after every line, too. */
+  /** The checks that run after every line, and at the end. */
   readonly always: readonly QueryLine[];
-  /** How many of some sessions must have had that answer. */
+  /** The `exactly one of` checks: exactly one of the listed sessions must have had the result. */
   readonly exactlyOne: readonly (Line & { readonly sessions: readonly string[] })[];
-  /** Answers of what waited are taken down where no line tells them. Default false: they are missed. */
+  /**
+   * Whether to record the result of a blocked statement that has no result line. Default false, which makes that a
+   * failure.
+   */
   readonly isRecorded?: boolean | undefined;
 }
 
-/** A schedule that cannot be read; the message names the line. */
+/** The error for an invalid schedule. The message names the line. */
 export class ScheduleSyntaxError extends Error {
   override readonly name = 'ScheduleSyntaxError';
+  /** The line number, starting at 1. */
   readonly line: number;
 
   constructor(line: number, problem: string) {
@@ -77,7 +92,7 @@ interface Entry {
   readonly variants: Variant[];
 }
 
-/** Reads the text of a schedule. Throws ScheduleSyntaxError. */
+/** Parses the text of a schedule. Throws ScheduleSyntaxError. */
 export function parseSchedule(text: string): Schedule {
   checkText('schedule', text);
   const title: string[] = [];
@@ -92,10 +107,11 @@ export function parseSchedule(text: string): Schedule {
     }
     const [code] = splitComment(line);
     const head = /^(exactly one of \w+(?:, *\w+)*|\w+):(?:\s+(.*))?$/s.exec(code);
-    if (head === null) refusePasted(code, number);
+    if (head === null) rejectPastedOutput(code, number);
     const last = entries.at(-1);
     if (head !== null) entries.push({ number, until: number, who: head[1] ?? '', sql: '', variants: [] });
-    else if (last === undefined) throw new ScheduleSyntaxError(number, 'a line begins with a session: A: SELECT 1');
+    else if (last === undefined)
+      throw new ScheduleSyntaxError(number, 'a line must start with a session name, as in A: SELECT 1');
     const entry = entries.at(-1) as Entry;
     entry.until = number;
     readPart(entry, number, head === null ? code : (head[2] ?? ''));
@@ -103,8 +119,8 @@ export function parseSchedule(text: string): Schedule {
   return assemble(title.join(' '), entries);
 }
 
-/** What would otherwise be taken for a part of the statement above. */
-function refusePasted(code: string, number: number): void {
+/** Rejects pasted client output, which would otherwise continue the statement above. */
+function rejectPastedOutput(code: string, number: number): void {
   if (
     /^(?:\+-+\+|\|(?!\|)|\*{3,} *\d+\. row|Query OK|Empty set|\d+ rows? in set|ERROR \d|\w+(?: \[[^\]]*\])?> )/i.test(
       code,
@@ -112,14 +128,14 @@ function refusePasted(code: string, number: number): void {
   )
     throw new ScheduleSyntaxError(
       number,
-      `an answer stands behind its statement: A: SELECT 1 => (1, 'a'), (2, 'b'); leave out what a terminal shows`,
+      `write a result after its statement, as in A: SELECT 1 => (1, 'a'), (2, 'b'), and remove the terminal output`,
     );
   const name = /^([^:()=]+):(?:\s|$)/.exec(hideQuoted(code))?.[1];
   if (name !== undefined)
-    throw new ScheduleSyntaxError(number, `${name}: names of sessions have letters, digits and _ alone`);
+    throw new ScheduleSyntaxError(number, `${name}: a session name can contain only letters, digits and _`);
 }
 
-/** A part of a statement, what it is to answer, or both. */
+/** Parses part of a statement, its expectation, or both. */
 function readPart(entry: Entry, number: number, text: string): void {
   const arrow = /(?:^|\s)=>\s/.exec(hideQuoted(text));
   const before = (arrow === null ? text : text.slice(0, arrow.index)).trim();
@@ -146,27 +162,27 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
     const group = /^exactly one of (.+)$/.exec(who)?.[1];
     if (group !== undefined) exactlyOne.push({ ...line, sessions: group.split(/, */) });
     else if (who === 'needs') {
-      if (!isCapability(sql)) throw new ScheduleSyntaxError(number, `no capability is called ${sql}`);
+      if (!isCapability(sql)) throw new ScheduleSyntaxError(number, `unknown capability ${sql}`);
       needs.push(sql);
     } else if (who === 'setup') setup.push({ ...line, sql });
     else if (who === 'finally') last.push({ ...line, sql });
     else if (who === 'always') always.push({ ...line, sql });
     else lines.push({ ...line, ...actionOf(who, sql, number, lines) });
   }
-  refuseStrangers(lines, exactlyOne);
+  rejectUnknownSessions(lines, exactlyOne);
   return { title, needs, setup, lines, finally: last, always, exactlyOne };
 }
 
-/** Sessions that are spoken of must do something. */
-function refuseStrangers(lines: readonly ScheduleLine[], exactlyOne: Schedule['exactlyOne']): void {
+/** Rejects a reference to a session that has no line. */
+function rejectUnknownSessions(lines: readonly ScheduleLine[], exactlyOne: Schedule['exactlyOne']): void {
   const known = new Set(lines.map(({ session }) => session));
   for (const { number, variants, ...line } of [...lines, ...exactlyOne]) {
     const behind = variants.flatMap(({ expected }) =>
       expected.flatMap((one) => (one.type === 'waits' ? one.behind : [])),
     );
-    const stranger = [...('sessions' in line ? line.sessions : []), ...behind].find((name) => !known.has(name));
-    if (stranger !== undefined)
-      throw new ScheduleSyntaxError(number, `no line is of a session ${stranger}, only of ${[...known].join(', ')}`);
+    const unknown = [...('sessions' in line ? line.sessions : []), ...behind].find((name) => !known.has(name));
+    if (unknown !== undefined)
+      throw new ScheduleSyntaxError(number, `unknown session ${unknown}; the sessions are ${[...known].join(', ')}`);
   }
 }
 
@@ -178,7 +194,7 @@ function actionOf(session: string, sql: string, number: number, before: readonly
       (line) =>
         line.session === session && line.variants.some(({ expected }) => expected.some(({ type }) => type === 'waits')),
     );
-    if (!may) throw new ScheduleSyntaxError(number, `${session} has no statement that waits`);
+    if (!may) throw new ScheduleSyntaxError(number, `${session} has no earlier statement that is expected to wait`);
     return { type: 'answer', session };
   }
   const [, event, rest = ''] = /^\[([\w ]+)\]\s*(.*)$/.exec(sql) ?? [];
@@ -191,6 +207,6 @@ function actionOf(session: string, sql: string, number: number, before: readonly
     return { type: 'event', session, event };
   throw new ScheduleSyntaxError(
     number,
-    `[${event}] is not [drop], [reconnect], [release], [lose answer] SQL or [eventually] SQL`,
+    `[${event}] is not valid here; use [drop], [reconnect], [release], [lose answer] SQL or [eventually] SQL`,
   );
 }

@@ -1,11 +1,13 @@
 const quoted = /'(?:[^'\\]|\\.|'')*'|"(?:[^"\\]|\\.|"")*"|`[^`]*`|\/\*.*?\*\//gs;
 
-/** The text with all that is quoted, or between slashes and stars, made unreadable: every other sign keeps its place. */
+/** Blanks out quoted text and block comments. Every other character keeps its position. */
 export function hideQuoted(text: string): string {
   return text.replaceAll(quoted, (part) => '_'.repeat(part.length));
 }
 
-/** A line without the comment at its end (`-- …`, `# …`), and that comment with the blanks before it. */
+/**
+ * Splits a line into its code and its trailing comment (`-- …` or `# …`). The comment includes the preceding spaces.
+ */
 export function splitComment(line: string): readonly [code: string, comment: string] {
   const at = hideQuoted(line).search(/\s*(?:--(?:\s|$)|#)/);
   return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at)];
@@ -19,12 +21,12 @@ export function withSessionInFront(line: string): string {
 const escapes: Readonly<Record<string, string>> = { '\\': '\\\\', "'": "''", '\n': '\\n', '\r': '\\r', '\0': '\\0' };
 const meanings: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', Z: '\u001A', 0: '\0' };
 
-/** A text as SQL writes it, on one line. */
+/** Formats a string as a single-line SQL literal. */
 export function quote(text: string): string {
   return `'${text.replaceAll(/[\\'\n\r\0]/g, (sign) => escapes[sign] ?? sign)}'`;
 }
 
-/** What a quoted text means, by the rules of MySQL. */
+/** Decodes a quoted string by MySQL's rules. */
 export function unquote(text: string): string {
   return text
     .slice(1, -1)

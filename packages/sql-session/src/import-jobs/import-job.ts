@@ -2,47 +2,52 @@ import type { SqlConnection, SqlValue } from '../sql/connection.js';
 
 /** A row of TiDB's SHOW IMPORT JOBS. Times are the server's text. */
 export interface ImportJob {
+  /** The job id. */
   readonly id: number;
+  /** The path or URI of the source files. */
   readonly source: string;
-  /** Quoted, with its schema. */
+  /** The target table, quoted and with its schema. */
   readonly table: string;
   /**
-   * `preparing`, `global-sorting`, `importing`, `resolving-conflicts` or `validating`; empty before and after. A job that failed or was cancelled
-   * stays in the one that it had reached.
+   * The current phase: `preparing`, `global-sorting`, `importing`, `resolving-conflicts` or `validating`. It is empty
+   * before the job starts and after it finishes. A failed or cancelled job keeps the phase that it reached.
    */
   readonly phase: string;
-  /** `awaiting-resolution`: it has met an error, and waits for somebody to decide (`manual_recovery`). */
+  /**
+   * The job's status. `awaiting-resolution` means that it hit an error and waits for an operator (`manual_recovery`).
+   */
   readonly status: 'pending' | 'running' | 'awaiting-resolution' | 'finished' | 'failed' | 'cancelled';
-  /** As the server writes it: `11.2GiB`, or `N/A` as long as it has not looked. */
+  /** The source size as the server formats it, such as `11.2GiB`, or `N/A` until it is known. */
   readonly sourceSize: string;
-  /** Undefined before it runs, and when it failed or was cancelled. */
+  /** The number of rows imported. Undefined before the job runs, and after it fails or is cancelled. */
   readonly importedRows: number | undefined;
-  /** Why it failed, or how many rows were in conflict; else empty. */
+  /** The reason for a failure or the number of conflicting rows. Otherwise empty. */
   readonly message: string;
+  /** When the job started, or undefined if it has not. */
   readonly startTime: string | undefined;
-  /** Undefined for a job that was cancelled, too. */
+  /** When the job finished or failed. Undefined for a running or cancelled job. */
   readonly endTime: string | undefined;
 }
 
-type Asking = Pick<SqlConnection, 'query'>;
+type Queryable = Pick<SqlConnection, 'query'>;
 type Row = Readonly<Record<string, SqlValue>>;
 
-export async function listImportJobs(connection: Asking, signal?: AbortSignal): Promise<ImportJob[]> {
+export async function listImportJobs(connection: Queryable, signal?: AbortSignal): Promise<ImportJob[]> {
   const { rows } = await connection.query('SHOW IMPORT JOBS', { signal });
   return rows.map(importJobOf);
 }
 
 /** Rejects with SqlError 8170 when there is no such job. */
-export async function showImportJob(connection: Asking, id: number, signal?: AbortSignal): Promise<ImportJob> {
+export async function showImportJob(connection: Queryable, id: number, signal?: AbortSignal): Promise<ImportJob> {
   const { rows } = await connection.query(`SHOW IMPORT JOB ${id}`, { signal });
   return importJobOf(rows[0] ?? {});
 }
 
-/** Reads the row that IMPORT INTO and SHOW IMPORT JOB answer with. */
+/** Parses the row that IMPORT INTO and SHOW IMPORT JOB return. */
 export function importJobOf(row: Row): ImportJob {
   const text = (name: string): string => String(row[name] ?? '');
   const time = (name: string): string | undefined => (text(name) === '' ? undefined : text(name));
-  // TiDB has written it both ways.
+  // TiDB versions use both spellings.
   const status = text('Status').replace(/^canceled$/, 'cancelled') as ImportJob['status'];
   return {
     id: Number(row.Job_ID),

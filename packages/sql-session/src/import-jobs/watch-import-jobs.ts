@@ -5,17 +5,21 @@ import type { SqlConnection } from '../sql/connection.js';
 import { hasEnded, listImportJobs, showImportJob } from './import-job.js';
 import type { ImportJob } from './import-job.js';
 
+/** Options of {@link watchImportJobs}. */
 export interface WatchImportJobsOptions {
-  /** Default: all that have not ended when the watch begins. */
+  /** The ids of the jobs to watch. Default: every job that is active when the watch starts. */
   readonly jobs?: readonly number[] | undefined;
-  /** Between two looks. Default 5000. */
+  /** The polling interval in milliseconds. Default 5,000. */
   readonly intervalMs?: number | undefined;
+  /** Stops the watch. The jobs keep running. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Looks at import jobs until all have ended: each look yields them as they are, the last one with every job ended. Yields nothing when
- * there is nothing to wait for. Leaving the loop ends the watch; the jobs go on. Rejects with `signal.reason`, and with SqlError.
+ * Polls TiDB import jobs until all have finished, failed or been cancelled, and yields their state after each poll.
+ *
+ * It yields nothing if there is no job to watch. Leaving the loop stops the watch but not the jobs. It rejects with
+ * `signal.reason` or SqlError.
  */
 export async function* watchImportJobs(
   connection: Pick<SqlConnection, 'query'>,

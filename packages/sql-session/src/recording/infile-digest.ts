@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** Passes bytes on and remembers their SHA-256. */
+/** Passes bytes through and computes their SHA-256. */
 export class InfileDigest implements AsyncIterable<Uint8Array> {
   readonly #chunks: AsyncIterable<Uint8Array>;
   readonly #hash = createHash('sha256');
@@ -16,7 +16,7 @@ export class InfileDigest implements AsyncIterable<Uint8Array> {
     }
   }
 
-  /** Of what has passed so far. */
+  /** The digest of the bytes read so far. */
   digest(): string {
     return this.#hash.copy().digest('hex');
   }

@@ -22,15 +22,16 @@ interface Listened {
   pending: Growing | undefined;
 }
 
-/** A server that writes down what it is asked and answers. */
+/** A server wrapper that records statements and their responses. */
 export interface RecordedServer {
+  /** The server to use in place of the original. */
   readonly server: SqlServer;
-  /** All that was answered until now. */
+  /** Returns everything recorded so far. */
   recording(): Recording;
 }
 
 /**
- * Records what a server responds. Passwords in statements and results are masked.
+ * Records a server's responses for {@link replayServer}. Passwords in statements and results are masked.
  *
  * @param run the seed and scale of the tests, which the recording keeps
  * @param options `secrets`: further values to mask, such as the login's password
@@ -52,7 +53,7 @@ export function recordServer(
   const resultText = (value: string): string => secrets.maskValues(maskSecrets(neutralize(value), maskOf), maskOf);
   const names = new SessionNames();
   const sessions: Listened[] = [];
-  /** The newest answer of each test, as `after` tells it, with how many there were. */
+  /** The latest response of each test in the form of `after`, and the test's response count. */
   const newest = new Map<string, { readonly answered: number; readonly after: [string, number] }>();
 
   const listen = (session: Listened): QueryInterceptor => {
@@ -117,7 +118,7 @@ export function recordServer(
   };
 }
 
-/** Only what is not as it mostly is. */
+/** Returns the fields of a result that differ from their defaults. */
 function outcome(result: SqlResult, text: (value: string) => string): Partial<RecordedResponse> {
   const { columns, rows, kinds, affectedRows, changedRows, insertId, warnings, info } = result;
   return {
@@ -135,7 +136,7 @@ function outcome(result: SqlResult, text: (value: string) => string): Partial<Re
 }
 
 function noteWait(sessions: readonly Listened[], { waiter, kind }: LockWait): void {
-  // A server gives an id again when a connection has ended.
+  // A server reuses the id of a closed connection.
   const pending = sessions.findLast(({ serverId }) => serverId === waiter)?.pending;
   if (pending !== undefined) pending.waits = kind;
 }

@@ -1,6 +1,6 @@
 import type { SqlValue } from '../sql/connection.js';
 
-/** A value in JSON: numbers, text and NULL as they are, integers beyond them and bytes in an object. */
+/** A SQL value in JSON. Numbers, strings and NULL are stored directly. Bigints and bytes are wrapped in an object. */
 export type RecordedValue = null | number | string | { readonly int: string } | { readonly hex: string };
 
 export function recordValue(value: SqlValue, text: (value: string) => string): RecordedValue {

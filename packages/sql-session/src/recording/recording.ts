@@ -9,7 +9,7 @@ const value: z.ZodType<RecordedValue> = z.union([
   z.strictObject({ hex: z.string() }),
 ]);
 
-const answerSchema = z.strictObject({
+const responseSchema = z.strictObject({
   ask: z.string(),
   parameters: z.array(value).optional(),
   /** For each mask in `ask` and `parameters`, the number that the same secret has in results. */
@@ -18,18 +18,18 @@ const answerSchema = z.strictObject({
   infile: z.string().optional(),
   columns: z.array(z.string()).optional(),
   rows: z.array(z.array(value)).optional(),
-  /** What text in a column stands for. */
+  /** The SQL types of columns whose strings represent numbers, dates or times. */
   kinds: z.record(z.string(), z.enum(['decimal', 'date', 'datetime', 'time'])).optional(),
   affected: z.number().optional(),
   changed: z.number().optional(),
   insertId: z.string().optional(),
   warnings: z.number().optional(),
   info: z.string().optional(),
-  /** Number, SQLSTATE and text of a refusal. */
+  /** The number, SQLSTATE and message of an error. */
   error: z.tuple([z.number(), z.string(), z.string()]).optional(),
-  /** It came only after this session had been answered so often. */
+  /** A session and its response count. This response came only after that session had received that many. */
   after: z.tuple([z.string(), z.number()]).optional(),
-  /** The server said meanwhile that it waits: for this kind of lock. */
+  /** The kind of lock that the server reported the statement waiting for. */
   waits: z.enum(['row', 'table', 'metadata', 'global', 'named', 'unknown']).optional(),
 });
 
@@ -43,35 +43,41 @@ const headerSchema = z.strictObject({
 const sessionSchema = z.strictObject({
   session: z.string(),
   serverId: z.number(),
-  answers: z.array(answerSchema),
+  answers: z.array(responseSchema),
 });
 
-export type RecordedResponse = z.infer<typeof answerSchema>;
+/** One recorded statement with its result or error. */
+export type RecordedResponse = z.infer<typeof responseSchema>;
+/** The recorded statements of one connection, in order. */
 export type RecordedSession = z.infer<typeof sessionSchema>;
+/** The first line of a recording file. */
 export type RecordingHeader = z.infer<typeof headerSchema>;
 
-/** What a server answered, session by session. */
+/** A server's recorded responses, grouped by session. */
 export interface Recording {
+  /** The kind of server that was recorded. */
   readonly product: RecordingHeader['product'];
+  /** The text of its VERSION(). */
   readonly version: string;
-  /** What the tests were run with: they ask the same again only with the same. */
+  /** The seed and scale of the test run. A replay needs the same values to send the same statements. */
   readonly run?: RecordingHeader['run'];
+  /** One entry for each connection. */
   readonly sessions: readonly RecordedSession[];
 }
 
-/** A file is no recording, or a damaged one; the message names the line. */
+/** The error for a file that is not a valid recording. The message names the line. */
 export class RecordingError extends Error {
   override readonly name = 'RecordingError';
 }
 
-/** One line for the server, then one for each session, in the order of their names. */
+/** Serializes a recording as JSON Lines: a header, then one line for each session, sorted by name. */
 export function formatRecording({ sessions, product, version, run }: Recording): string {
   const header: RecordingHeader = { format: 'tikv-harness recording 1', product, version, run };
   const sorted = sessions.toSorted((a, b) => (a.session < b.session ? -1 : 1));
   return [header, ...sorted].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-/** Reads what `formatRecording` wrote. Throws RecordingError. */
+/** Parses the output of {@link formatRecording}. Throws RecordingError. */
 export function parseRecording(text: string): Recording {
   const [first = { line: '', number: 1 }, ...others] = text
     .split('\n')
@@ -87,7 +93,7 @@ function parseLine<T>(schema: z.ZodType<T>, line: string, number: number): T {
   try {
     json = JSON.parse(line);
   } catch (cause) {
-    throw new RecordingError(`line ${number} of the recording is no JSON`, { cause });
+    throw new RecordingError(`line ${number} of the recording is not valid JSON`, { cause });
   }
   const parsed = schema.safeParse(json);
   if (parsed.success) return parsed.data;

@@ -12,10 +12,15 @@ import type { RecordedResponse, RecordedSession, Recording } from './recording.j
 import { SchemaNames } from './schema-names.js';
 import { connectionNameOf, SessionNames } from './session-names.js';
 
-/** Something was asked that the recording does not know: the run has gone another way, or the tests have changed since. */
+/**
+ * The error for a statement or connection that is not in the recording. The run took another path, or the tests
+ * changed.
+ */
 export class NotRecordedError extends Error {
   override readonly name = 'NotRecordedError';
+  /** The name of the session. */
   readonly session: string;
+  /** The statement that was sent. */
   readonly statement: string;
 
   constructor(session: string, statement: string, problem: string) {
@@ -26,8 +31,13 @@ export class NotRecordedError extends Error {
 }
 
 /**
- * A server that answers from a recording: each session its statements in their order, with what the real one answered. An answer that
- * had to wait for another session waits for it again, and until somebody has asked who waits. No time passes.
+ * Creates a server that replays a recording. Each session must send its recorded statements in order.
+ *
+ * A response that waited for another session waits for that session again. A wait that ended by timeout lasts until
+ * `lockWaits` has reported it. Recorded delays are not reproduced.
+ *
+ * @example
+ * const server = replayServer(parseRecording(await readFile('run.jsonl', 'utf8')));
  */
 export function replayServer(
   recording: Recording,
@@ -35,7 +45,7 @@ export function replayServer(
   { clock = systemClock }: { readonly clock?: Pick<Clock, 'nextTurn'> } = {},
 ): SqlServer {
   if (!Array.isArray((recording as Partial<Recording> | undefined)?.sessions))
-    throw InvalidArgumentError.of('recording', 'a recording, as parseRecording(text) gives one', recording);
+    throw InvalidArgumentError.of('recording', 'a recording returned by parseRecording(text)', recording);
   return new ReplayServer(recording, name, clock);
 }
 
@@ -92,7 +102,8 @@ class ReplayServer implements SqlServer {
     if (options.database !== undefined) this.#schemas.toNeutral(options.database);
     const name = this.#names.next(options.name);
     const session = this.#sessions.get(name);
-    if (session === undefined) throw new NotRecordedError(name, 'a connection', 'no session of this name was left');
+    if (session === undefined)
+      throw new NotRecordedError(name, 'a connection', 'no recorded session with this name remains');
     return new ReplayConnection(session, this.#schemas, this.#secrets, (answer, signal) =>
       this.#turnOf(session, answer, signal),
     );
@@ -107,19 +118,19 @@ class ReplayServer implements SqlServer {
       each.seenWaiting = true;
       waits.push({ waiter: each.serverId, blockers: [], kind, statement: each.answer.ask });
     }
-    // Whoever asked hears of the wait before its end.
+    // The caller must see the wait before it ends.
     this.#clock.nextTurn(() => this.#releaseReady());
     return waits;
   }
 
-  /** What a kill did is in the recording. */
+  /** Does nothing, because the recording already contains the effect of a kill. */
   async kill(): Promise<void> {}
 
   async close(): Promise<void> {}
 
   async [Symbol.asyncDispose](): Promise<void> {}
 
-  /** Resolves when this answer may come; counts it then. */
+  /** Waits until this response is due, then counts it. */
   async #turnOf(session: RecordedSession, answer: RecordedResponse, signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted();
     let leave = (): void => {};
@@ -147,7 +158,7 @@ class ReplayServer implements SqlServer {
     for (const { answer, seenWaiting, release } of this.#pending) {
       const [session, count] = answer.after ?? ['', 0];
       const isTurn = (this.#answered.get(session) ?? 0) >= count;
-      // A wait that nobody's answer ended (a timeout) lasts until it was seen.
+      // A wait that no other response ended, such as a lock timeout, lasts until it has been observed.
       const hasWaited = answer.waits === undefined || answer.after !== undefined || seenWaiting;
       if (isTurn && hasWaited) release();
     }
@@ -198,9 +209,11 @@ class ReplayConnection implements SqlConnection {
     const text = (value: string): string => this.#schemas.toNeutral(value);
     const answer = this.#session.answers[this.#next];
     const place = `statement ${this.#next + 1}`;
-    if (answer === undefined) throw new NotRecordedError(this.#session.session, statement, `${place} is after its end`);
+    if (answer === undefined)
+      throw new NotRecordedError(this.#session.session, statement, `the recorded session ends before ${place}`);
     const hidden = hiddenTexts(answer, statement, parameters, text);
-    if (hidden === undefined) throw new NotRecordedError(this.#session.session, statement, `${place} is ${answer.ask}`);
+    if (hidden === undefined)
+      throw new NotRecordedError(this.#session.session, statement, `recorded ${place} is ${answer.ask}`);
     for (const [at, secret] of hidden.entries()) {
       const number = answer.masks?.[at];
       if (number !== undefined) this.#secrets.set(number, secret);
@@ -213,7 +226,7 @@ class ReplayConnection implements SqlConnection {
     const sent = new InfileDigest(infile);
     for await (const _ of sent);
     if (sent.digest() !== answer.infile) {
-      throw new NotRecordedError(this.#session.session, statement, 'it was given another file');
+      throw new NotRecordedError(this.#session.session, statement, 'the file differs from the recorded one');
     }
   }
 

@@ -1,6 +1,6 @@
 /*
- * Schemas of a run are called `th_d01_k3x9q0ab`: the last part is another one each time. A recording holds `th_d01_~` instead, and a
- * replay puts in what its own run asks with.
+ * A run's schemas have names like `th_d01_k3x9q0ab`, whose last part is random. A recording stores `th_d01_~`, and a
+ * replay substitutes the current run's names.
  */
 const own = /(?<![a-z0-9])th_([a-z0-9]+)_([a-z0-9]{8})(?![a-z0-9])/g;
 const neutral = /(?<![a-z0-9])th_([a-z0-9]+)_~/g;
@@ -13,7 +13,7 @@ export class SchemaNames {
   readonly #tags = new Map<string, string>();
   #standIn = neutralStandIn;
 
-  /** As a recording has it; what stood there is remembered. */
+  /** Converts names to their recorded form, and remembers the originals. */
   toNeutral(text: string): string {
     const neutralized = text.replaceAll(standIn, (name) => {
       this.#standIn = name;
@@ -25,7 +25,7 @@ export class SchemaNames {
     });
   }
 
-  /** As this run has it. */
+  /** Converts recorded names to those of the current run. */
   toOwn(text: string): string {
     return text.replaceAll(neutralStandIn, this.#standIn).replaceAll(neutral, (name, test: string) => {
       const tag = this.#tags.get(test);

@@ -1,4 +1,4 @@
-/** Tells connections of one name apart: `A`, `A#2`, `A#3`, in the order of their opening. */
+/** Numbers connections with the same name in opening order: `A`, `A#2`, `A#3`. */
 export class SessionNames {
   readonly #opened = new Map<string, number>();
 
@@ -14,7 +14,9 @@ export function connectionNameOf(session: string): string {
   return session.replace(/#\d+$/, '');
 }
 
-/** The test that a session belongs to: what stands before the last slash. Only sessions of one test wait for each other. */
+/**
+ * The test that a session belongs to: the part before the last slash. Only sessions of one test wait for each other.
+ */
 export function groupOf(session: string): string {
   return session.slice(0, Math.max(0, session.lastIndexOf('/')));
 }

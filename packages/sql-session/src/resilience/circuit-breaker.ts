@@ -1,28 +1,31 @@
 import { systemClock } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 
+/** Options of a {@link CircuitBreaker}. */
 export interface CircuitBreakerOptions {
-  /** So many failures within `windowMs` open it. Default 5. */
+  /** The number of failures within `windowMs` that opens the circuit. Default 5. */
   readonly failures?: number | undefined;
-  /** Default 60,000. */
+  /** The window in which failures are counted, in milliseconds. Default 60,000. */
   readonly windowMs?: number | undefined;
-  /** How long it stays open before one call may try. Default 30,000. */
+  /** How long the circuit stays open before it allows a trial call, in milliseconds. Default 30,000. */
   readonly recoveryMs?: number | undefined;
-  /** So many successes in a row close it again. Default 3. */
+  /** The number of consecutive successful trials that closes the circuit. Default 3. */
   readonly successes?: number | undefined;
-  /** Which errors speak against the server. Default: all. */
+  /** Decides whether an error counts as a failure of the server. Default: every error does. */
   readonly counts?: ((error: unknown) => boolean) | undefined;
+  /** Called when the state changes. */
   readonly onChange?: ((state: CircuitState) => void) | undefined;
+  /** The clock for the window and the recovery time. Default: the system clock. */
   readonly clock?: Clock | undefined;
 }
 
-/** `closed`: calls go through. `open`: none does. `half-open`: one at a time tries whether it works again. */
+/** The state of a circuit breaker. `closed` allows all calls, `open` none, and `half-open` one trial at a time. */
 export type CircuitState = 'closed' | 'open' | 'half-open';
 
-/** The breaker is open: the call was not made. */
+/** The error for a call that was not made because the circuit is open. */
 export class CircuitOpenError extends Error {
   override readonly name = 'CircuitOpenError';
-  /** After how long it is worth asking again. */
+  /** The time until the breaker allows a trial call, in milliseconds. */
   readonly retryAfterMs: number;
 
   constructor(retryAfterMs: number) {
@@ -31,7 +34,7 @@ export class CircuitOpenError extends Error {
   }
 }
 
-/** Spares a server that keeps failing, and those who would wait for it. */
+/** A circuit breaker. After repeated failures it fails calls immediately, which relieves the server and its callers. */
 export class CircuitBreaker {
   readonly #options: CircuitBreakerOptions;
   readonly #clock: Clock;
@@ -46,11 +49,12 @@ export class CircuitBreaker {
     this.#clock = options.clock ?? systemClock;
   }
 
+  /** The current state. */
   get state(): CircuitState {
     return this.#state === 'open' && this.#clock.monotonic() >= this.#openUntil ? 'half-open' : this.#state;
   }
 
-  /** Rejects with CircuitOpenError without calling `work` while it is open. */
+  /** Runs `work` and records its outcome. While the circuit is open, rejects with CircuitOpenError instead. */
   async run<T>(work: () => Promise<T>): Promise<T> {
     const state = this.state;
     if (state === 'open' || (state === 'half-open' && this.#trying))
@@ -73,7 +77,7 @@ export class CircuitBreaker {
   }
 
   #succeeded(during: CircuitState): void {
-    // A late answer from before it opened says nothing about now.
+    // A call that started before the circuit opened is no evidence of recovery.
     if (during !== 'half-open' || this.#state !== 'half-open') return;
     this.#successes++;
     if (this.#successes < (this.#options.successes ?? 3)) return;

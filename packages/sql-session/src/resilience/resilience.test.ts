@@ -37,7 +37,7 @@ describe('the health of a server', () => {
     await clock.runUntil(clock.sleep(1_050));
     const { checks, outages } = (await clock.runUntil(health.stop()))!;
     expect([checks, outages]).toEqual([11, [{ atMs: 300, ms: 200 }]]);
-    expect(said).toEqual(['the server does not answer', 'the server answers again']);
+    expect(said).toEqual(['the server is not responding', 'the server is responding again']);
   });
 });
 
@@ -58,10 +58,10 @@ describe('retry', () => {
     const budget = new RetryBudget({ atOnce: 1 });
     const never = flaky(Array.from({ length: 99 }, () => new Error('down')));
     await expect(clock.runUntil(retry(never, options))).rejects.toThrow(
-      /gave up after 3 attempts .* \(attempts spent\): Error: down/,
+      /gave up after 3 attempts .* \(attempts exhausted\): Error: down/,
     );
     await expect(clock.runUntil(retry(never, { ...options, budget }))).rejects.toThrow(
-      /after 2 attempts .* \(budget spent\)/,
+      /after 2 attempts .* \(budget exhausted\)/,
     );
     await expect(clock.runUntil(retry(never, { ...options, budget }))).rejects.toThrow(/after 1 attempts/);
     await expect(retry(never, { ...options, worthwhile: () => false })).rejects.toThrow(/^down$/);

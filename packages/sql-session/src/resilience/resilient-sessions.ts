@@ -8,17 +8,27 @@ import type { CircuitBreakerOptions, CircuitState } from './circuit-breaker.js';
 import { retry, RetryBudget } from './retry.js';
 import type { RetryOptions } from './retry.js';
 
+/** Options of {@link ResilientSessions}. */
 export interface ResilientSessionsOptions {
+  /** Options of the session pool. */
   readonly pool?: Omit<SessionPoolOptions, 'clock'> | undefined;
-  readonly retry?: Omit<RetryOptions, 'worthwhile' | 'clock' | 'random'> | undefined;
+  /** The retry policy. */
+  readonly retry?: Omit<RetryOptions, 'shouldRetry' | 'worthwhile' | 'clock' | 'random'> | undefined;
+  /** Options of the circuit breaker. */
   readonly breaker?: Omit<CircuitBreakerOptions, 'counts' | 'clock'> | undefined;
+  /** The clock for all three parts. Default: the system clock. */
   readonly clock?: RetryOptions['clock'];
+  /** The source of retry jitter. Default: system randomness. */
   readonly random?: RetryOptions['random'];
 }
 
-/** An operation failed for good. `cause` is the last failure; `sqlErrorOf` finds the server's. */
+/**
+ * The error for an operation that failed permanently. `cause` is the last failure, and {@link sqlErrorOf} finds the
+ * server's error in it.
+ */
 export class OperationError extends Error {
   override readonly name = 'OperationError';
+  /** The operation's name, as passed to `run`. */
   readonly operation: string;
   /** The server's address. */
   readonly address: string;
@@ -30,10 +40,10 @@ export class OperationError extends Error {
   }
 }
 
-/** What speaks against the server, not against the statement. */
+/** Error classes that indicate a problem with the server rather than the statement. */
 const serverSide: ReadonlySet<ErrorClass> = new Set(['connection', 'busy']);
 
-/** Sessions for a server that comes and goes: broken ones are replaced, calls repeated, and spared while it is down. */
+/** A session pool with retries and a circuit breaker, for a server that may be restarted or overloaded. */
 export class ResilientSessions implements AsyncDisposable {
   readonly #server: SqlServer;
   readonly #options: ResilientSessionsOptions;
@@ -46,18 +56,18 @@ export class ResilientSessions implements AsyncDisposable {
     this.#server = server;
     this.#options = options;
     this.#pool = new SessionPool(server, { ...options.pool, clock });
-    this.#breaker = new CircuitBreaker({ ...options.breaker, counts: speaksAgainstServer, clock });
+    this.#breaker = new CircuitBreaker({ ...options.breaker, counts: isServerFailure, clock });
     this.#budget = options.retry?.budget ?? new RetryBudget();
   }
 
-  /** Of the breaker before the server. */
+  /** The state of the circuit breaker. */
   get state(): CircuitState {
     return this.#breaker.state;
   }
 
   /**
-   * Runs `work` on a session of its own, and all of it again when the server was gone or busy: it must be harmless twice. Rejects with
-   * OperationError.
+   * Runs `work` on a pooled session, and reruns all of it if the server was unreachable or busy. `work` must be
+   * idempotent. Rejects with OperationError.
    */
   async run<T>(operation: string, work: (session: PooledSession) => Promise<T>): Promise<T> {
     const { clock, random } = this.#options;
@@ -72,13 +82,14 @@ export class ResilientSessions implements AsyncDisposable {
         ...this.#options.retry,
         clock,
         random,
-        worthwhile: speaksAgainstServer,
+        shouldRetry: isServerFailure,
       });
     } catch (error) {
       throw new OperationError(operation, this.#server.address, error);
     }
   }
 
+  /** Closes the pool. */
   close(): Promise<void> {
     return this.#pool.close();
   }
@@ -88,13 +99,13 @@ export class ResilientSessions implements AsyncDisposable {
   }
 }
 
-/** The server's error at the root of another one, however often it was wrapped. */
+/** Returns the first SqlError in an error's `cause` chain, or undefined if there is none. */
 export function sqlErrorOf(error: unknown): SqlError | undefined {
   for (let one = error; one instanceof Error; one = one.cause) if (one instanceof SqlError) return one;
   return undefined;
 }
 
-function speaksAgainstServer(error: unknown): boolean {
+function isServerFailure(error: unknown): boolean {
   const root = sqlErrorOf(error);
   return root !== undefined && serverSide.has(root.class);
 }

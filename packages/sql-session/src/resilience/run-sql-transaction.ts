@@ -5,25 +5,30 @@ import type { Session } from '../session/session.js';
 import { retry } from './retry.js';
 import type { RetryOptions } from './retry.js';
 
-export interface SqlTransactionOptions extends Omit<RetryOptions, 'worthwhile'> {
-  /** Default `BEGIN`. */
+/** Options of {@link runSqlTransaction}. */
+export interface SqlTransactionOptions extends Omit<RetryOptions, 'shouldRetry' | 'worthwhile'> {
+  /** The statement that starts the transaction. Default `BEGIN`. */
   readonly begin?: string | undefined;
 }
 
 /**
- * How a transaction ended. `unknown`: the connection broke while COMMIT was under way, so it may be stored or not, and running it
- * again could do everything twice. Ask the data, for instance for a key that the transaction wrote.
+ * The outcome of a transaction.
+ *
+ * `unknown` means that COMMIT was interrupted or its connection broke, so the transaction may have committed. Running
+ * it again could apply it twice. Check the data first, for example for a row that the transaction wrote.
  */
 export type SqlTransactionOutcome<T> =
   | { readonly end: 'committed'; readonly value: T }
   | { readonly end: 'unknown'; readonly error: unknown };
 
-/** Errors after which the same transaction may go through: it left nothing behind. */
-const passing: ReadonlySet<ErrorClass> = new Set(['lock-timeout', 'conflict', 'schema-changed', 'busy']);
+/** Error classes after which the transaction has had no effect and may succeed on a retry. */
+const transient: ReadonlySet<ErrorClass> = new Set(['lock-timeout', 'conflict', 'schema-changed', 'busy']);
 
 /**
- * Runs `work` between BEGIN and COMMIT, and all of it again after a deadlock, a conflict, a lock wait timeout or a schema change. Rejects
- * with what `work` throws, once it is rolled back, and with RetriesExhaustedError.
+ * Runs `work` between BEGIN and COMMIT. Retries the whole transaction after a deadlock, write conflict, lock wait
+ * timeout, schema change or busy server.
+ *
+ * Rejects with any other error after rolling back, and with RetriesExhaustedError.
  */
 export async function runSqlTransaction<T>(
   session: Session,
@@ -44,21 +49,22 @@ export async function runSqlTransaction<T>(
       await session.query('COMMIT');
       return { end: 'committed', value };
     } catch (error) {
-      if (leavesOpen(error)) return { end: 'unknown', error };
+      if (isUndetermined(error)) return { end: 'unknown', error };
       await rollBack(session);
       throw error;
     }
   };
-  return retry(once, { ...options, worthwhile: isPassing });
+  return retry(once, { ...options, shouldRetry: isTransient });
 }
 
-/** Whether the same transaction may go through when it is run again. */
-function isPassing(error: unknown): boolean {
-  return error instanceof SqlError && passing.has(error.class);
+function isTransient(error: unknown): boolean {
+  return error instanceof SqlError && transient.has(error.class);
 }
 
-/** Whether a COMMIT that failed so may have been stored. TiDB ends the connection when it does not know itself. */
-function leavesOpen(error: unknown): boolean {
+/**
+ * Whether a COMMIT that failed with this error may have been applied. TiDB closes the connection when it does not know.
+ */
+function isUndetermined(error: unknown): boolean {
   return !(error instanceof SqlError) || error.class === 'connection' || error.class === 'interrupted';
 }
 
@@ -66,7 +72,7 @@ async function rollBack(session: Session): Promise<void> {
   try {
     await session.query('ROLLBACK');
   } catch (error) {
-    // With its connection the transaction has ended, too.
+    // Losing the connection also rolls the transaction back.
     if (!(error instanceof SqlError && error.class === 'connection')) throw error;
   }
 }

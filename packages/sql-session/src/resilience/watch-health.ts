@@ -4,24 +4,24 @@ import type { SqlConnection, SqlServer } from '../sql/connection.js';
 import { SqlError } from '../sql/sql-error.js';
 
 export interface WatchHealthOptions {
-  /** Time between two questions. Default 1,000. */
+  /** The interval between probes, in milliseconds. Default 1,000. */
   readonly everyMs?: number | undefined;
-  /** How long an answer may take before the server counts as down. Default 5,000. */
+  /** How long a probe may take before the server counts as down, in milliseconds. Default 5,000. */
   readonly timeoutMs?: number | undefined;
   readonly clock?: Clock | undefined;
   readonly logger?: Logger | undefined;
 }
 
-/** How a server was while somebody looked. */
+/** A server's availability while it was watched. */
 export interface Health {
   readonly checks: number;
-  /** Times in which it did not answer, since the beginning. */
+  /** The periods in which it did not respond. `atMs` counts from the start of the watch. */
   readonly outages: readonly { readonly atMs: number; readonly ms: number }[];
-  /** The longest time that an answer took. */
+  /** The highest latency of a probe. */
   readonly slowestMs: number;
 }
 
-/** Asks a server again and again whether it is there, over a connection of its own, until `stop` is called. */
+/** Probes a server periodically on a dedicated connection until `stop` is called. */
 export function watchHealth(server: SqlServer, options: WatchHealthOptions = {}): { stop(): Promise<Health> } {
   const { everyMs = 1_000, timeoutMs = 5_000, clock = systemClock, logger } = options;
   const over = new AbortController();
@@ -30,20 +30,20 @@ export function watchHealth(server: SqlServer, options: WatchHealthOptions = {})
   let [checks, slowestMs] = [0, 0];
   let down: number | undefined;
   let connection: SqlConnection | undefined;
-  const ask = async (from: number, isSecond: boolean): Promise<void> => {
+  const probe = async (from: number, isSecond: boolean): Promise<void> => {
     try {
       connection ??= await server.connect({ name: 'health', signal: over.signal });
       await connection.query('SELECT 1', { timeoutMs, signal: over.signal });
     } catch (error) {
       if (over.signal.aborted) return;
-      // A refusal is an answer, too.
+      // An error response still shows that the server is up.
       const isDown = !(error instanceof SqlError) || error.class === 'connection' || error.class === 'interrupted';
       if (isDown) {
         connection?.drop();
         connection = undefined;
-        // A connection may break while the server is well: a new one tells.
-        if (!isSecond) return ask(from, true);
-        if (down === undefined) logger?.warn('the server does not answer', { error: String(error) });
+        // One connection can break while the server is healthy, so confirm with a new one.
+        if (!isSecond) return probe(from, true);
+        if (down === undefined) logger?.warn('the server is not responding', { error: String(error) });
         down ??= from;
         return;
       }
@@ -52,19 +52,19 @@ export function watchHealth(server: SqlServer, options: WatchHealthOptions = {})
     slowestMs = Math.max(slowestMs, now - from);
     if (down === undefined) return;
     outages.push({ atMs: down - begin, ms: now - down });
-    logger?.info('the server answers again', { afterMs: Math.round(now - down) });
+    logger?.info('the server is responding again', { afterMs: Math.round(now - down) });
     down = undefined;
   };
   const watching = (async () => {
     while (!over.signal.aborted) {
       checks += 1;
-      await ask(clock.monotonic(), false);
+      await probe(clock.monotonic(), false);
       await clock.sleep(everyMs, over.signal).catch(() => undefined);
     }
   })();
   return {
     async stop() {
-      over.abort(new Error('nobody looks any more'));
+      over.abort(new Error('the health check was stopped'));
       await watching;
       await connection?.close();
       if (down !== undefined) outages.push({ atMs: down - begin, ms: clock.monotonic() - down });

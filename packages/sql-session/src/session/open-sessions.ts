@@ -5,14 +5,24 @@ import type { SqlServer } from '../sql/connection.js';
 import { dial, SessionError, SqlSession } from './session.js';
 import type { Session, SessionOptions } from './session.js';
 
+/** Options of {@link openSessions}. They apply to every session. */
 export interface OpenSessionsOptions extends SessionOptions {
+  /** The clock for lock-wait detection and event times. Default: the system clock. */
   readonly clock?: Clock | undefined;
 }
 
-/** Sessions by their names; leaving the scope closes them all. */
+/** Sessions by name. Disposing of the object closes them all. */
 export type Sessions<Name extends string> = Readonly<Record<Name, Session>> & AsyncDisposable;
 
-/** Opens a connection for each name: `await using s = await openSessions(server, ['A', 'B'])`, then `s.A.query(…)`. */
+/**
+ * Opens one session, with its own connection, for each name. If one fails to open, the others are closed.
+ *
+ * @example
+ * await using sessions = await openSessions(server, ['A', 'B']);
+ * await sessions.A.query('BEGIN');
+ * await sessions.A.query('UPDATE t SET v = 1');
+ * await sessions.B.start('UPDATE t SET v = 2').blocked(); // true
+ */
 export async function openSessions<const Name extends string>(
   server: SqlServer,
   names: readonly Name[],
@@ -21,7 +31,7 @@ export async function openSessions<const Name extends string>(
   checkServer(server);
   checkNames('names', names);
   const twice = names.find((name, place) => names.indexOf(name) !== place);
-  if (twice !== undefined) throw new SessionError(twice, 'the name is given twice');
+  if (twice !== undefined) throw new SessionError(twice, 'duplicate session name');
   const clock = options.clock ?? systemClock;
   const opened = await Promise.allSettled(
     names.map(async (name) => {

@@ -5,34 +5,36 @@ import type { SqlConnection, SqlServer } from '../sql/connection.js';
 import { dial, SessionError, SqlSession } from './session.js';
 import type { Session, SessionOptions } from './session.js';
 
+/** Options of a {@link SessionPool}. The session options apply to every session. */
 export interface SessionPoolOptions extends SessionOptions {
-  /** Most connections at once. Default 10. */
+  /** The maximum number of connections. Default 10. */
   readonly size?: number | undefined;
-  /** Longest wait for a free one. Default 10,000. */
+  /** How long `acquire` waits for a free connection, in milliseconds. Default 10,000. */
   readonly acquireTimeoutMs?: number | undefined;
-  /** A connection that has run so many statements is replaced when it comes back. Default: never. */
+  /** The number of statements after which a connection is closed on release instead of reused. Default: no limit. */
   readonly maxStatements?: number | undefined;
+  /** The clock for timeouts. Default: the system clock. */
   readonly clock?: Clock | undefined;
 }
 
-/** A session on loan. It refuses statements once it is back. */
+/** A session borrowed from a pool. It rejects statements after it is released. */
 export interface PooledSession extends Session, AsyncDisposable {
-  /** Gives it back. A second time is refused: the session may be somebody else's by then. */
+  /** Returns the session to the pool. A second call rejects, because another caller may hold the connection by then. */
   release(): Promise<void>;
 }
 
-interface Kept {
+interface PoolEntry {
   readonly connection: SqlConnection;
   statements: number;
 }
 
-/** Lends connections, each as new as the first time. */
+/** A bounded pool of connections. It resets each connection before reuse. */
 export class SessionPool implements AsyncDisposable {
   readonly #server: SqlServer;
   readonly #clock: Clock;
   readonly #options: SessionPoolOptions;
   readonly #size: number;
-  readonly #idle: Kept[] = [];
+  readonly #idle: PoolEntry[] = [];
   readonly #lent = new Set<SqlSession>();
   readonly #waiting: (() => void)[] = [];
   #taken = 0;
@@ -41,29 +43,29 @@ export class SessionPool implements AsyncDisposable {
   constructor(server: SqlServer, options: SessionPoolOptions = {}) {
     checkServer(server);
     const { size = 10, clock = systemClock } = options;
-    if (!Number.isInteger(size) || size < 1) throw new RangeError(`size must be an integer above 0, got ${size}`);
+    if (!Number.isInteger(size) || size < 1) throw new RangeError(`size must be a positive integer, got ${size}`);
     this.#server = server;
     this.#clock = clock;
     this.#options = options;
     this.#size = size;
   }
 
-  /** Rejects with SessionError when none comes free in time. */
+  /** Borrows a session. Rejects with SessionError if none becomes available in time, or the pool is closed. */
   async acquire(name = 'pooled'): Promise<PooledSession> {
-    await this.#place(name);
+    await this.#reserveSlot(name);
     const parts = { name, server: this.#server, clock: this.#clock, options: this.#options };
     try {
-      const kept = this.#idle.pop() ?? { connection: await dial(parts), statements: 0 };
-      const session = new SqlSession(parts, kept.connection);
+      const entry = this.#idle.pop() ?? { connection: await dial(parts), statements: 0 };
+      const session = new SqlSession(parts, entry.connection);
       this.#lent.add(session);
-      return this.#lend(session, kept);
+      return this.#lend(session, entry);
     } catch (error) {
       this.#free();
       throw error;
     }
   }
 
-  /** Ends all of them, those on loan as well. */
+  /** Closes every connection, including those that are borrowed. */
   async close(): Promise<void> {
     this.#closed = true;
     for (const next of this.#waiting.splice(0)) next();
@@ -75,14 +77,14 @@ export class SessionPool implements AsyncDisposable {
     return this.close();
   }
 
-  #lend(session: SqlSession, kept: Kept): PooledSession {
+  #lend(session: SqlSession, entry: PoolEntry): PooledSession {
     let back = false;
     const release = async (): Promise<void> => {
-      if (back) throw new SessionError(session.name, 'was released before');
+      if (back) throw new SessionError(session.name, 'the session was already released');
       back = true;
-      session.end('was released');
+      session.end('the session was released to its pool');
       this.#lent.delete(session);
-      await this.#takeBack(session, kept);
+      await this.#recycle(session, entry);
     };
     return {
       name: session.name,
@@ -99,25 +101,25 @@ export class SessionPool implements AsyncDisposable {
     };
   }
 
-  async #takeBack(session: SqlSession, kept: Kept): Promise<void> {
-    const statements = kept.statements + session.steps;
+  async #recycle(session: SqlSession, entry: PoolEntry): Promise<void> {
+    const statements = entry.statements + session.steps;
     const { maxStatements = Infinity } = this.#options;
     try {
-      const connection = session.giveUp();
+      const connection = session.idleConnection();
       if (this.#closed || statements >= maxStatements || connection === undefined) await session.close();
       else {
         await session.reset();
         this.#idle.push({ connection, statements });
       }
     } catch {
-      // It had broken: the next borrower gets a new one.
+      // The connection is broken. The next borrower gets a new one.
       await session.close();
     } finally {
       this.#free();
     }
   }
 
-  async #place(name: string): Promise<void> {
+  async #reserveSlot(name: string): Promise<void> {
     if (this.#closed) throw new SessionError(name, 'the pool is closed');
     if (this.#taken < this.#size) {
       this.#taken++;
@@ -131,12 +133,15 @@ export class SessionPool implements AsyncDisposable {
     this.#waiting.push(wake);
     const limits = { deadline: deadlineAfter(this.#clock, acquireTimeoutMs), signal: this.#options.signal };
     const late = (): Error =>
-      new SessionError(name, `none of ${this.#size} sessions came free in ${acquireTimeoutMs} ms`);
+      new SessionError(
+        name,
+        `none of the pool's ${this.#size} sessions became available within ${acquireTimeoutMs} ms`,
+      );
     try {
       await waitWithin(turn, this.#clock, limits, late);
     } catch (error) {
       const place = this.#waiting.indexOf(wake);
-      // Its turn had come in the same moment: the next one has it.
+      // This waiter was granted a slot at the same moment. Pass the slot on.
       if (place < 0) this.#free();
       else this.#waiting.splice(place, 1);
       throw error;
@@ -144,7 +149,7 @@ export class SessionPool implements AsyncDisposable {
     if (this.#closed) throw new SessionError(name, 'the pool is closed');
   }
 
-  /** A place goes straight to whoever waits longest. */
+  /** Hands a slot to the longest waiter, or marks it free. */
   #free(): void {
     const next = this.#waiting.shift();
     if (next === undefined) this.#taken--;

@@ -6,29 +6,36 @@ import { SqlError } from '../sql/sql-error.js';
 import { SessionStep } from './step.js';
 import type { Step, StepOutcome } from './step.js';
 
+/** Options of one statement in a session. */
 export interface StepOptions extends QueryOptions {
-  /** Sends the statement and lets the socket go before the answer: it fails with 2013, and may have been done. */
+  /**
+   * Sends the statement and drops the connection before the response. The call fails with error 2013, although the
+   * server may have executed the statement.
+   */
+  readonly loseResponse?: boolean | undefined;
+  /** @deprecated Use `loseResponse`. */
   readonly loseAnswer?: boolean | undefined;
 }
 
-/** One client of the server: what it is told to do happens in that order. */
+/** A named client of the server. It executes its statements in order, one at a time. */
 export interface Session {
+  /** The session's name. */
   readonly name: string;
-  /** Its connection's id at the server, until it reconnects. */
+  /** The server's id for the current connection. It changes on `reconnect`. */
   readonly serverId: number;
-  /** Runs a statement after those before it and waits for its answer. Rejects with SqlError. */
+  /** Runs a statement after any earlier ones and returns its result. Rejects with SqlError. */
   query(statement: string, options?: StepOptions): Promise<SqlResult>;
-  /** The same without waiting. */
+  /** Queues a statement without waiting for it. The returned step reports whether it blocks, and its result. */
   start(statement: string, options?: StepOptions): Step;
-  /** Makes the session as new, as a pool does when it takes one back. */
+  /** Resets the session state, as a pool does before reuse, and reapplies `isolation` and `prepare`. */
   reset(): Promise<void>;
-  /** Lets the socket go at once, whatever is under way. */
+  /** Drops the socket immediately, even if a statement is in flight. */
   drop(): void;
-  /** A new connection in the place of this one. */
+  /** Closes the connection and opens a new one. */
   reconnect(): Promise<void>;
 }
 
-/** What happens in sessions, for logs, recordings and timelines. Times are the clock's, in milliseconds. */
+/** An event in a session, for logs, recordings and timelines. `at` is in milliseconds on the monotonic clock. */
 export type SessionEvent = { readonly session: string; readonly at: number } & (
   | { readonly type: 'sent'; readonly id: number; readonly statement: string }
   | { readonly type: 'waits'; readonly id: number; readonly wait: LockWait }
@@ -36,25 +43,30 @@ export type SessionEvent = { readonly session: string; readonly at: number } & (
   | { readonly type: 'reset' | 'dropped' | 'reconnected' }
 );
 
+/** Options of a session. */
 export interface SessionOptions {
-  /** Instead of the one that the server's address names. */
+  /** The default schema. It overrides the one in the server's address. */
   readonly database?: string | undefined;
+  /** The session's isolation level. Default: the server's. */
   readonly isolation?: IsolationLevel | undefined;
-  /** Run once on every new connection. */
+  /** Statements to run on each new connection, and after each reset. */
   readonly prepare?: readonly string[] | undefined;
-  /** How long a statement may take before it is killed on the server. Default 30,000. */
+  /** The statement timeout in milliseconds, after which the statement is killed on the server. Default 30,000. */
   readonly timeoutMs?: number | undefined;
   /**
-   * After how long a silent statement counts as one that waits, where the server's views do not tell. Default 250 on a server whose lock
-   * views cannot be read, and never on any other.
+   * The time in milliseconds after which a pending statement counts as blocked even if the server's lock views do not
+   * list it. Default: 250 if the lock views cannot be read, otherwise never.
    */
   readonly quietMs?: number | undefined;
-  /** Most statements that may wait for their turn; one more is refused. Default 1,000. */
+  /** The maximum number of queued statements. A further one throws SessionError. Default 1,000. */
   readonly maxQueued?: number | undefined;
+  /** Cancels connecting and every statement of the session. */
   readonly signal?: AbortSignal | undefined;
+  /** Called with every event of the session. */
   readonly observe?: ((event: SessionEvent) => void) | undefined;
 }
 
+/** A SQL transaction isolation level. */
 export type IsolationLevel = 'READ UNCOMMITTED' | 'READ COMMITTED' | 'REPEATABLE READ' | 'SERIALIZABLE';
 
 export interface SessionParts {
@@ -83,7 +95,7 @@ export class SqlSession implements Session {
     return this.#connection.serverId;
   }
 
-  /** How many statements it has sent. */
+  /** The number of statements started. */
   get steps(): number {
     return this.#steps;
   }
@@ -98,7 +110,7 @@ export class SqlSession implements Session {
     checkText('statement', statement);
     if (this.#ended !== undefined) throw new SessionError(this.name, this.#ended);
     if (this.#queued >= maxQueued)
-      throw new SessionError(this.name, `${maxQueued} statements wait already (maxQueued)`);
+      throw new SessionError(this.name, `${maxQueued} statements are already queued (maxQueued)`);
     this.#queued++;
     const id = this.#steps++;
     const before = this.#last?.ended === false ? this.#last : undefined;
@@ -111,7 +123,7 @@ export class SqlSession implements Session {
       quietMs: options.quietMs,
       serverId: () => this.serverId,
       send: () => this.#send(id, statement, stepOptions),
-      onWait: (wait) => this.#tell({ type: 'waits', id, wait }),
+      onWait: (wait) => this.#emit({ type: 'waits', id, wait }),
     });
     return this.#last;
   }
@@ -120,62 +132,63 @@ export class SqlSession implements Session {
     await this.#last?.outcome();
     await this.#connection.reset();
     await prepare(this.#connection, this.#parts.options);
-    this.#tell({ type: 'reset' });
+    this.#emit({ type: 'reset' });
   }
 
   drop(): void {
     this.#connection.drop();
-    this.#tell({ type: 'dropped' });
+    this.#emit({ type: 'dropped' });
   }
 
   async reconnect(): Promise<void> {
     await this.#connection.close();
     this.#connection = await dial(this.#parts);
-    this.#tell({ type: 'reconnected' });
+    this.#emit({ type: 'reconnected' });
   }
 
-  /** No statement is taken any more, for the reason given. */
+  /** Makes every further statement throw with this reason. */
   end(reason: string): void {
     this.#ended = reason;
   }
 
-  /** The connection to keep, unless a statement is still under way on it. */
-  giveUp(): SqlConnection | undefined {
+  /** Returns the connection for reuse, or undefined if a statement is still in flight. */
+  idleConnection(): SqlConnection | undefined {
     return this.#last?.ended === false ? undefined : this.#connection;
   }
 
-  /** Ends the connection; what is under way is killed on the server. */
+  /** Closes the connection, and kills it on the server if a statement is in flight. */
   async close(): Promise<void> {
     this.end('the session is closed');
     if (this.#last?.ended === false) await this.#parts.server.kill(this.serverId, 'connection').catch(() => {});
     await this.#connection.close();
   }
 
-  async #send(id: number, statement: string, { loseAnswer, ...stepOptions }: StepOptions): Promise<SqlResult> {
+  async #send(id: number, statement: string, options: StepOptions): Promise<SqlResult> {
+    const { loseAnswer, loseResponse = loseAnswer, ...stepOptions } = options;
     const { timeoutMs = 30_000, signal } = this.#parts.options;
-    this.#tell({ type: 'sent', id, statement });
+    this.#emit({ type: 'sent', id, statement });
     try {
-      const answer = this.#connection.query(statement, { timeoutMs, signal, ...stepOptions });
-      const result = loseAnswer === true ? await this.#lose(answer, statement) : await answer;
-      this.#tell({ type: 'ended', id, outcome: { ok: true, result } });
+      const response = this.#connection.query(statement, { timeoutMs, signal, ...stepOptions });
+      const result = loseResponse === true ? await this.#lose(response, statement) : await response;
+      this.#emit({ type: 'ended', id, outcome: { ok: true, result } });
       return result;
     } catch (error) {
-      this.#tell({ type: 'ended', id, outcome: { ok: false, error } });
+      this.#emit({ type: 'ended', id, outcome: { ok: false, error } });
       throw error;
     } finally {
       this.#queued--;
     }
   }
 
-  async #lose(answer: Promise<SqlResult>, statement: string): Promise<never> {
-    answer.catch(() => {});
-    // The statement has been written by then; its answer may even have come.
+  async #lose(response: Promise<SqlResult>, statement: string): Promise<never> {
+    response.catch(() => {});
+    // After one event-loop iteration the statement has been written, and its response may even have arrived.
     await new Promise<void>((resolve) => this.#parts.clock.nextTurn(resolve));
     this.drop();
-    throw lostAnswer(statement);
+    throw lostResponse(statement);
   }
 
-  #tell(event: DistributiveOmit<SessionEvent, 'session' | 'at'>): void {
+  #emit(event: DistributiveOmit<SessionEvent, 'session' | 'at'>): void {
     const { clock, options } = this.#parts;
     options.observe?.({ session: this.name, at: clock.monotonic(), ...event });
   }
@@ -183,9 +196,10 @@ export class SqlSession implements Session {
 
 type DistributiveOmit<Union, Keys extends PropertyKey> = Union extends unknown ? Omit<Union, Keys> : never;
 
-/** A session, a pool or a barrier was used in a way that cannot work. */
+/** The error for misuse of a session or pool, and for a pool that has no session available in time. */
 export class SessionError extends Error {
   override readonly name = 'SessionError';
+  /** The name of the session. */
   readonly session: string;
 
   constructor(session: string, problem: string) {
@@ -212,6 +226,11 @@ async function prepare(connection: SqlConnection, options: SessionOptions): Prom
   for (const statement of [...level, ...statements]) await connection.query(statement, { timeoutMs, signal });
 }
 
-function lostAnswer(statement: string): SqlError {
-  return new SqlError({ errno: 2013, sqlState: 'HY000', serverMessage: 'the answer was lost on purpose', statement });
+function lostResponse(statement: string): SqlError {
+  return new SqlError({
+    errno: 2013,
+    sqlState: 'HY000',
+    serverMessage: 'the response was dropped on purpose',
+    statement,
+  });
 }

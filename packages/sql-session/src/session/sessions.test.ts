@@ -65,7 +65,7 @@ describe('sessions', () => {
     const step = s.A.start('update');
     expect(() => s.A.start('one more')).toThrow(/maxQueued/);
     expect(await step.outcome()).toMatchObject({ ok: false, error: { errno: 1213, class: 'conflict' } });
-    await expect(openSessions(server, ['A', 'A'])).rejects.toThrow(/twice/);
+    await expect(openSessions(server, ['A', 'A'])).rejects.toThrow(/duplicate session name/);
   });
 
   it('lose an answer on purpose, and come back', async () => {
@@ -92,8 +92,8 @@ describe('a pool', () => {
     const first = await pool.acquire('first');
     await first.query('SET autocommit = 0');
     await first.release();
-    expect(() => first.start('SELECT 1')).toThrow(/first: was released/);
-    await expect(first.release()).rejects.toThrow(/released before/);
+    expect(() => first.start('SELECT 1')).toThrow(/first: the session was released/);
+    await expect(first.release()).rejects.toThrow(/already released/);
     await using second = await pool.acquire();
     await second.query('SELECT 2');
     expect(server.log).toEqual(['1: SET autocommit = 0', '1: reset', '1: SELECT 2']);
@@ -104,7 +104,7 @@ describe('a pool', () => {
     await using pool = new SessionPool(new ScriptedServer(), { size: 1, acquireTimeoutMs: 500, clock });
     const first = await pool.acquire();
     const late = clock.runUntil(pool.acquire('late'));
-    await expect(late).rejects.toThrow('late: none of 1 sessions came free in 500 ms');
+    await expect(late).rejects.toThrow("late: none of the pool's 1 sessions became available within 500 ms");
     const next = pool.acquire('next');
     await first.release();
     expect((await next).name).toBe('next');

@@ -3,24 +3,26 @@ import type { Clock } from '@tikv-client/runtime';
 import type { SqlResult, SqlServer } from '../sql/connection.js';
 import type { LockWait } from '../sql/lock-wait.js';
 
-/** What became of a statement, as a value. */
+/** The result or error of a statement, as a value. */
 export type StepOutcome =
   | { readonly ok: true; readonly result: SqlResult }
   | { readonly ok: false; readonly error: unknown };
 
-/** A statement that was started and not waited for. */
+/** A statement that has been started and may still be running. */
 export interface Step {
+  /** The name of the session that runs it. */
   readonly session: string;
+  /** The SQL text. */
   readonly statement: string;
-  /** Resolves `true` as soon as it waits for somebody, `false` when it has ended. */
+  /** Resolves to `true` as soon as the statement waits for a lock, or to `false` when it finishes. */
   blocked(): Promise<boolean>;
-  /** The same, with what it waits for. A statement after one that waits waits for the same. */
+  /** Like `blocked`, but resolves to the lock wait. A statement queued behind a blocked one reports that one's wait. */
   waitsFor(): Promise<LockWait | undefined>;
-  /** Its answer. Rejects as `query` does. */
+  /** Resolves to the result. Rejects as `Session.query` does. */
   result(): Promise<SqlResult>;
-  /** Its answer or its error; never rejects. */
+  /** Resolves to the result or the error. It never rejects. */
   outcome(): Promise<StepOutcome>;
-  /** Whether it has ended by now. */
+  /** Whether the statement has finished. */
   readonly ended: boolean;
 }
 
@@ -36,7 +38,7 @@ export interface StepParts {
   readonly onWait: (wait: LockWait) => void;
 }
 
-/** Most statements have answered by then: only the others are worth a question to the server. */
+/** Most statements finish within this time. Only slower ones justify a query of the lock views. */
 const promptMs = 5;
 
 export class SessionStep implements Step {
@@ -98,13 +100,13 @@ export class SessionStep implements Step {
     if (await this.#endsWithin(promptMs)) return undefined;
     let hasViews = false;
     for (;;) {
-      // A server that is gone tells nothing; the statement itself will say so.
+      // If the server is down, the statement itself reports the error.
       const waits = await server.lockWaits().catch(() => undefined);
       if (this.#ended) return undefined;
       const own = waits?.find(({ waiter }) => waiter === serverId());
       if (own !== undefined) return own;
       hasViews ||= waits !== undefined;
-      // A statement that the views do not list is slow, however long it takes.
+      // A statement that the lock views do not list is merely slow, however long it takes.
       const quietMs = this.#parts.quietMs ?? (hasViews ? Infinity : 250);
       const leftMs = since + quietMs - clock.monotonic();
       if (leftMs <= 0) return { waiter: serverId(), blockers: [], kind: 'unknown', statement };

@@ -1,15 +1,16 @@
+/** A kind of SQL server. */
 export type SqlProduct = 'tidb' | 'mysql' | 'mariadb';
 
-/** From which version on a server does it, by default; `true` always, `false` never. */
+/** The first version that has a capability by default. `true` means every version, and `false` none. */
 type Since = string | boolean;
 
 const table = {
   'check-constraints': { tidb: false, mysql: '8.0.16', mariadb: '10.2.1' },
   'create-table-as-select': { tidb: false, mysql: true, mariadb: true },
   'foreign-keys': { tidb: '6.6.0', mysql: true, mariadb: true },
-  /** A range that was read FOR UPDATE keeps others from inserting into it. */
+  /** A range read with FOR UPDATE blocks other sessions' inserts into it. */
   'gap-locks': { tidb: false, mysql: true, mariadb: true },
-  /** FLUSH TABLES WITH READ LOCK, which holds every COMMIT. */
+  /** FLUSH TABLES WITH READ LOCK, which blocks every COMMIT. */
   'global-read-lock': { tidb: false, mysql: true, mariadb: true },
   'ignored-indexes': { tidb: false, mysql: false, mariadb: '10.6.0' },
   'import-into': { tidb: '7.2.0', mysql: false, mariadb: false },
@@ -23,34 +24,35 @@ const table = {
   savepoints: { tidb: '6.2.0', mysql: true, mariadb: true },
   sequences: { tidb: true, mysql: false, mariadb: '10.3.0' },
   serializable: { tidb: false, mysql: true, mariadb: true },
-  /** SKIP LOCKED leaves out what others have locked. TiDB takes the words, and then locks nothing. */
+  /** SKIP LOCKED omits rows that other sessions have locked. TiDB accepts the syntax but then locks nothing. */
   'skip-locked': { tidb: false, mysql: '8.0.1', mariadb: '10.6.0' },
-  /** innodb_snapshot_isolation: a write on a row that is newer than the snapshot is refused with 1020. */
+  /** innodb_snapshot_isolation: a write to a row that is newer than the snapshot fails with error 1020. */
   'snapshot-isolation-switch': { tidb: false, mysql: false, mariadb: '10.6.18' },
   /** Settings whose names begin with tidb_. */
   'tidb-variables': { tidb: true, mysql: false, mariadb: false },
   'utf8mb4-0900-collations': { tidb: '7.4.0', mysql: '8.0.0', mariadb: '11.4.5' },
 } as const satisfies Record<string, Readonly<Record<SqlProduct, Since>>>;
 
-/** What not every server can do. */
+/** A feature that only some servers or versions have. */
 export type Capability = keyof typeof table;
 
 export function isCapability(name: string): name is Capability {
   return Object.hasOwn(table, name);
 }
 
-/** A server cannot do what a test needs: a reason to skip it. */
+/** The error for a feature that the server lacks. A test that throws it is skipped. */
 export class CapabilityMissingError extends Error {
   override readonly name = 'CapabilityMissingError';
+  /** The missing feature. */
   readonly capability: Capability;
 
   constructor(capability: Capability, version: string) {
-    super(`${version} has no ${capability}`);
+    super(`${version} does not support ${capability}`);
     this.capability = capability;
   }
 }
 
-/** Which server it is, by the text of VERSION(). */
+/** Identifies the product from the text of VERSION(). */
 export function productOf(version: string): SqlProduct {
   if (/tidb/i.test(version)) return 'tidb';
   return /mariadb/i.test(version) ? 'mariadb' : 'mysql';
@@ -60,7 +62,8 @@ export function capabilityOf(version: string, capability: Capability): boolean {
   const product = productOf(version);
   const since: Since = table[capability][product];
   if (typeof since === 'boolean') return since;
-  // TiDB says first which MySQL it resembles: 8.0.11-TiDB-v8.5.1. A build without a number of its own is a new one.
+  // TiDB starts with the MySQL version that it emulates: 8.0.11-TiDB-v8.5.1. A build without a TiDB version counts as
+  // recent.
   const own = product === 'tidb' ? /tidb-v?(\d+\.\d+\.\d+)/i.exec(version)?.[1] : /\d+\.\d+\.\d+/.exec(version)?.[0];
   return own === undefined || !isOlder(own, since);
 }

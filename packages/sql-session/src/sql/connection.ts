@@ -2,84 +2,99 @@ import type { Capability, SqlProduct } from './capabilities.js';
 import type { LockWait } from './lock-wait.js';
 
 /**
- * A value as SQL has it, nothing rounded: integers are numbers while those are exact and bigint beyond, DECIMAL, dates, times and
- * JSON stay text, BLOB, BINARY and BIT are bytes.
+ * A SQL value, never rounded. Integers are numbers within the safe range and bigints beyond it. DECIMAL, dates, times
+ * and JSON are strings. BLOB, BINARY and BIT are bytes.
  */
 export type SqlValue = null | number | bigint | string | Uint8Array;
 
-/** What a statement answered. */
+/** The result of a statement. */
 export interface SqlResult {
-  /** In their order. A name that comes again gets its place: `id`, `id:2`. Empty for statements without a result set. */
+  /** The column names in order, or empty without a result set. A repeated name gets its position: `id`, `id:2`. */
   readonly columns: readonly string[];
+  /** The rows, each keyed by column name. */
   readonly rows: readonly Readonly<Record<string, SqlValue>>[];
-  /** What the text in a column stands for, where it is no text. Absent where there is no such column. */
+  /** The SQL type of each column whose strings represent numbers, dates or times. Absent if there is no such column. */
   readonly kinds?: Readonly<Record<string, 'decimal' | 'date' | 'datetime' | 'time'>> | undefined;
-  /** Rows really changed: an UPDATE that leaves a row as it was counts none, ON DUPLICATE KEY UPDATE counts two. */
+  /**
+   * The number of rows changed. An UPDATE that leaves a row unchanged counts 0, and ON DUPLICATE KEY UPDATE counts 2.
+   */
   readonly affectedRows: number;
-  /** What the server's text says after `Changed:`; 0 where it says nothing. */
+  /** The number after `Changed:` in `info`, or 0 if there is none. */
   readonly changedRows: number;
+  /** The generated AUTO_INCREMENT value, or 0. */
   readonly insertId: bigint;
-  /** 0 for statements with a result set: ask SHOW WARNINGS there. */
+  /** The number of warnings. It is 0 for a statement with a result set: use SHOW WARNINGS there. */
   readonly warnings: number;
+  /** The server's status text, such as `Rows matched: 1  Changed: 1  Warnings: 0`. */
   readonly info: string;
 }
 
+/** Options of one statement. */
 export interface QueryOptions {
-  /** Values for the question marks, in order. */
+  /** Values for the `?` placeholders, in order. */
   readonly parameters?: readonly SqlValue[] | undefined;
   /**
-   * Interrupts the statement on the server, too; the call then rejects with `signal.reason`, or with SqlError 1317 after
-   * `timeoutMs`. Only a change that the server acknowledged all the same is told as done.
+   * Interrupts the statement on the server, and makes the call reject with `signal.reason`. If the server acknowledges
+   * a change despite the interruption, the call succeeds.
    */
   readonly signal?: AbortSignal | undefined;
+  /** The timeout in milliseconds. It interrupts the statement as `signal` does, and rejects with SqlError 1317. */
   readonly timeoutMs?: number | undefined;
-  /** What LOAD DATA LOCAL INFILE reads, whatever file it names. */
+  /** The bytes that LOAD DATA LOCAL INFILE reads, whichever file the statement names. */
   readonly infile?: AsyncIterable<Uint8Array> | undefined;
 }
 
-/** One connection: a session of the server. Statements are sent in the order of the calls, one at a time. */
+/** A connection to a SQL server. It sends statements in call order, one at a time. */
 export interface SqlConnection extends AsyncDisposable {
   /**
-   * Identifies it to `SqlServer.kill` and in `SqlServer.lockWaits`. It is the value of CONNECTION_ID() if a number can hold that
-   * exactly, and otherwise a handle that is unique within its SqlServer.
+   * The connection's id in `SqlServer.kill` and `SqlServer.lockWaits`. It is the value of CONNECTION_ID() if a number
+   * can hold that exactly, and otherwise a handle that is unique within its SqlServer.
    */
   readonly serverId: number;
-  /** Rejects with SqlError when the server refuses, or is gone. */
+  /** Runs a statement. Rejects with SqlError if the server returns an error or the connection fails. */
   query(statement: string, options?: QueryOptions): Promise<SqlResult>;
-  /** Makes the session as new: transaction rolled back, variables, locks and temporary tables gone. The schema stays. */
+  /** Rolls back the transaction and clears variables, locks and temporary tables. The default schema stays. */
   reset(): Promise<void>;
-  /** Lets the socket go without a word, as a client does that dies. What runs rejects as a lost connection, 2013. */
+  /** Drops the socket without notice, as a crashed client would. A statement in flight rejects with error 2013. */
   drop(): void;
-  /** Ends the session; drops it when a statement is still under way. */
+  /** Closes the connection gracefully, or drops it if a statement is in flight. */
   close(): Promise<void>;
 }
 
+/** Options of `SqlServer.connect`. */
 export interface ConnectOptions {
-  /** Who it is, for recordings, logs and reports; need not be unique. */
+  /** A label for recordings, logs and reports. It need not be unique. */
   readonly name?: string | undefined;
-  /** Instead of the one that the address names. */
+  /** The default schema. It overrides the one in the server's address. */
   readonly database?: string | undefined;
+  /** Cancels connecting. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A server that speaks MySQL's protocol, a recording of one, or a fake. */
+/** A server that speaks the MySQL protocol, a replay of one, or a fake. */
 export interface SqlServer extends AsyncDisposable {
+  /** The kind of server. */
   readonly product: SqlProduct;
-  /** The whole text of VERSION(). */
+  /** The full text of VERSION(). */
   readonly version: string;
-  /** What to connect to, without a password. */
+  /** The server's address, without the password. */
   readonly address: string;
+  /** Opens a connection. Rejects with SqlError. */
   connect(options?: ConnectOptions): Promise<SqlConnection>;
+  /** Returns whether this server version has a feature by default. */
   has(capability: Capability): boolean;
-  /** Ends what a connection does, or the connection itself. */
+  /** Kills a connection's current statement, or the connection itself. */
   kill(serverId: number, what: 'query' | 'connection'): Promise<void>;
-  /** Who waits for a lock right now, by the server's own views. Undefined where there are none: then only silence tells. */
+  /**
+   * Returns the current lock waits from the server's lock views. If it is undefined, the server has no such views, and
+   * only a timeout can detect a wait.
+   */
   lockWaits(): Promise<readonly LockWait[] | undefined>;
   /**
    * Whether the recording contains this statement on a connection with this name. Only a replayed server has this
    * member. Nothing that is sent to it has an effect.
    */
   readonly hasRecorded?: ((statement: string, connectionName: string) => boolean) | undefined;
-  /** Ends every connection that is still open. */
+  /** Closes every connection that is still open. */
   close(): Promise<void>;
 }

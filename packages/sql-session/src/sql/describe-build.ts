@@ -2,25 +2,25 @@ import type { SqlConnection, SqlResult, SqlServer } from './connection.js';
 import { SqlError } from './sql-error.js';
 
 /**
- * The version as whoever looks for a bug needs it: of TiDB also which build it is and on what it stores, which `VERSION()` leaves out, and
- * settings under which transactions behave in another way than by default.
+ * Describes the server for a bug report. For TiDB it adds what `VERSION()` omits: the commit, the storage engine, and
+ * non-default settings that affect transactions.
  */
 export async function describeBuild(server: SqlServer): Promise<string> {
   if (server.product !== 'tidb') return server.version;
   try {
     await using connection = await server.connect({ name: 'version' });
-    const build = await ask(connection, 'SELECT tidb_version()');
+    const build = await queryRows(connection, 'SELECT tidb_version()');
     const names = Object.keys(defaults).map((name) => `'${name}'`);
-    const settings = await ask(connection, `SHOW VARIABLES WHERE Variable_name IN (${names.join(', ')})`);
+    const settings = await queryRows(connection, `SHOW VARIABLES WHERE Variable_name IN (${names.join(', ')})`);
     return [server.version, ...buildFacts(build[0]?.[0] ?? ''), ...changedSettings(settings)].join(', ');
   } catch (error) {
     if (error instanceof SqlError) throw error;
-    // A recording that was made without these questions.
+    // The server is a replay whose recording lacks these queries.
     return server.version;
   }
 }
 
-/** TiDB's own, which its expected answers take for granted. */
+/** TiDB's defaults, which the expected results assume. */
 const defaults: Readonly<Record<string, string>> = {
   autocommit: 'ON',
   foreign_key_checks: 'ON',
@@ -32,10 +32,10 @@ const defaults: Readonly<Record<string, string>> = {
   transaction_isolation: 'REPEATABLE-READ',
 };
 
-/** Its values row by row; none where the server does not know the question. */
-async function ask(connection: SqlConnection, question: string): Promise<readonly (readonly string[])[]> {
+/** Returns a query's values row by row, or no rows if the server rejects the query. */
+async function queryRows(connection: SqlConnection, sql: string): Promise<readonly (readonly string[])[]> {
   try {
-    const { columns, rows }: SqlResult = await connection.query(question);
+    const { columns, rows }: SqlResult = await connection.query(sql);
     return rows.map((row) => columns.map((column) => String(row[column])));
   } catch (error) {
     if (error instanceof SqlError && error.class !== 'connection') return [];
@@ -43,7 +43,7 @@ async function ask(connection: SqlConnection, question: string): Promise<readonl
   }
 }
 
-/** Out of lines such as `Git Commit Hash: 945d07c5…` and `Store: tikv`. */
+/** Extracts facts from lines such as `Git Commit Hash: 945d07c5…` and `Store: tikv`. */
 export function buildFacts(text: string): readonly string[] {
   const fact = (name: string): string | undefined => new RegExp(`^${name}: *(\\S+)`, 'm').exec(text)?.[1];
   const [commit, store] = [fact('Git Commit Hash'), fact('Store')];
@@ -53,7 +53,10 @@ export function buildFacts(text: string): readonly string[] {
   ];
 }
 
-/** Of rows with a name and a value those that differ from TiDB's defaults. A cluster that began before 3.0.8 has an empty `tidb_txn_mode`. */
+/**
+ * Lists the name-value rows that differ from TiDB's defaults. A cluster created before 3.0.8 has an empty
+ * `tidb_txn_mode`.
+ */
 export function changedSettings(rows: readonly (readonly string[])[]): readonly string[] {
   return rows.flatMap(([name = '', value = '']) =>
     defaults[name]?.toLowerCase() === value.toLowerCase() ? [] : [`${name}=${value}`],

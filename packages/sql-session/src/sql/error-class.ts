@@ -1,19 +1,19 @@
 /**
- * What an error asks for, the same on every server, whatever its number there:
+ * The category of a SQL error. It is the same on every server, whatever the error number.
  *
- * | class | what to do |
+ * | Class | Meaning and remedy |
  * | --- | --- |
- * | `lock-timeout` | the statement is undone, the transaction still open: roll back and run it again |
- * | `conflict` | a deadlock or a write conflict: run the whole transaction again |
- * | `schema-changed` | the transaction is older than the table: run the whole transaction again |
- * | `busy` | the cluster has no leader, no quorum, no room, or works on the table: wait, then try again |
- * | `connection` | nobody there any more: connect again; a COMMIT under way may have been stored |
- * | `interrupted` | killed or out of time |
- * | `statement` | wrong or unsupported SQL, names or rights: it will never work |
- * | `constraint` | the data refuses it: duplicate, missing parent, out of range |
- * | `limit` | too large |
- * | `corruption` | data and indexes disagree: stop, keep everything |
- * | `other` | none of these |
+ * | `lock-timeout` | The statement was undone and the transaction is still open. Roll back and retry. |
+ * | `conflict` | A deadlock or write conflict. Retry the whole transaction. |
+ * | `schema-changed` | The table changed after the transaction started. Retry the whole transaction. |
+ * | `busy` | The cluster lacks a leader, quorum or capacity, or is working on the table. Wait and retry. |
+ * | `connection` | The connection failed. Reconnect. A COMMIT in flight may have been applied. |
+ * | `interrupted` | The statement was killed or timed out. |
+ * | `statement` | Invalid or unsupported SQL, an unknown name or a missing privilege. Do not retry. |
+ * | `constraint` | A duplicate key, missing parent row or value out of range. |
+ * | `limit` | A size limit was exceeded. |
+ * | `corruption` | Data and indexes disagree. Stop and preserve the evidence. |
+ * | `other` | Any other error. |
  */
 export type ErrorClass =
   | 'lock-timeout'
@@ -30,10 +30,11 @@ export type ErrorClass =
 
 const numbers: Readonly<Record<Exclude<ErrorClass, 'other'>, readonly number[]>> = {
   'lock-timeout': [1205, 3572],
-  // 8229: the locks of a pessimistic transaction have expired. 9006: it is older than what was collected as garbage.
+  // 8229: a pessimistic transaction's locks have expired. 9006: the transaction is older than the GC safe point.
   conflict: [1213, 1020, 9007, 8002, 8005, 8022, 8229, 9006],
   'schema-changed': [1412, 8027, 8028],
-  // 8258: the table is being imported into. 8176, 8252: the server's memory, or the share of a resource group, is used up.
+  // 8258: an import into the table is running. 8176, 8252: the server's memory or a resource group's quota is
+  // exhausted.
   busy: [9001, 9002, 9003, 9004, 9005, 9008, 9010, 9011, 9012, 9013, 8176, 8252, 8258, 1040, 1203],
   connection: [1053, 1927, 2002, 2003, 2005, 2006, 2012, 2013, 2026],
   interrupted: [1317, 1969, 3024, 8253],
@@ -50,10 +51,10 @@ const classes = new Map(
   Object.entries(numbers).flatMap(([name, list]) => list.map((errno) => [errno, name as ErrorClass] as const)),
 );
 
-/** All of them, for whoever writes one down. */
+/** Every error class, for validating user input. */
 export const errorClasses: readonly string[] = [...Object.keys(numbers), 'other'];
 
-/** Two first characters of an SQLSTATE, for numbers that nobody listed. */
+/** Classes by the first two characters of the SQLSTATE, for error numbers that are not listed. */
 const states: Readonly<Record<string, ErrorClass>> = {
   '08': 'connection',
   '22': 'constraint',
@@ -63,7 +64,7 @@ const states: Readonly<Record<string, ErrorClass>> = {
 };
 
 export function classOf(error: { errno: number; sqlState: string; message: string }): ErrorClass {
-  // TiDB's number for everything that has none.
+  // 1105 is TiDB's generic error number.
   if (error.errno === 1105 && /schema is changed|schema has changed/i.test(error.message)) return 'schema-changed';
   return classes.get(error.errno) ?? states[error.sqlState.slice(0, 2)] ?? 'other';
 }

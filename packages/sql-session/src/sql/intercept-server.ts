@@ -1,24 +1,26 @@
 import type { ConnectOptions, QueryOptions, SqlConnection, SqlResult, SqlServer } from './connection.js';
 
-/** A statement on its way to the server. */
+/** A statement about to be sent. */
 export interface QueryCall {
   readonly statement: string;
   readonly options: QueryOptions;
 }
 
-/** What stands between one connection and its user. */
+/** Middleware around the statements of one connection. */
 export type QueryInterceptor = (call: QueryCall, next: (call: QueryCall) => Promise<SqlResult>) => Promise<SqlResult>;
 
 export interface ServerInterceptor {
-  /** Changes how a connection is asked for. */
+  /** Changes the options of a new connection. */
   readonly connecting?: ((options: ConnectOptions) => ConnectOptions) | undefined;
-  /** Gives each new connection its interceptor. */
+  /** Returns the interceptor for a new connection. */
   readonly connected: (connection: SqlConnection, options: ConnectOptions) => QueryInterceptor;
-  /** Told before a connection ends, and gives up what it holds. */
+  /** Called before a connection closes and releases its locks. */
   readonly ending?: (() => void) | undefined;
 }
 
-/** The same server, with every statement seen on its way: for logs, recordings and answers that are wrong on purpose. */
+/**
+ * Wraps a server so that every statement passes through an interceptor, for logging, recording and mutation testing.
+ */
 export function interceptServer(server: SqlServer, interceptor: ServerInterceptor): SqlServer {
   const { hasRecorded } = server;
   return {
@@ -32,8 +34,8 @@ export function interceptServer(server: SqlServer, interceptor: ServerIntercepto
       hasRecorded && ((statement, name) => hasRecorded(statement, interceptor.connecting?.({ name }).name ?? name)),
     close: () => server.close(),
     [Symbol.asyncDispose]: () => server.close(),
-    async connect(asked = {}) {
-      const options = interceptor.connecting?.(asked) ?? asked;
+    async connect(requested = {}) {
+      const options = interceptor.connecting?.(requested) ?? requested;
       const connection = await server.connect(options);
       return interceptConnection(connection, interceptor.connected(connection, options), interceptor.ending);
     },

@@ -1,19 +1,20 @@
-/** One session that waits, and what for. */
+/** A session's wait for a lock. */
 export interface LockWait {
-  /** `serverId` of the connection that waits. */
+  /** The `serverId` of the waiting connection. */
   readonly waiter: number;
-  /** Those that hold what it wants, or wait for it in front of it; empty where the server does not say. */
+  /** The connections that hold the lock or are queued ahead for it. Empty if the server does not report them. */
   readonly blockers: readonly number[];
   /**
-   * `row` (or the gap beside it), `table`, `metadata` (a DDL statement, or one behind it), `global` (read lock on everything),
-   * `named` (GET_LOCK), or `unknown`: nothing but silence tells of it.
+   * The kind of lock: `row` (including gap locks), `table`, `metadata` (a DDL statement, or one queued behind it),
+   * `global` (the global read lock), `named` (GET_LOCK), or `unknown` if the wait was inferred from a timeout.
    */
   readonly kind: 'row' | 'table' | 'metadata' | 'global' | 'named' | 'unknown';
-  /** `schema.table`, as the server writes it, where it says so. */
+  /** The locked table as `schema.table`, if the server reports it. */
   readonly table?: string | undefined;
+  /** The locked index, if the server reports it. */
   readonly index?: string | undefined;
-  /** The key as the server prints it. */
+  /** The locked key, as the server prints it. */
   readonly key?: string | undefined;
-  /** The statement that waits, as far as the server keeps it. */
+  /** The waiting statement. The server may truncate it. */
   readonly statement?: string | undefined;
 }

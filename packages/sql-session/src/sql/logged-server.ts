@@ -5,12 +5,12 @@ import { maskSecrets } from './secret-patterns.js';
 import { Secrets } from './secrets.js';
 import { SqlError } from './sql-error.js';
 
-/** The server, with a log: connections at `info`, those that break at `warn`, every statement with its answer at `debug`. */
+/** Wraps a server with logging: new connections at `info`, lost ones at `warn`, and every statement at `debug`. */
 export function loggedServer(server: SqlServer, logger: Logger, clock: Pick<Clock, 'monotonic'>): SqlServer {
   return interceptServer(server, {
     connected({ serverId }, { name: session, database }) {
-      const who = { session, serverId };
-      logger.info('connected', { ...who, database });
+      const source = { session, serverId };
+      logger.info('connected', { ...source, database });
       return async (call, next) => {
         const begin = clock.monotonic();
         const statement = maskSecrets(call.statement);
@@ -18,15 +18,21 @@ export function loggedServer(server: SqlServer, logger: Logger, clock: Pick<Cloc
         try {
           const result = await next(call);
           const { rows, affectedRows } = result;
-          logger.debug('statement', { ...who, statement, durationMs: durationMs(), rows: rows.length, affectedRows });
+          logger.debug('statement', {
+            ...source,
+            statement,
+            durationMs: durationMs(),
+            rows: rows.length,
+            affectedRows,
+          });
           return result;
         } catch (error) {
           const errno = error instanceof SqlError ? error.errno : undefined;
           const message = error instanceof SqlError ? error.serverMessage : String(error);
           const serverMessage = new Secrets().learn(call.statement).mask(message);
-          logger.debug('statement', { ...who, statement, durationMs: durationMs(), errno, error: serverMessage });
+          logger.debug('statement', { ...source, statement, durationMs: durationMs(), errno, error: serverMessage });
           if (error instanceof SqlError && error.class === 'connection')
-            logger.warn('connection lost', { ...who, errno, error: serverMessage });
+            logger.warn('connection lost', { ...source, errno, error: serverMessage });
           throw error;
         }
       };

@@ -1,18 +1,20 @@
-/** Where a server is and who asks. */
+/** A server's address and the credentials to log in with. */
 export interface SqlServerOptions {
-  /** Default `127.0.0.1`. */
+  /** The host name or IP address. Default `127.0.0.1`. */
   readonly host?: string | undefined;
-  /** Default 3306, and 4000 after `tidb://`. */
+  /** The port. Default 3306, or 4000 in a `tidb://` URL. */
   readonly port?: number | undefined;
-  /** Default `root`. */
+  /** The user name. Default `root`. */
   readonly user?: string | undefined;
+  /** The password. Default: none. */
   readonly password?: string | undefined;
+  /** The default schema of new connections. */
   readonly database?: string | undefined;
-  /** Longest wait for a connection, its handshake included. Default 10,000. */
+  /** The timeout for connecting, including the handshake, in milliseconds. Default 10,000. */
   readonly connectTimeoutMs?: number | undefined;
   /**
-   * `required` verifies the server's certificate and host name. `insecure` encrypts without verifying either.
-   * Default: `required` if one of the options below is given, otherwise no TLS.
+   * The TLS mode. `required` verifies the server's certificate and host name. `insecure` encrypts without verifying
+   * either. Default: `required` if `ca`, `cert`, `key` or `serverName` is given, otherwise no TLS.
    */
   readonly tls?: 'required' | 'insecure' | undefined;
   /** CA certificates to trust instead of Node's, as PEM text. */
@@ -25,19 +27,28 @@ export interface SqlServerOptions {
   readonly serverName?: string | undefined;
 }
 
+/** A validated server address with its defaults filled in. */
 export interface ServerAddress extends Pick<SqlServerOptions, 'ca' | 'cert' | 'key' | 'serverName'> {
+  /** The host name or IP address. */
   readonly host: string;
+  /** The port. */
   readonly port: number;
+  /** The user name. */
   readonly user: string;
+  /** The password, or an empty string. */
   readonly password: string;
+  /** The default schema, if any. */
   readonly database: string | undefined;
+  /** The timeout for connecting, in milliseconds. */
   readonly connectTimeoutMs: number;
+  /** The TLS mode, or undefined for no TLS. */
   readonly tls: 'required' | 'insecure' | undefined;
 }
 
-/** An address or an option that cannot be meant. */
+/** The error for an invalid address or connection option. */
 export class ServerAddressError extends Error {
   override readonly name = 'ServerAddressError';
+  /** The name of the invalid option, or `address` for the URL as a whole. */
   readonly field: string;
 
   constructor(field: string, problem: string) {
@@ -48,13 +59,13 @@ export class ServerAddressError extends Error {
 
 const schemes: Readonly<Record<string, number>> = { 'mysql:': 3306, 'mariadb:': 3306, 'tidb:': 4000 };
 
-/** Reads `mysql://user:password@host:port/database?tls=required`, or checks options. Throws ServerAddressError. */
+/** Parses `mysql://user:password@host:port/database?tls=required`, or validates options. Throws ServerAddressError. */
 export function resolveServerAddress(target: string | SqlServerOptions): ServerAddress {
   const options = typeof target === 'string' ? optionsOf(target) : target;
   if (typeof options !== 'object' || options === null)
     throw new ServerAddressError(
       'address',
-      'must be a text like mysql://user@host:port/database, or an object with host and port',
+      'must be a URL such as mysql://user@host:port/database, or an object with host and port',
     );
   const {
     host = '127.0.0.1',
@@ -69,7 +80,7 @@ export function resolveServerAddress(target: string | SqlServerOptions): ServerA
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     throw new ServerAddressError('port', `must be 1 to 65535, got ${port}`);
   if (!(connectTimeoutMs > 0))
-    throw new ServerAddressError('connectTimeoutMs', `must be a number above 0, got ${connectTimeoutMs}`);
+    throw new ServerAddressError('connectTimeoutMs', `must be a positive number, got ${connectTimeoutMs}`);
   // The text is not repeated, because what precedes the @ may be a password.
   if (/@/.test(host))
     throw new ServerAddressError('host', 'must be a host name or IP address, without user and password');
@@ -99,13 +110,14 @@ function tlsOf({
 function optionsOf(text: string): SqlServerOptions {
   const url = URL.canParse(text) ? new URL(text) : null;
   const port = url === null ? undefined : schemes[url.protocol];
-  // The text may hold a password: it is not repeated.
+  // The message omits the text, which may contain a password.
   if (url === null || port === undefined)
     throw new ServerAddressError('address', 'must look like mysql://user@host:port/database (or mariadb://, tidb://)');
   // An unescaped /, ? or # ends the password early, and its parts would become the host, port or database.
   if (/@/.test(url.pathname + url.search + url.hash)) throw unescapedCharacter();
   for (const name of url.searchParams.keys())
-    if (name !== 'tls') throw new ServerAddressError('address', `knows the parameter tls, not ${name}`);
+    if (name !== 'tls')
+      throw new ServerAddressError('address', `has the unknown parameter ${name}; only tls is supported`);
   const database = decode(url.pathname.slice(1));
   return {
     host: url.hostname.replace(/^\[(.*)\]$/, '$1'),

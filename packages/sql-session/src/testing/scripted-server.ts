@@ -2,7 +2,7 @@ import type { ConnectOptions, SqlConnection, SqlResult, SqlServer } from '../sql
 import type { LockWait } from '../sql/lock-wait.js';
 import { SqlError } from '../sql/sql-error.js';
 
-type Answer = Partial<SqlResult> | SqlError | void;
+type Response = Partial<SqlResult> | SqlError | void;
 
 const noResult: SqlResult = {
   columns: [],
@@ -14,29 +14,29 @@ const noResult: SqlResult = {
   info: '',
 };
 
-/** A server whose answers are a function: for tests of what stands above it. */
+/** A fake server whose responses come from a function, for tests of the layers above it. */
 export class ScriptedServer implements SqlServer {
   readonly product = 'mariadb';
   readonly version = '10.11.0-MariaDB';
   readonly address = 'scripted';
   /** Every statement and event, as `connection: text`. */
   readonly log: string[] = [];
-  /** What the views tell; `undefined` for a server without views. */
+  /** What the lock views report, or undefined for a server without them. */
   waits: readonly LockWait[] | undefined;
-  readonly #answer: (statement: string, serverId: number) => Answer | Promise<Answer>;
+  readonly #respond: (statement: string, serverId: number) => Response | Promise<Response>;
   #connections = 0;
 
-  constructor(answer: (statement: string, serverId: number) => Answer | Promise<Answer> = () => {}) {
-    this.#answer = answer;
+  constructor(respond: (statement: string, serverId: number) => Response | Promise<Response> = () => {}) {
+    this.#respond = respond;
   }
 
   connect({ signal }: ConnectOptions = {}): Promise<SqlConnection> {
     signal?.throwIfAborted();
     const serverId = ++this.#connections;
-    const say = (text: string): void => void this.log.push(`${serverId}: ${text}`);
+    const log = (text: string): void => void this.log.push(`${serverId}: ${text}`);
     let ended = false;
     const close = (): Promise<void> => {
-      if (!ended) say('close');
+      if (!ended) log('close');
       ended = true;
       return Promise.resolve();
     };
@@ -44,19 +44,19 @@ export class ScriptedServer implements SqlServer {
       serverId,
       query: async (statement) => {
         if (ended) throw failure(2006);
-        say(statement);
-        const answer = await this.#answer(statement, serverId);
-        if (answer instanceof SqlError) throw answer;
-        return { ...noResult, ...answer };
+        log(statement);
+        const response = await this.#respond(statement, serverId);
+        if (response instanceof SqlError) throw response;
+        return { ...noResult, ...response };
       },
       reset: () => {
         if (ended) return Promise.reject(failure(2006));
-        say('reset');
+        log('reset');
         return Promise.resolve();
       },
       drop: () => {
         ended = true;
-        say('drop');
+        log('drop');
       },
       close,
       [Symbol.asyncDispose]: close,

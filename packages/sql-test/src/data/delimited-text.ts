@@ -1,9 +1,11 @@
+/** One value of a CSV or TSV row. */
 export type Field = string | number | null;
 
+/** Options of {@link delimitedText}. */
 export interface DelimitedOptions {
-  /** Default `,`. */
+  /** The field separator. Default `,`. */
   readonly separator?: string | undefined;
-  /** Default a newline. */
+  /** The line terminator. Default `\n`. */
   readonly lineEnd?: string | undefined;
   /**
    * Puts `'` before text that a spreadsheet would evaluate: text that starts with `=`, `+`, `-`, `@`, a tab or a CR.
@@ -15,8 +17,10 @@ export interface DelimitedOptions {
 const chunkBytes = 65_536;
 
 /**
- * Rows as CSV in UTF-8, in chunks of some 64 KiB; with a tab as separator it is TSV. NULL is `\N`. Fields that hold a separator, a quote or
- * a line end stand in double quotes, and quotes inside are doubled; a backslash is doubled, since MySQL and TiDB read it as an escape.
+ * Encodes rows as UTF-8 CSV, or TSV with a tab as separator, in chunks of about 64 KiB.
+ *
+ * NULL becomes `\N`. A field that contains a separator, quote or line terminator is double-quoted, with inner quotes
+ * doubled. Backslashes are doubled, because MySQL and TiDB treat them as escapes.
  */
 export function* delimitedText(
   rows: Iterable<readonly Field[]>,

@@ -1,11 +1,13 @@
 import type { Random } from '@tikv-client/runtime';
 import type { Field } from './delimited-text.js';
 
-/** One made-up person. */
+/** A generated row of test data. */
 export interface Person {
+  /** The row number, starting at 1. */
   readonly id: number;
+  /** A first and last name. */
   readonly name: string;
-  /** 18 to 65. */
+  /** The age, from 18 to 65. */
   readonly age: number;
 }
 
@@ -35,13 +37,14 @@ const words =
     ' ',
   );
 
-/** People numbered from 1, the same for the same randomness. */
+/** Generates people with ids from 1. The same random sequence gives the same people. */
 export function* people(rows: number, random: Random): Generator<Person, void> {
   for (let id = 1; id <= rows; id++) {
     yield { id, name: `${pick(firstNames, random)} ${pick(lastNames, random)}`, age: 18 + random.below(48) };
   }
 }
 
+/** The column names of the rows that {@link employee} returns. */
 export const employeeColumns = [
   'id',
   'name',
@@ -59,7 +62,10 @@ export const employeeColumns = [
   'projects_completed',
 ] as const;
 
-/** The same person at work: 14 fields in the order of `employeeColumns`. The date is one of 2020 to 2024, the notes have commas. */
+/**
+ * Generates a person's employee record: 14 fields in the order of `employeeColumns`. The date is in 2020 to 2024, and
+ * the notes contain commas.
+ */
 export function employee({ id, name }: Person, random: Random): Field[] {
   const digits = (length: number): string => String(random.below(10 ** length)).padStart(length, '0');
   const notes = Array.from({ length: 20 + random.below(81) }, () => pick(words, random)).join(' ');

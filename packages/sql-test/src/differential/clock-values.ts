@@ -1,9 +1,9 @@
-/** Time zones are up to 14 hours away, and a day up to 12 hours from its noon. */
+/** Time zones differ by up to 14 hours, and a date is up to 12 hours from its noon. */
 const nearMs = 26 * 60 * 60 * 1000;
 
 /**
- * An answer without the dates and times that a clock gave at `now` (milliseconds since the Unix epoch), whatever the server's time zone;
- * undefined if it has none. Runs that follow each other fast get the same second, so asking again does not tell such values.
+ * Removes from a result the dates and times near `now` (milliseconds since the Unix epoch), in any time zone. Returns
+ * undefined if there are none. Repeating a run cannot reveal such values, because quick runs fall in the same second.
  */
 export function withoutClock(answer: string, now: number): string | undefined {
   const rest = answer.replaceAll(

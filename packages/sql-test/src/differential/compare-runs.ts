@@ -2,60 +2,72 @@ import type { StatementRecord, TestResult } from '../suite/result.js';
 import { withoutRunTag } from '../suite/schema-name.js';
 import { withoutClock } from './clock-values.js';
 
-/** One of two runs that are compared. */
+/** One of the two runs in a comparison. */
 export interface ComparedRun {
-  /** What it ran on, with its version. */
+  /** The server and its version. */
   readonly server: string;
-  /** A test may be here several times: then it is known which of its answers vary. */
+  /** The results. A test that appears several times reveals which of its results vary. */
   readonly tests: readonly TestResult[];
-  /** Further rounds, which tell what varies; their verdicts do not count. */
+  /** Further rounds that only reveal which results vary. Their outcomes are ignored. */
   readonly again?: readonly TestResult[] | undefined;
 }
 
-/** What changed between two runs of the same tests, one before and one after an upgrade say: plain data. */
+/** The differences between two runs of the same tests, for example before and after an upgrade. */
 export interface RunComparison {
+  /** The server of the earlier run. */
   readonly before: string;
+  /** The server of the later run. */
   readonly now: string;
-  /** Whether there is anything in the next three. */
+  /** Whether `changes`, `gone` or `added` is non-empty. */
   readonly changed: boolean;
-  /** In the order of the run before. */
+  /** The tests that changed, in the order of the earlier run. */
   readonly changes: readonly TestChange[];
-  /** Ids of tests that only the run before has. */
+  /** The ids of tests that are only in the earlier run. */
   readonly gone: readonly string[];
-  /** Ids of tests that only the later run has. */
+  /** The ids of tests that are only in the later run. */
   readonly added: readonly string[];
-  /** Ids of tests with answers that are new in each run: those are not compared, their verdicts are. */
+  /** The ids of tests with results that differ in every run. Those results are not compared, but the outcomes are. */
   readonly varying: readonly string[];
-  /** Tests that both have. */
+  /** The number of tests in both runs. */
   readonly tests: number;
-  /** Answers of theirs that could be compared. */
+  /** The number of statement results that were compared. */
   readonly answers: number;
 }
 
+/** The differences in one test. */
 export interface TestChange {
+  /** The test's id. */
   readonly id: string;
+  /** The test's title. */
   readonly title: string;
-  /** `passed`, or `failed` and `skipped` with the reason, where the two are not the same. */
+  /** Both outcomes, if they differ. `failed` and `skipped` include the reason. */
   readonly verdicts?: readonly [before: string, now: string] | undefined;
+  /** The statements whose results changed. */
   readonly answers: readonly ResultChange[];
 }
 
-/** A statement of a test that is answered otherwise, in the notation of schedules. */
+/** A statement whose result changed. Results are in schedule syntax. */
 export interface ResultChange {
+  /** The session that sent the statement. */
   readonly session: string;
+  /** The SQL text. */
   readonly statement: string;
+  /** The result in the earlier run. */
   readonly before: string;
-  /** What no run before was answered. */
+  /** A result that no earlier round had. */
   readonly now: string;
-  /** How many of the later runs were answered what no run before was; absent if all were. */
+  /** How many of the later rounds had a new result. Absent if all did. */
   readonly share?: { readonly runs: number; readonly of: number } | undefined;
 }
 
-/** Who asks for such things gets another answer each time, or wants to know the version. */
+/** Statements whose result differs on every call, or depends on the server's identity. */
 const volatile =
   /\b(?:connection_id|now|sysdate|curdate|current_date|utc_date|curtime|current_time|current_timestamp|localtime|localtimestamp|utc_time|utc_timestamp|unix_timestamp|uuid|uuid_short|rand|version)\s*\(|\bcurrent_(?:date|time|timestamp)\b|@@(?:global\.)?(?:version|hostname|port|server_uuid|pseudo_thread_id|timestamp)|\bprocesslist\b/i;
 
-/** Compares verdicts, and the answers to the same statement of the same session; what a test asks only one of the servers has nothing to be compared with. */
+/**
+ * Compares two runs by their outcomes, and by the results of each session's statements. A statement that was sent in
+ * only one run is ignored.
+ */
 export function compareRuns(before: ComparedRun, now: ComparedRun): RunComparison {
   const [old, fresh, again] = [before.tests, now.tests, now.again ?? []].map(byId) as [ById, ById, ById];
   const changes: TestChange[] = [];
@@ -103,20 +115,20 @@ function byId(tests: readonly TestResult[]): ById {
   return found;
 }
 
-/** Whether its answers are compared: where sessions race by design they are not. */
+/** Whether a test's statement results are compared. They are not if its sessions race by design. */
 export function isSteady({ tags }: Pick<TestResult, 'tags'>): boolean {
   return !tags.includes('nondeterministic');
 }
 
-/** A test that ran several times has failed if it did once. */
+/** A test that ran several times has failed if any round failed. */
 function verdictOf(rounds: readonly TestResult[]): { readonly outcome: string; readonly text: string } {
   const worst = rounds.find(({ outcome }) => outcome === 'failed') ?? rounds[0];
   const { outcome = 'skipped', reason } = worst ?? {};
   return { outcome, text: reason === undefined ? outcome : `${outcome}: ${withoutRunTag(reason)}` };
 }
 
-/** The same statement, asked once or several times in a row, with what came. */
-interface Asked {
+/** One or more consecutive executions of a statement, with their results. */
+interface Execution {
   readonly session: string;
   readonly statement: string;
   readonly answers: readonly Answer[];
@@ -124,8 +136,8 @@ interface Asked {
 
 interface Answer {
   readonly fingerprint: string;
-  readonly told: string;
-  /** What is told, without the times in it; undefined where there are none, or not all of the answer is told. */
+  readonly text: string;
+  /** The text without current times. Undefined if it has none, or was truncated. */
   readonly timeless: string | undefined;
 }
 
@@ -133,7 +145,7 @@ function compareAnswers(
   before: readonly TestResult[],
   now: readonly TestResult[],
 ): { readonly changed: readonly ResultChange[]; readonly same: number; readonly varying: number } {
-  const [old, fresh] = [questionsOf(before), questionsOf(now)];
+  const [old, fresh] = [executionsOf(before), executionsOf(now)];
   const changed: ResultChange[] = [];
   const counts = { same: 0, varying: 0 };
   for (const [key, earlier] of old) {
@@ -146,61 +158,63 @@ function compareAnswers(
     else if (unseen.length === later.length && isNewEachRun(earlier, later)) counts.varying += 1;
     else {
       const share = unseen.length < later.length && { share: { runs: unseen.length, of: later.length } };
-      changed.push({ ...pick(one), before: told(one), now: told(other), ...share });
+      changed.push({ ...pick(one), before: textOf(one), now: textOf(other), ...share });
     }
   }
   return { changed, ...counts };
 }
 
 /**
- * Numbers that a server draws, say: none came twice before, and now it is not one and the same. A race between a few answers is
- * something else, and explains no further one. Given are answers of which none came both before and now.
+ * Whether a result is new in each run, like a random number: no earlier result repeats, and the later ones are not all
+ * equal. A race between a few possible results does not qualify. The arguments have no result in common.
  */
-function isNewEachRun(before: readonly Asked[], now: readonly Asked[]): boolean {
+function isNewEachRun(before: readonly Execution[], now: readonly Execution[]): boolean {
   const cameTwice = before.some((one, at) => before.slice(at + 1).some((other) => isSame(one, other)));
   const [first, ...rest] = now;
   return !cameTwice && (rest.length === 0 ? before.length > 1 : rest.some((each) => !isSame(each, first)));
 }
 
-/** By session, text and how often it was asked before: where a test asks one server something more, the rest still finds its match. */
-function questionsOf(rounds: readonly TestResult[]): ReadonlyMap<string, readonly Asked[]> {
-  const found = new Map<string, Asked[]>();
+/**
+ * Groups statements by session, text and occurrence, so that an extra statement in one run does not misalign the rest.
+ */
+function executionsOf(rounds: readonly TestResult[]): ReadonlyMap<string, readonly Execution[]> {
+  const found = new Map<string, Execution[]>();
   for (const { statements, startedAt } of rounds) {
     const seen = new Map<string, number>();
-    for (const asked of inARow(statements, startedAt)) {
-      const text = JSON.stringify([asked.session, asked.statement]);
+    for (const execution of inARow(statements, startedAt)) {
+      const text = JSON.stringify([execution.session, execution.statement]);
       const times = (seen.get(text) ?? 0) + 1;
       seen.set(text, times);
       const key = `${times} ${text}`;
-      found.set(key, [...(found.get(key) ?? []), asked]);
+      found.set(key, [...(found.get(key) ?? []), execution]);
     }
   }
   return found;
 }
 
-function inARow(statements: readonly StatementRecord[], startedAt: number): readonly Asked[] {
-  const asked: { session: string; statement: string; answers: Answer[] }[] = [];
-  const latest = new Map<string, (typeof asked)[number]>();
+function inARow(statements: readonly StatementRecord[], startedAt: number): readonly Execution[] {
+  const executions: { session: string; statement: string; answers: Answer[] }[] = [];
+  const latest = new Map<string, (typeof executions)[number]>();
   for (const record of statements) {
     const { fingerprint, answer = '' } = record;
     if (fingerprint === undefined || (record.rows !== undefined && volatile.test(record.statement))) continue;
     const statement = withoutRunTag(record.statement);
     const text = withoutRunTag(answer);
     const timeless = answer.includes('…') ? undefined : withoutClock(text, startedAt + record.startedMs);
-    const given = { fingerprint, told: text, timeless };
+    const given = { fingerprint, text, timeless };
     const before = latest.get(record.session);
     if (before?.statement === statement) before.answers.push(given);
     else {
       const next = { session: record.session, statement, answers: [given] };
-      asked.push(next);
+      executions.push(next);
       latest.set(record.session, next);
     }
   }
-  return asked;
+  return executions;
 }
 
-/** Who asks until an answer fits asks more often one time than the other: then the last answer counts. */
-function isSame({ answers }: Asked, other: Asked | undefined): boolean {
+/** A test that polls repeats a statement a varying number of times. In that case only the last result counts. */
+function isSame({ answers }: Execution, other: Execution | undefined): boolean {
   const others = other?.answers ?? [];
   return answers.length === others.length
     ? answers.every((answer, at) => isSameAnswer(answer, others[at]))
@@ -212,10 +226,10 @@ function isSameAnswer(one: Answer | undefined, other: Answer | undefined): boole
   return one.fingerprint === other.fingerprint || (one.timeless !== undefined && one.timeless === other.timeless);
 }
 
-function pick({ session, statement }: Asked): Pick<Asked, 'session' | 'statement'> {
+function pick({ session, statement }: Execution): Pick<Execution, 'session' | 'statement'> {
   return { session, statement };
 }
 
-function told({ answers }: Asked): string {
-  return answers.map((answer) => answer.told).join('; then ');
+function textOf({ answers }: Execution): string {
+  return answers.map((answer) => answer.text).join('; then ');
 }

@@ -1,7 +1,7 @@
 import { SqlError } from '@tikv-client/sql-session';
 import type { SqlResult, SqlValue } from '@tikv-client/sql-session';
 
-/** An answer as golden files have it: names and rows between tabs, or what changed, or the error. */
+/** Formats a result for a golden file: tab-separated column names and rows, or the number of changed rows. */
 export function formatAnswer({ columns, rows, affectedRows, warnings }: SqlResult, sorted: boolean): string {
   const notes = warnings === 0 ? [] : [`warnings: ${warnings}`];
   if (columns.length === 0) return [`changed: ${affectedRows}`, ...notes].join('\n');
@@ -9,8 +9,8 @@ export function formatAnswer({ columns, rows, affectedRows, warnings }: SqlResul
   return [columns.join('\t'), ...(sorted ? lines.toSorted() : lines), ...notes].join('\n');
 }
 
-/** Number and SQLSTATE: the text is another one in each version. */
-export function formatRefusal(error: unknown): string {
+/** Formats an error as its number and SQLSTATE. The message differs between versions. */
+export function formatError(error: unknown): string {
   if (error instanceof SqlError) return `error ${error.errno} ${error.sqlState}`;
   throw error;
 }
@@ -18,7 +18,7 @@ export function formatRefusal(error: unknown): string {
 function formatValue(value: SqlValue): string {
   if (value === null) return 'NULL';
   if (value instanceof Uint8Array) return `0x${Buffer.from(value).toString('hex')}`;
-  // One row stays one line, and a text stays apart from NULL.
+  // Keep each row on one line, and keep the string 'NULL' distinct from NULL.
   const text = String(value).replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll('\t', '\\t');
   return text === 'NULL' || text === '' ? `'${text}'` : text;
 }

@@ -5,23 +5,24 @@ import { checkText } from '@tikv-client/sql-session/internal';
 import { ExpectationError } from '../suite/expectations.js';
 import { defineTest } from '../suite/test.js';
 import type { Test, TestContext, TestDefinition } from '../suite/test.js';
-import { formatAnswer, formatRefusal } from './format-answer.js';
+import { formatAnswer, formatError } from './format-answer.js';
 
+/** Options of {@link goldenTest}. */
 export interface GoldenTestOptions extends Omit<TestDefinition, 'run'> {
-  /** Statements with their expected answers. */
+  /** The statements with their expected results. */
   readonly text: string;
-  /** Takes the text with the answers that came instead of comparing them. */
+  /** If set, receives the text with the actual results, and nothing is compared. */
   readonly rewrite?: ((text: string) => void) | undefined;
 }
 
 /**
- * A test from a text in the format of cockroachdb/datadriven: a command, its statement, `----`, what the server answers.
+ * Creates a test from text in the cockroachdb/datadriven format: a command, its statement, `----` and the result.
  *
- * | command | what it does |
+ * | Command | Effect |
  * | --- | --- |
- * | `query [session=A] [sorted=true]` | asks and prints the answer; `sorted` where the order of the rows does not matter |
- * | `start session=B` | asks without waiting, and prints `waits` or `answered` |
- * | `answer session=B [sorted=true]` | prints the answer of what was started |
+ * | `query [session=A] [sorted=true]` | Runs the statement and prints its result. Use `sorted` if row order does not matter. |
+ * | `start session=B` | Starts the statement without waiting, and prints `waits` or `answered`. |
+ * | `answer session=B [sorted=true]` | Prints the result of the started statement. |
  */
 export function goldenTest({ text, rewrite, ...definition }: GoldenTestOptions): Test {
   checkText('text', text);
@@ -30,21 +31,21 @@ export function goldenTest({ text, rewrite, ...definition }: GoldenTestOptions):
     run: async (t) => {
       for (const section of parseScript(text, { name: definition.id, rewrite })) {
         const names = section.commands.map(({ args }) => args.text('session') ?? 'A');
-        const player = new GoldenPlayer(t, await t.sessions(...new Set(names)));
+        const runner = new GoldenRunner(t, await t.sessions(...new Set(names)));
         try {
-          await section.run((command) => player.perform(command));
+          await section.run((command) => runner.perform(command));
         } catch (error) {
           if (!(error instanceof ScriptMismatchError)) throw error;
           throw new ExpectationError(error.message.split('\n')[0] ?? '', error.expected, error.actual);
         }
         for (const at of section.commands.keys())
-          t.expect.holds(at < player.performed, `command ${at + 1} was checked`);
+          t.expect.holds(at < runner.performed, `command ${at + 1} was checked`);
       }
     },
   });
 }
 
-class GoldenPlayer {
+class GoldenRunner {
   readonly #t: TestContext;
   readonly #sessions: Readonly<Record<string, Session>>;
   readonly #started = new Map<string, Step>();
@@ -61,21 +62,21 @@ class GoldenPlayer {
 
   async perform({ name, args, input }: ScriptCommand): Promise<string> {
     this.#performed += 1;
-    const who = args.text('session') ?? 'A';
-    const session = this.#sessions[who];
-    if (session === undefined) throw new TypeError(`no session ${who}`);
+    const sessionName = args.text('session') ?? 'A';
+    const session = this.#sessions[sessionName];
+    if (session === undefined) throw new TypeError(`unknown session ${sessionName}`);
     const sorted = args.flag('sorted');
     const statement = input.replaceAll('$schema', this.#t.schema);
-    if (name === 'query') return session.query(statement).then((result) => formatAnswer(result, sorted), formatRefusal);
+    if (name === 'query') return session.query(statement).then((result) => formatAnswer(result, sorted), formatError);
     if (name === 'start') {
       const step = session.start(statement);
-      this.#started.set(who, step);
+      this.#started.set(sessionName, step);
       return (await step.blocked()) ? 'waits' : 'answered';
     }
-    if (name !== 'answer') throw new TypeError(`no command ${name}: query, start or answer`);
-    const step = this.#started.get(who);
-    if (step === undefined) throw new TypeError(`nothing was started in session ${who}`);
-    this.#started.delete(who);
-    return step.result().then((result) => formatAnswer(result, sorted), formatRefusal);
+    if (name !== 'answer') throw new TypeError(`unknown command ${name}: expected query, start or answer`);
+    const step = this.#started.get(sessionName);
+    if (step === undefined) throw new TypeError(`no statement was started in session ${sessionName}`);
+    this.#started.delete(sessionName);
+    return step.result().then((result) => formatAnswer(result, sorted), formatError);
   }
 }

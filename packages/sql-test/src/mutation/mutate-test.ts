@@ -7,25 +7,31 @@ import type { Test } from '../suite/test.js';
 import { wrongAnswers } from './wrong-answers.js';
 import type { Answer, WrongAnswer } from './wrong-answers.js';
 
-/** One answer that was made wrong, and nothing else. */
+/** One corrupted response. */
 export interface Mutation {
+  /** The name of the corruption, such as `a row is missing`. */
   readonly wrong: string;
+  /** The session that received the response. */
   readonly session: string;
+  /** The statement whose response was corrupted. */
   readonly statement: string;
 }
 
+/** The result of {@link mutateTest}. */
 export interface MutationReport {
+  /** The test's id. */
   readonly test: string;
-  /** How many wrong answers turned the test red. */
+  /** The number of mutations that made the test fail. */
   readonly caught: number;
-  /** Those that it did not notice. */
+  /** The mutations that the test did not detect. */
   readonly survivors: readonly Mutation[];
-  /** Why it could not be judged: it fails without any wrong answer. */
+  /** The reason why no mutation was tried: the test does not pass unmodified. */
   readonly problem?: string | undefined;
 }
 
+/** Options of {@link mutateTest}. */
 export interface MutateTestOptions extends RunTestOptions {
-  /** Stops at the first wrong answer that is caught. Default false: tries them all. */
+  /** Whether to stop at the first mutation that is caught. Default false. */
   readonly untilCaught?: boolean | undefined;
 }
 
@@ -37,8 +43,8 @@ interface Seen {
 }
 
 /**
- * Runs a test again and again, each time with one answer made wrong, and tells what it noticed. `open` gives a server in the same
- * state each time: a new replay of a recording, or the same real one.
+ * Measures a test's sensitivity by rerunning it with one corrupted response at a time. `open` must return a server in
+ * the same state each time: a new replay of a recording, or the same real server.
  */
 export async function mutateTest(
   test: Test,
@@ -50,7 +56,7 @@ export async function mutateTest(
   if (plain.outcome !== 'passed') return { test: test.id, caught: 0, survivors: [], problem: plain.reason };
   let caught = 0;
   const survivors: Mutation[] = [];
-  // Tests mostly look at the end of what they did: there the first catch is near.
+  // Tests mostly assert on their last statements, so start there to find a catch sooner.
   for (const { place, session, statement, possible } of seen.toReversed()) {
     for (const wrong of possible) {
       const { outcome } = await runTest(test, answeringWrongly(await open(), place, wrong), options);
@@ -62,7 +68,7 @@ export async function mutateTest(
   return { test: test.id, caught, survivors };
 }
 
-/** What the harness itself asks around a test is none of the test's business. */
+/** The runner's setup and teardown session, whose statements are not part of the test. */
 const ownSession = /\/schema$/;
 
 function watching(server: SqlServer, seen: Seen[]): SqlServer {
@@ -79,7 +85,7 @@ function answeringWrongly(server: SqlServer, at: number, wrong: WrongAnswer): Sq
 
 type Change = (answer: Answer, place: number, session: string, statement: string) => Answer;
 
-/** Numbers the statements of a test in the order in which they are asked, and passes each answer through `change`. */
+/** Numbers a test's statements in sending order, and passes each response through `change`. */
 function answering(server: SqlServer, change: Change): SqlServer {
   let asked = 0;
   return interceptServer(server, {

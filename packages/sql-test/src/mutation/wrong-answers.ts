@@ -1,10 +1,10 @@
 import { SqlError } from '@tikv-client/sql-session';
 import type { SqlResult, SqlValue } from '@tikv-client/sql-session';
 
-/** What a server may have answered: a result or a refusal. */
+/** A server's response: a result or an error. */
 export type Answer = { readonly result: SqlResult } | { readonly error: SqlError };
 
-/** A way of being wrong that no client notices by itself. Undefined where it does not apply to an answer. */
+/** A corruption that a client cannot detect by itself. `of` returns undefined if it does not apply to a response. */
 export interface WrongAnswer {
   readonly name: string;
   readonly of: (answer: Answer) => Answer | undefined;

@@ -5,12 +5,12 @@ import type { StatementRecord } from './result.js';
 import { withoutRunTag } from './schema-name.js';
 import { shorten } from './show.js';
 
-const longestAnswer = 300;
-const mostRowsTold = 20;
+const maxResultLength = 300;
+const maxRowsShown = 20;
 
 /**
- * An answer in the notation of schedules, and the whole of it as a fingerprint: equal answers have equal ones in all runs and on all
- * servers. `waited`: another session had to go on first.
+ * Formats a result in schedule syntax and computes its fingerprint. Equal results have equal fingerprints in every run
+ * and on every server. `waited` means that the statement was blocked until another session acted.
  */
 export function describeAnswer(
   statement: string,
@@ -19,23 +19,23 @@ export function describeAnswer(
 ): Pick<StatementRecord, 'answer' | 'fingerprint'> {
   const before = waited ? 'waits, then ' : '';
   const warnings = outcome.ok ? warned(outcome.result.warnings) : '';
-  const short = outcome.ok && outcome.result.rows.length > mostRowsTold ? firstRows(outcome.result) : outcome;
-  const told = short === outcome ? '' : `, … ${outcome.ok ? outcome.result.rows.length : 0} rows`;
+  const short = outcome.ok && outcome.result.rows.length > maxRowsShown ? firstRows(outcome.result) : outcome;
+  const rest = short === outcome ? '' : `, … ${outcome.ok ? outcome.result.rows.length : 0} rows`;
   const whole =
     outcome.ok && outcome.result.columns.length > 0 ? rowsOf(statement, outcome.result) : [describeOutcome(outcome)];
   const hash = createHash('sha256').update(before);
   for (const part of [...whole, warnings]) hash.update(`${withoutRunTag(part)}\n`);
   return {
-    answer: `${before}${shorten(describeOutcome(short), longestAnswer)}${told}${warnings}`,
+    answer: `${before}${shorten(describeOutcome(short), maxResultLength)}${rest}${warnings}`,
     fingerprint: hash.digest('hex').slice(0, 16),
   };
 }
 
 function firstRows(result: SqlResult): StepOutcome {
-  return { ok: true, result: { ...result, rows: result.rows.slice(0, mostRowsTold) } };
+  return { ok: true, result: { ...result, rows: result.rows.slice(0, maxRowsShown) } };
 }
 
-/** Where nobody asks for an order, servers give rows in any. */
+/** Sorts the rows unless the statement has ORDER BY, because servers may return them in any order. */
 function rowsOf(statement: string, { columns, rows }: SqlResult): readonly string[] {
   const texts = rows.map((row) => columns.map((column) => describeValue(row[column] ?? null)).join(', '));
   return /\border\s+by\b/i.test(statement) ? texts : texts.toSorted();

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 
-/** A folder for one test's files, made when the first is written. */
+/** A directory for one test's files, created on the first write. */
 export class DataFolder {
   readonly #parent: string;
   #folder: Promise<string> | undefined;
@@ -31,7 +31,7 @@ export class DataFolder {
   async #make(): Promise<string> {
     await mkdir(this.#parent, { recursive: true });
     const folder = await mkdtemp(join(this.#parent, 'tikv-harness-'));
-    // The server reads it as a user of its own.
+    // The server reads it as a different OS user.
     await chmod(folder, 0o755);
     return folder;
   }

@@ -6,16 +6,20 @@ import { show } from './show.js';
 
 /** Where an expectation failed. */
 export interface FailureOrigin {
+  /** The failed line of a schedule or plugin. */
   readonly source?: SourceLine | undefined;
   /** The statement as it was sent, and the name of the session that sent it. */
   readonly sent?: { readonly session: string; readonly statement: string } | undefined;
 }
 
-/** An answer was not what the test expects. */
+/** The error for a failed assertion. */
 export class ExpectationError extends Error {
   override readonly name = 'ExpectationError';
+  /** The expected value, as text. */
   readonly expected: string;
+  /** The actual value, as text. */
   readonly actual: string;
+  /** The source line and statement that failed, if known. */
   readonly origin?: FailureOrigin | undefined;
 
   constructor(what: string, expected: string, actual: string, origin?: FailureOrigin) {
@@ -26,58 +30,60 @@ export class ExpectationError extends Error {
   }
 }
 
-/** Something that may stand still because another session holds what it needs. */
+/** A started statement that may be blocked by another session. */
 interface Blockable {
+  /** Resolves to whether the statement waits for a lock. */
   blocked(): Promise<boolean>;
 }
 
-/** Assertions about a server's answers. They count themselves: a test that made none has shown nothing. */
+/**
+ * Assertions about a server's results. Each throws ExpectationError, and `what` names the checked value in its message.
+ * They are counted, because a test without assertions fails.
+ */
 export class Expectations {
   #held = 0;
 
-  /** How many were made and held. */
+  /** The number of assertions that have passed. */
   get held(): number {
     return this.#held;
   }
 
-  /** Equal in every part, types included: `'1'` is not `1`. Throws ExpectationError, like all of these. */
+  /** Asserts deep, strict equality: `'1'` does not equal `1`. */
   equal<T>(actual: T, expected: T, what: string): void {
     if (!isDeepStrictEqual(actual, expected)) throw new ExpectationError(what, show(expected), show(actual));
     this.#held += 1;
   }
 
+  /** Asserts that a condition is true. */
   holds(condition: boolean, what: string): void {
-    if (!condition) throw new ExpectationError(what, 'that it holds', 'that it does not');
+    if (!condition) throw new ExpectationError(what, 'true', 'false');
     this.#held += 1;
   }
 
-  /** The rows in this order, each a list of its values in the order of the columns. */
+  /** Asserts a result's rows and their order. Each row is an array of values in column order. */
   rows(result: SqlResult, expected: readonly (readonly SqlValue[])[], what: string): void {
     this.equal<unknown>(valuesOf(result), expected, what);
   }
 
-  /** The one value of an answer with one row and one column. */
+  /** Asserts that a result is one row with one column that has this value. */
   value(result: SqlResult, expected: SqlValue, what: string): void {
     this.rows(result, [[expected]], what);
   }
 
-  /** How many rows a statement changed. */
+  /** Asserts the number of rows that a statement changed. */
   affected(result: SqlResult, rows: number, what: string): void {
     this.equal(result.affectedRows, rows, `${what}: rows changed`);
   }
 
-  /**
-   * The server refuses, with this number or class (`conflict`, `connection`: the same on all servers), or one of these where more than one is
-   * right. Returns its error.
-   */
-  async refused(
-    answer: Promise<unknown>,
+  /** Asserts that a statement fails with this error number or class, or with any of several. Returns the error. */
+  async rejects(
+    result: Promise<unknown>,
     which: number | ErrorClass | readonly (number | ErrorClass)[],
     what: string,
   ): Promise<SqlError> {
     const wanted = typeof which === 'object' ? which : [which];
     const expected = `error ${wanted.join(' or ')}`;
-    const error = await answer.then(
+    const error = await result.then(
       () => undefined,
       (reason: unknown) => reason,
     );
@@ -89,7 +95,16 @@ export class Expectations {
     return error;
   }
 
-  /** The statement waits for another session. */
+  /** @deprecated Use `rejects`. */
+  refused(
+    result: Promise<unknown>,
+    which: number | ErrorClass | readonly (number | ErrorClass)[],
+    what: string,
+  ): Promise<SqlError> {
+    return this.rejects(result, which, what);
+  }
+
+  /** Asserts that a statement waits for another session. */
   async blocked(step: Blockable, what: string): Promise<void> {
     this.equal(await step.blocked(), true, `${what}: waits`);
   }

@@ -4,19 +4,19 @@ import { describeWait } from '@tikv-client/sql-schedule/internal';
 import type { SqlServer } from '@tikv-client/sql-session';
 import type { StatementRecord } from './result.js';
 
-/** A statement that has no answer yet. */
+/** A statement that is still in flight. */
 export interface OpenStatement {
   readonly record: { -readonly [Field in keyof StatementRecord]: StatementRecord[Field] };
-  /** Of its connection. */
+  /** The id of its connection. */
   readonly serverId: number;
 }
 
-/** A server that hangs does not tell who waits for whom, either. */
-const patienceMs = 2_000;
+/** A hung server does not respond to the lock view query either. */
+const lockViewTimeoutMs = 2_000;
 
 /**
- * Notes in the records of these statements whom they wait for. To be called while all sessions are still there: when they are closed, the
- * first one lets the others go on, and nothing seems to have waited.
+ * Adds to each statement's record the sessions that block it. Call it before closing any session, because closing one
+ * unblocks the others and hides the waits.
  */
 export async function noteWaits(
   open: readonly OpenStatement[],
@@ -25,16 +25,16 @@ export async function noteWaits(
   clock: Clock,
 ): Promise<void> {
   if (open.length === 0) return;
-  const late = (): Error => new Error('it does not tell');
-  const asked = waitWithin(server.lockWaits(), clock, { deadline: deadlineAfter(clock, patienceMs) }, late);
-  const waits = await asked.catch(() => undefined);
+  const late = (): Error => new Error('the lock views did not respond');
+  const query = waitWithin(server.lockWaits(), clock, { deadline: deadlineAfter(clock, lockViewTimeoutMs) }, late);
+  const waits = await query.catch(() => undefined);
   for (const { record, serverId } of open) {
     const wait = waits?.find(({ waiter }) => waiter === serverId);
     record.answer = wait === undefined ? 'no answer' : describeWait(wait, nameOf);
   }
 }
 
-/** In one line, as a schedule has it. `nameOf`: a session's name for people. */
+/** Formats the statements as one line in schedule syntax. `nameOf` gives a session's display name. */
 export function describeOpen(
   open: readonly StatementRecord[],
   nameOf: (session: string) => string = (session) => session,

@@ -1,55 +1,68 @@
+/** The outcome of a test. */
 export type Outcome = 'passed' | 'failed' | 'skipped';
 
-/** What became of one test: plain data, ready for JSON. Times are milliseconds since `startedAt`. */
+/** The result of one test, as JSON-serializable data. Times within it are milliseconds since `startedAt`. */
 export interface TestResult {
+  /** The test's id. */
   readonly id: string;
+  /** The suite that the test belongs to. */
   readonly suite: string;
+  /** The test's title. */
   readonly title: string;
+  /** The test's tags. */
   readonly tags: readonly string[];
+  /** Whether the test passed, failed or was skipped. */
   readonly outcome: Outcome;
-  /** One line: why it was skipped, or what failed first. */
+  /** The reason for a skip, or the first failure's message. */
   readonly reason?: string | undefined;
+  /** The details of the failure, if the test failed. */
   readonly failure?: TestFailure | undefined;
-  /** How many were made and held. A test that makes none has failed. */
+  /** The number of assertions that passed. A test without any fails. */
   readonly assertions: number;
-  /** Set when it ran with fewer rows than it is meant for. */
+  /** The intended and actual row counts, if the run was scaled down. */
   readonly belowNominalSize?: { readonly nominalRows: number; readonly rows: number } | undefined;
+  /** The steps, in the order in which they started. */
   readonly steps: readonly StepResult[];
-  /** What the test measured or wants to be known, a line each. */
+  /** The test's notes, such as measurements, one line each. */
   readonly notes: readonly string[];
   /** Reasons to doubt the outcome, one line each, such as an expectation that this server cannot verify. */
   readonly warnings?: readonly string[] | undefined;
   /** Clean-up steps that failed, one line each. They leave something on the server, but do not change the outcome. */
   readonly cleanupFailures?: readonly string[] | undefined;
-  /** What its sessions asked, in the order of asking. */
+  /** The statements that its sessions sent, in order. */
   readonly statements: readonly StatementRecord[];
-  /** How many more there were than are kept. */
+  /** The number of further statements that were not retained. */
   readonly statementsLeftOut: number;
-  /** What a plugin printed, its last part. */
+  /** The last part of a plugin's output. */
   readonly output?: string | undefined;
-  /** Gives the test the same random numbers again. */
+  /** The seed that reproduces the test's random numbers. */
   readonly seed: string;
-  /** Since the Unix epoch. */
+  /** The start time, in milliseconds since the Unix epoch. */
   readonly startedAt: number;
+  /** The duration in milliseconds, including teardown. */
   readonly durationMs: number;
 }
 
+/** The details of a failed test. */
 export interface TestFailure {
   /**
-   * `assertion`: an answer was wrong. `error`: something threw. `timeout`: it took too long. `crash`: its process ended under it.
-   * `teardown` occurs only in older result files: see `TestResult.cleanupFailures`.
+   * The kind of failure. `assertion`: a result was wrong. `error`: something threw. `timeout`: the test took too long.
+   * `crash`: its process exited. `teardown` occurs only in older result files: see `TestResult.cleanupFailures`.
    */
   readonly kind: 'assertion' | 'error' | 'timeout' | 'crash' | 'teardown';
+  /** The error message. */
   readonly message: string;
-  /** When, where that is known: undoing what the test did comes after it. */
+  /** The time of the failure, if known. Teardown comes after it. */
   readonly atMs?: number | undefined;
-  /** Titles of the steps that were under way, outermost first. */
+  /** The titles of the steps in progress, outermost first. */
   readonly steps: readonly string[];
-  /** As text, for assertions. */
+  /** The expected value of an assertion, as text. */
   readonly expected?: string | undefined;
+  /** The actual value of an assertion, as text. */
   readonly actual?: string | undefined;
+  /** The stack trace of an error. */
   readonly stack?: string | undefined;
-  /** The line of the test's own file, where it has one. */
+  /** The failing `file:line` in the user's code, if any. */
   readonly place?: string | undefined;
   /** The failed line of a schedule or plugin. */
   readonly source?: SourceLine | undefined;
@@ -57,36 +70,53 @@ export interface TestFailure {
   readonly statement?: number | undefined;
 }
 
+/** A line of a schedule or plugin. */
 export interface SourceLine {
+  /** The file's path, if the text came from a file. */
   readonly file?: string | undefined;
-  /** Counted from 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
+  /** The text of the line. */
   readonly text: string;
 }
 
+/** The result of one `t.step`. */
 export interface StepResult {
+  /** The step's title. */
   readonly title: string;
-  /** 0 for a step of the test itself, 1 for a step inside one. */
+  /** The nesting depth: 0 for a top-level step. */
   readonly depth: number;
+  /** Whether the step passed. A step that never finished has failed. */
   readonly outcome: 'passed' | 'failed';
+  /** The start time, in milliseconds since the test started. */
   readonly startedMs: number;
+  /** The duration in milliseconds. */
   readonly durationMs: number;
 }
 
+/** One statement that a test sent, with its result. */
 export interface StatementRecord {
   /** The session's name. */
   readonly session: string;
-  /** Shortened when it is long. */
+  /** The SQL text, truncated if it is long. */
   readonly statement: string;
+  /** The start time, in milliseconds since the test started. */
   readonly startedMs: number;
-  /** Undefined when the test ended before the answer came. */
+  /** The latency in milliseconds. Undefined if the test finished before the response arrived. */
   readonly durationMs?: number | undefined;
+  /** The number of rows returned, if there was a result set. */
   readonly rows?: number | undefined;
+  /** The number of rows changed. */
   readonly affectedRows?: number | undefined;
+  /** The error number, if the statement failed with a SqlError. */
   readonly errno?: number | undefined;
+  /** The error message, if the statement failed. */
   readonly error?: string | undefined;
-  /** In the notation of schedules, shortened when it is long: `(1, 'a'), (2, 'b')`, `1 changed`, `waits, then error 1213`. */
+  /**
+   * The result in schedule syntax, truncated if it is long: `(1, 'a'), (2, 'b')`, `1 changed`, `waits, then error
+   * 1213`.
+   */
   readonly answer?: string | undefined;
-  /** Of the whole answer: equal in every run, and on every server, that answers the same. */
+  /** A hash of the whole result. Equal results have equal fingerprints in every run and on every server. */
   readonly fingerprint?: string | undefined;
 }

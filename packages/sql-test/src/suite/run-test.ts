@@ -18,27 +18,33 @@ import { withSteps } from './workflow-steps.js';
 import { checkTest } from './test.js';
 import type { Test, TestContext } from './test.js';
 
+/** Options of {@link runTest}. */
 export interface RunTestOptions {
-  /** Default `1`. */
+  /** The seed of the test's random numbers. Default `1`. */
   readonly seed?: number | string | undefined;
-  /** Factor for the rows that tests are meant for, above 0, at most 1. Default 1. */
+  /** The factor applied to tests' row counts, greater than 0 and at most 1. Default 1. */
   readonly scale?: number | undefined;
-  /** Longest time for the test without its teardown. Default 60,000. */
+  /** The timeout for the test, excluding teardown, in milliseconds. Default 60,000. */
   readonly timeoutMs?: number | undefined;
-  /** Part of the schema's name that keeps two runs on one server apart. Default: drawn. */
+  /** The suffix of the schema's name, which separates concurrent runs on one server. Default: random. */
   readonly runTag?: string | undefined;
-  /** Leaves the schemas of failed tests on the server. Default false. */
+  /** Whether to leave the schema of a failed test on the server. Default false. */
   readonly keepFailedSchemas?: boolean | undefined;
-  /** A folder that the server reads under the same path. Default: the system's for temporary files, when the server is on this machine. */
+  /**
+   * A directory that the server can read under the same path. Default: the temporary directory, if the server is local.
+   */
   readonly dataFolder?: string | undefined;
-  /** What can be done to the server: tests that declare other faults are skipped. Default: nothing. */
+  /** The faults that can be injected. A test that declares any other fault is skipped. Default: none. */
   readonly faults?: TargetFaults | undefined;
+  /** Interrupts the test, which is then reported as skipped. Teardown still runs. */
   readonly signal?: AbortSignal | undefined;
 }
 
+/** Injected dependencies of {@link runTest}. */
 export interface RunTestDeps {
+  /** The clock for timeouts and timings. Default: the system clock. */
   readonly clock?: Clock | undefined;
-  /** For the run's tag; what tests draw comes from the seed. */
+  /** The source of the run tag. A test's own random numbers come from the seed. */
   readonly random?: Random | undefined;
 }
 
@@ -47,8 +53,11 @@ const teardownMs = 30_000;
 const schemaAccessDenied = 1044;
 
 /**
- * Runs one test on a server, in a schema of its own. What goes wrong is in the result; it rejects with InvalidArgumentError alone, for what
- * is no test or no server.
+ * Runs one test in a temporary schema. The result reports any failure. It rejects only with InvalidArgumentError, if
+ * `test` or `server` is invalid.
+ *
+ * @example
+ * const { outcome, reason } = await runTest(test, server, { timeoutMs: 10_000 });
  */
 export async function runTest(
   test: Test,
@@ -103,7 +112,7 @@ class TestRun {
   readonly #notes: string[] = [];
   readonly #warnings = new Set<string>();
   readonly #cleanupFailures: string[] = [];
-  /** A session's name without the test's id, which tells connections apart in logs. */
+  /** Strips the test's id from a connection name. The prefix distinguishes connections in logs. */
   readonly #nameOf = (name: string): string => name.slice(this.#test.id.length + 1);
   #size: TestResult['belowNominalSize'];
   #isSchemaDenied = false;
@@ -142,20 +151,20 @@ class TestRun {
     if (missing.length > 0) {
       return {
         outcome: 'skipped',
-        reason: `${this.#server.product} ${this.#server.version} has no ${missing.join(', ')}`,
+        reason: `${this.#server.product} ${this.#server.version} does not support ${missing.join(', ')}`,
       };
     }
-    const { obstacle } = this.#faults;
-    if (obstacle !== undefined) return { outcome: 'skipped', reason: obstacle };
-    let keeper: SqlConnection | undefined;
+    const { skipReason } = this.#faults;
+    if (skipReason !== undefined) return { outcome: 'skipped', reason: skipReason };
+    let admin: SqlConnection | undefined;
     let ending: Ending;
     try {
-      keeper = await this.#server.connect({ name: 'schema', signal: this.#options.signal });
-      await this.#createSchema(keeper);
+      admin = await this.#server.connect({ name: 'schema', signal: this.#options.signal });
+      await this.#createSchema(admin);
       await this.#runWithinTime();
       ending =
         this.#expect.held === 0
-          ? failed({ kind: 'assertion', message: 'made no assertion: it shows nothing', steps: [] })
+          ? failed({ kind: 'assertion', message: 'the test made no assertions', steps: [] })
           : { outcome: 'passed' };
     } catch (error) {
       ending = this.#endingBy(error);
@@ -163,17 +172,17 @@ class TestRun {
     const atMs = this.#clock.monotonic() - this.#start;
     if (ending.failure !== undefined) ending = failed({ ...ending.failure, atMs });
     try {
-      // Also when the run is interrupted: nothing of it may stay on the server.
-      await this.#within(teardownMs, this.#tearDown(keeper, ending.outcome), 'teardown', undefined);
+      // Tear down even after an interrupt, so that nothing is left on the server.
+      await this.#within(teardownMs, this.#tearDown(admin, ending.outcome), 'teardown', undefined);
     } catch (error) {
       this.#cleanupFailures.push(describe(error).message);
     }
     return ending;
   }
 
-  async #createSchema(keeper: SqlConnection): Promise<void> {
+  async #createSchema(admin: SqlConnection): Promise<void> {
     try {
-      await keeper.query(`CREATE DATABASE ${this.#schema} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
+      await admin.query(`CREATE DATABASE ${this.#schema} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
     } catch (error) {
       if (error instanceof SqlError && error.errno === schemaAccessDenied) {
         this.#isSchemaDenied = true;
@@ -187,7 +196,7 @@ class TestRun {
     try {
       await this.#within(this.#timeoutMs, this.#test.run(this.#context()), 'the test', this.#options.signal);
     } catch (error) {
-      // Before the end of one session lets another go on.
+      // Record the lock waits before closing one session unblocks another.
       const open = await this.#statements.end(this.#server, this.#nameOf);
       const problem = error instanceof TestTimeoutError ? error.during(describeOpen(open, this.#nameOf)) : error;
       this.#end.abort(problem);
@@ -206,7 +215,7 @@ class TestRun {
   }
 
   /** Attempts every step, so that one failure leaves as little as possible on the server. */
-  async #tearDown(keeper: SqlConnection | undefined, outcome: Outcome): Promise<void> {
+  async #tearDown(admin: SqlConnection | undefined, outcome: Outcome): Promise<void> {
     const attempt = async (what: string, work: () => PromiseLike<unknown>): Promise<void> => {
       try {
         await work();
@@ -219,17 +228,17 @@ class TestRun {
     await attempt('healing faults', () => this.#faults.end());
     await Promise.all(this.#opened.map((each) => attempt('closing sessions', () => each[Symbol.asyncDispose]())));
     await attempt('removing data files', () => this.#files.remove());
-    if (keeper === undefined) return;
+    if (admin === undefined) return;
     const kept = outcome === 'failed' && this.#options.keepFailedSchemas === true;
     const drop = kept || this.#isSchemaDenied ? [] : [`DROP DATABASE IF EXISTS ${this.#schema}`];
-    let connection = keeper;
+    let connection = admin;
     for (const statement of [...this.#afterwards.toReversed(), ...drop])
       await attempt(statement, async () => {
         try {
           await connection.query(statement);
         } catch (error) {
           if (!(error instanceof SqlError) || error.class !== 'connection') throw error;
-          // The test has killed the server, say.
+          // The test may have killed the server, so reconnect.
           connection = await this.#server.connect({ name: 'schema' });
           await connection.query(statement);
         }
@@ -276,14 +285,14 @@ class TestRun {
         if (rows < nominal && nominal > (this.#size?.nominalRows ?? 0)) this.#size = { nominalRows: nominal, rows };
         return rows;
       },
-      perProduct: (answers) => {
+      perProduct: (values) => {
         const { product } = this.#server;
-        if (product === 'mysql' && 'mysql' in answers) return answers.mysql;
-        return product === 'mariadb' ? answers.mariadb : answers.tidb;
+        if (product === 'mysql' && 'mysql' in values) return values.mysql;
+        return product === 'mariadb' ? values.mariadb : values.tidb;
       },
       file: (name, chunks) => {
         if (this.#options.dataFolder === undefined && !isLocal(this.#server.address))
-          throw new SkippedTest(`no folder that ${this.#server.address} reads, too (dataFolder)`);
+          throw new SkippedTest(`the test needs a directory that ${this.#server.address} can also read (dataFolder)`);
         return this.#files.write(name, chunks, this.#end.signal);
       },
       step: (title, work) => this.#steps.run(title, work),

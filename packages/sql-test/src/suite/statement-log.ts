@@ -8,26 +8,26 @@ import type { OpenStatement } from './open-statements.js';
 import type { StatementRecord } from './result.js';
 import { shorten } from './show.js';
 
-const mostKept = 2000;
-const longestStatement = 500;
+const maxRecords = 2000;
+const maxStatementLength = 500;
 
 interface Pending extends OpenStatement {
   seenWaiting: boolean;
-  /** Its answer comes too late to be told. */
+  /** Whether the test has finished, so that a response is no longer recorded. */
   isOver: boolean;
 }
 
 type Open = { -readonly [Field in keyof StatementRecord]: StatementRecord[Field] };
 
-/** Notes what sessions ask and when they are answered. */
+/** Records the statements of a test's sessions, with their timings and results. */
 export class StatementLog {
   readonly #clock: Clock;
   readonly #start: number;
   readonly #records: Open[] = [];
   readonly #pending = new Set<Pending>();
-  /** Names of connections by their numbers at the server. */
+  /** Connection names by server id. */
   readonly #names = new Map<number, string>();
-  /** Statements and ends of connections so far. */
+  /** The number of statements and closed connections so far. */
   #events = 0;
   #leftOut = 0;
 
@@ -46,18 +46,18 @@ export class StatementLog {
 
   /** The index of the last record of this statement. Undefined if it is not among the records that are kept. */
   indexOf(statement: string, session?: string): number | undefined {
-    const text = shorten(statement, longestStatement);
+    const text = shorten(statement, maxStatementLength);
     const index = this.#records.findLastIndex(
       (record) => record.statement === text && (session === undefined || record.session === session),
     );
     return index < 0 || this.#leftOut > 0 ? undefined : index;
   }
 
-  /** The server, watched; its connections are called as `naming` says. */
+  /** Wraps a server so that its statements are recorded. `naming` gives each connection its name. */
   watch(server: SqlServer, naming: (name: string | undefined) => string): SqlServer {
     const watched = interceptServer(server, {
       connecting: (options) => ({ ...options, name: naming(options.name) }),
-      // Others may go on because of it, as after a COMMIT.
+      // Closing a connection can unblock other sessions, as a COMMIT does.
       ending: () => void (this.#events += 1),
       connected: ({ serverId }, { name = '' }: ConnectOptions) => {
         this.#names.set(serverId, name);
@@ -66,8 +66,8 @@ export class StatementLog {
           const pending: Pending = { record, serverId, seenWaiting: false, isOver: false };
           this.#pending.add(pending);
           const before = this.#events;
-          const answered = (outcome: StepOutcome): void => {
-            // A lock that nobody had to give up was there for a moment only.
+          const recordOutcome = (outcome: StepOutcome): void => {
+            // A wait counts only if another session had to act before it ended.
             const waited = pending.seenWaiting && this.#events > before;
             Object.assign(record, describeAnswer(call.statement, outcome, waited));
           };
@@ -76,13 +76,13 @@ export class StatementLog {
             if (pending.isOver) return result;
             if (result.columns.length > 0) record.rows = result.rows.length;
             record.affectedRows = result.affectedRows;
-            answered({ ok: true, result });
+            recordOutcome({ ok: true, result });
             return result;
           } catch (error) {
             if (pending.isOver) throw error;
             if (error instanceof SqlError) record.errno = error.errno;
-            record.error = shorten(error instanceof Error ? error.message : String(error), longestStatement);
-            answered({ ok: false, error });
+            record.error = shorten(error instanceof Error ? error.message : String(error), maxStatementLength);
+            recordOutcome({ ok: false, error });
             throw error;
           } finally {
             this.#pending.delete(pending);
@@ -103,8 +103,8 @@ export class StatementLog {
   }
 
   /**
-   * The test is over: what has no answer yet gets none, but is told with whom it waits for. Returns the records of such statements.
-   * `nameOf`: a connection's name for people.
+   * Stops recording. Marks each statement in flight with its lock wait, and returns their records. `nameOf` gives a
+   * connection's display name.
    */
   async end(server: SqlServer, nameOf: (name: string) => string): Promise<readonly StatementRecord[]> {
     const open = [...this.#pending];
@@ -120,8 +120,8 @@ export class StatementLog {
   #begin(session: string, statement: string): Open {
     const startedMs = this.#clock.monotonic() - this.#start;
     this.#events += 1;
-    const record: Open = { session, statement: shorten(statement, longestStatement), startedMs };
-    if (this.#records.length < mostKept) this.#records.push(record);
+    const record: Open = { session, statement: shorten(statement, maxStatementLength), startedMs };
+    if (this.#records.length < maxRecords) this.#records.push(record);
     else this.#leftOut += 1;
     return record;
   }

@@ -1,7 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
 import type { StepResult } from './result.js';
 
-/** Which parts of a test ran, how long, and which ones an error ended. */
+/** Records a test's steps, their durations and which of them failed. */
 export class StepLog {
   readonly #clock: Pick<Clock, 'monotonic'>;
   readonly #start: number;
@@ -14,12 +14,12 @@ export class StepLog {
     this.#start = clock.monotonic();
   }
 
-  /** Titles of the steps in which it went wrong first; else of those that are under way. */
+  /** The titles of the steps in which the first error occurred, or otherwise of those in progress. */
   get at(): readonly string[] {
     return this.#failedIn ?? [...this.#open];
   }
 
-  /** In the order of their beginning. One that never ended has failed. */
+  /** The steps in starting order. A step that never finished has failed. */
   get results(): readonly StepResult[] {
     return this.#steps.map((step) => ({ ...step, outcome: step.outcome ?? 'failed' }));
   }

@@ -3,10 +3,10 @@ import type { TargetFaults } from '@tikv-client/workloads';
 import { processFaultNames } from '@tikv-client/workloads/internal';
 import type { StepLog } from './step-log.js';
 
-/** Takes a fault back; does nothing the second time. */
+/** A function that heals a fault. A second call does nothing. */
 export type Heal = () => Promise<void>;
 
-/** What a test does to its server. Nothing of it outlives the test. */
+/** The faults that a test injects. All are healed when the test finishes. */
 export class TestFaults {
   readonly #declared: readonly string[];
   readonly #available: TargetFaults | undefined;
@@ -19,19 +19,19 @@ export class TestFaults {
     this.#random = random;
   }
 
-  /** Why the test cannot run here. */
-  get obstacle(): string | undefined {
+  /** The reason why the test cannot run on this target, if any. */
+  get skipReason(): string | undefined {
     const missing = this.#declared.filter((name) => this.#available?.names.includes(name) !== true);
     if (missing.length === 0) return undefined;
     const remedy = missing.some((name) => processFaultNames.includes(name))
-      ? '--start has to name the command that starts it'
-      : 'that takes a real server, and no --record';
-    return `the server cannot suffer ${missing.join(', ')} here: ${remedy}`;
+      ? 'pass --start with the command that starts the server'
+      : 'use a real server, without --record';
+    return `cannot inject ${missing.join(', ')}: ${remedy}`;
   }
 
-  /** Throws RangeError for a fault that the test did not declare: others may be at work then. */
+  /** Injects a fault. Throws RangeError if the test did not declare it, because other tests may then be running. */
   async begin(name: string, steps: Pick<StepLog, 'run'>): Promise<Heal> {
-    if (!this.#declared.includes(name)) throw new RangeError(`the test does not have ${name} among its faults`);
+    if (!this.#declared.includes(name)) throw new RangeError(`the test does not declare ${name} in its faults`);
     const fault = this.#available!.draw(name, this.#random, 'txn', []);
     const undo = await steps.run(fault.text, () => fault.perform());
     let healed: Promise<void> | undefined;

@@ -6,87 +6,115 @@ import { networkFaultNames, processFaultNames } from '@tikv-client/workloads/int
 import type { Expectations } from './expectations.js';
 import type { Heal } from './test-faults.js';
 
-/** A test as it is written down. */
+/** The definition of a SQL test. */
 export interface TestDefinition {
-  /** Letters, digits, `.`, `_` and `-`, first a letter; unique in a run. */
+  /** The id, which must be unique in a run. It starts with a letter and contains letters, digits, `.`, `_` and `-`. */
   readonly id: string;
+  /** The name of the suite that the test belongs to. */
   readonly suite: string;
+  /** A one-line description for reports. */
   readonly title: string;
   /**
-   * To select by. `exclusive`: changes what other tests see (global variables, users), and runs alone. `nondeterministic`: its sessions race,
-   * or it draws something by itself; two runs are compared by its verdict alone.
+   * Tags for selecting tests. Two have a special meaning. An `exclusive` test changes global state, such as variables
+   * or users, and runs alone. A `nondeterministic` test has races or unseeded randomness, so runs are compared only by
+   * its outcome.
    */
   readonly tags?: readonly string[];
-  /** What the server has to be able to do: without it the test is skipped, and says so. */
+  /** The features that the server must have. Without them the test is skipped. */
   readonly needs?: readonly Capability[];
-  /** What it does to its server with `t.fault`: `kill-server`, `lost-answers` and others. It runs alone then. */
+  /**
+   * The faults that the test injects with `t.fault`, such as `kill-server` or `lost-answers`. Such a test runs alone.
+   */
   readonly faults?: readonly string[];
+  /** The test's body. */
   readonly run: (t: TestContext) => Promise<void>;
 }
 
+/** A validated test definition with its defaults filled in. */
 export type Test = Required<TestDefinition>;
 
-/** An answer for each server; MySQL's is TiDB's where it is left out. */
+/** A value for each kind of server. If MySQL's is omitted, TiDB's is used. */
 export type PerProduct<T> = Readonly<Record<Exclude<SqlProduct, 'mysql'>, T>> | Readonly<Record<SqlProduct, T>>;
 
-/** What a test is given. Everything that it opens is closed after it, and its schema is dropped. */
+/** The argument of a test's body. After the test, its sessions are closed and its schema is dropped. */
 export interface TestContext {
+  /** The server under test. Statements sent through it appear in the result. */
   readonly server: SqlServer;
-  /** An empty schema of its own; sessions begin in it. */
+  /** The name of the test's own empty schema, in which sessions start. */
   readonly schema: string;
+  /** The assertions. */
   readonly expect: Expectations;
-  /** Aborted when the test has taken too long, or the run ends. */
+  /** A signal that aborts when the test fails or times out, or the run is interrupted. */
   readonly signal: AbortSignal;
+  /** The clock to use for sleeping and timing. */
   readonly clock: Clock;
-  /** From the run's seed and the test's id. */
+  /** A random source seeded from the run's seed and the test's id. */
   readonly random: Random;
   /** Opens a session for each name, all in the test's schema. */
   sessions<const Name extends string>(...names: readonly Name[]): Promise<Readonly<Record<Name, Session>>>;
   /**
-   * How many rows to use where the test is meant for `nominal`: fewer on a run that is scaled down, never below `least` (default 1).
-   * The result says so then.
+   * Returns `nominal` multiplied by the run's scale, but at least `least` (default 1). The result reports a reduced
+   * size.
    */
   rows(nominal: number, least?: number): number;
-  /** What this server is expected to answer. */
+  /** Selects the value for the server under test. */
   perProduct<T>(answers: PerProduct<T>): T;
-  /** Writes a file that the server can read, and tells its path. Skips the test where there is no folder that both see. */
+  /** Writes a file that the server can read and returns its path. Skips the test if there is no shared directory. */
   file(name: string, chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<string>;
-  /** A part of the test with a title, for reports. May stand inside another. */
+  /** Runs part of the test as a titled step for reports. Steps can be nested. */
   step<T>(title: string, work: () => Promise<T>): Promise<T>;
   /**
-   * Goes through the states of a workflow, each a step of the test. That it completes is an assertion; what keeps it from that ends the test.
-   * The context comes back as the workflow has left it.
+   * Runs a workflow with each state as a step, and returns its context. Completion counts as an assertion, and a
+   * failure is thrown.
    */
   workflow<State extends string, Context>(
     definition: WorkflowDefinition<State, Context>,
     context: Context,
     options?: Pick<RunWorkflowOptions, 'maxSteps' | 'stateTimeoutMs'>,
   ): Promise<Context>;
-  /** Lets one of the test's faults happen; the function that comes back ends it. What is not ended by then is over with the test. */
+  /** Injects a declared fault and returns a function that heals it. Remaining faults are healed after the test. */
   fault(name: string): Promise<Heal>;
-  /** A line for the reader of the result: a rate, a count. */
+  /** Adds a line, such as a rate or a count, to the result's notes. */
   note(line: string): void;
   /** Reports a reason to doubt the outcome, without changing it. Repeated warnings are reported once. */
   warn(line: string): void;
-  /** A statement that undoes what dropping the schema does not: users, other schemas, global variables. Runs last first. */
+  /**
+   * Registers a teardown statement for state outside the schema, such as users or global variables. They run in reverse
+   * order.
+   */
   afterwards(statement: string): void;
-  /** Ends the test here: neither passed nor failed. */
+  /** Stops the test and reports it as skipped. */
   skip(reason: string): never;
 }
 
-/** Throws InvalidArgumentError for what is no test at all. */
+/** Throws InvalidArgumentError if the argument is not a test. */
 export function checkTest(test: TestDefinition): void {
   if (typeof (test as Partial<TestDefinition> | undefined)?.run !== 'function')
-    throw InvalidArgumentError.of('test', 'an object with id, suite, title and a function run', test);
+    throw InvalidArgumentError.of('test', 'an object with id, suite, title and a run function', test);
 }
 
-/** Checks a test's form. Throws RangeError. */
+/**
+ * Validates a test definition and fills in its defaults. Throws RangeError for an invalid id or unknown fault.
+ *
+ * @example
+ * const test = defineTest({
+ * id: 'one',
+ * suite: 'smoke',
+ * title: 'the server responds',
+ * async run(t) {
+ * const { A } = await t.sessions('A');
+ * t.expect.value(await A.query('SELECT 1'), 1, 'the result');
+ * },
+ * });
+ */
 export function defineTest(definition: TestDefinition): Test {
   checkTest(definition);
   if (!/^[a-z][\w.-]*$/i.test(definition.id))
-    throw new RangeError(`id of a test: letters, digits, ".", "_" and "-", first a letter; got "${definition.id}"`);
+    throw new RangeError(
+      `a test id must start with a letter and contain only letters, digits, ".", "_" and "-"; got "${definition.id}"`,
+    );
   const known = [...networkFaultNames, ...processFaultNames];
   const unknown = definition.faults?.find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new RangeError(`there is no fault "${unknown}"; known: ${known.join(', ')}`);
+  if (unknown !== undefined) throw new RangeError(`unknown fault "${unknown}"; known faults: ${known.join(', ')}`);
   return { tags: [], needs: [], faults: [], ...definition };
 }

@@ -1,7 +1,7 @@
 import type { StateHandler, WorkflowDefinition } from '@tikv-client/workflow';
 import type { StepLog } from './step-log.js';
 
-/** The same workflow, with every phase of its states noted as a step. */
+/** Wraps a workflow so that every phase of its states is recorded as a step. */
 export function withSteps<State extends string, Context>(
   definition: WorkflowDefinition<State, Context>,
   steps: StepLog,

@@ -26,7 +26,7 @@ import { transactionErrors } from './txn/transaction-errors.js';
 import { transactionPerformance } from './txn/transaction-performance.js';
 import { versionChains } from './txn/version-chains.js';
 
-/** The suites that come with the harness: `ddl`, `scale`, `txn`, `import`, `isolation` and `anomalies`. */
+/** The built-in tests, in the suites `ddl`, `scale`, `txn`, `import`, `isolation` and `anomalies`. */
 export const suiteTests: readonly Test[] = [
   ...basicOperations,
   ...concurrentOperations,

@@ -4,7 +4,7 @@ import { resolveServerAddress } from '@tikv-client/sql-session/internal';
 import type { ServerAddress } from '@tikv-client/sql-session/internal';
 import type { StateHandler } from '@tikv-client/workflow';
 
-/** The states that every workflow on a server begins with, in this order. */
+/** The states that connect to a server, in order. */
 export const connectionStates = [
   'initial',
   'parsing_config',
@@ -14,23 +14,28 @@ export const connectionStates = [
   'getting_version',
 ] as const;
 
+/** One of the {@link connectionStates}. */
 export type ConnectionState = (typeof connectionStates)[number];
 
-/** What those states fill in. */
+/** The workflow context that the connection states fill in. */
 export interface ConnectionContext {
-  /** `mysql://user@host:port/database`, or the same as options; a server that is open already is used as it is. */
+  /** The server: a URL such as `mysql://user@host:port/database`, connection options, or an already open server. */
   readonly target: string | SqlServerOptions | SqlServer;
+  /** The parsed address. Undefined if `target` is an open server. */
   address?: ServerAddress | undefined;
+  /** The server, set by `connecting`. */
   server?: SqlServer | undefined;
+  /** The connection, set by `connecting`. */
   connection?: SqlConnection | undefined;
-  /** The schema that was found and chosen; undefined where none was asked for. */
+  /** The selected schema. Undefined if the address names none. */
   database?: string | undefined;
+  /** The text of VERSION(), set by `getting_version`. */
   serverVersion?: string | undefined;
 }
 
 /**
- * Handlers that read the address, connect, ask `SELECT 1`, choose the schema and get the version, and then go to `next`: the beginning of
- * a workflow of your own, or, with `completed`, the whole standard one.
+ * Returns handlers that parse the address, connect, run `SELECT 1`, select the schema and read the version, then go to
+ * `next`. Use them as the first states of a custom workflow.
  */
 export function connectionHandlers<Next extends string>(
   next: Next,
@@ -46,7 +51,7 @@ export function connectionHandlers<Next extends string>(
     connecting: {
       async execute({ context, signal }): Promise<ConnectionState | Next> {
         const { target, address } = context;
-        // The schema is chosen later: then a missing one is told apart from a missing server.
+        // Select the schema later, to distinguish a missing schema from an unreachable server.
         context.server = isServer(target) ? target : await openSqlServer({ ...address, database: undefined });
         context.connection = await context.server.connect({ signal });
         return 'testing_connection';
@@ -55,7 +60,7 @@ export function connectionHandlers<Next extends string>(
     testing_connection: {
       async execute({ context, signal }): Promise<ConnectionState | Next> {
         const { rows } = await connected(context).query('SELECT 1 AS answer', { signal });
-        if (rows[0]?.['answer'] !== 1) throw new Error(`SELECT 1 answered ${JSON.stringify(rows[0]?.['answer'])}`);
+        if (rows[0]?.['answer'] !== 1) throw new Error(`SELECT 1 returned ${JSON.stringify(rows[0]?.['answer'])}`);
         return 'verifying_database';
       },
     },
@@ -77,15 +82,15 @@ export function connectionHandlers<Next extends string>(
   };
 }
 
-/** Ends what those states opened. A server that was given stays open. */
+/** Closes what the connection states opened. A server that was passed as `target` stays open. */
 export async function releaseConnection({ target, server, connection }: ConnectionContext): Promise<void> {
   await connection?.close();
   if (!isServer(target)) await server?.close();
 }
 
-/** The connection of a state after them. */
+/** Returns the context's connection. Throws if the workflow has not connected yet. */
 export function connected({ connection }: ConnectionContext): SqlConnection {
-  if (connection === undefined) throw new Error('not connected yet: this state comes after connecting');
+  if (connection === undefined) throw new Error('not connected yet: this state must come after the connecting state');
   return connection;
 }
 

@@ -4,8 +4,8 @@ import { connectionHandlers, releaseConnection } from './connection-states.js';
 import type { ConnectionContext, ConnectionState } from './connection-states.js';
 
 /**
- * The standard workflow: does a server answer, may we in, is the schema there, which version is it? `runWorkflow(standardWorkflow, {
- * target })` tells, with the state that failed.
+ * A workflow that checks that a server is reachable, accepts the login and has the schema, and reads its version. The
+ * result of `runWorkflow(standardWorkflow, { target })` names the state that failed.
  */
 export const standardWorkflow: WorkflowDefinition<ConnectionState, ConnectionContext> = defineWorkflow({
   initial: 'initial',

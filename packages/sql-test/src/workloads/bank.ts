@@ -3,17 +3,21 @@ import { BankPlan, recordOf, stepsOf } from '@tikv-client/workloads/internal';
 import type { SqlWorkload } from './sql-workload.js';
 import { RecordedTransactions } from './transactions.js';
 
+/** Options of {@link sqlBank}. */
 export interface SqlBankOptions {
-  /** Default 8. */
+  /** The number of accounts. Default 8. */
   readonly accounts?: number | undefined;
-  /** Reads balances FOR UPDATE before it writes them. Without it, only a level that refuses lost updates keeps the money. Default true. */
+  /**
+   * Whether to read balances FOR UPDATE before writing them. Without it, money is conserved only at an isolation level
+   * that prevents lost updates. Default true.
+   */
   readonly locks?: boolean | undefined;
 }
 
 const openingBalance = 100;
 const readAccounts = 'SELECT id, balance FROM accounts';
 
-/** The bank on two tables: accounts, and a row for each transfer. None may overdraw. */
+/** Creates the bank workload: transfers between accounts, with a row for each transfer and no overdrafts. */
 export function sqlBank({ accounts = 8, locks = true }: SqlBankOptions = {}): SqlWorkload {
   const ids = Array.from({ length: accounts }, (_, id) => String(id));
   const plan = new BankPlan({ accounts: ids, openingBalance, largestTransfer: openingBalance / 2, overdraft: false });
@@ -34,7 +38,7 @@ export function sqlBank({ accounts = 8, locks = true }: SqlBankOptions = {}): Sq
               const balances = balancesOf((await session.query(readAccounts)).rows);
               return [...balances].map(([key, found]): TransactionStep => ({ op: 'balance', key, found }));
             });
-          const transfer = plan.draw(random);
+          const transfer = plan.randomTransfer(random);
           const { from, to, amount } = transfer;
           return transactions.operation(process, async (session, id) => {
             const lock = locks ? ' FOR UPDATE' : '';
@@ -58,7 +62,7 @@ export function sqlBank({ accounts = 8, locks = true }: SqlBankOptions = {}): Sq
             const transfer = { from: String(source), to: String(target), amount: Number(amount) };
             return [String(id), recordOf(transfer)] as const;
           });
-          return plan.judge(transactions.history, { balances, records }).invariants;
+          return plan.check(transactions.history, { balances, records }).invariants;
         },
       };
     },

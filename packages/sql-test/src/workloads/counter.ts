@@ -3,7 +3,7 @@ import { checkCounter } from '@tikv-client/workloads/internal';
 import type { CounterCall } from '@tikv-client/workloads/internal';
 import type { SqlWorkload } from './sql-workload.js';
 
-/** Clients add to one row, and read it. */
+/** Creates a workload in which clients increment and read one row. */
 export function sqlCounter(): SqlWorkload {
   return {
     name: 'counter',

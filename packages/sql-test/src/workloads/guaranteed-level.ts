@@ -2,8 +2,8 @@ import type { ListAppendOptions } from '@tikv-client/checkers';
 import { SqlError } from '@tikv-client/sql-session';
 import type { Session } from '@tikv-client/sql-session';
 
-/** What the isolation level of a session promises to those who work under it. */
-export async function promisedLevel(session: Session): Promise<NonNullable<ListAppendOptions['level']>> {
+/** Returns the consistency level that a session's isolation level guarantees. */
+export async function guaranteedLevel(session: Session): Promise<NonNullable<ListAppendOptions['level']>> {
   try {
     // MariaDB called it tx_isolation until 11.1.
     const { columns, rows } = await session.query("SHOW SESSION VARIABLES LIKE 't%\\_isolation'");

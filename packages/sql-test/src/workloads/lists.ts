@@ -2,12 +2,12 @@ import type { Transaction, TransactionStep } from '@tikv-client/checkers';
 import type { Session } from '@tikv-client/sql-session';
 import type { Invariant } from '@tikv-client/workloads';
 import { checkAppends, checkGrowth, randomAppends } from '@tikv-client/workloads/internal';
-import { promisedLevel } from './guaranteed-level.js';
+import { guaranteedLevel } from './guaranteed-level.js';
 import type { SqlOperation, SqlWorkload } from './sql-workload.js';
 import { RecordedTransactions } from './transactions.js';
 import type { Random } from '@tikv-client/runtime';
 
-/** What a workload does with transactions whose history is one of lists that grow. */
+/** The definition of a workload whose history is checked as appends to lists. */
 interface ListPlan extends Pick<SqlWorkload, 'name' | 'title' | 'wantsSnapshots' | 'tables'> {
   readonly judge: (history: readonly Transaction[], session: Session) => Promise<readonly Invariant[]>;
   readonly begin: () => (transactions: RecordedTransactions, process: string, random: Random) => SqlOperation;
@@ -29,12 +29,12 @@ function overLists({ judge, begin, ...plan }: ListPlan): SqlWorkload {
 
 const ids = Array.from({ length: 8 }, (_, id) => String(id));
 
-/** Appends to lists, each a row with its elements after commas. */
+/** Creates a workload that appends to lists, each stored as a comma-separated row. */
 export function sqlAppend(): SqlWorkload {
   return overLists({
     name: 'append',
     judge: async (history, session) =>
-      checkAppends(history, { realTime: true, level: await promisedLevel(session) }).invariants,
+      checkAppends(history, { realTime: true, level: await guaranteedLevel(session) }).invariants,
     title: 'appends and reads of lists are those of snapshot isolation, or serializable',
     wantsSnapshots: true,
     tables: [
@@ -61,7 +61,10 @@ export function sqlAppend(): SqlWorkload {
   });
 }
 
-/** Counters grow one by one and are read together: no two reads may see them grow in different orders. */
+/**
+ * Creates a workload that increments counters and reads them together. No two reads may see them grow in different
+ * orders.
+ */
 export function sqlMonotonic(): SqlWorkload {
   return overLists({
     name: 'monotonic',
@@ -88,7 +91,10 @@ export function sqlMonotonic(): SqlWorkload {
 
 const group = 4;
 
-/** Every row is written once, a few are read together: no two reads may see two writes in opposite orders. */
+/**
+ * Creates a workload that writes each row once and reads rows in groups. No two reads may see two writes in opposite
+ * orders.
+ */
 export function sqlLongFork(): SqlWorkload {
   return overLists({
     name: 'long-fork',

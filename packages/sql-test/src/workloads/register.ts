@@ -6,7 +6,7 @@ import type { SqlWorkload } from './sql-workload.js';
 
 const registers = Array.from({ length: 16 }, (_, id) => String(id));
 
-/** Reads, writes and compare-and-swaps of single rows: together they behave as one copy of each would. */
+/** Creates a workload of reads, writes and compare-and-swaps on single rows, which must be linearizable. */
 export function sqlRegister(): SqlWorkload {
   return {
     name: 'register',
@@ -17,7 +17,7 @@ export function sqlRegister(): SqlWorkload {
     ],
     begin(time) {
       const recorder = new HistoryRecorder({ time });
-      /** What compare-and-swaps expect. */
+      /** The last value seen for each row, which the next compare-and-swap expects. */
       const seen = new Map<string, Value>();
       let written = 0;
       return {

@@ -9,41 +9,58 @@ import { undeterminedCode } from '@tikv-client/workloads/internal';
 import { settingForSnapshots } from './snapshot-isolation.js';
 import type { OperationOutcome, SqlOperation, SqlWorkload, SqlWorkloadRun } from './sql-workload.js';
 
+/** Options of {@link runSqlWorkload}. */
 export interface RunSqlWorkloadOptions extends Omit<SessionOptions, 'database'> {
-  /** An empty schema. Default: one of its own, dropped in the end. */
+  /** An existing empty schema to work in. Default: a temporary schema that is dropped afterwards. */
   readonly database?: string | undefined;
-  /** Default 8. */
+  /** The number of concurrent clients. Default 8. */
   readonly clients?: number | undefined;
-  /** Of all clients together. Default 1,000 where no `durationMs` is given. */
+  /** The total number of operations. Default 1,000, or no limit if `durationMs` is set. */
   readonly operations?: number | undefined;
+  /** How long to run, in milliseconds. Default: no limit. */
   readonly durationMs?: number | undefined;
-  /** Ends the work early, and what was done is judged; `signal` ends everything. */
+  /** Stops the clients early and checks the history so far. By contrast, `signal` cancels the whole run. */
   readonly until?: AbortSignal | undefined;
-  /** Filled in while clients work. */
+  /** Receives the latency and outcome of each operation. */
   readonly statistics?: RunStatistics | undefined;
-  /** How transactions begin. Default `BEGIN`. */
+  /** The statement that starts each transaction. Default `BEGIN`. */
   readonly begin?: string | undefined;
-  /** Default 1. */
+  /** The seed of the clients' operations. Default 1. */
   readonly seed?: number | string | undefined;
-  /** How long a client goes on trying to connect to a server that is down. Default 30,000. */
+  /** How long a client keeps trying to connect to a server that is down, in milliseconds. Default 30,000. */
+  readonly reconnectTimeoutMs?: number | undefined;
+  /** @deprecated Use `reconnectTimeoutMs`. */
   readonly patienceMs?: number | undefined;
-  /** Told after every operation how many there were: the moment for a fault. */
+  /** Called after each operation with the number started so far. Use it to inject faults. */
   readonly onProgress?: ((operations: number) => void) | undefined;
-  /** Waited for when all clients have stopped, and before what they left is read. */
+  /** Awaited after all clients have stopped and before the final state is read. Use it to heal faults. */
+  readonly beforeCheck?: (() => Promise<void>) | undefined;
+  /** @deprecated Use `beforeCheck`. */
   readonly beforeJudging?: (() => Promise<void>) | undefined;
+  /** The clock for the duration and the history. Default: the system clock. */
   readonly clock?: Clock | undefined;
 }
 
+/** The result of {@link runSqlWorkload}. */
 export interface SqlWorkloadResult {
+  /** The workload's name. */
   readonly workload: string;
-  /** Whether every promise was kept, as far as was shown. */
+  /** Whether every invariant held. */
   readonly ok: boolean;
+  /** The result of each invariant. */
   readonly invariants: readonly Invariant[];
+  /** The number of operations with each outcome. */
   readonly operations: Readonly<Record<OperationOutcome, number>>;
+  /** The seed of the run. */
   readonly seed: string;
 }
 
-/** Lets clients work on a server, whatever happens to it meanwhile, and judges what they saw. */
+/**
+ * Runs a workload with concurrent clients, which reconnect after faults, and checks its invariants.
+ *
+ * @example
+ * const { ok, invariants } = await runSqlWorkload(server, sqlBank(), { clients: 8, durationMs: 10_000 });
+ */
 export async function runSqlWorkload(
   server: SqlServer,
   workload: SqlWorkload,
@@ -51,11 +68,11 @@ export async function runSqlWorkload(
 ): Promise<SqlWorkloadResult> {
   checkServer(server);
   if (typeof (workload as Partial<SqlWorkload> | undefined)?.begin !== 'function')
-    throw InvalidArgumentError.of('workload', 'a workload, as sqlBank() makes one', workload);
+    throw InvalidArgumentError.of('workload', 'a workload such as sqlBank()', workload);
   const { clock = systemClock, clients = 8, seed = 1 } = options;
-  // Nobody at work keeps every promise.
+  // With no clients, every invariant would hold vacuously.
   if (!Number.isInteger(clients) || clients < 1)
-    throw InvalidArgumentError.of('clients', 'an integer above 0', clients);
+    throw InvalidArgumentError.of('clients', 'a positive integer', clients);
   const database = options.database ?? `workload_${workload.name.replaceAll('-', '_')}_${Math.trunc(clock.now())}`;
   const admin = { ...options, database: undefined, isolation: undefined, prepare: undefined, clock };
   const own = options.database === undefined;
@@ -67,24 +84,24 @@ export async function runSqlWorkload(
       for (const statement of workload.tables) await s.setup.query(statement);
     }
     const run = workload.begin(() => clock.monotonic());
-    const crowd = new Crowd(server, run, { ...options, database, clock });
-    await crowd.workTogether(clients, new SeededRandom(String(seed)));
+    const group = new ClientGroup(server, run, { ...options, database, clock });
+    await group.runAll(clients, new SeededRandom(String(seed)));
     options.statistics?.end(clock.monotonic());
-    await options.beforeJudging?.();
-    await using s = await crowd.connect('judge');
-    const judged = await run.judge(s.judge);
+    await (options.beforeCheck ?? options.beforeJudging)?.();
+    await using s = await group.connect('judge');
+    const checked = await run.judge(s.judge);
     const setting = workload.wantsSnapshots === true ? settingForSnapshots(server) : undefined;
-    const isLess = setting !== undefined && options.prepare?.includes(setting) !== true;
-    const invariants = isLess ? judged.map((one) => withSetting(one, setting)) : judged;
+    const lacksSetting = setting !== undefined && options.prepare?.includes(setting) !== true;
+    const invariants = lacksSetting ? checked.map((one) => withSetting(one, setting)) : checked;
     return {
       workload: workload.name,
       ok: invariants.every(({ result }) => result === 'held'),
       invariants,
-      operations: crowd.counts,
+      operations: group.counts,
       seed: String(seed),
     };
   } finally {
-    // Whatever became of it. Only a server that is gone keeps the schema.
+    // Drop the schema whatever the outcome. This fails only if the server is down.
     if (own) await dropSchema(server, database, { ...admin, signal: undefined }).catch(() => {});
   }
 }
@@ -94,22 +111,22 @@ async function dropSchema(server: SqlServer, database: string, options: SessionO
   await s.cleaner.query(`DROP DATABASE IF EXISTS ${database}`);
 }
 
-/** Who never asked for snapshot isolation is told how: the server may be as good as it says. */
+/** Adds a hint on enabling snapshot isolation, because the server may be providing exactly the level that it claims. */
 function withSetting(invariant: Invariant, setting: string): Invariant {
   if (invariant.result !== 'violated') return invariant;
-  const hint = `unless it is set, servers keep less than snapshot isolation: --prepare "${setting}"`;
+  const hint = `the server provides snapshot isolation only with this setting: --prepare "${setting}"`;
   return { ...invariant, findings: [...invariant.findings, hint] };
 }
 
-class Crowd {
+class ClientGroup {
   readonly counts: Record<OperationOutcome, number> = { done: 0, failed: 0, unknown: 0 };
   readonly #server: SqlServer;
   readonly #run: SqlWorkloadRun;
   readonly #options: RunSqlWorkloadOptions & { readonly clock: Clock };
   readonly #until: number;
-  readonly #most: number;
+  readonly #maxOperations: number;
   #begun = 0;
-  /** What no client can go on after. */
+  /** The first fatal error, which stops all clients. */
   #problem: { readonly error: unknown } | undefined;
 
   constructor(server: SqlServer, run: SqlWorkloadRun, options: RunSqlWorkloadOptions & { readonly clock: Clock }) {
@@ -118,11 +135,11 @@ class Crowd {
     this.#options = options;
     const { clock, durationMs, operations = durationMs === undefined ? 1_000 : Infinity } = options;
     this.#until = clock.monotonic() + (durationMs ?? Infinity);
-    this.#most = operations;
+    this.#maxOperations = operations;
   }
 
-  /** Rejects with the first error that ends a client, when all the others have ended, too. */
-  async workTogether(clients: number, random: SeededRandom): Promise<void> {
+  /** Runs the clients. After all have stopped, rejects with the first fatal error, if any. */
+  async runAll(clients: number, random: SeededRandom): Promise<void> {
     await Promise.all(
       Array.from({ length: clients }, async (_, at) => {
         try {
@@ -137,13 +154,13 @@ class Crowd {
 
   async #work(name: string, random: Random): Promise<void> {
     const { onProgress } = this.#options;
-    // A client whose connection broke comes back as another one: what it last did may still take place.
-    for (let life = 0; this.#goesOn(); life++) {
+    // A client whose connection broke continues as a new process, because its last operation may still take effect.
+    for (let incarnation = 0; this.#shouldContinue(); incarnation++) {
       await using sessions = await this.connect(name);
       let alive = true;
-      while (alive && this.#goesOn()) {
+      while (alive && this.#shouldContinue()) {
         this.#begun++;
-        const operation = this.#run.next(`${name}.${life}`, random);
+        const operation = this.#run.next(`${name}.${incarnation}`, random);
         const { end, connected } = await this.#perform(operation, sessions[name] as Session);
         operation.ended(end);
         this.counts[end]++;
@@ -153,22 +170,22 @@ class Crowd {
     }
   }
 
-  #goesOn(): boolean {
+  #shouldContinue(): boolean {
     const { clock, signal, until } = this.#options;
-    const isAsked = signal?.aborted !== true && until?.aborted !== true && this.#problem === undefined;
-    return isAsked && this.#begun < this.#most && clock.monotonic() < this.#until;
+    const isActive = signal?.aborted !== true && until?.aborted !== true && this.#problem === undefined;
+    return isActive && this.#begun < this.#maxOperations && clock.monotonic() < this.#until;
   }
 
   connect<const Name extends string>(name: Name): ReturnType<typeof openSessions<Name>> {
-    const { clock, patienceMs = 30_000, signal } = this.#options;
-    const deadline = clock.monotonic() + patienceMs;
+    const { clock, patienceMs = 30_000, reconnectTimeoutMs = patienceMs, signal } = this.#options;
+    const deadline = clock.monotonic() + reconnectTimeoutMs;
     return retry(() => openSessions(this.#server, [name], this.#options), {
       attempts: Number.MAX_SAFE_INTEGER,
       baseMs: 20,
       maxMs: 200,
       clock,
       signal,
-      worthwhile: (error) => sqlErrorOf(error)?.class === 'connection' && clock.monotonic() < deadline,
+      shouldRetry: (error) => sqlErrorOf(error)?.class === 'connection' && clock.monotonic() < deadline,
     });
   }
 
@@ -197,7 +214,7 @@ class Crowd {
       const cause = sqlErrorOf(error);
       if (cause === undefined || cause.class === 'statement') throw error;
       const connected = cause.class !== 'connection';
-      // A transaction that never came to its COMMIT has left nothing.
+      // A transaction that never reached COMMIT has had no effect.
       const open = !operation.transaction && (!connected || cause.class === 'interrupted');
       note(open ? undeterminedCode : cause.class);
       return { end: open ? 'unknown' : 'failed', connected };

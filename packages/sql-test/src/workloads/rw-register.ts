@@ -1,12 +1,12 @@
 import type { TransactionStep } from '@tikv-client/checkers';
 import { checkReadsAndWrites, randomAppends } from '@tikv-client/workloads/internal';
-import { promisedLevel } from './guaranteed-level.js';
+import { guaranteedLevel } from './guaranteed-level.js';
 import type { SqlWorkload } from './sql-workload.js';
 import { RecordedTransactions } from './transactions.js';
 
 const ids = Array.from({ length: 16 }, (_, id) => String(id));
 
-/** Transactions read rows and overwrite some of them, each with a value of its own. */
+/** Creates a workload whose transactions read rows and overwrite some with unique values. */
 export function sqlReadWriteRegister(): SqlWorkload {
   return {
     name: 'rw-register',
@@ -34,7 +34,7 @@ export function sqlReadWriteRegister(): SqlWorkload {
           });
         },
         judge: async (session) => {
-          const level = await promisedLevel(session);
+          const level = await guaranteedLevel(session);
           return checkReadsAndWrites(transactions.history, { realTime: true, level }).invariants;
         },
       };

@@ -4,7 +4,7 @@ import type { SqlOperation, SqlWorkload } from './sql-workload.js';
 const tables = 3;
 const links = 6;
 
-/** A chain as it was read, last link first: which links were there. */
+/** One read of a chain: which links were present, last link first. */
 export interface ChainRead {
   readonly chain: number;
   readonly there: readonly boolean[];
@@ -16,7 +16,7 @@ interface Chain {
   broken: boolean;
 }
 
-/** Clients write chains link by link, each its own transaction, over several tables; others read them from their ends. */
+/** Creates a workload that writes chains across several tables, one link per transaction, and reads them backwards. */
 export function sqlSequential(): SqlWorkload {
   return {
     name: 'sequential',
@@ -77,7 +77,7 @@ export function sqlSequential(): SqlWorkload {
 export function checkChains(reads: readonly ChainRead[]): Invariant {
   const torn = reads.filter(({ there }) => there.includes(true) && there.lastIndexOf(false) > there.indexOf(true));
   return {
-    name: 'no link is missing before one that is there',
+    name: "a client's writes become visible in order",
     result: torn.length === 0 ? 'held' : 'violated',
     detail: `${reads.length} chains read`,
     findings: torn

@@ -3,7 +3,10 @@ import { checkSet } from '@tikv-client/workloads/internal';
 import type { SetCall } from '@tikv-client/workloads/internal';
 import type { SqlWorkload } from './sql-workload.js';
 
-/** Rows are added and all are read: whatever was acknowledged is there from then on, also after the server was killed. */
+/**
+ * Creates a workload that inserts rows and reads them all. An acknowledged row must persist, even if the server is
+ * killed.
+ */
 export function sqlSet(): SqlWorkload {
   return {
     name: 'set',

@@ -2,32 +2,37 @@ import type { Random } from '@tikv-client/runtime';
 import type { Session } from '@tikv-client/sql-session';
 import type { Invariant } from '@tikv-client/workloads';
 
-/** How an operation ended. `unknown`: its connection broke, so it may have been done, or may still be. */
+/** The outcome of an operation. `unknown` means that its connection broke, so it may have taken effect or still may. */
 export type OperationOutcome = 'done' | 'failed' | 'unknown';
 
-/** What a client does next, and who writes down what came of it. */
+/** One operation of a client, which records itself in the history. */
 export interface SqlOperation {
-  /** Runs between BEGIN and COMMIT; otherwise each statement is its own transaction. */
+  /** Whether it runs between BEGIN and COMMIT. Otherwise each statement autocommits. */
   readonly transaction: boolean;
+  /** Sends the operation's statements. */
   perform(session: Session): Promise<void>;
+  /** Records the operation's outcome. */
   ended(end: OperationOutcome): void;
 }
 
 /** One run of a workload, with its history. */
 export interface SqlWorkloadRun {
-  /** `process` is a client until its connection breaks; then it has a new name. */
+  /** Generates a client's next operation. `process` identifies the client, and changes when its connection breaks. */
   next(process: string, random: Random): SqlOperation;
-  /** Reads what is left, once everybody has ended, and judges. */
+  /** Reads the final state after all clients have stopped, and checks the invariants. */
   judge(session: Session): Promise<readonly Invariant[]>;
 }
 
-/** Clients that work on the same tables, and promises that a server has to keep meanwhile. */
+/** A concurrent SQL workload and the invariants that the server must maintain under it. */
 export interface SqlWorkload {
+  /** The name, as `--workloads` selects it. */
   readonly name: string;
+  /** A short description for reports. */
   readonly title: string;
-  /** The judge wants snapshot isolation. By default servers keep less: `settingForSnapshots` names what changes that. */
+  /** Whether the invariants require snapshot isolation, which some servers provide only with a session setting. */
   readonly wantsSnapshots?: boolean | undefined;
-  /** Makes its tables in an empty schema. */
+  /** The statements that create its tables in an empty schema. */
   readonly tables: readonly string[];
+  /** Starts a run. `time` supplies the history's timestamps. */
   begin(time: () => number): SqlWorkloadRun;
 }

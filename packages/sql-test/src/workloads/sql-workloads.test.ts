@@ -44,7 +44,7 @@ describe('judges of workloads', () => {
     ]);
     const judge = (a: number, b: number, overdraft = false): string[] =>
       new BankPlan({ ...accounts, overdraft })
-        .judge(transactionsOf(balances(a, b)), { balances: final, records: [] })
+        .check(transactionsOf(balances(a, b)), { balances: final, records: [] })
         .invariants.map(({ result }) => result);
     expect([judge(120, 80), judge(120, 70), judge(220, -20), judge(220, -20, true)]).toEqual([
       ['held', 'held', 'held'],
@@ -83,7 +83,7 @@ describe('judges of workloads', () => {
       checkSet(operationsOf(...calls)).findings;
     expect(judge([1, []], [2, undefined], ['read', [1]], ['read', [1, 2]])).toEqual([]);
     expect(judge([1, []], [2, []], ['read', [1]])).toEqual(['1 acknowledged rows lost: 2']);
-    expect(judge([1, []], ['read', [1, 7]])).toEqual(['1 rows that nobody added: 7']);
+    expect(judge([1, []], ['read', [1, 7]])).toEqual(['1 rows that were never added: 7']);
   });
 
   it('of counters and chains know what is possible', () => {

@@ -7,7 +7,7 @@ import { sqlSequential } from './sequential.js';
 import { sqlSet } from './set.js';
 import type { SqlWorkload } from './sql-workload.js';
 
-/** By name, each with its defaults. */
+/** Factories of the built-in SQL workloads, by name, with default options. */
 export const sqlWorkloads: Readonly<Record<string, () => SqlWorkload>> = {
   bank: () => sqlBank(),
   append: sqlAppend,

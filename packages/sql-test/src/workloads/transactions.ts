@@ -3,7 +3,7 @@ import type { Transaction, TransactionStep } from '@tikv-client/checkers';
 import type { Session } from '@tikv-client/sql-session';
 import type { SqlOperation } from './sql-workload.js';
 
-/** Makes operations of transactions and keeps their history. */
+/** Wraps transactions as operations and records their history. */
 export class RecordedTransactions {
   readonly #recorder: TransactionRecorder;
   #count = 0;
@@ -16,7 +16,7 @@ export class RecordedTransactions {
     return this.#recorder.transactions();
   }
 
-  /** `perform` resolves to what it did and saw; to undefined when it has left everything as it was. */
+  /** Creates an operation. `perform` resolves to the transaction's steps, or to undefined if it changed nothing. */
   operation(
     process: string,
     perform: (session: Session, id: string) => Promise<readonly TransactionStep[] | undefined>,

@@ -66,7 +66,7 @@ finally: SELECT COUNT(*) FROM t => `;
     await using jobs = await startImportServer();
     const target = { TIDB_URL: jobs.url };
     const held = await call('run @held.txt --interleavings 5 -v', target);
-    expect([held.code, held.lines.join('\n')]).toEqual([0, expect.stringContaining('2 orders played')]);
+    expect([held.code, held.lines.join('\n')]).toEqual([0, expect.stringContaining('2 interleavings tried')]);
     const broken = await call('run @broken.txt --interleavings 5', target);
     const told = broken.lines.join('\n');
     expect([broken.code, told]).toEqual([1, expect.stringContaining('expected 3, got 2')]);
@@ -75,7 +75,7 @@ finally: SELECT COUNT(*) FROM t => `;
   });
 
   test.each([
-    ['--interleavings 5', '', 'nothing says what holds in every order: add a line such as finally:'],
+    ['--interleavings 5', '', 'interleaving needs a rule to check: add a line such as finally:'],
     ['--interleavings 5 --write-answers', 'finally: SELECT 1 => 1', '--write-answers: writes the answers of one order'],
   ])('%s is refused where it shows nothing', async (flags, rule, why) => {
     write('orders.txt', `A: SELECT 1\nB: SELECT 1\n${rule}\n`);
@@ -84,7 +84,7 @@ finally: SELECT COUNT(*) FROM t => `;
   });
 
   test.each([
-    ['A SELECT 1', 'nowait.txt: line 1: a line begins with a session: A: SELECT 1'],
+    ['A SELECT 1', 'nowait.txt: line 1: a line must start with a session name, as in A: SELECT 1'],
     ['setup: SELECT 1', 'nowait.txt has no session that does anything, as in A: SELECT 1'],
   ])('%s is refused', async (text, why) => {
     write('nowait.txt', text);

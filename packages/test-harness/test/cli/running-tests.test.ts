@@ -58,7 +58,7 @@ describe('running tests', () => {
     await using jobs = await startImportServer();
     const { code, lines } = await call('run @breaks.js -v', { TIDB_URL: jobs.url });
     expect(lines.join('\n')).toMatch(/^ok +resets .*2 assertions$/m);
-    expect(lines.join('\n')).toContain('cannot suffer kill-server here: --start has to name the command');
+    expect(lines.join('\n')).toContain('cannot inject kill-server: pass --start with the command');
     expect(code).toBe(0);
   });
 

@@ -33,7 +33,7 @@ describe('bad input is one clear line and exit code 2', () => {
     ],
     ['run --target mysql://host.invalid', 'there is no host host.invalid: check --target or --host'],
     ['run --target replay:@none', 'none cannot be read (ENOENT)'],
-    ['run --target replay:@not.json', 'not.json: line 1 of the recording is no JSON'],
+    ['run --target replay:@not.json', 'not.json: line 1 of the recording is not valid JSON'],
     ['run --rerun-failures @not.json', 'not.json is no result of run --json'],
     ['run --compare @not.json', '--compare: '],
     [

@@ -1,23 +1,29 @@
 import { LatencyRecorder } from './latency-recorder.js';
 import { Timeline } from './timeline.js';
 
-/** A time in which nothing ended. */
+/** A period in which no call succeeded. */
 export interface Stall {
-  /** Milliseconds after the start. */
+  /** Its start, in milliseconds since the start of the run. */
   readonly atMs: number;
+  /** Its duration in milliseconds. */
   readonly ms: number;
 }
 
-/** Numbers of a run, live: a progress line reads them at any time. */
+/** The live statistics of a run. They can be read at any time, for example by a progress line. */
 export class RunStatistics {
+  /** The latency of all calls. */
   readonly latency = new LatencyRecorder();
+  /** The latency of each kind of call. */
   readonly byKind = new Map<string, LatencyRecorder>();
+  /** Throughput and latency over time. */
   readonly timeline = new Timeline();
-  /** Failed calls by the error's code. */
+  /** The number of failed calls, by error code. */
   readonly errors = new Map<string, number>();
+  /** The start of the run, in milliseconds on the monotonic clock. */
   readonly startedAt: number;
+  /** The number of calls that have finished, including failures. */
   operations = 0;
-  /** Raw: compare-and-swaps that found another value. Transactions: attempts that were repeated. */
+  /** The number of conflicts: compare-and-swaps that found another value, or transaction attempts that were retried. */
   conflicts = 0;
   #endedAt: number | undefined;
   #lastAt: number;
@@ -28,6 +34,7 @@ export class RunStatistics {
     this.#lastAt = startedAt;
   }
 
+  /** The end of the run on the monotonic clock, or undefined while it is running. */
   get endedAt(): number | undefined {
     return this.#endedAt;
   }
@@ -37,11 +44,12 @@ export class RunStatistics {
     this.#endedAt = at;
   }
 
-  /** The longest time in which no call ended well. */
+  /** The longest period in which no call succeeded. */
   get stall(): Stall {
     return this.#stall;
   }
 
+  /** Records a finished call. `error` is its error code, or undefined for a success. */
   record(kind: string, endedAt: number, latencyMs: number, error: string | undefined): void {
     this.operations += 1;
     this.latency.record(latencyMs);
@@ -53,6 +61,7 @@ export class RunStatistics {
     else this.#noteProgress(endedAt);
   }
 
+  /** Marks the end of the run. */
   end(at: number): void {
     this.#endedAt = at;
     this.#noteProgress(at);

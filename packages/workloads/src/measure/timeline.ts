@@ -1,16 +1,20 @@
-/** One stretch of a run, for charts. */
+/** One interval of a run, for charts. */
 export interface TimelinePoint {
-  /** Begin of the stretch, milliseconds after the start. */
+  /** The start of the interval, in milliseconds since the start of the run. */
   readonly atMs: number;
+  /** The number of calls that finished in it. */
   readonly operations: number;
+  /** The number of those calls that failed. */
   readonly errors: number;
+  /** The median latency in milliseconds. */
   readonly p50Ms: number;
+  /** The 99th percentile of latency in milliseconds. */
   readonly p99Ms: number;
 }
 
 /**
- * Throughput and latency over time in at most `maxPoints` stretches: when there are more, two and two become one, with the
- * operations added, the medians averaged and the larger p99 kept.
+ * Throughput and latency over time, in at most `maxPoints` intervals. Beyond that, adjacent intervals are merged: their
+ * operations are added, their medians averaged, and the larger p99 is kept.
  */
 export class Timeline {
   readonly #maxPoints: number;

@@ -11,13 +11,15 @@ import type { Random } from '@tikv-client/runtime';
 import type { CheckResult, Invariant } from '../workload/invariant.js';
 import { sample } from './sample.js';
 
+/** The parameters of a bank. */
 export interface BankPlanOptions {
-  /** Names of the accounts. */
+  /** The names of the accounts. */
   readonly accounts: readonly string[];
-  /** What each has in the beginning. */
+  /** The initial balance of each account. */
   readonly openingBalance: number;
+  /** The maximum amount of one transfer. */
   readonly largestTransfer: number;
-  /** Whether a balance may become negative. Where not, transfers that an account cannot pay for are left out. */
+  /** Whether a balance may become negative. If not, transfers that an account cannot cover are skipped. */
   readonly overdraft: boolean;
 }
 
@@ -27,17 +29,17 @@ export interface Transfer {
   readonly amount: number;
 }
 
-/** What is left once everything has ended, read in one snapshot. */
+/** The final state of a bank, read in one snapshot. */
 export interface BankBooks {
   readonly balances: ReadonlyMap<string, number>;
-  /** What each transfer wrote down, by its transaction's id. */
+  /** The record of each transfer, by transaction id. */
   readonly records: readonly (readonly [id: string, record: TransferRecord])[];
   readonly truth?: ReadonlyMap<string, TransactionTruth> | undefined;
 }
 
 /**
- * Transfers between accounts, for every kind of store: each changes two balances and writes a record of its own. Every snapshot holds all
- * the money, every acknowledged transfer is there exactly once.
+ * The store-independent part of the bank workload. Each transfer changes two balances and writes a record. Every
+ * snapshot must hold the same total, and every acknowledged transfer must be present exactly once.
  */
 export class BankPlan {
   readonly #options: BankPlanOptions;
@@ -46,12 +48,12 @@ export class BankPlan {
     this.#options = options;
   }
 
-  draw(random: Random): Transfer {
+  randomTransfer(random: Random): Transfer {
     const [from = '', to = ''] = sample(random, this.#options.accounts, 2);
     return { from, to, amount: 1 + random.below(this.#options.largestTransfer) };
   }
 
-  judge(history: readonly Transaction[], { balances, records, truth }: BankBooks): CheckResult {
+  check(history: readonly Transaction[], { balances, records, truth }: BankBooks): CheckResult {
     const { accounts, openingBalance, overdraft } = this.#options;
     const verdict = checkBank(history, {
       opening: new Map(accounts.map((account) => [account, openingBalance])),
@@ -66,7 +68,7 @@ export class BankPlan {
   }
 }
 
-/** What a transfer does to the balances, with what it found there once it is known. */
+/** Returns a transfer's steps, including the balances that it found if they are known. */
 export function stepsOf({ from, to, amount }: Transfer, found?: ReadonlyMap<string, number>): TransactionStep[] {
   const add = (key: string, by: number): TransactionStep =>
     found === undefined
@@ -97,8 +99,8 @@ function invariantsOf(verdict: BankVerdict, accounts: number): Invariant[] {
       ['money not conserved', 'read differs from its timestamp'],
     ),
     invariant(
-      'every acknowledged transfer is present exactly once, no failed one ever',
-      `${acknowledged} acknowledged, ${failed} failed, ${undetermined} undetermined of which ${verdict.undeterminedPresent} took place`,
+      'every acknowledged transfer is present exactly once, and no failed one is present',
+      `${acknowledged} acknowledged, ${failed} failed, ${undetermined} undetermined of which ${verdict.undeterminedPresent} committed`,
       [
         'acknowledged transfer missing',
         'failed transfer present',

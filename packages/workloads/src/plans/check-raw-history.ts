@@ -4,7 +4,7 @@ import type { Invariant } from '../workload/invariant.js';
 
 const shown = 3;
 
-/** What a history of raw keys proves, with what each key holds in the end. */
+/** Checks a history of raw operations for linearizability and lost writes. `final` returns each key's final value. */
 export function checkRawHistory(
   recorder: HistoryRecorder,
   final: (key: string) => Value,

@@ -26,7 +26,7 @@ test('a deletion that was acknowledged has to be among the changes', () => {
   expect(checkRevisions([first!, deletion!, last!], calls)).toMatchObject({ result: 'held' });
   expect(checkRevisions([first!, last!], calls)).toMatchObject({
     result: 'violated',
-    findings: ['delete k at revision 3 was acknowledged, and it is not there'],
+    findings: ['delete k at revision 3 was acknowledged, but the key still exists'],
   });
 });
 

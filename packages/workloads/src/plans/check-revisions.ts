@@ -2,37 +2,43 @@ import type { Value } from '@tikv-client/checkers';
 import type { Invariant } from '../workload/invariant.js';
 import type { RegisterCall } from './register-call.js';
 
-/** One change of one key, as watches tell it. No run comes near 2^53 revisions. */
+/** One change of one key, as a watch reports it. */
 export interface Change {
+  /** The revision of the change. No run comes near 2^53 revisions. */
   readonly revision: number;
+  /** The key that changed. */
   readonly key: string;
-  /** Null: deleted. */
+  /** The new value, or null for a deletion. */
   readonly value: Value;
 }
 
+/** The response of a store that numbers its changes. */
 export interface RevisionedResponse {
-  /** Of a change the one that it made, else the newest one that the store knew. */
+  /** The revision that the call created, or the store's current revision if it changed nothing. */
   readonly revision: number;
-  /** What a `get` found, or a refused `compareAndSwap`; null: nothing. */
+  /** The value that a `get` or a failed `compareAndSwap` found. Null means absent. */
   readonly found?: Value | undefined;
   /** Whether a `compareAndSwap` or `delete` changed anything. */
   readonly changed?: boolean | undefined;
 }
 
-/** One call and what became of it. Without an answer it may or may not have been carried out, even later. */
+/** One call with its response. A call without a response may have taken effect, or still may. */
 export interface RevisionedCall extends RegisterCall {
-  /** Of a `compareAndSwap`. */
+  /** The value that a `compareAndSwap` expects. */
   readonly expected: Value;
+  /** When the call started, in milliseconds. */
   readonly began: number;
+  /** When the response arrived, or Infinity if none did. */
   ended: number;
+  /** The response, if one arrived. */
   answer: RevisionedResponse | undefined;
 }
 
 const shown = 3;
 
 /**
- * All changes of the registers in the order of their revisions are the truth; each call changes one register, at a revision of its own. Every
- * answer has to fit to the truth at its own revision, and revisions to time: an answer is not older than what was answered before its
+ * Checks responses against `truth`, the complete list of changes in revision order. Each change has a unique revision.
+ * Every response must match the state at its revision, and must not be older than a response that arrived before its
  * call began.
  */
 export function checkRevisions(truth: readonly Change[], calls: readonly RevisionedCall[]): Invariant {
@@ -40,14 +46,16 @@ export function checkRevisions(truth: readonly Change[], calls: readonly Revisio
   const findings = [...changes.problems, ...calls.flatMap((call) => problemOf(call, changes) ?? [])];
   findings.push(...sharedRevisions(calls), ...tooOld(calls, changes));
   return {
-    name: 'answers fit to revisions, and revisions to time',
+    name: 'responses match their revisions, and revisions follow real time',
     result: findings.length === 0 ? 'held' : 'violated',
-    detail: `${truth.length} changes, ${calls.filter(({ answer }) => answer !== undefined).length} answers`,
+    detail: `${truth.length} changes, ${calls.filter(({ answer }) => answer !== undefined).length} responses`,
     findings: findings.slice(0, shown),
   };
 }
 
-/** Whether watches have told every change once and in order. `partly`: up to wherever each has come. */
+/**
+ * Checks that each watch delivered every change once and in order. With `partly`, a watch may have seen only a prefix.
+ */
 export function checkWatches(
   truth: readonly Change[],
   seen: ReadonlyArray<readonly Change[]>,
@@ -59,7 +67,7 @@ export function checkWatches(
     const at = wrong < 0 ? changes.length : wrong;
     return wrong < 0 && (partly || at === truth.length)
       ? []
-      : [`watch ${watch + 1}: ${text(changes[at])} where ${text(truth[at])} belongs, at ${at}`];
+      : [`watch ${watch + 1}: expected ${text(truth[at])} at position ${at}, got ${text(changes[at])}`];
   });
   return {
     name: 'watches see every change once and in order',
@@ -91,12 +99,12 @@ class Changes {
     }
   }
 
-  /** What a key had at a revision. */
+  /** Returns a key's value at a revision. */
   at(key: string, revision: number): Value {
     return lastUpTo(this.#ofKey.get(key) ?? [], revision, (change) => change.revision)?.value ?? null;
   }
 
-  /** When a value was written, if it was. */
+  /** Returns the revision at which a value was written, if it was. */
   revisionOf(value: string): number | undefined {
     return this.#ofValue.get(value);
   }
@@ -109,22 +117,22 @@ function problemOf({ kind, key, value, expected, answer }: RevisionedCall, chang
   const before = changes.at(key, changed ? revision - 1 : revision);
   if (kind === 'get') {
     const there = changes.at(key, revision);
-    return there === found ? undefined : `${what} found ${found}, and it was ${there}`;
+    return there === found ? undefined : `${what} found ${found}, but the value was ${there}`;
   }
   if (kind === 'delete') {
-    if (changed && changes.at(key, revision) !== null) return `${what} was acknowledged, and it is not there`;
-    return (before !== null) === changed ? undefined : `${what}: deleted is ${changed}, and it was ${before}`;
+    if (changed && changes.at(key, revision) !== null) return `${what} was acknowledged, but the key still exists`;
+    return (before !== null) === changed ? undefined : `${what}: deleted is ${changed}, but the value was ${before}`;
   }
   if (!changed) {
-    if (before === expected) return `${what} was refused, and it was ${expected} as expected`;
-    return before === found ? undefined : `${what} found ${found}, and it was ${before}`;
+    if (before === expected) return `${what} failed, but the value was ${expected} as expected`;
+    return before === found ? undefined : `${what} found ${found}, but the value was ${before}`;
   }
-  if (changes.revisionOf(value) !== revision) return `${what}: ${value} was acknowledged, and it is not there`;
+  if (changes.revisionOf(value) !== revision) return `${what}: ${value} was acknowledged, but is missing`;
   const isSwap = kind === 'compareAndSwap';
-  return isSwap && before !== expected ? `${what} replaced ${before}, and expected ${expected}` : undefined;
+  return isSwap && before !== expected ? `${what} replaced ${before}, but expected ${expected}` : undefined;
 }
 
-/** Changes that were acknowledged at one revision. Two deletions of one key need this: the truth may have one of them, and that fits to both. */
+/** Finds changes acknowledged at the same revision. Two deletions of one key could otherwise both match one change. */
 function* sharedRevisions(calls: readonly RevisionedCall[]): Iterable<string> {
   const changed = new Map<number, RevisionedCall>();
   for (const call of calls) {
@@ -136,25 +144,27 @@ function* sharedRevisions(calls: readonly RevisionedCall[]): Iterable<string> {
   }
 }
 
-/** A change has to be newer than all that was answered before its call began, a read as new as that. */
+/**
+ * Finds stale revisions. A change must be newer than every response before its call began, and a read at least as new.
+ */
 function* tooOld(calls: readonly RevisionedCall[], changes: Changes): Iterable<string> {
   const known: { readonly ended: number; readonly revision: number }[] = [];
   for (const { ended, answer } of calls.toSorted((a, b) => a.ended - b.ended)) {
     if (answer !== undefined) known.push({ ended, revision: Math.max(answer.revision, known.at(-1)?.revision ?? 1) });
   }
   for (const { kind, key, value, began, answer } of calls) {
-    // A write that was never answered has its revision in the truth, if it took place.
+    // A write without a response has a revision in the ground truth if it took effect.
     const revision = answer?.revision ?? changes.revisionOf(value);
     if (revision === undefined) continue;
     const before = lastUpTo(known, began, ({ ended }) => ended, false)?.revision ?? 1;
     const isChange = kind !== 'get' && answer?.changed !== false;
     if (isChange ? revision <= before : revision < before) {
-      yield `${kind} ${key} has revision ${revision}, and ${before} was answered before it began`;
+      yield `${kind} ${key} has revision ${revision}, but ${before} was returned before it began`;
     }
   }
 }
 
-/** The last of ascending items whose place is at most `limit`, or below it. */
+/** Returns the last of the sorted items whose position is at most `limit`, or less than it if not `inclusive`. */
 function lastUpTo<T>(
   items: readonly T[],
   limit: number,

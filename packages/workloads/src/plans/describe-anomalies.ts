@@ -7,21 +7,24 @@ interface FoundAnomaly {
   readonly transactions: readonly string[];
 }
 
-const mostAnomalies = 3;
-const mostTransactions = 6;
-const mostElements = 4;
+const maxAnomalies = 3;
+const maxTransactions = 6;
+const maxElements = 4;
 
-/** The first anomalies, and below each what its transactions did, whose they were and when: enough to look them up in a log of the server. */
+/**
+ * Describes the first anomalies, each with the steps, client and times of its transactions, for lookup in the server's
+ * log.
+ */
 export function describeAnomalies(
   anomalies: readonly FoundAnomaly[],
   history: readonly Transaction[],
 ): readonly string[] {
-  const told = anomalies.slice(0, mostAnomalies);
-  const wanted = new Set(told.flatMap(({ transactions }) => transactions));
+  const shown = anomalies.slice(0, maxAnomalies);
+  const wanted = new Set(shown.flatMap(({ transactions }) => transactions));
   const found = new Map(history.filter(({ id }) => wanted.has(id)).map((one) => [one.id, one]));
   const begin = history[0]?.invokedTime ?? 0;
-  return told.map(({ kind, text, transactions }) => {
-    const own = [...new Set(transactions)].slice(0, mostTransactions).map((id) => found.get(id));
+  return shown.map(({ kind, text, transactions }) => {
+    const own = [...new Set(transactions)].slice(0, maxTransactions).map((id) => found.get(id));
     const lines = own.flatMap((one) => (one === undefined ? [] : [`  ${describe(one, begin)}`]));
     return [`${kind}: ${text}`, ...lines].join('\n');
   });
@@ -29,7 +32,7 @@ export function describeAnomalies(
 
 function describe({ id, process, steps, invokedTime, completedTime }: Transaction, begin: number): string {
   const since = (time: number): string => `${Math.round(time - begin)} ms`;
-  const end = completedTime === Infinity ? 'without an answer' : `to ${since(completedTime)}`;
+  const end = completedTime === Infinity ? 'without a response' : `to ${since(completedTime)}`;
   return `${id} of ${process}, ${since(invokedTime)} ${end}: ${steps.map(describeStep).join(', ')}`;
 }
 
@@ -37,8 +40,8 @@ function describeStep(step: TransactionStep): string {
   switch (step.op) {
     case 'list': {
       const { elements = [] } = step;
-      const last = elements.slice(-mostElements).join(' ');
-      return `read ${step.key} as [${elements.length > mostElements ? '… ' : ''}${last}]`;
+      const last = elements.slice(-maxElements).join(' ');
+      return `read ${step.key} as [${elements.length > maxElements ? '… ' : ''}${last}]`;
     }
     case 'append':
       return `appended ${step.element} to ${step.key}`;

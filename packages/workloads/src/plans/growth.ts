@@ -2,14 +2,15 @@ import type { Transaction } from '@tikv-client/checkers';
 import type { Invariant } from '../workload/invariant.js';
 
 /**
- * Lists only grow, and so do counters: so of two reads of the same lists one is the later one, in every list. Where each is ahead in one, they saw two writes in
- * opposite orders: a long fork, which no cycle with a single anti-dependency shows.
+ * Checks that reads of growing lists or counters are totally ordered. If each of two reads is ahead in a different
+ * list, they saw two writes in opposite orders. That is a long fork, which no cycle with a single anti-dependency
+ * reveals.
  */
 export function checkGrowth(history: readonly Transaction[]): Invariant {
   const groups = new Map<string, { readonly id: string; readonly lengths: readonly number[] }[]>();
   for (const { id, outcome, steps } of history) {
     const reads = steps.flatMap((step) => (step.op === 'list' || step.op === 'balance' ? [step] : []));
-    // Own appends are seen before they are committed.
+    // Skip writers, which see their own appends before they commit.
     if (outcome !== 'ok' || reads.length < 2 || reads.length < steps.length) continue;
     const group = reads.map(({ key }) => key).join();
     const all = groups.get(group) ?? [];
@@ -29,7 +30,7 @@ export function checkGrowth(history: readonly Transaction[]): Invariant {
       const earlier = sorted[place - 1];
       if (earlier?.lengths.some((length, at) => length > (later.lengths[at] ?? 0)) === true)
         findings.push(
-          `of ${group}, ${earlier.id} saw ${earlier.lengths.join()} and ${later.id} saw ${later.lengths.join()}`,
+          `reading ${group}, ${earlier.id} saw ${earlier.lengths.join()} and ${later.id} saw ${later.lengths.join()}`,
         );
     }
   }

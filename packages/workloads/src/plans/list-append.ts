@@ -5,7 +5,7 @@ import type { CheckResult } from '../workload/invariant.js';
 import { describeAnomalies } from './describe-anomalies.js';
 import { sample } from './sample.js';
 
-/** Which lists a transaction appends its id to, and which others it reads. */
+/** The lists that a transaction appends its id to, and the other lists that it reads. */
 export interface Appends {
   readonly to: readonly string[];
   readonly reads: readonly string[];
@@ -17,7 +17,9 @@ export function randomAppends(random: Random, lists: readonly string[]): Appends
   return { to: drawn.slice(0, count), reads: drawn.slice(count) };
 }
 
-/** What was read of lists that only grow tells in which order transactions took place, and whether there is one. */
+/**
+ * Infers the dependencies between transactions from their reads of append-only lists, and checks them for anomalies.
+ */
 export function checkAppends(
   history: readonly Transaction[],
   options: Pick<ListAppendOptions, 'realTime' | 'level'> = {},
@@ -26,7 +28,7 @@ export function checkAppends(
   return {
     invariants: [
       {
-        name: `appends and reads of lists are ${options.level === 'serializable' ? 'serializable' : 'those of snapshot isolation'}`,
+        name: `appends and reads of lists ${options.level === 'serializable' ? 'are serializable' : 'satisfy snapshot isolation'}`,
         result: anomalies.length > 0 ? 'violated' : result === 'unknown' ? 'unknown' : 'held',
         detail: `${transactions.committed} transactions, ${dependencies} dependencies`,
         findings: describeAnomalies(anomalies, history),

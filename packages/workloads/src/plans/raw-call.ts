@@ -1,11 +1,11 @@
 import type { Random } from '@tikv-client/runtime';
 
-/** One call on raw keys, as data. */
+/** One raw key-value call, as data. */
 export type RawCall =
   | { readonly kind: 'get'; readonly key: string }
   | { readonly kind: 'put'; readonly key: string; readonly value: string }
   | { readonly kind: 'delete'; readonly key: string }
-  /** Expects what the session has seen last. */
+  /** Expects the value that the session saw last. */
   | { readonly kind: 'compareAndSwap'; readonly key: string; readonly value: string }
   | { readonly kind: 'batchGet'; readonly keys: readonly string[] }
   | { readonly kind: 'batchPut'; readonly pairs: ReadonlyArray<{ readonly key: string; readonly value: string }> }
@@ -17,10 +17,10 @@ export type RawCall =
       readonly reverse: boolean;
     };
 
-/** Kinds and their shares. */
+/** The kinds of call to generate, each with its relative weight. */
 export type RawCallMix = ReadonlyArray<readonly [kind: RawCall['kind'], share: number]>;
 
-/** Everything that a register can do. */
+/** The default mix, with every kind of call. */
 const allCalls: RawCallMix = [
   ['get', 35],
   ['put', 24],
@@ -31,16 +31,16 @@ const allCalls: RawCallMix = [
   ['batchPut', 5],
 ];
 
-/** Draws a call on some of `keys`; `newValue` gives a value that was never written before. */
+/** Generates a random call on some of `keys`. `newValue` must return a value that was never written before. */
 export function randomRawCall(
   random: Random,
   keys: readonly string[],
   newValue: () => string,
   mix: RawCallMix = allCalls,
 ): RawCall {
-  const kind = drawKind(random, mix);
-  const drawKey = (): string => keys[random.below(keys.length)] ?? '';
-  const key = drawKey();
+  const kind = randomKind(random, mix);
+  const randomKey = (): string => keys[random.below(keys.length)] ?? '';
+  const key = randomKey();
   switch (kind) {
     case 'get':
     case 'delete':
@@ -49,12 +49,12 @@ export function randomRawCall(
     case 'compareAndSwap':
       return { kind, key, value: newValue() };
     case 'batchGet':
-      return { kind, keys: drawKeys(random, drawKey) };
+      return { kind, keys: randomKeys(random, randomKey) };
     case 'batchPut':
-      return { kind, pairs: drawKeys(random, drawKey).map((one) => ({ key: one, value: newValue() })) };
+      return { kind, pairs: randomKeys(random, randomKey).map((one) => ({ key: one, value: newValue() })) };
     case 'scan': {
       const behind = `${keys.at(-1) ?? ''}\0`;
-      const [start = '', end = ''] = [key, random.below(3) === 0 ? behind : drawKey()].sort();
+      const [start = '', end = ''] = [key, random.below(3) === 0 ? behind : randomKey()].sort();
       return {
         kind,
         start,
@@ -66,7 +66,7 @@ export function randomRawCall(
   }
 }
 
-function drawKind(random: Random, mix: RawCallMix): RawCall['kind'] {
+function randomKind(random: Random, mix: RawCallMix): RawCall['kind'] {
   let rest = random.below(mix.reduce((sum, [, share]) => sum + share, 0));
   for (const [kind, share] of mix) {
     rest -= share;
@@ -75,10 +75,10 @@ function drawKind(random: Random, mix: RawCallMix): RawCall['kind'] {
   return 'get';
 }
 
-/** Two to four, different ones. */
-function drawKeys(random: Random, drawKey: () => string): string[] {
+/** Picks two to four distinct keys. */
+function randomKeys(random: Random, randomKey: () => string): string[] {
   const drawn = new Set<string>();
   const count = 2 + random.below(3);
-  for (let tries = 0; drawn.size < count && tries < 20; tries++) drawn.add(drawKey());
+  for (let tries = 0; drawn.size < count && tries < 20; tries++) drawn.add(randomKey());
   return [...drawn];
 }

@@ -5,34 +5,44 @@ import { checkRevisions } from './check-revisions.js';
 import type { Change, RevisionedCall, RevisionedResponse } from './check-revisions.js';
 import type { RegisterCall } from './register-call.js';
 
-/** Sends a call to the store, once. `expected`: what a compare-and-swap replaces; null: nothing. */
+/**
+ * A function that sends a call to the store, without retries. `expected` is a compare-and-swap's expected value, or
+ * null for absent.
+ */
 export type PerformRegisterCall = (call: RegisterCall, expected: Value) => Promise<RevisionedResponse>;
 
+/** Options of {@link RevisionedRegisters}. */
 export interface RevisionedRegistersOptions {
-  /** Milliseconds on a monotonic scale. */
+  /** Returns the current time in milliseconds on a monotonic clock. */
   readonly time: () => number;
+  /** The recorder of the history for the linearizability check. */
   readonly recorder: HistoryRecorder;
-  /** Whether a failure says that the call has not been carried out. @default never */
+  /** Decides whether an error proves that the call had no effect. Default: no error does. */
+  readonly isRejection?: ((error: unknown) => boolean) | undefined;
+  /** @deprecated Use `isRejection`. */
   readonly isRefusal?: ((error: unknown) => boolean) | undefined;
 }
 
-/** What many clients do to registers of a store that numbers its changes, as etcd does, and whether its answers fit together. */
+/**
+ * A register workload for a store that numbers its changes, as etcd does. It records concurrent calls and checks them.
+ */
 export class RevisionedRegisters {
   readonly #options: RevisionedRegistersOptions;
   readonly #calls: RevisionedCall[] = [];
-  readonly #unanswered = new Map<string, RecordedAttempt>();
+  readonly #undetermined = new Map<string, RecordedAttempt>();
 
   constructor(options: RevisionedRegistersOptions) {
     this.#options = options;
   }
 
+  /** Every call so far, in starting order. */
   get calls(): readonly RevisionedCall[] {
     return this.#calls;
   }
 
-  /** One client: what it expects in a compare-and-swap is what it has seen last. */
+  /** Returns the call function of one client. Its compare-and-swap expects the value that the client saw last. */
   session(name: string): (call: RegisterCall, perform: PerformRegisterCall) => Promise<RevisionedCall> {
-    const { time, recorder, isRefusal = () => false } = this.#options;
+    const { time, recorder, isRefusal = () => false, isRejection = isRefusal } = this.#options;
     const seen = new Map<string, Value>();
     return async (call, perform) => {
       const { kind, key, value } = call;
@@ -50,22 +60,27 @@ export class RevisionedRegisters {
         seen.set(key, kind === 'get' || !changed ? found : kind === 'delete' ? null : value);
         return made;
       } catch (error) {
-        if (isRefusal(error)) attempt.fail();
-        else if (kind === 'put' || kind === 'compareAndSwap') this.#unanswered.set(value, attempt);
+        if (isRejection(error)) attempt.fail();
+        else if (kind === 'put' || kind === 'compareAndSwap') this.#undetermined.set(value, attempt);
         throw error;
       }
     };
   }
 
-  /** `truth`: all changes of the registers, once nothing is under way any more. */
-  judge(truth: readonly Change[]): Invariant[] {
+  /** Checks the history. `truth` lists every change of the registers, read when no call is in flight. */
+  check(truth: readonly Change[]): Invariant[] {
     const final = new Map(truth.map(({ key, value }) => [key, value]));
     const written = new Set(truth.map(({ value }) => value));
-    // What is known not to have taken place need not be tried everywhere.
-    for (const [value, attempt] of this.#unanswered) if (!written.has(value)) attempt.fail();
+    // Marking writes that are known not to have happened shrinks the linearizability search.
+    for (const [value, attempt] of this.#undetermined) if (!written.has(value)) attempt.fail();
     return [
       ...checkRawHistory(this.#options.recorder, (key) => final.get(key) ?? null),
       checkRevisions(truth, this.#calls),
     ];
+  }
+
+  /** @deprecated Use `check`. */
+  judge(truth: readonly Change[]): Invariant[] {
+    return this.check(truth);
   }
 }

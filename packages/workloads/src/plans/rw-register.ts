@@ -3,7 +3,10 @@ import type { ListAppendOptions, Transaction } from '@tikv-client/checkers';
 import type { CheckResult } from '../workload/invariant.js';
 import { describeAnomalies } from './describe-anomalies.js';
 
-/** What was read of registers before they were written tells in which order transactions took place, and whether there is one. */
+/**
+ * Infers the dependencies between transactions from the values that they read before writing, and checks them for
+ * anomalies.
+ */
 export function checkReadsAndWrites(
   history: readonly Transaction[],
   options: Pick<ListAppendOptions, 'realTime' | 'level'> = {},
@@ -12,7 +15,7 @@ export function checkReadsAndWrites(
   return {
     invariants: [
       {
-        name: `reads and writes of registers are ${options.level === 'serializable' ? 'serializable' : 'those of snapshot isolation'}`,
+        name: `reads and writes of registers ${options.level === 'serializable' ? 'are serializable' : 'satisfy snapshot isolation'}`,
         result: anomalies.length > 0 ? 'violated' : result === 'unknown' ? 'unknown' : 'held',
         detail: `${transactions.committed} transactions, ${dependencies} dependencies`,
         findings: describeAnomalies(anomalies, history),

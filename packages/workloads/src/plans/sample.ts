@@ -1,6 +1,6 @@
 import type { Random } from '@tikv-client/runtime';
 
-/** So many different ones. */
+/** Picks up to `count` distinct items at random. */
 export function sample<T>(random: Random, from: readonly T[], count: number): T[] {
   const left = [...from];
   const drawn: T[] = [];

@@ -5,31 +5,38 @@ import { bytesOf, textOf } from '../target/text.js';
 import { InvariantViolation } from '../workload/invariant-violation.js';
 import type { RawCall } from '../plans/raw-call.js';
 
+/** Options of a {@link RawSession}. */
 export interface RawSessionParts {
+  /** The session's name in the history. */
   readonly name: string;
-  /** All keys there are, in order: what a scan may return. */
+  /** Every key that a scan may return, sorted. */
   readonly keys: readonly string[];
+  /** The recorder of the history. */
   readonly recorder: HistoryRecorder;
   /**
-   * `attempts`: an interceptor records every request that writes or reads one key, and the session adds what calls return. `calls`: there is
-   * no interceptor, and each call is one attempt. Then it must not be repeated by its client without the session's knowledge.
+   * The level at which the history is recorded. With `attempts`, an interceptor records every request, and the session
+   * adds the results of batch gets and scans. With `calls`, the session records each call as one attempt, so the client
+   * must not retry on its own.
    */
   readonly records: 'attempts' | 'calls';
-  /** Stands before the keys in the history. @default '' */
+  /** The prefix of the keys in the history. Default: none. */
   readonly prefix?: string | undefined;
 }
 
-/** Calls on a few raw keys, one after the other, and what they prove. */
+/** One client of a raw workload. It runs calls in sequence and records them for the linearizability check. */
 export class RawSession {
   readonly #parts: RawSessionParts;
-  /** What the session believes a key to hold: what it expects in its next compare-and-swap. */
+  /** The last value seen for each key, which the next compare-and-swap expects. */
   readonly #seen = new Map<string, Value>();
 
   constructor(parts: RawSessionParts) {
     this.#parts = parts;
   }
 
-  /** Resolves to the outcome in words. Rejects with the call's failure, or with `InvariantViolation` for an answer that cannot be. */
+  /**
+   * Runs a call and resolves to a description of its result. Rejects with the call's error, or with InvariantViolation
+   * for an impossible response.
+   */
   async perform(target: RawTarget, call: RawCall): Promise<string> {
     switch (call.kind) {
       case 'get': {
@@ -71,7 +78,8 @@ export class RawSession {
         const mark = this.#parts.recorder.mark();
         const pairs = await target.batchGet(call.keys.map(bytesOf));
         const values = new Map(pairs.map(({ key, value }) => [textOf(key), textOf(value)]));
-        // What the call says, beside what its attempts heard: values could have got to the wrong keys in between.
+        // Record the call's result as well as its attempts, because the client could have assigned values to the wrong
+        // keys.
         for (const key of call.keys) this.#read(key, values.get(key) ?? null, mark);
         return `${pairs.length} values`;
       }
@@ -86,7 +94,7 @@ export class RawSession {
     }
   }
 
-  /** Scans are reads of all keys they cover, each somewhere between the beginning and the end of the call. */
+  /** A scan counts as a read of each key that it covers, at some point during the call. */
   async #scan(target: RawTarget, { start, end, limit, reverse }: RawCall & { readonly kind: 'scan' }): Promise<string> {
     const { keys, recorder } = this.#parts;
     const mark = recorder.mark();
@@ -100,12 +108,13 @@ export class RawSession {
       const isInOrder = previous === undefined || (reverse ? key < previous : key > previous);
       if (!isInOrder || key < start || key >= end || !keys.includes(key)) {
         const where = `scan of [${JSON.stringify(start)}, ${JSON.stringify(end)})`;
-        throw new InvariantViolation(`${where} gave ${JSON.stringify(key)} after ${JSON.stringify(previous)}`);
+        throw new InvariantViolation(`${where} returned ${JSON.stringify(key)} after ${JSON.stringify(previous)}`);
       }
       found.set(key, textOf(pair.value));
       previous = key;
     }
-    if (pairs.length > limit) throw new InvariantViolation(`scan gave ${pairs.length} pairs, the limit was ${limit}`);
+    if (pairs.length > limit)
+      throw new InvariantViolation(`scan returned ${pairs.length} pairs, but the limit was ${limit}`);
     const last = pairs.length === limit ? previous : undefined;
     for (const key of keys) {
       if (key < start || key >= end) continue;
@@ -132,7 +141,7 @@ export class RawSession {
   }
 }
 
-/** A value as histories have it. */
+/** Converts a value to its form in histories. */
 function textValue(value: Value): Value {
   return value === null ? null : valueOf(bytesOf(value));
 }

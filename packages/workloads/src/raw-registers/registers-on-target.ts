@@ -11,11 +11,11 @@ import { checkRawHistory } from '../plans/check-raw-history.js';
 import { randomRawCall } from '../plans/raw-call.js';
 import { RawSession } from './raw-session.js';
 
-/** Few enough to be fought over, many enough for histories that a checker can follow. */
+/** Few enough keys for contention, and enough to keep each key's history checkable. */
 const keyCount = 64;
 const maxClients = 32;
 
-/** A row of the registry: every call that raw keys have, on a few of them. */
+/** The raw `registers` workload: every kind of raw call on a few hot keys. */
 export const rawRegisters: Workload = { mode: 'raw', name: 'registers', title: 'every call, hot keys', open };
 
 function open({ clock, settings, prefix, random, signal }: WorkloadEnvironment): WorkloadJob {
@@ -31,7 +31,7 @@ function open({ clock, settings, prefix, random, signal }: WorkloadEnvironment):
     keys: keys.map(bytesOf),
     load: async () => undefined,
     async run(client, limits, statistics) {
-      const draws = random.fork('calls');
+      const choices = random.fork('calls');
       const historyPrefix = keyOf(Buffer.concat([client.rawWirePrefix, prefix]));
       const sessions = Array.from(
         { length: Math.min(concurrency, maxClients) },
@@ -39,7 +39,7 @@ function open({ clock, settings, prefix, random, signal }: WorkloadEnvironment):
       );
       let written = 0;
       await runWorkers(sessions, { ...limits, signal }, { clock, statistics }, (session) => {
-        const call = randomRawCall(draws, keys, () => `v${written++}`);
+        const call = randomRawCall(choices, keys, () => `v${written++}`);
         return {
           kind: call.kind,
           async work() {
@@ -61,7 +61,7 @@ function open({ clock, settings, prefix, random, signal }: WorkloadEnvironment):
       return [
         ...checkRawHistory(recorder, (key) => final.get(key) ?? null),
         {
-          name: 'scans are in order, inside their range and limit',
+          name: 'scans are ordered and respect their range and limit',
           result: broken.length === 0 ? 'held' : 'violated',
           detail: `${recorder.coverage().attempts} attempts`,
           findings: broken.slice(0, 3),

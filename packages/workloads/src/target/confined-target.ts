@@ -1,8 +1,8 @@
 import type { Pair, RawTarget } from './raw-target.js';
 
 /**
- * The part of a store below `prefix`, as a store of its own: every key that goes in gets the prefix, every key that comes out
- * loses it, and an empty end means the end of the part. Whatever is asked of it, no key outside is read or written.
+ * Returns a view of a store that is confined to the keys with `prefix`. The prefix is added to keys on the way in and
+ * removed on the way out, and an empty end key means the end of the prefix. No call touches a key outside it.
  */
 export function confineTo(target: RawTarget, prefix: Uint8Array): RawTarget {
   if (prefix.length === 0) throw new RangeError('prefix: must not be empty');
@@ -23,11 +23,11 @@ export function confineTo(target: RawTarget, prefix: Uint8Array): RawTarget {
   };
 }
 
-/** The smallest key above every key with this prefix. */
+/** Returns the smallest key that is greater than every key with this prefix. */
 export function prefixEnd(prefix: Uint8Array): Uint8Array {
   for (let at = prefix.length - 1; at >= 0; at--) {
     const byte = prefix[at] ?? 0xff;
     if (byte !== 0xff) return Buffer.concat([prefix.subarray(0, at), Uint8Array.of(byte + 1)]);
   }
-  throw new RangeError('prefix: must have a byte below 0xff');
+  throw new RangeError('prefix: must contain a byte below 0xff');
 }

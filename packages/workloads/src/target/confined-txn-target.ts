@@ -2,7 +2,7 @@ import { prefixEnd } from './confined-target.js';
 import type { Pair } from './raw-target.js';
 import type { SnapshotHandle, TransactionBody, TransactionHandle, TxnReads, TxnTarget } from './txn-target.js';
 
-/** The part of a transactional store below `prefix`, as a store of its own: see `confineTo`. */
+/** Returns a view of a transactional store that is confined to the keys with `prefix`, as {@link confineTo} does. */
 export function confineTxnTo(target: TxnTarget, prefix: Uint8Array): TxnTarget {
   if (prefix.length === 0) throw new RangeError('prefix: must not be empty');
   const end = prefixEnd(prefix);

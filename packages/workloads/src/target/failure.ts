@@ -1,7 +1,7 @@
-/** What stands in a failure's `code` when nobody can tell whether a call took effect. */
+/** The `code` of an error after which a call's outcome is unknown. */
 export const undeterminedCode = 'UNDETERMINED';
 
-/** What a failure is counted under: the literal `code` of our errors, the name of any other. */
+/** Returns the label under which a failure is counted: its string `code` if it has one, otherwise its name. */
 export function codeOf(failure: unknown): string {
   if (!(failure instanceof Error)) return 'UNKNOWN';
   return 'code' in failure && typeof failure.code === 'string' ? failure.code : failure.name;

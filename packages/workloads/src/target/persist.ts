@@ -1,6 +1,6 @@
 import { codeOf, undeterminedCode } from './failure.js';
 
-/** Does again what may be done twice, when nobody can tell whether it was done. */
+/** Runs idempotent work, and retries it while its outcome is undetermined. */
 export async function persist(work: () => Promise<void>, attempts = 5): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {

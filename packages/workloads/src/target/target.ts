@@ -3,57 +3,63 @@ import type { AttemptInterceptor } from './attempts/raw-messages.js';
 import type { RawTarget } from './raw-target.js';
 import type { KeyVersions, TxnTarget } from './txn-target.js';
 
-/** Which keys of a cluster a workload uses: those of the raw client or of the transactional one. */
+/** The API through which a workload accesses a cluster: raw or transactional. */
 export type KeyMode = 'raw' | 'txn';
 
-/** A client for one workload. */
+/** A client opened for one workload. */
 export interface OpenedClient {
+  /** The raw API. */
   readonly raw: RawTarget;
+  /** The transactional API. */
   readonly txn: TxnTarget;
-  /** What stands before raw keys on the wire, as interceptors see them. */
+  /** The prefix that raw keys have on the wire, where interceptors see them. */
   readonly rawWirePrefix: Uint8Array;
-  /** Waits between attempts so far, by the name of their curve. */
+  /** Returns the number of backoffs so far, by kind. */
   backoffs(): Readonly<Record<string, number>>;
+  /** Closes the client. */
   close(): Promise<void>;
 }
 
-/** A fault whose details are chosen. */
+/** A fault whose parameters have been chosen. */
 export interface TargetFault {
+  /** The fault's name. */
   readonly name: string;
-  /** In words, for progress and report. */
+  /** A description for progress output and reports. */
   readonly text: string;
-  /** False: it is over at once, and there is nothing to take back. */
+  /** Whether the fault persists until it is healed. If false, it is instantaneous. */
   readonly lasts: boolean;
-  /** Makes it happen; resolves to what takes it back. Rejects where the system refuses it. */
+  /** Injects the fault and resolves to a function that heals it. Rejects if the system does not allow it. */
   perform(): Promise<() => void | Promise<void>>;
 }
 
-/** What can go wrong on purpose. */
+/** The faults that can be injected into a target. */
 export interface TargetFaults {
+  /** The names of the available faults. */
   readonly names: readonly string[];
-  /** Chooses what is struck and how hard. `keys`: where the workload works. */
+  /** Chooses a fault's victim and severity at random. `keys` are keys that the workload uses. */
   draw(name: string, random: Random, mode: KeyMode, keys: readonly Uint8Array[]): TargetFault;
 }
 
-/** Where workloads run. */
+/** A store or cluster that workloads run on. */
 export interface Target {
-  /** For people. */
+  /** A description for reports. */
   readonly description: string;
-  /** Everything a run touches lies below it. */
+  /** The key prefix that contains everything that a run touches. */
   readonly prefix: Uint8Array;
-  /** Most keys that one transaction may write. Absent: more than any workload wants. */
+  /** The maximum number of keys that one transaction may write. Absent if no workload could reach the limit. */
   readonly mostKeys?: number | undefined;
-  /** `atomic`: for workloads with compare-and-swap. */
+  /** Opens a client. `atomic` is set for workloads that use compare-and-swap. */
   connect(options: {
     readonly interceptors: readonly AttemptInterceptor[];
     readonly atomic: boolean;
     readonly timeoutMs: number;
   }): Promise<OpenedClient>;
-  /** Lets regions begin at these keys, and spreads their leaders. Absent where that is not for us to decide. */
-  split?(mode: KeyMode, borders: readonly Uint8Array[]): Promise<void>;
-  /** Absent where no faults can be injected. */
+  /** Splits regions at these keys and scatters their leaders. Absent if the target does not support it. */
+  split?(mode: KeyMode, splitKeys: readonly Uint8Array[]): Promise<void>;
+  /** The faults that can be injected, if any. */
   readonly faults?: TargetFaults | undefined;
-  /** What the store keeps of a transactional key, from beside the client. Absent where nobody can look. */
+  /** Reads a transactional key's stored versions, bypassing the client. Absent if the store cannot be inspected. */
   truth?(key: Uint8Array): Promise<KeyVersions>;
+  /** Releases the target. */
   close(): Promise<void>;
 }

@@ -1,65 +1,82 @@
 import type { Pair } from './raw-target.js';
 
+/** The concurrency control of a transaction. */
 export type TransactionMode = 'optimistic' | 'pessimistic';
 
-/** Reads at one timestamp. */
+/** The read operations of a snapshot or transaction. */
 export interface TxnReads {
+  /** Returns a key's value, or undefined if it is absent. */
   get(key: Uint8Array): Promise<Uint8Array | undefined>;
-  /** The pairs that exist. */
+  /** Returns the pairs of those keys that exist. */
   batchGet(keys: readonly Uint8Array[]): Promise<readonly Pair[]>;
-  /** Up to `limit` pairs in [start, end), in order of keys. */
+  /** Returns up to `limit` pairs in [start, end), in ascending key order. */
   scan(start: Uint8Array, end: Uint8Array, limit: number): Promise<readonly Pair[]>;
 }
 
+/** A read-only view of the store at one timestamp. */
 export interface SnapshotHandle extends TxnReads {
+  /** The timestamp at which it reads. */
   readonly timestamp: bigint;
 }
 
-/** What a function that runs as a transaction may do. */
+/** The operations available inside a transaction. */
 export interface TransactionBody extends TxnReads {
+  /** The start timestamp. */
   readonly startTs: bigint;
-  /** Set once committed, where something was written. */
+  /** The commit timestamp. It is set after a commit that wrote something. */
   readonly commitTs: bigint | undefined;
+  /** Buffers a write. */
   put(key: Uint8Array, value: Uint8Array): void;
-  /** As `put`, but the commit fails where the key exists. */
+  /** Buffers a write that makes the commit fail if the key exists. */
   insert(key: Uint8Array, value: Uint8Array): void;
+  /** Buffers a deletion. */
   delete(key: Uint8Array): void;
-  /** Locks the key at once; for pessimistic transactions. */
+  /** Locks a key and returns its latest value. For pessimistic transactions. */
   getForUpdate(key: Uint8Array): Promise<Uint8Array | undefined>;
-  /** The same for several keys: the pairs that exist. */
+  /** Locks several keys and returns the pairs of those that exist. */
   batchGetForUpdate(keys: readonly Uint8Array[]): Promise<readonly Pair[]>;
+  /** Locks keys without reading them. */
   lockKeys(keys: readonly Uint8Array[]): Promise<void>;
-  /** Ends the transaction for nothing. Does nothing once it has ended. */
+  /** Rolls the transaction back. Does nothing if it has already finished. */
   rollback(): Promise<void>;
   /**
-   * Asks the store how a commit of unknown outcome ended; undefined where even that fails to tell. Absent where there is no way to ask.
+   * Queries the outcome of an undetermined commit. Resolves to undefined if it is still unknown. Absent if the store
+   * has no such query.
    */
   outcome?(): Promise<{ readonly committed: boolean; readonly commitTs?: bigint | undefined } | undefined>;
 }
 
-/** A transaction whose end is in the caller's hands. */
+/** A transaction that the caller commits or rolls back explicitly. */
 export interface TransactionHandle extends TransactionBody {
-  /** A failure whose `code` is `UNDETERMINED` leaves the outcome open; after any other one nothing is or will be committed. */
+  /**
+   * Commits. After an error whose `code` is `UNDETERMINED`, the outcome is unknown. After any other error, the
+   * transaction has not committed and never will.
+   */
   commit(): Promise<void>;
 }
 
-/** What the workloads need of a transactional store. */
+/** The interface that a transactional store implements to run the workloads. */
 export interface TxnTarget {
+  /** Begins a transaction. */
   begin(mode: TransactionMode): Promise<TransactionHandle>;
-  /** Runs `work` and commits; repeats all of it where that is safe. */
+  /** Runs `work` in a transaction and commits. Retries the whole transaction when that is safe. */
   runTransaction<T>(mode: TransactionMode, work: (txn: TransactionBody) => Promise<T>): Promise<T>;
-  /** @param timestamp default: now */
+  /** Opens a snapshot at `timestamp`, or at the current time by default. */
   snapshot(timestamp?: bigint): Promise<SnapshotHandle>;
 }
 
-/** One version of a key, as the store keeps it: `put` and `delete` are committed, a `rollback` is the trace of what was not. */
+/** One stored version of a key. */
 export interface KeyWrite {
+  /** The type of the record. `rollback` marks a transaction that did not commit. */
   readonly kind: 'put' | 'delete' | 'lock' | 'rollback';
+  /** The start timestamp of the transaction. */
   readonly startTs: bigint;
+  /** The commit timestamp. */
   readonly commitTs: bigint;
 }
 
-/** The store's own word on a key, from beside the client. */
+/** The versions of a key, read directly from the store as ground truth. */
 export interface KeyVersions {
+  /** The key's write records. */
   readonly writes: readonly KeyWrite[];
 }

@@ -1,6 +1,6 @@
 import type { TargetFaults } from '../target/target.js';
 
-/** The fault `kill-server` without a server: all it does is to say so, for a scripted one to go by. */
+/** A fake `kill-server` fault that only sets a flag, which a scripted server can read. */
 export class KillSwitch implements TargetFaults {
   readonly names = ['kill-server'];
   isDown = false;

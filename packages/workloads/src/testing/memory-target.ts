@@ -1,6 +1,6 @@
 import type { Pair, RawTarget, SwapResult } from '../target/raw-target.js';
 
-/** A store in a map that remembers every key it was given or gave out. */
+/** An in-memory raw store that records every key that it receives or returns. */
 export class MemoryTarget implements RawTarget {
   readonly touched: Uint8Array[] = [];
   readonly #pairs = new Map<string, Uint8Array>();

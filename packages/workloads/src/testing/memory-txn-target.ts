@@ -10,7 +10,7 @@ import type {
 } from '../target/txn-target.js';
 import type { Pair } from '../target/raw-target.js';
 
-/** Ways in which a transactional store or its client can be wrong. */
+/** The bugs that can be seeded in the store or its client. */
 export type TxnBug =
   | 'none'
   | 'drops an acknowledged commit'
@@ -36,7 +36,10 @@ class CodedError extends Error {
   }
 }
 
-/** A transactional store in a map: snapshots, first committer wins, locks without waiting. Remembers every key that it was asked for. */
+/**
+ * An in-memory transactional store with snapshots, first-committer-wins and non-blocking locks. It records every key
+ * accessed.
+ */
 export class MemoryTxnStore {
   readonly touched: string[] = [];
   readonly #versions = new Map<string, Version[]>();
@@ -56,7 +59,7 @@ export class MemoryTxnStore {
     this.#lostReplies = lostReplies;
   }
 
-  /** Keys that exist now. */
+  /** The keys that currently exist. */
   keys(): string[] {
     return [...this.#versions].filter(([, list]) => list.at(-1)?.value !== undefined).map(([key]) => key);
   }

@@ -6,14 +6,21 @@ import { readAll, readForWrite, readRange } from './reads.js';
 import type { Values } from './reads.js';
 import type { TransactionWorkload } from './transaction-workload.js';
 
+/** Options of {@link bank}. */
 export interface BankOptions extends Omit<BankPlanOptions, 'overdraft'> {
-  /** Keys of the accounts, in order. */
+  /** The keys of the accounts, sorted. */
   readonly accounts: readonly string[];
-  /** Every transfer writes a record of its own below this prefix, which ends with a `/`. */
+  /** The key prefix of the transfer records. It must end with `/`. */
   readonly records: string;
 }
 
-/** A bank on keys: balances and records are values. A balance may become negative. */
+/**
+ * Creates the bank workload: transfers between accounts, whose total must be the same in every snapshot. A balance may
+ * become negative.
+ *
+ * @example
+ * const workload = bank({ accounts: ['a', 'b'], openingBalance: 100, largestTransfer: 10, records: 'log/' });
+ */
 export function bank({ records, ...options }: BankOptions): TransactionWorkload {
   const { accounts, openingBalance } = options;
   const plan = new BankPlan({ ...options, overdraft: true });
@@ -25,7 +32,7 @@ export function bank({ records, ...options }: BankOptions): TransactionWorkload 
       for (const account of accounts) txn.put(bytesOf(account), bytesOf(String(openingBalance)));
     },
     draw(random) {
-      const transfer = plan.draw(random);
+      const transfer = plan.randomTransfer(random);
       const { from, to, amount } = transfer;
       return {
         plan: { transfer: amount, from, to },
@@ -51,7 +58,7 @@ export function bank({ records, ...options }: BankOptions): TransactionWorkload 
     async judge(history, { final, truth }) {
       const left = await readRange(final, records, records.replace(/\/$/, '0'));
       const balances = await readAll(final, accounts, false);
-      return plan.judge(history, {
+      return plan.check(history, {
         balances: balancesOf([...balances.keys()], balances),
         records: [...left].map(([key, value]) => [key.substring(records.length), parseRecord(value)]),
         truth,
@@ -60,7 +67,7 @@ export function bank({ records, ...options }: BankOptions): TransactionWorkload 
   };
 }
 
-/** NaN for what is no balance: the checker then says so. */
+/** Parses balances. A missing or invalid one becomes NaN, which the checker reports. */
 function balancesOf(accounts: readonly string[], values: Values): ReadonlyMap<string, number> {
   return new Map(
     accounts.map((account) => {
@@ -70,7 +77,7 @@ function balancesOf(accounts: readonly string[], values: Values): ReadonlyMap<st
   );
 }
 
-/** An empty record where the text is none. */
+/** Parses a transfer record. Invalid text becomes an empty record. */
 function parseRecord(value: string): TransferRecord {
   try {
     const record: unknown = JSON.parse(value);

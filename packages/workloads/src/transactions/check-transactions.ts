@@ -4,56 +4,69 @@ import type { KeyVersions, KeyWrite, TxnTarget } from '../target/txn-target.js';
 import type { CheckResult, Invariant } from '../workload/invariant.js';
 import type { TransactionWorkload } from './transaction-workload.js';
 
-/** How transactions ended. */
+/** The number of transactions with each outcome, as their clients saw it. */
 export interface Outcomes {
+  /** The number that committed. */
   readonly committed: number;
+  /** The number that failed or were rolled back. */
   readonly rolledBack: number;
+  /** The number whose outcome the client did not learn. */
   readonly undetermined: number;
-  /** Undetermined ones that took place. */
+  /** The number of undetermined transactions that did commit. */
   readonly tookPlace: number;
 }
 
+/** The result of {@link checkTransactions}. */
 export interface TransactionsVerdict {
+  /** The result of each invariant. */
   readonly invariants: readonly Invariant[];
+  /** The number of transactions with each outcome. */
   readonly outcomes: Outcomes;
-  /** Added up over the workloads. */
+  /** Counts of what was checked, summed over the workloads. */
   readonly checked: Required<CheckResult['checked']>;
 }
 
+/** Options of {@link checkTransactions}. */
 export interface CheckTransactionsOptions {
-  /** The store's own word on a key, where there is a way to ask. */
+  /** Reads a key's stored versions directly, as ground truth for the reported outcomes. */
   readonly truth?: ((key: Uint8Array) => Promise<KeyVersions> | undefined) | undefined;
 }
 
 const shown = 3;
 
 /**
- * Judges everything that transactions of these workloads did, once the last has ended and no fault is left: every transaction is in the
- * store wholly or not at all, as its client was told, and every workload keeps its own promises.
+ * Checks the history of transactional workloads. Call it after the last transaction has finished and all faults are
+ * healed.
+ *
+ * It checks each workload's invariants. With `truth`, it also checks that every transaction is atomic in the store and
+ * has the outcome that its client reported.
+ *
+ * @example
+ * const { invariants } = await checkTransactions([workload], recorder.transactions(), target);
  */
 export async function checkTransactions(
   workloads: readonly TransactionWorkload[],
   history: readonly Transaction[],
   target: TxnTarget,
-  { truth: ask }: CheckTransactionsOptions = {},
+  { truth: readVersions }: CheckTransactionsOptions = {},
 ): Promise<TransactionsVerdict> {
-  // Read first: that resolves the locks that are left, and afterwards every outcome stands.
+  // Read first, which resolves leftover locks and so fixes every outcome.
   const final = await target.snapshot();
   const last = { steps: [] as Transaction['steps'][number][] };
   for (const workload of workloads) last.steps.push(...(await workload.observe(final, true)));
-  const compared = ask === undefined ? undefined : await compareWithStore(workloads, history, ask);
+  const compared = readVersions === undefined ? undefined : await compareWithStore(workloads, history, readVersions);
   const truth = compared?.truth;
-  const told = [
+  const resolved = [
     ...history.map((transaction) => withTruth(transaction, truth?.get(transaction.id))),
     finalRead(history.length, last.steps, final.timestamp),
   ];
-  const judged: CheckResult[] = [];
-  for (const workload of workloads) judged.push(await workload.judge(told, { final, truth }));
+  const results: CheckResult[] = [];
+  for (const workload of workloads) results.push(await workload.judge(resolved, { final, truth }));
   const sum = (of: keyof CheckResult['checked']): number =>
-    judged.reduce((total, one) => total + (one.checked[of] ?? 0), 0);
+    results.reduce((total, one) => total + (one.checked[of] ?? 0), 0);
   return {
     invariants: [
-      ...judged.flatMap(({ invariants }) => invariants),
+      ...results.flatMap(({ invariants }) => invariants),
       ...(compared === undefined ? [] : [compared.invariant]),
     ],
     outcomes: outcomesOf(history, truth),
@@ -75,11 +88,11 @@ function outcomesOf(
   };
 }
 
-/** What the store says of every transaction that wrote something, against what its client was told. */
+/** Compares the stored versions of every writing transaction with the outcome that its client reported. */
 async function compareWithStore(
   workloads: readonly TransactionWorkload[],
   history: readonly Transaction[],
-  ask: (key: Uint8Array) => Promise<KeyVersions> | undefined,
+  readVersions: (key: Uint8Array) => Promise<KeyVersions> | undefined,
 ): Promise<{ readonly truth: ReadonlyMap<string, TransactionTruth>; readonly invariant: Invariant }> {
   const truth = new Map<string, TransactionTruth>();
   const findings: string[] = [];
@@ -87,7 +100,7 @@ async function compareWithStore(
   const commitsOf = async (key: string): Promise<readonly KeyWrite[]> => {
     let found = known.get(key);
     if (found === undefined) {
-      found = ((await ask(bytesOf(key)))?.writes ?? []).filter(({ kind }) => kind !== 'rollback');
+      found = ((await readVersions(bytesOf(key)))?.writes ?? []).filter(({ kind }) => kind !== 'rollback');
       known.set(key, found);
     }
     return found;
@@ -111,10 +124,10 @@ async function compareWithStore(
     const problem = contradiction(transaction, times, first);
     if (problem === undefined) continue;
     const where = keys.map((key, at) => `${JSON.stringify(key)} ${times[at]?.join(' and ') || 'never'}`);
-    findings.push(`${id}, begun at ${startTs}, ${problem}: committed to ${where.join(', ')}`);
+    findings.push(`${id}, started at ${startTs}, ${problem}: committed to ${where.join(', ')}`);
   }
   const invariant: Invariant = {
-    name: 'every outcome told agrees with the versions in the store, on all keys alike',
+    name: 'every reported outcome matches the versions in the store, on all of its keys',
     result: findings.length === 0 ? 'held' : 'violated',
     detail: `${truth.size} outcomes`,
     findings: findings.slice(0, shown),
@@ -131,9 +144,9 @@ function contradiction(
   if (times.some((own) => own.length !== wanted || own[0] !== first)) return 'is not atomic';
   if (outcome === 'info') return undefined;
   if ((outcome === 'ok') !== (first !== undefined))
-    return `was told to have ${outcome === 'ok' ? 'committed' : 'failed'}`;
+    return `was reported as ${outcome === 'ok' ? 'committed' : 'failed'}`;
   if (commitTs === undefined || first === undefined || commitTs === first) return undefined;
-  return `was told to have committed at ${commitTs}`;
+  return `was reported as committed at ${commitTs}`;
 }
 
 function withTruth(transaction: Transaction, truth: TransactionTruth | undefined): Transaction {
@@ -143,7 +156,7 @@ function withTruth(transaction: Transaction, truth: TransactionTruth | undefined
     : { ...transaction, outcome: 'fail', commitTs: undefined };
 }
 
-/** The last snapshot, as one more transaction: what it misses was lost. */
+/** Represents the final snapshot as one more transaction. A write that it lacks was lost. */
 function finalRead(attempt: number, steps: Transaction['steps'], startTs: bigint): Transaction {
   const place = { invoked: Number.MAX_SAFE_INTEGER - 1, completed: Number.MAX_SAFE_INTEGER };
   const shared = { attempt, id: 'final', process: 'final', mode: 'optimistic', outcome: 'ok' } as const;

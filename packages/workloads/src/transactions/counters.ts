@@ -11,23 +11,23 @@ import type { TransactionWorkload } from './transaction-workload.js';
 interface CountersOptions {
   readonly name: string;
   readonly keys: readonly string[];
-  /** What one transaction adds, at most. */
-  readonly most: number;
-  /** Half of the clients' transactions read all counters. */
+  /** The maximum amount that one transaction adds. */
+  readonly maxAmount: number;
+  /** Whether half of the transactions read all counters. */
   readonly readers: boolean;
 }
 
-/** Counters that transactions raise, each one of them, and that are read together. */
+/** Creates a workload whose transactions each increment one counter or read all of them. */
 function counters(
-  { name, keys, most, readers }: CountersOptions,
-  judge: (history: readonly Transaction[]) => ReturnType<typeof checkGrowth>,
+  { name, keys, maxAmount, readers }: CountersOptions,
+  check: (history: readonly Transaction[]) => ReturnType<typeof checkGrowth>,
 ): TransactionWorkload {
   return {
     name,
     keys,
     draw(random) {
       if (readers && random.below(2) === 0) {
-        // One by one, in an order of its own, so that a store without snapshots is found out.
+        // Read key by key in random order, which exposes a store without snapshots.
         const order = sample(random, keys, keys.length);
         return {
           plan: { read: order },
@@ -40,7 +40,7 @@ function counters(
         };
       }
       const key = keys[random.below(keys.length)]!;
-      const amount = 1 + random.below(most);
+      const amount = 1 + random.below(maxAmount);
       return {
         plan: { add: amount, to: key },
         writes: () => [{ op: 'add', key, amount }],
@@ -56,13 +56,15 @@ function counters(
       return keys.map((key): TransactionStep => ({ op: 'balance', key, found: Number(found.get(key) ?? 0) }));
     },
     writtenKeys: ({ steps }) => steps.flatMap((step) => (step.op === 'add' ? [step.key] : [])),
-    judge: (history) => Promise.resolve({ invariants: [judge(history)], checked: {} }),
+    judge: (history) => Promise.resolve({ invariants: [check(history)], checked: {} }),
   };
 }
 
-/** One counter: no read is less than what was acknowledged, nor more than what was asked for. */
+/**
+ * Creates a workload on one counter. A read must lie between the sums of the acknowledged and the attempted increments.
+ */
 export function counter(key: string): TransactionWorkload {
-  return counters({ name: 'counter', keys: [key], most: 5, readers: false }, (history) =>
+  return counters({ name: 'counter', keys: [key], maxAmount: 5, readers: false }, (history) =>
     checkCounter(
       newReads(history).flatMap(({ steps, ...one }): Operation<CounterCall, number>[] => {
         const common = { process: one.process, outcome: one.outcome, invoked: one.invoked, completed: one.completed };
@@ -75,7 +77,7 @@ export function counter(key: string): TransactionWorkload {
   );
 }
 
-/** Several, read together: no two reads see them grow in different orders. */
+/** Creates a workload on several counters. No two reads may see them grow in different orders. */
 export function monotonic(keys: readonly string[]): TransactionWorkload {
-  return counters({ name: 'monotonic', keys, most: 1, readers: true }, checkGrowth);
+  return counters({ name: 'monotonic', keys, maxAmount: 1, readers: true }, checkGrowth);
 }

@@ -4,12 +4,15 @@ import { checkAppends, randomAppends } from '../plans/list-append.js';
 import { readAll, readForWrite } from './reads.js';
 import type { PlannedTransaction, TransactionWorkload } from './transaction-workload.js';
 
+/** Options of {@link listAppend}. */
 export interface ListAppendOptions {
-  /** Keys of the lists, in order. */
+  /** The keys of the lists, sorted. */
   readonly lists: readonly string[];
 }
 
-/** Appends to lists, each a value of elements with commas between. */
+/**
+ * Creates the list-append workload, which detects isolation anomalies. Each list is stored as a comma-separated value.
+ */
 export function listAppend({ lists }: ListAppendOptions): TransactionWorkload {
   return {
     name: 'append',
@@ -43,7 +46,7 @@ export function listAppend({ lists }: ListAppendOptions): TransactionWorkload {
   };
 }
 
-/** The elements that a list's value holds. */
+/** Parses the value of a list into its elements. */
 export function elementsOf(value: string | undefined): string[] {
   return value === undefined || value === '' ? [] : value.split(',');
 }

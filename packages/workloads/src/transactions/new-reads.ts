@@ -1,6 +1,6 @@
 import type { Transaction } from '@tikv-client/checkers';
 
-/** Without the second looks at a moment that has been looked at before: they say nothing of the time at which they were made. */
+/** Drops repeated reads of a timestamp that was already read, because they imply nothing about real-time order. */
 export function newReads(history: readonly Transaction[]): Transaction[] {
   const seen = new Set<bigint>();
   return history.filter(({ outcome, startTs, commitTs }) => {

@@ -1,16 +1,16 @@
 import type { TransactionBody, TxnReads } from '../target/txn-target.js';
 import { bytesOf, textOf } from '../target/text.js';
 
-/** Values by key; a key that holds nothing is left out. */
+/** Values by key. Absent keys are omitted. */
 export type Values = ReadonlyMap<string, string>;
 
-/** Reads keys, under locks where the transaction is going to write them. */
+/** Reads keys that the transaction will write, locking them if `locks` is set. */
 export async function readForWrite(txn: TransactionBody, keys: readonly string[], locks: boolean): Promise<Values> {
   const wanted = keys.map(bytesOf);
   return valuesOf(await (locks ? txn.batchGetForUpdate(wanted) : txn.batchGet(wanted)));
 }
 
-/** Reads keys that are in order, one by one or by a scan over them. */
+/** Reads sorted keys with a batch get or with a scan over their range. */
 export async function readAll(reads: TxnReads, keys: readonly string[], byScan: boolean): Promise<Values> {
   const [first, last] = [keys[0], keys.at(-1)];
   if (!byScan || first === undefined || last === undefined) return valuesOf(await reads.batchGet(keys.map(bytesOf)));

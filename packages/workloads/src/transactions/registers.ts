@@ -6,8 +6,9 @@ import { sample } from '../plans/sample.js';
 import { readAll, readForWrite } from './reads.js';
 import type { PlannedTransaction, TransactionWorkload } from './transaction-workload.js';
 
+/** Options of {@link registers}. */
 export interface RegistersOptions {
-  /** Keys of the registers, in order; the range from the first to after the last holds nothing else. */
+  /** The keys of the registers, sorted. The range that they span must contain no other key. */
   readonly registers: readonly string[];
 }
 
@@ -16,13 +17,16 @@ interface RegisterWrite {
   readonly key: string;
 }
 
-/** Registers that are scanned, written and deleted: every read is the one of its timestamp, and no scan misses a key. */
+/**
+ * Creates a workload that scans, writes and deletes registers. Every read and scan must match the state at its
+ * timestamp.
+ */
 export function registers({ registers: keys }: RegistersOptions): TransactionWorkload {
   const range = { start: keys[0] ?? '', end: `${keys.at(-1) ?? ''}\0` };
   return {
     name: 'registers',
     keys,
-    draw: (random) => drawWrites(random, keys, range),
+    draw: (random) => randomWrites(random, keys, range),
     async observe(reads, byScan) {
       const found = await readAll(reads, keys, byScan);
       return keys.map((key): TransactionStep => ({ op: 'get', key, value: found.get(key) ?? null }));
@@ -33,7 +37,7 @@ export function registers({ registers: keys }: RegistersOptions): TransactionWor
       return {
         invariants: [
           {
-            name: 'every read and scan of registers is the one of its timestamp',
+            name: 'every read and scan of registers matches the state at its timestamp',
             result: ok ? 'held' : 'violated',
             detail: `${reads} reads of ${transactions} transactions`,
             findings,
@@ -45,7 +49,7 @@ export function registers({ registers: keys }: RegistersOptions): TransactionWor
   };
 }
 
-function drawWrites(
+function randomWrites(
   random: Random,
   keys: readonly string[],
   range: { readonly start: string; readonly end: string },

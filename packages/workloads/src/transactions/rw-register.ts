@@ -5,7 +5,7 @@ import { checkReadsAndWrites } from '../plans/rw-register.js';
 import { readAll, readForWrite } from './reads.js';
 import type { TransactionWorkload } from './transaction-workload.js';
 
-/** Registers that are read, and overwritten with a value that nobody else writes. */
+/** Creates a workload that reads registers and overwrites them with unique values. */
 export function readWriteRegister(keys: readonly string[]): TransactionWorkload {
   return {
     name: 'rw-register',

@@ -10,11 +10,11 @@ import { newReads } from './new-reads.js';
 import { readRange } from './reads.js';
 import type { PlannedTransaction, TransactionWorkload } from './transaction-workload.js';
 
-/** Keys that are written once, `prefix` ends with a `/`, and read all together. */
+/** Creates a workload that writes each key once and reads all keys together. `prefix` must end with `/`. */
 function singleWrites(
   name: string,
   prefix: string,
-  judge: (history: readonly Transaction[]) => readonly Invariant[],
+  check: (history: readonly Transaction[]) => readonly Invariant[],
 ): TransactionWorkload {
   const end = prefix.replace(/\/$/, '0');
   return {
@@ -33,11 +33,11 @@ function singleWrites(
       return [{ op: 'scan', start: prefix, end, limit: Number.MAX_SAFE_INTEGER, pairs }];
     },
     writtenKeys: ({ steps }) => steps.flatMap((step) => (step.op === 'put' ? [step.key] : [])),
-    judge: (history) => Promise.resolve({ invariants: judge(newReads(history)), checked: {} }),
+    judge: (history) => Promise.resolve({ invariants: check(newReads(history)), checked: {} }),
   };
 }
 
-/** What was acknowledged is there from then on. */
+/** Creates a workload in which every acknowledged element must be present in all later reads. */
 export function growOnlySet(prefix: string): TransactionWorkload {
   return singleWrites('set', prefix, (history) => [
     checkSet(
@@ -53,7 +53,7 @@ export function growOnlySet(prefix: string): TransactionWorkload {
   ]);
 }
 
-/** Whoever sees a write sees those that the same client had finished before. */
+/** Creates a workload in which a read that sees a write must see the same client's earlier writes. */
 export function sequential(prefix: string): TransactionWorkload {
   return singleWrites('sequential', prefix, (history) => [checkSessions(history)]);
 }
@@ -81,22 +81,25 @@ function checkSessions(history: readonly Transaction[]): Invariant {
       }
     }
   return {
-    name: 'whoever sees a write sees those before it by the same client',
+    name: "a client's writes become visible in order",
     result: findings.length === 0 ? 'held' : 'violated',
-    detail: `${reads} reads of what ${sessions.size} clients wrote`,
+    detail: `${reads} reads, ${sessions.size} writing clients`,
     findings: findings.slice(0, 3),
   };
 }
 
 const group = 4;
 
-/** Keys written once, read in groups of four while they appear: no two reads see two writes in opposite orders. */
+/**
+ * Creates a workload that writes each key once and reads keys in groups of four. No two reads may see two writes in
+ * opposite orders.
+ */
 export function longFork(prefix: string): TransactionWorkload {
   let next = 0;
   const keyOf = (at: number): string => `${prefix}${String(at).padStart(9, '0')}`;
   const groupOf = (at: number): string[] =>
     Array.from({ length: group }, (_, place) => keyOf(at - (at % group) + place));
-  /** One by one, in an order of its own, so that a store without snapshots is found out. */
+  /** Reads key by key in random order, which exposes a store without snapshots. */
   const readGroup = async (reads: TxnReads, keys: readonly string[]): Promise<TransactionStep[]> => {
     const there = new Set<string>();
     for (const key of keys) if ((await reads.get(bytesOf(key))) !== undefined) there.add(key);

@@ -3,14 +3,15 @@ import { codeOf, undeterminedCode } from '../target/failure.js';
 import type { TransactionBody, TransactionMode, TxnTarget } from '../target/txn-target.js';
 import type { PlannedTransaction, TransactionWorkload } from './transaction-workload.js';
 
-/** How a session works. */
+/** The way in which a session runs a transaction. */
 export interface SessionStyle {
+  /** The transaction's concurrency control. */
   readonly mode: TransactionMode;
-  /** `caller` begins and commits by itself, `client` leaves both, and repetition, to `runTransaction`. */
+  /** The party that commits. `caller` uses `begin` and `commit`. `client` uses `runTransaction`, which also retries. */
   readonly ends: 'caller' | 'client';
-  /** A pessimistic transaction reads what it is going to write under locks. */
+  /** Whether a pessimistic transaction locks the keys that it reads before writing. */
   readonly locks: boolean;
-  /** It is rolled back at its end, all for nothing. @default false */
+  /** Whether to roll the transaction back instead of committing it. Default false. */
   readonly rollsBack?: boolean;
 }
 
@@ -20,15 +21,20 @@ interface Attempt {
   steps: readonly TransactionStep[];
 }
 
+/** Options of a {@link TransactionSession}. */
 interface Parts {
-  /** Begins the ids of its transactions: no other session has it. */
+  /** The session's unique name, which prefixes the ids of its transactions. */
   readonly name: string;
+  /** The recorder of the history. */
   readonly recorder: TransactionRecorder;
-  /** Told when the client runs a transaction again. */
+  /** Called when the client retries a transaction. */
   readonly onRepeat?: (() => void) | undefined;
 }
 
-/** Runs planned transactions one after the other and writes down what each did, saw, and was told to have come to. */
+/**
+ * One client of a transactional workload. It runs planned transactions in sequence and records their steps and
+ * outcomes.
+ */
 export class TransactionSession {
   readonly #parts: Parts;
   #attempts = 0;
@@ -37,7 +43,7 @@ export class TransactionSession {
     this.#parts = parts;
   }
 
-  /** Rejects with the transaction's failure, once it is written down. */
+  /** Runs one transaction. If it fails, records the failure and then rejects with it. */
   async run(target: TxnTarget, planned: PlannedTransaction, style: SessionStyle): Promise<void> {
     const { mode, ends, locks, rollsBack = false } = style;
     let last: Attempt | undefined;
@@ -55,7 +61,7 @@ export class TransactionSession {
         if (!rollsBack) await txn.commit();
       } else {
         await target.runTransaction(mode, (txn) => {
-          // Another attempt means that the one before has failed for certain.
+          // A retry implies that the previous attempt definitely failed.
           last?.recorded.fail({ startTs: last.txn?.startTs });
           if (last !== undefined) this.#parts.onRepeat?.();
           return work(attempt(), txn);
@@ -65,12 +71,12 @@ export class TransactionSession {
       if (last !== undefined) await failed(last, error);
       throw error;
     }
-    if (last === undefined) throw new Error('a transaction was run without its work');
+    if (last === undefined) throw new Error('runTransaction returned without calling its callback');
     if (rollsBack) last.recorded.fail({ startTs: last.txn?.startTs });
     else committed(last);
   }
 
-  /** Reads all of the workloads in one snapshot. Resolves to its timestamp. */
+  /** Reads all keys of the workloads in one snapshot, and resolves to the snapshot's timestamp. */
   async observe(
     target: TxnTarget,
     workloads: readonly TransactionWorkload[],
@@ -108,7 +114,7 @@ function committed({ recorded, txn, steps }: Attempt): void {
 async function failed({ recorded, txn, steps }: Attempt, error: unknown): Promise<void> {
   const startTs = txn?.startTs;
   if (codeOf(error) !== undeterminedCode) {
-    // Whatever becomes of the rollback: what was never committed cannot become so.
+    // The rollback's result does not matter, because this transaction can no longer commit.
     await txn?.rollback().catch(() => undefined);
     recorded.fail({ startTs });
     return;

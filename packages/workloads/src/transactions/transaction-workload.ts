@@ -3,38 +3,41 @@ import type { Random } from '@tikv-client/runtime';
 import type { TransactionBody, TxnReads } from '../target/txn-target.js';
 import type { CheckResult } from '../workload/invariant.js';
 
-/** One transaction that is still to be run, by a client of any kind. */
+/** A generated transaction that any client can run. */
 export interface PlannedTransaction {
-  /** Plain data, for traces. */
+  /** A plain-data description, for traces. */
   readonly plan: object;
-  /** What it is going to write, as its history says it. An attempt whose client dies leaves no more than this. */
+  /** Returns the intended writes as history steps. They are all that the history has if the client crashes. */
   writes(id: string): TransactionStep[];
-  /** Reads and writes; resolves to what it did and saw. `locks`: it reads what it is going to write under locks. */
+  /** Performs the reads and writes, and resolves to their steps. With `locks`, it locks the keys that it will write. */
   perform(txn: TransactionBody, id: string, locks: boolean): Promise<TransactionStep[]>;
 }
 
-/** What a verdict is based on beside the history. */
+/** The inputs of a check besides the history. */
 export interface Evidence {
-  /** Everything in one snapshot, read after the last transaction has ended. */
+  /** A snapshot taken after the last transaction finished. */
   readonly final: TxnReads;
-  /** The store's own word, by the transaction's id. Absent where nobody can look. */
+  /** The outcomes read directly from the store, by transaction id. Undefined if the store cannot be inspected. */
   readonly truth: ReadonlyMap<string, TransactionTruth> | undefined;
 }
 
 /**
- * A workload of transactions and its verdict, once for all stages: the harness runs it on sockets, a simulation under a seed, and other
- * people's clients beside ours.
+ * A generator of transactions with the check of their history. The same workload runs in the harness, in simulations
+ * and with third-party clients.
  */
 export interface TransactionWorkload {
+  /** The workload's name. */
   readonly name: string;
-  /** Every key that it uses from the beginning, in order. */
+  /** The keys that it uses from the start, sorted. */
   readonly keys: readonly string[];
-  /** Puts in place what is there before the first transaction. */
+  /** Writes the initial data. */
   open?(txn: Pick<TransactionBody, 'put'>): void;
+  /** Generates a random transaction. */
   draw(random: Random): PlannedTransaction;
-  /** Reads all of `keys` in one snapshot, key by key or by scans. */
+  /** Reads all of `keys` in one snapshot, with point reads or with scans. */
   observe(reads: TxnReads, byScan: boolean): Promise<TransactionStep[]>;
-  /** The keys on which a commit of this transaction leaves a record. */
+  /** Returns the keys on which a commit of this transaction leaves a write record. */
   writtenKeys(transaction: Pick<Transaction, 'id' | 'steps'>): readonly string[];
+  /** Checks the workload's invariants against the history. */
   judge(history: readonly Transaction[], evidence: Evidence): Promise<CheckResult>;
 }

@@ -12,13 +12,13 @@ import { TransactionSession } from './transaction-session.js';
 import type { SessionStyle } from './transaction-session.js';
 import type { TransactionWorkload } from './transaction-workload.js';
 
-/** Clients that meet each other on purpose: more would only wait. */
+/** The clients contend on purpose, so more of them would only wait. */
 const maxClients = 16;
 
-/** Least time between two snapshots of the auditor. */
+/** The minimum interval between the auditor's snapshots. */
 const auditEveryMs = 50;
 
-/** Attempts of one transaction, each with an id of its own. */
+/** The maximum attempts of one transaction. Each attempt has its own id. */
 const maxAttempts = 20;
 
 const styles: readonly SessionStyle[] = [
@@ -28,7 +28,7 @@ const styles: readonly SessionStyle[] = [
   { mode: 'pessimistic', ends: 'client', locks: true },
 ];
 
-/** Failures that another attempt may heal; all of them say that nothing was or will be committed. */
+/** Errors that a retry may overcome. Each proves that the transaction did not and will not commit. */
 const conflicts: ReadonlySet<string> = new Set([
   'KEY_WRITE_CONFLICT',
   'KEY_LATCH_CONFLICT',
@@ -39,10 +39,13 @@ const conflicts: ReadonlySet<string> = new Set([
   'KEY_TXN_ABORTED',
 ]);
 
-/** An answer, not a failure: the key of an insert exists. */
-const refusedInsert = 'KEY_EXISTS';
+/** An expected result rather than a failure: the key of an insert exists. */
+const keyExists = 'KEY_EXISTS';
 
-/** A row of the registry: clients of all styles at work, and one that reads everything again and again. */
+/**
+ * Wraps a transactional workload for the registry. It runs clients of every style, and an auditor that repeatedly reads
+ * all keys.
+ */
 export function transactionsOnTarget(
   title: string,
   make: (settings: WorkloadSettings) => TransactionWorkload,
@@ -69,7 +72,7 @@ function open(
     load: (client) => persist(() => mine(client).runTransaction('optimistic', async (txn) => workload.open?.(txn))),
     async run(client, limits, statistics) {
       const onRepeat = (): void => void (statistics.conflicts += 1);
-      const draws = random.fork('transactions');
+      const choices = random.fork('transactions');
       const clients = Array.from({ length: Math.min(settings.concurrency, maxClients) }, (_, at) => {
         const session = new TransactionSession({ name: `c${at}`, recorder, onRepeat });
         return { session, style: styles[at % styles.length] };
@@ -79,14 +82,14 @@ function open(
       await runWorkers([...clients, auditor], { ...limits, signal }, { clock, statistics }, ({ session, style }) => {
         if (recorder.full) return undefined;
         if (style === undefined) {
-          // Now and then at a time that has been read before: it must not have changed.
-          const timestamp = draws.below(4) === 0 ? previous : undefined;
-          const byScan = draws.below(2) === 0;
+          // Sometimes reread an earlier timestamp, whose data must not have changed.
+          const timestamp = choices.below(4) === 0 ? previous : undefined;
+          const byScan = choices.below(2) === 0;
           const work = async (): Promise<void> =>
             void (previous = await session.observe(mine(client), [workload], { byScan, timestamp }));
           return { kind: 'snapshot', work, pauseMs: auditEveryMs };
         }
-        const planned = workload.draw(draws);
+        const planned = workload.draw(choices);
         return {
           kind: 'transaction',
           async work() {
@@ -95,7 +98,7 @@ function open(
                 await session.run(mine(client), planned, style);
                 return;
               } catch (error) {
-                if (codeOf(error) === refusedInsert) return onRepeat();
+                if (codeOf(error) === keyExists) return onRepeat();
                 const again = style.ends === 'caller' && attempt < maxAttempts && !signal.aborted;
                 if (!again || !conflicts.has(codeOf(error))) throw error;
                 onRepeat();
@@ -110,7 +113,7 @@ function open(
         target.truth === undefined ? undefined : (key: Uint8Array) => target.truth?.(Buffer.concat([prefix, key]));
       const { invariants } = await checkTransactions([workload], recorder.transactions(), mine(client), { truth });
       if (!recorder.full) return invariants;
-      return invariants.map((one) => ({ ...one, detail: `${one.detail}; it ended early, its history was full` }));
+      return invariants.map((one) => ({ ...one, detail: `${one.detail}; stopped early because the history was full` }));
     },
   };
 }

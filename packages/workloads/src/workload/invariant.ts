@@ -1,23 +1,26 @@
-/** One promise, and whether it held. `unknown` counts as broken: what was not shown is not claimed. */
+/** The result of checking one invariant. */
 export interface Invariant {
+  /** The invariant, as a statement. */
   readonly name: string;
+  /** Whether it held. `unknown` means that the check was inconclusive, and does not count as a pass. */
   readonly result: 'held' | 'violated' | 'unknown';
-  /** What was checked, in a sentence. */
+  /** A summary of what was checked. */
   readonly detail: string;
-  /** With anything but `held`: what was found, a few lines each. */
+  /** Examples of violations, a few lines each. Empty if the invariant held. */
   readonly findings: readonly string[];
 }
 
-/** What a workload's history has come to. */
+/** The result of checking a workload's history. */
 export interface CheckResult {
+  /** The result of each invariant. */
   readonly invariants: readonly Invariant[];
-  /** How much was checked. */
+  /** Counts of what was checked. */
   readonly checked: {
-    /** Snapshots that were compared with a total. */
+    /** The number of snapshots that were compared with a total. */
     readonly snapshots?: number;
-    /** Reads that were compared with what was there at their time. */
+    /** The number of reads that were compared with the state at their timestamp. */
     readonly reads?: number;
-    /** Orders between transactions that the history proves. */
+    /** The number of dependencies between transactions that the history proves. */
     readonly dependencies?: number;
   };
 }

@@ -2,22 +2,24 @@ import type { Clock } from '@tikv-client/runtime';
 import { codeOf } from '../target/failure.js';
 import type { RunStatistics } from '../measure/run-statistics.js';
 
-/** When a run ends, whatever comes first. */
+/** The limits of a run, which stops at the first one reached. */
 export interface RunLimits {
+  /** The maximum duration in milliseconds. */
   readonly durationMs?: number | undefined;
+  /** The maximum number of operations. */
   readonly operations?: number | undefined;
 }
 
-/** One piece of work of a worker. */
+/** One operation of a worker. */
 export interface Task {
   readonly kind: string;
   readonly work: () => Promise<void>;
   readonly ended?: () => void;
-  /** Rest before the worker's next task. */
+  /** The pause before the worker's next task. */
   readonly pauseMs?: number;
 }
 
-/** Lets every worker do one task after the other until a limit is reached. Failures are counted, not thrown. */
+/** Runs each worker as a closed-loop client until a limit is reached. Failures are counted, not thrown. */
 export async function runWorkers<Worker>(
   workers: readonly Worker[],
   { durationMs = Infinity, operations = Infinity, signal }: RunLimits & { readonly signal: AbortSignal },
@@ -41,7 +43,7 @@ export async function runWorkers<Worker>(
       task.ended?.();
       const to = clock.monotonic();
       statistics.record(task.kind, to, to - from, error);
-      // A target that fails at once must not keep timers and signals from running.
+      // Yield, so that a target that fails immediately cannot starve timers and signals.
       if (error !== undefined || task.pauseMs !== undefined) await clock.sleep(task.pauseMs ?? 1);
     }
   };

@@ -5,61 +5,71 @@ import type { Invariant } from './invariant.js';
 import type { RunStatistics } from '../measure/run-statistics.js';
 import type { RunLimits } from './run-workers.js';
 
-/** How large a workload is. */
+/** The size and seed of a workload. */
 export interface WorkloadSettings {
-  /** Records loaded before it begins. */
+  /** The number of records loaded before the run. */
   readonly records: number;
+  /** The size of each value in bytes. */
   readonly valueBytes: number;
-  /** Accounts of a bank. */
+  /** The number of accounts in the bank workload. */
   readonly accounts: number;
-  /** Calls under way at the same time. */
+  /** The number of concurrent calls. */
   readonly concurrency: number;
-  /** Attempts or steps kept for the checkers. */
+  /** The maximum number of attempts or steps retained for the checkers. */
   readonly maxHistory: number;
+  /** The seed of the run. */
   readonly seed: number;
 }
 
-/** What a workload may use. */
+/** The resources that a workload receives. */
 export interface WorkloadEnvironment {
+  /** The clock for limits and the history. */
   readonly clock: Clock;
+  /** The workload's size and seed. */
   readonly settings: WorkloadSettings;
+  /** The store to run on. */
   readonly target: Target;
-  /** Keys of this workload lie below it. */
+  /** The prefix of this workload's keys. */
   readonly prefix: Uint8Array;
+  /** The seeded source of randomness. */
   readonly random: SeededRandom;
+  /** A signal that stops the run. */
   readonly signal: AbortSignal;
-  /** Tells the person who waits how far getting ready is. */
+  /** Reports the progress of loading to the user. */
   readonly say?: ((what: string) => void) | undefined;
 }
 
-/** A workload under way. The steps come in this order. */
+/** An opened workload. Call `load`, `run` and `verify` in that order. */
 export interface WorkloadJob {
-  /** Around every attempt of its client. */
+  /** The interceptors to install around every attempt of its client. */
   readonly interceptors: readonly AttemptInterceptor[];
-  /** For compare-and-swap. */
+  /** Whether its client needs atomic mode, for compare-and-swap. */
   readonly atomic: boolean;
-  /** Where its regions should begin, without the prefix. */
+  /** The keys at which to split regions, without the prefix. */
   readonly borders: readonly Uint8Array[];
+  /** Writes the initial data. */
   load(client: OpenedClient): Promise<void>;
-  /** Ends at a limit or by the environment's signal. Failed calls are counted in the statistics. */
+  /** Runs until a limit is reached or the environment's signal aborts. Failed calls are counted in `statistics`. */
   run(client: OpenedClient, limits: RunLimits, statistics: RunStatistics): Promise<void>;
-  /** Reads back and judges; faults are over. */
+  /** Reads the final state and checks the invariants. Call it after all faults are healed. */
   verify(client: OpenedClient): Promise<readonly Invariant[]>;
-  /** Some keys that it works on, without the prefix: faults happen to their regions. */
+  /** A sample of its keys, without the prefix. Faults target their regions. */
   readonly keys: readonly Uint8Array[];
 }
 
-/** One row of the registry: a workload in one mode. */
+/** A workload for one key mode, as listed in the harness's registry. */
 export interface Workload {
+  /** The API that it uses. */
   readonly mode: KeyMode;
-  /** As `--workloads` names it. */
+  /** The name, as `--workloads` selects it. */
   readonly name: string;
-  /** Two or three words. */
+  /** A description of two or three words. */
   readonly title: string;
+  /** Prepares one run. */
   open(environment: WorkloadEnvironment): WorkloadJob;
 }
 
-/** `raw A`, `txn bank`. */
+/** Returns a label such as `raw A` or `txn bank`. */
 export function labelOf({ mode, name }: { readonly mode: string; readonly name: string }): string {
   return `${mode} ${name}`;
 }

@@ -1,18 +1,23 @@
 import type { KeyChooser } from './distribution/key-chooser.js';
 import { latest, scrambledZipfian } from './distribution/key-chooser.js';
 
+/** A kind of YCSB operation. */
 export type OperationKind = 'read' | 'update' | 'insert' | 'scan' | 'readModifyWrite';
 
+/** The letter of a YCSB core workload. */
 export type WorkloadName = 'A' | 'B' | 'C' | 'D' | 'E' | 'F';
 
-/** One of YCSB's core workloads, as data. */
+/** The definition of one of YCSB's core workloads. */
 export interface CoreWorkload {
+  /** The workload's letter. */
   readonly name: WorkloadName;
+  /** A short description, such as `update heavy`. */
   readonly title: string;
-  /** Shares that add up to 1. */
+  /** The proportion of each kind of operation. The values add up to 1. */
   readonly mix: Readonly<Partial<Record<OperationKind, number>>>;
+  /** Creates the key distribution. */
   readonly chooser: () => KeyChooser;
-  /** Longest scan; lengths are uniform from 1. */
+  /** The maximum scan length. Lengths are uniformly distributed from 1. */
   readonly maxScanLength: number;
 }
 

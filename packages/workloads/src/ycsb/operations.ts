@@ -2,15 +2,15 @@ import type { Random } from '@tikv-client/runtime';
 import { fnv64 } from './distribution/fnv64.js';
 import type { CoreWorkload, OperationKind } from './core-workloads.js';
 
-/** What one worker does next. Records are numbered in order of insertion. */
+/** One operation of a worker. Records are numbered in insertion order. */
 export interface Operation {
   readonly kind: OperationKind;
   readonly record: number;
-  /** Pairs wanted, for `scan`; else 0. */
+  /** The number of pairs for a `scan`, otherwise 0. */
   readonly scanLength: number;
 }
 
-/** The stream of operations of one workload: pure but for its count of records. */
+/** The operation generator of one workload. Its only state is the count of records. */
 export class OperationSource {
   readonly #random: Random;
   readonly #mix: ReadonlyArray<readonly [OperationKind, number]>;
@@ -27,7 +27,7 @@ export class OperationSource {
     this.#next = records;
   }
 
-  /** Records handed out so far, the loaded ones included. */
+  /** The number of records allocated so far, including the loaded ones. */
   get inserted(): number {
     return this.#next;
   }
@@ -42,12 +42,12 @@ export class OperationSource {
     return { kind, record, scanLength: kind === 'scan' ? 1 + this.#random.below(this.#maxScanLength) : 0 };
   }
 
-  /** An insert has ended, one way or the other: its record may be chosen from now on. */
+  /** Marks an insert as finished, successfully or not, so that its record can be chosen. */
   settle(record: number): void {
     this.#pending.delete(record);
   }
 
-  /** As in YCSB, only records below the oldest insert under way are chosen. */
+  /** As in YCSB, only records below the oldest insert in flight are chosen. */
   #readable(): number {
     const [oldest] = this.#pending;
     return Math.max(1, oldest ?? this.#next);
@@ -70,7 +70,7 @@ export function recordKey(record: number): Uint8Array {
   return Buffer.from(`user${fnv64(record).toString().padStart(19, '0')}`, 'latin1');
 }
 
-/** Shortest value that can carry its stamp. */
+/** The smallest value size that can hold a stamp. */
 export const minValueBytes = 16;
 
 /** A value that no other call writes: a stamp, then filler, `bytes` long. */
@@ -87,7 +87,7 @@ export function recordKeys(records: number): readonly Uint8Array[] {
   return Array.from({ length: count }, (_, at) => recordKey(Math.floor((at * records) / count)));
 }
 
-/** Four regions that hold about as many records each. */
+/** The split keys of four regions with about equally many records. */
 export const recordBorders: readonly Uint8Array[] = ['', 'user2', 'user4', 'user6'].map((border) =>
   Buffer.from(border),
 );

@@ -5,7 +5,10 @@ import type { Operation } from './operations.js';
 import { recordKey } from './operations.js';
 import type { Perform } from './run-operations.js';
 
-/** The operations as transactions, half of them optimistic, half pessimistic. `onRepeat`: the client ran one again after a conflict. */
+/**
+ * Runs operations as transactions, half optimistic and half pessimistic. `onRepeat` is called when the client retries
+ * one.
+ */
 export function performTransaction(
   target: TxnTarget,
   journal: TransactionJournal,

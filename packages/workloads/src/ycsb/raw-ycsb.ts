@@ -10,7 +10,7 @@ import { OperationSource, recordBorders, recordKeys } from './operations.js';
 import { loadRecords, performRaw, runOperations } from './run-operations.js';
 import { verifyRaw } from './verify-raw.js';
 
-/** One of YCSB's workloads on raw keys: every attempt is recorded, every key judged. */
+/** Creates a YCSB workload on raw keys. It records every attempt and checks every key for linearizability. */
 export function rawYcsb(name: WorkloadName): Workload {
   const workload = coreWorkloads[name];
   return { mode: 'raw', name, title: workload.title, open: (environment) => open(workload, environment) };

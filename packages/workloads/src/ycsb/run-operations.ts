@@ -9,11 +9,11 @@ import { recordKey, uniqueValue } from './operations.js';
 export interface RunOperationsOptions extends RunLimits {
   readonly concurrency: number;
   readonly valueBytes: number;
-  /** Ends the run early; operations under way are waited for. */
+  /** Stops the run early. Operations in flight are awaited. */
   readonly signal: AbortSignal;
 }
 
-/** Carries out one operation; `value` makes a value that no other call writes. */
+/** Performs one operation. `value` generates a unique value. */
 export type Perform = (operation: Operation, value: () => Uint8Array) => Promise<void>;
 
 /** Runs operations with `concurrency` workers until a limit is reached. Failed calls are counted, not thrown. */
@@ -52,7 +52,7 @@ export async function loadRecords(
     readonly records: number;
     readonly valueBytes: number;
     readonly signal: AbortSignal;
-    /** Records in one write. */
+    /** The number of records in one write. */
     readonly batch?: number | undefined;
   },
   nextStamp: () => number,
@@ -69,7 +69,7 @@ export async function loadRecords(
   }
 }
 
-/** The operations on raw keys: a lost race of a compare-and-swap is told to `onConflict`. */
+/** Runs operations on raw keys. `onConflict` is called when a compare-and-swap loses a race. */
 export function performRaw(
   target: Pick<RawTarget, 'get' | 'put' | 'scan' | 'compareAndSwap'>,
   onConflict: () => void,

@@ -4,8 +4,8 @@ import type { TransactionBody, TransactionMode, TxnReads, TxnTarget } from '../t
 import { codeOf, undeterminedCode } from '../target/failure.js';
 
 /**
- * Runs transactions and writes down what each read and wrote, with its timestamps and the outcome that its client told. Once full, it
- * only remembers which keys were written: these cannot be judged.
+ * Runs transactions and records their reads, writes, timestamps and reported outcomes. Once it is full, it records only
+ * which keys were written, and those keys cannot be checked.
  */
 export class TransactionJournal {
   readonly #recorder: TransactionRecorder;
@@ -57,7 +57,7 @@ export class TransactionJournal {
   }
 }
 
-/** Reads of one snapshot, noted. */
+/** Wraps a snapshot so that its reads are recorded in `steps`. */
 export function notingReads(reads: TxnReads, steps: TransactionStep[]): TxnReads {
   return {
     async get(key) {

@@ -12,7 +12,7 @@ import { loadRecords, runOperations } from './run-operations.js';
 import { TransactionJournal } from './transaction-journal.js';
 import { verifyTransactions } from './verify-transactions.js';
 
-/** One of YCSB's workloads in which every operation is a transaction, optimistic or pessimistic; reads are judged by timestamps. */
+/** Creates a YCSB workload in which every operation is a transaction. Reads are checked against their timestamps. */
 export function txnYcsb(name: WorkloadName): Workload {
   const workload = coreWorkloads[name];
   return { mode: 'txn', name, title: workload.title, open: (environment) => open(workload, environment) };

@@ -6,15 +6,15 @@ import { checkRawHistory } from '../plans/check-raw-history.js';
 import { recordKey } from './operations.js';
 
 export interface VerifyOptions {
-  /** Records that may exist. */
+  /** The number of records that may exist. */
   readonly records: number;
-  /** What stands before each record's key in the recorder's keys. */
+  /** The prefix that each record's key has in the recorder. */
   readonly prefix: Uint8Array;
   /** States per key, see `checkKeyLinearizability`. */
   readonly maxStates?: number | undefined;
 }
 
-/** Reads everything back, once the faults are over, and judges the history. The reads become part of it. */
+/** Reads every record after the faults are healed, adds those reads to the history, and checks it. */
 export async function verifyRaw(
   target: Pick<RawTarget, 'batchGet'>,
   recorder: HistoryRecorder,

@@ -7,15 +7,17 @@ import { recordKey } from './operations.js';
 import type { Invariant } from '../workload/invariant.js';
 
 export interface VerifyTransactionsOptions {
-  /** Records that may exist. */
+  /** The number of records that may exist. */
   readonly records: number;
-  /** The store's own word on a key, where there is a way to ask. */
+  /** Reads a key's stored versions directly, as ground truth. */
   readonly truth?: ((key: Uint8Array) => Promise<KeyVersions> | undefined) | undefined;
 }
 
 const shown = 3;
 
-/** Reads everything back in one snapshot, once the faults are over, and judges all transactions by their timestamps. */
+/**
+ * Reads every record in one snapshot after the faults are healed, and checks all transactions against their timestamps.
+ */
 export async function verifyTransactions(
   target: TxnTarget,
   journal: TransactionJournal,
@@ -23,7 +25,7 @@ export async function verifyTransactions(
 ): Promise<Invariant[]> {
   const { transactions } = journal;
   const final = await readBack(target, records, transactions.length);
-  // Asked after the snapshot: that has resolved the locks that it met.
+  // Read the versions after the snapshot, which has resolved the locks that it met.
   const commits = truth === undefined ? undefined : await commitsOf(records, truth);
   const told = new Map<string, TransactionTruth>();
   if (commits !== undefined) {
@@ -42,7 +44,7 @@ export async function verifyTransactions(
   const missed =
     journal.unrecorded === 0
       ? ''
-      : `; ${journal.unrecorded} more were not recorded, nor are keys judged that they wrote`;
+      : `; ${journal.unrecorded} more were not recorded, and the keys that they wrote were not checked`;
   const invariants: Invariant[] = [
     {
       name: 'acknowledged writes are in the final snapshot or overwritten by a later commit',
@@ -51,7 +53,7 @@ export async function verifyTransactions(
       findings: state.findings,
     },
     {
-      name: 'every read is the one of its timestamp',
+      name: 'every read matches the state at its timestamp',
       result: reads.ok ? 'held' : 'violated',
       detail: `${reads.reads} reads of ${reads.transactions} transactions`,
       findings: reads.findings,
@@ -61,7 +63,7 @@ export async function verifyTransactions(
   return invariants;
 }
 
-/** Each outcome told, against the commit records of the keys. */
+/** Compares each reported outcome with the commit records of its keys. */
 function outcomes(transactions: readonly Transaction[], commits: ReadonlyMap<bigint, bigint>): Invariant {
   const findings: string[] = [];
   let compared = 0;
@@ -73,11 +75,11 @@ function outcomes(transactions: readonly Transaction[], commits: ReadonlyMap<big
     if (outcome === 'ok' ? truth !== undefined && (told === undefined || told === truth) : truth === undefined)
       continue;
     findings.push(
-      `${id}, begun at ${startTs}, was reported as ${outcome === 'ok' ? `committed at ${told}` : 'failed'}, and is ${truth === undefined ? 'not committed' : `committed at ${truth}`}`,
+      `${id}, started at ${startTs}, was reported as ${outcome === 'ok' ? `committed at ${told}` : 'failed'}, but is ${truth === undefined ? 'not committed' : `committed at ${truth}`}`,
     );
   }
   return {
-    name: 'every outcome told agrees with the versions in the store',
+    name: 'every reported outcome matches the versions in the store',
     result: findings.length === 0 ? 'held' : 'violated',
     detail: `${compared} outcomes`,
     findings: findings.slice(0, shown),
@@ -116,7 +118,7 @@ async function readBack(target: TxnTarget, records: number, attempt: number): Pr
   return { attempt, id: 'final', process: 'final', steps, ...outcome, ...place };
 }
 
-/** What can be judged although writes on some keys were not recorded. */
+/** Removes from a transaction the parts that depend on keys with unrecorded writes. */
 function without(transaction: Transaction, keys: ReadonlySet<string>): Transaction {
   if (keys.size === 0) return transaction;
   const steps = transaction.steps.flatMap((step): TransactionStep[] => {

@@ -30,7 +30,7 @@ export const sessionCases: readonly SqlCase[] = [
       await s.B.query('CREATE TABLE payment (id INT PRIMARY KEY)');
       await s.A.query('BEGIN');
       await s.A.query('INSERT INTO payment VALUES (1)');
-      const outcome = await s.A.start('COMMIT', { loseAnswer: true }).outcome();
+      const outcome = await s.A.start('COMMIT', { loseResponse: true }).outcome();
       equal(outcome.ok, false);
       // The row is there, or will be: whoever inserts it again waits for the truth.
       equal((await s.B.start('INSERT INTO payment VALUES (1)').outcome()).ok, false);

@@ -16,7 +16,7 @@ interface Dialled {
 /** Connects and logs in. With TLS, the certificate is verified before the login is sent. Throws SqlError. */
 export async function dial(address: ServerAddress, { database, signal }: ConnectOptions): Promise<Dialled> {
   signal?.throwIfAborted();
-  // A socket of our own: mysql2 cannot let one go whose other side is silent.
+  // Create the socket here, because mysql2 cannot drop a socket whose peer is unresponsive.
   const socket = connect({ host: address.host, port: address.port, noDelay: true, keepAlive: true });
   const serverName = address.serverName ?? address.host;
   // mysql2 passes no name to TLS for an IP address. Node then reads this field, and without it would verify "localhost".
@@ -35,7 +35,8 @@ export async function dial(address: ServerAddress, { database, signal }: Connect
       connectTimeout: address.connectTimeoutMs,
       charset: 'utf8mb4',
       typeCast: toValue,
-      // Rows that were found but not changed do not count, and a space before a parenthesis means what the server says.
+      // Do not count rows that matched but did not change, and leave spaces before parentheses to the server's SQL
+      // mode.
       flags: ['-FOUND_ROWS', '-IGNORE_SPACE'],
       ...(address.tls === undefined ? {} : { ssl: tlsOptions(address) }),
     });

@@ -9,7 +9,7 @@ interface DriverError extends Error {
 
 const lost = new Set(['PROTOCOL_CONNECTION_LOST', 'ECONNRESET', 'EPIPE', 'ETIMEDOUT', 'ECONNABORTED']);
 
-/** An error of mysql2 by the server's number, or by the one that MySQL's own clients give. */
+/** Converts a mysql2 error to a SqlError with the server's error number, or the one that MySQL's own clients use. */
 export function toSqlError(failure: unknown, statement: string, where: 'connecting' | 'running'): unknown {
   if (!(failure instanceof Error) || failure instanceof SqlError) return failure;
   const { code, errno, sqlState, sqlMessage, message } = failure as DriverError;
@@ -28,6 +28,6 @@ export function toSqlError(failure: unknown, statement: string, where: 'connecti
     return client(2026);
   if (where === 'connecting') return client(code === 'PROTOCOL_CONNECTION_LOST' ? 2013 : 2003);
   if (code !== undefined && lost.has(code)) return client(2013);
-  // mysql2 says without a code that a connection had ended before.
+  // mysql2 reports an already closed connection without a code.
   return /closed state/.test(message) ? client(2006) : failure;
 }

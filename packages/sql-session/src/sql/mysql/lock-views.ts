@@ -2,11 +2,11 @@ import type { SqlProduct } from '../capabilities.js';
 import type { SqlResult, SqlValue } from '../connection.js';
 import type { LockWait } from '../lock-wait.js';
 
-/** What to ask for waits, and how to read it. Servers differ in their views, not in what they say. */
+/** The queries that list lock waits. Servers have different views with equivalent information. */
 export interface LockViews {
   /** Row and table locks of the storage engine: waiter, blocker, table, index, key, statement; a row for each blocker. */
   readonly engine: string;
-  /** Everybody who waits for another kind of lock: waiter, state, statement. */
+  /** Sessions that wait for another kind of lock: waiter, state, statement. */
   readonly states: string | undefined;
 }
 
@@ -34,9 +34,10 @@ export const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
       WHERE w.trx_state = 'LOCK WAIT'`,
     states,
   },
-  // TIDB_TRX calls a transaction LockWaiting as soon as it asks for a lock, held or free. DATA_LOCK_WAITS has those that wait for one, and
-  // statements outside of a transaction, which meet the lock when they commit. Leftovers of a transaction that is over hold nobody up.
-  // Behind a load balancer the sessions are on different nodes, and only the CLUSTER_ view covers them all.
+  // TIDB_TRX reports LockWaiting as soon as a transaction requests a lock, even a free one. DATA_LOCK_WAITS lists real
+  // waits, including autocommit statements, which meet the lock when they commit. Locks left by a finished transaction
+  // block no session. Behind a load balancer the sessions are on different nodes, and only the CLUSTER_ view covers
+  // them all.
   tidb: {
     engine: `SELECT w.session_id AS waiter, b.session_id AS blocker, 'RECORD' AS type, NULL AS tbl, NULL AS idx,
         l.key_info AS lock_key, w.current_sql_digest_text AS statement
@@ -47,7 +48,7 @@ export const lockViews: Readonly<Record<SqlProduct, LockViews>> = {
   },
 };
 
-/** One wait for each session that waits, from the rows of both questions. */
+/** Merges the rows of both queries into one wait for each blocked session. */
 export function readLockWaits(
   engine: SqlResult['rows'],
   others: SqlResult['rows'],

@@ -13,48 +13,48 @@ export interface MysqlConnectionParts {
   readonly socket: Socket;
   readonly serverId: number;
   readonly clock: Clock;
-  /** Interrupts what this connection runs, from beside it. */
+  /** Kills this connection's statement from another connection. */
   readonly interrupt: (serverId: number) => Promise<void>;
   readonly onEnd: (connection: SqlConnection) => void;
 }
 
-/** How long a statement that was killed may still take before its connection is given up. */
+/** How long a killed statement may keep running before its connection is dropped. */
 const killGraceMs = 5_000;
 const killAgainMs = 100;
 
 export class MysqlConnection implements SqlConnection {
   readonly serverId: number;
   readonly #parts: MysqlConnectionParts;
-  /** Fails what is under way: mysql2 forgets it when a connection is let go. */
+  /** Functions that fail the statements in flight. mysql2 never settles them after a connection is dropped. */
   readonly #running = new Set<(reason: SqlError) => void>();
   #ended = false;
 
   constructor(parts: MysqlConnectionParts) {
     this.#parts = parts;
     this.serverId = parts.serverId;
-    // What breaks between two statements is told by the next one.
+    // The next statement reports an error that occurs between statements.
     parts.driver.on('error', () => {});
   }
 
   async query(statement: string, options: QueryOptions = {}): Promise<SqlResult> {
     const { parameters, signal, timeoutMs = Infinity, infile } = options;
     signal?.throwIfAborted();
-    if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be a number above 0, got ${timeoutMs}`);
+    if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be a positive number, got ${timeoutMs}`);
     const { driver, clock } = this.#parts;
     const sql = parameters === undefined ? statement : driver.format(statement, [...parameters]);
     const infileStreamFactory = (): Readable => (infile === undefined ? noFile() : bytesFrom(infile));
-    const answer = this.#send({ sql, infileStreamFactory }, statement);
+    const response = this.#send({ sql, infileStreamFactory }, statement);
     const deadline = timeoutMs === Infinity ? Infinity : deadlineAfter(clock, timeoutMs);
-    const late = new Late(timeoutMs);
-    let answered = false;
-    const told = answer.finally(() => {
-      answered = true;
+    const late = new Timeout(timeoutMs);
+    let settled = false;
+    const tracked = response.finally(() => {
+      settled = true;
     });
     try {
-      return await waitWithin(told, clock, { deadline, signal }, () => late);
+      return await waitWithin(tracked, clock, { deadline, signal }, () => late);
     } catch (error) {
-      if (answered) throw error;
-      return await this.#interrupt(answer, error === late ? late.told(statement) : error);
+      if (settled) throw error;
+      return await this.#interrupt(response, error === late ? late.toSqlError(statement) : error);
     }
   }
 
@@ -70,7 +70,7 @@ export class MysqlConnection implements SqlConnection {
     if (this.#ended) return;
     this.#ended = true;
     this.#parts.driver.destroy();
-    // What was written still goes out; nobody waits for the other side to end.
+    // Flush what was written, but do not wait for the peer to close.
     this.#parts.socket.destroySoon();
     for (const fail of this.#running)
       fail(
@@ -89,7 +89,7 @@ export class MysqlConnection implements SqlConnection {
     try {
       await this.#parts.driver.end();
     } catch {
-      // It had ended by itself.
+      // The connection was already closed.
       this.#parts.driver.destroy();
     }
     this.#parts.onEnd(this);
@@ -108,7 +108,7 @@ export class MysqlConnection implements SqlConnection {
         this.#running.add(fail);
         this.#parts.driver
           .query({ ...query, rowsAsArray: true })
-          .then(([answer, fields]) => resolve(toResult(answer, fields)), reject);
+          .then(([response, fields]) => resolve(toResult(response, fields)), reject);
       });
     } catch (error) {
       throw toSqlError(error, statement, 'running');
@@ -117,16 +117,16 @@ export class MysqlConnection implements SqlConnection {
     }
   }
 
-  /** Kills the statement and waits for its end, so that the next one does not meet the kill. */
-  async #interrupt(answer: Promise<SqlResult>, reason: unknown): Promise<SqlResult> {
+  /** Kills the statement and waits for it to finish, so that the kill cannot hit the next statement. */
+  async #interrupt(response: Promise<SqlResult>, reason: unknown): Promise<SqlResult> {
     const { clock, interrupt } = this.#parts;
     const limits = { deadline: deadlineAfter(clock, killGraceMs) };
     let isOver = false;
-    const ended = answer.then(
+    const ended = response.then(
       () => (isOver = true),
       () => (isOver = true),
     );
-    /** A kill that overtakes its statement does nothing: the server has not begun with it. */
+    /** Repeats the kill, because one that arrives before the server starts the statement has no effect. */
     const killIt = async (): Promise<void> => {
       while (!isOver) {
         await interrupt(this.serverId);
@@ -134,37 +134,37 @@ export class MysqlConnection implements SqlConnection {
       }
     };
     const [end, kill] = await Promise.allSettled([
-      waitWithin(answer, clock, limits, () => new Late(killGraceMs)),
-      waitWithin(killIt(), clock, limits, () => new Late(killGraceMs)),
+      waitWithin(response, clock, limits, () => new Timeout(killGraceMs)),
+      waitWithin(killIt(), clock, limits, () => new Timeout(killGraceMs)),
     ]);
     if (end.status === 'fulfilled' && end.value.columns.length === 0) return end.value;
     const stuck = (part: PromiseSettledResult<unknown>): boolean =>
-      part.status === 'rejected' && part.reason instanceof Late;
+      part.status === 'rejected' && part.reason instanceof Timeout;
     if (stuck(end) || stuck(kill)) this.drop();
     throw reason;
   }
 }
 
-class Late extends Error {
+class Timeout extends Error {
   readonly #ms: number;
 
   constructor(ms: number) {
-    super(`no answer within ${ms} ms`);
+    super(`no response within ${ms} ms`);
     this.#ms = ms;
   }
 
-  told(statement: string): SqlError {
-    const serverMessage = `no answer within ${this.#ms} ms, statement killed`;
+  toSqlError(statement: string): SqlError {
+    const serverMessage = `no response within ${this.#ms} ms, statement killed`;
     return new SqlError({ errno: 1317, sqlState: '70100', serverMessage, statement });
   }
 }
 
 function noFile(): Readable {
-  const missing = new Error('the server asks for a file: pass its bytes as the option infile');
+  const missing = new Error('the server requested a file: pass its bytes in the infile option');
   return new Readable({ read: (): void => void 0, construct: (done) => done(missing) });
 }
 
-/** mysql2 needs Buffers, and ends the process on anything else. */
+/** Converts chunks to Buffers. mysql2 crashes the process on any other type. */
 function bytesFrom(chunks: AsyncIterable<Uint8Array>): Readable {
   async function* buffers(): AsyncGenerator<Buffer> {
     for await (const chunk of chunks) yield Buffer.from(chunk);

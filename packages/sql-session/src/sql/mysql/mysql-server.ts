@@ -12,7 +12,7 @@ import { toSqlError } from './errors.js';
 import { LockMonitor } from './lock-monitor.js';
 import { MysqlConnection } from './mysql-connection.js';
 
-/** A server behind mysql2. */
+/** A real server, reached through mysql2. */
 export class MysqlServer implements SqlServer {
   readonly product: SqlProduct;
   readonly version: string;
@@ -20,7 +20,7 @@ export class MysqlServer implements SqlServer {
   readonly #address: ServerAddress;
   readonly #clock: Clock;
   readonly #open = new Set<SqlConnection>();
-  /** Asks the views and kills: it must not wait behind what it is to look at. */
+  /** A dedicated connection for lock views and KILL, which must not queue behind the statements that it observes. */
   #side: Promise<SqlConnection> | undefined;
   readonly #ids = new ConnectionIds((serverId) => [...this.#open].some((open) => open.serverId === serverId));
   readonly #locks: LockMonitor;
@@ -49,7 +49,8 @@ export class MysqlServer implements SqlServer {
   }
 
   async connect(options: ConnectOptions = {}): Promise<SqlConnection> {
-    if (this.#closed) throw new SqlError({ errno: 2006, sqlState: 'HY000', serverMessage: 'closed', statement: '' });
+    if (this.#closed)
+      throw new SqlError({ errno: 2006, sqlState: 'HY000', serverMessage: 'the SqlServer is closed', statement: '' });
     const dialled = await dial(this.#address, options);
     const connection = new MysqlConnection({
       ...dialled,
@@ -61,7 +62,12 @@ export class MysqlServer implements SqlServer {
     this.#open.add(connection);
     if (!this.#closed) return connection;
     connection.drop();
-    throw new SqlError({ errno: 2006, sqlState: 'HY000', serverMessage: 'closed meanwhile', statement: '' });
+    throw new SqlError({
+      errno: 2006,
+      sqlState: 'HY000',
+      serverMessage: 'the SqlServer was closed while connecting',
+      statement: '',
+    });
   }
 
   has(capability: Capability): boolean {
@@ -73,7 +79,7 @@ export class MysqlServer implements SqlServer {
     try {
       await side.query(`KILL ${what.toUpperCase()} ${this.#ids.idOf(serverId)}`);
     } catch (error) {
-      // 1094: it had ended already.
+      // 1094: the connection is already gone.
       if (!(error instanceof SqlError && error.errno === 1094)) throw error;
     }
   }

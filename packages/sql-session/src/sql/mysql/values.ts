@@ -1,7 +1,7 @@
 import type { FieldPacket, ResultSetHeader, TypeCast } from 'mysql2';
 import type { SqlResult, SqlValue } from '../connection.js';
 
-/** Options under which mysql2 gives every value exactly: text where a number could be rounded. */
+/** Options that make mysql2 return exact values, as text where a number could be rounded. */
 export const exactValues = {
   supportBigNumbers: true,
   bigNumberStrings: true,
@@ -9,7 +9,7 @@ export const exactValues = {
   jsonStrings: true,
 } as const;
 
-/** Turns what mysql2 reads into values of ours. */
+/** Converts a mysql2 field to a SqlValue. */
 export const toValue: TypeCast = (field, next): SqlValue => {
   if (field.type === 'LONGLONG') return integerOf(next() as string | null);
   if (field.type === 'GEOMETRY') return bytesOf(field.buffer());
@@ -23,14 +23,17 @@ function integerOf(text: string | null): number | bigint | null {
   return Number.isSafeInteger(value) ? value : BigInt(text);
 }
 
-/** A copy: the original is a view into a packet. */
+/** Copies the bytes, because the original is a view into a packet. */
 function bytesOf(value: Uint8Array | null): Uint8Array | null {
   return value === null ? null : new Uint8Array(value);
 }
 
 type Fields = readonly FieldPacket[] | undefined;
 
-/** What mysql2 answered, asked for rows as arrays. Of several results (CALL) the first that has rows counts, and the last end. */
+/**
+ * Converts a mysql2 response with rows as arrays. Of several results (CALL), it takes the first result set and the last
+ * status.
+ */
 export function toResult(answer: unknown, fields: unknown): SqlResult {
   const several = Array.isArray(fields) && fields.some((part) => part === undefined || Array.isArray(part));
   const answers = several ? (answer as unknown[]) : [answer];
@@ -49,14 +52,14 @@ export function toResult(answer: unknown, fields: unknown): SqlResult {
     changedRows: end?.changedRows ?? 0,
     insertId: BigInt(end?.insertId ?? 0),
     warnings: end?.warningStatus ?? 0,
-    // TiDB puts the length of the text in front of it.
+    // TiDB prefixes the text with its length.
     info: (end?.info ?? '').replace(/^[^A-Z]/, ''),
   };
 }
 
 type Kind = NonNullable<SqlResult['kinds']>[string];
 
-/** By the protocol's numbers of column types. */
+/** Kinds by the protocol's column type number. */
 const kindsByType: Readonly<Record<number, Kind>> = {
   0: 'decimal',
   7: 'datetime',

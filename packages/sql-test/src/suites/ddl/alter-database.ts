@@ -40,13 +40,13 @@ export const alterDatabase = [
       const newer = A.query(`ALTER DATABASE ${t.schema} COLLATE utf8mb4_0900_ai_ci`);
       if (t.server.has('utf8mb4-0900-collations'))
         t.expect.equal((await newer).rows.length, 0, 'rows of ALTER DATABASE');
-      else await t.expect.refused(newer, 1273, 'a collation that this server does not have');
-      await t.expect.refused(
+      else await t.expect.rejects(newer, 1273, 'a collation that this server does not have');
+      await t.expect.rejects(
         A.query(`ALTER DATABASE ${t.schema} CHARACTER SET klingon`),
         1115,
         'an unknown character set',
       );
-      await t.expect.refused(
+      await t.expect.rejects(
         A.query(`ALTER DATABASE ${t.schema} CHARACTER SET latin1 COLLATE utf8mb4_bin`),
         // TiDB calls them two declarations that contradict each other; in CREATE TABLE it answers 1253, too.
         t.perProduct({ tidb: 1302, mysql: 1253, mariadb: 1253 }),

@@ -25,19 +25,19 @@ export const alterIndex = [
         await A.query(`ALTER TABLE users ALTER INDEX by_name ${words.hide}`);
         t.expect.value(await A.query(state), words.hidden, 'state of the hidden index');
         const forced = A.query("SELECT id FROM users FORCE INDEX (by_name) WHERE name = 'Bob'");
-        await t.expect.refused(forced, 1176, 'asking for a hidden index');
+        await t.expect.rejects(forced, 1176, 'forcing a hidden index');
         await A.query(`ALTER TABLE users ALTER INDEX by_name ${words.show}`);
-        t.expect.value(await A.query(state), words.shown, 'state of the index that is shown again');
+        t.expect.value(await A.query(state), words.shown, 'state of the index after it is made visible');
       }
       const found = await A.query("SELECT id FROM users FORCE INDEX (by_name) WHERE name = 'Bob'");
-      t.expect.rows(found, [[2]], 'read by the index');
+      t.expect.rows(found, [[2]], 'rows read through the index');
 
       await A.query('ALTER TABLE users RENAME INDEX by_name TO by_first_name');
       const names = ['PRIMARY*(id)', 'by_city*(city,id)', 'by_first_name(name)'];
       t.expect.equal(await indexes(A, 'users'), names, 'indexes');
       const absent = A.query('ALTER TABLE users RENAME INDEX by_name TO by_nothing');
-      await t.expect.refused(absent, 1176, 'renaming what is not there');
-      await t.expect.refused(A.query('ALTER INDEX by_city ON users VISIBLE'), 1064, 'ALTER INDEX by itself');
+      await t.expect.rejects(absent, 1176, 'renaming a missing index');
+      await t.expect.rejects(A.query('ALTER INDEX by_city ON users VISIBLE'), 1064, 'ALTER INDEX by itself');
     },
   }),
 ];

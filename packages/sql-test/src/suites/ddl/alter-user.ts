@@ -83,13 +83,13 @@ export const alterUser = [
 
       const before = await shown(user);
       await A.query(`ALTER USER ${user} IDENTIFIED BY 'two'`);
-      t.expect.holds((await shown(user)) !== before, 'a new password changes what is kept of it');
+      t.expect.holds((await shown(user)) !== before, 'a new password changes the stored hash');
       for (const { clause, answers } of changes) {
         const answer = answers[t.server.product];
         if (answer === undefined) continue;
         const altered = A.query(`ALTER USER ${user} ${clause}`);
         if (typeof answer === 'number') {
-          await t.expect.refused(altered, answer, clause);
+          await t.expect.rejects(altered, answer, clause);
         } else {
           await altered;
           t.expect.holds(answer.test(await shown(user)), `SHOW CREATE USER after ${clause} matches ${String(answer)}`);
@@ -97,8 +97,8 @@ export const alterUser = [
       }
       await A.query(`ALTER USER ${user} ACCOUNT LOCK`);
       await A.query(`ALTER USER ${user} IDENTIFIED BY 'three', ${friend} IDENTIFIED BY 'three'`);
-      t.expect.holds((await shown(user)).includes('ACCOUNT LOCK'), 'a new password leaves the lock');
-      await t.expect.refused(A.query("ALTER USER 'nobody_at_all'@'%' ACCOUNT LOCK"), 1396, 'a user that is not there');
+      t.expect.holds((await shown(user)).includes('ACCOUNT LOCK'), 'a new password leaves the account locked');
+      await t.expect.rejects(A.query("ALTER USER 'nobody_at_all'@'%' ACCOUNT LOCK"), 1396, 'altering a missing user');
       const { warnings } = await A.query("ALTER USER IF EXISTS 'nobody_at_all'@'%' ACCOUNT LOCK");
       t.expect.holds(warnings > 0, 'ALTER USER IF EXISTS warns of it');
     },

@@ -54,9 +54,9 @@ const definitions: readonly (readonly [what: string, query: string, rows: Rows])
       [4, 'Ulm', 1],
     ],
   ],
-  ['groups with a condition', 'SELECT MIN(id) AS id, city FROM staff GROUP BY city HAVING COUNT(*) > 1', [[1, 'Bonn']]],
+  ['GROUP BY and HAVING', 'SELECT MIN(id) AS id, city FROM staff GROUP BY city HAVING COUNT(*) > 1', [[1, 'Bonn']]],
   [
-    'an order with a limit',
+    'ORDER BY and LIMIT',
     'SELECT id, pay FROM staff ORDER BY pay DESC LIMIT 2',
     [
       [3, 300],
@@ -77,7 +77,7 @@ const definitions: readonly (readonly [what: string, query: string, rows: Rows])
   ['DISTINCT', 'SELECT DISTINCT LENGTH(city) AS id FROM staff', [[3], [4]]],
   ['UNION', 'SELECT id FROM staff WHERE id = 1 UNION SELECT id + 10 FROM staff WHERE id = 2', [[1], [12]]],
   [
-    'a window',
+    'a window function',
     'SELECT id, ROW_NUMBER() OVER (ORDER BY pay DESC) AS place FROM staff',
     [
       [1, 4],
@@ -91,7 +91,7 @@ const definitions: readonly (readonly [what: string, query: string, rows: Rows])
     'WITH rich AS (SELECT id FROM staff WHERE pay > 150) SELECT id FROM rich',
     [[2], [3], [4]],
   ],
-  ['text functions', "SELECT id, CONCAT(UPPER(name), '!') AS cry FROM staff WHERE id = 3", [[3, 'CEM!']]],
+  ['string functions', "SELECT id, CONCAT(UPPER(name), '!') AS cry FROM staff WHERE id = 3", [[3, 'CEM!']]],
 ];
 
 export const alterView = [

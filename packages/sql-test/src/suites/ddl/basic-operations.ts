@@ -17,7 +17,7 @@ export const basicOperations = [
       t.expect.equal(await columnNames(A, 'users'), ['id', 'name'], 'columns');
       await A.query("INSERT INTO users (name) VALUES ('Ann')");
       t.expect.rows(await A.query('SELECT id, name FROM users'), [[1, 'Ann']], 'first row');
-      await t.expect.refused(A.query('INSERT INTO users (name) VALUES (NULL)'), 1048, 'a row without a name');
+      await t.expect.rejects(A.query('INSERT INTO users (name) VALUES (NULL)'), 1048, 'a row without a name');
     },
   }),
   defineTest({
@@ -31,7 +31,7 @@ export const basicOperations = [
       await A.query('CREATE TABLE kept (id INT PRIMARY KEY)');
       await A.query('DROP TABLE old');
       t.expect.equal(await listedTables(A), ['kept'], 'tables');
-      await t.expect.refused(A.query('SELECT * FROM old'), 1146, 'a read of the dropped table');
+      await t.expect.rejects(A.query('SELECT * FROM old'), 1146, 'a read of the dropped table');
     },
   }),
   defineTest({
@@ -60,7 +60,7 @@ export const basicOperations = [
       const shown = await A.query('SHOW INDEX FROM users');
       t.expect.equal(shown.rows.length, 1, 'rows of SHOW INDEX');
       t.expect.equal(await indexes(A, 'users'), ['PRIMARY*(id)'], 'indexes');
-      await t.expect.refused(A.query('DROP INDEX by_name ON users'), 1091, 'dropping it again');
+      await t.expect.rejects(A.query('DROP INDEX by_name ON users'), 1091, 'dropping it again');
     },
   }),
   defineTest({
@@ -73,8 +73,8 @@ export const basicOperations = [
       const other = `${t.schema}_b`;
       t.afterwards(`DROP DATABASE IF EXISTS ${other}`);
       await A.query(`CREATE DATABASE ${other}`);
-      t.expect.rows(await A.query(`SHOW DATABASES LIKE '${other}'`), [[other]], 'schemas of this name');
-      await t.expect.refused(A.query(`CREATE DATABASE ${other}`), 1007, 'creating it again');
+      t.expect.rows(await A.query(`SHOW DATABASES LIKE '${other}'`), [[other]], 'schemas with this name');
+      await t.expect.rejects(A.query(`CREATE DATABASE ${other}`), 1007, 'creating it again');
     },
   }),
   defineTest({

@@ -42,7 +42,7 @@ async function checkIndexes(t: TestContext, session: Session): Promise<void> {
   }
   const by = async (index: string): Promise<unknown> =>
     (await session.query(`SELECT COUNT(amount), SUM(amount) FROM stock FORCE INDEX (${index}) WHERE amount >= 0`)).rows;
-  t.expect.equal(await by('by_both'), await by('PRIMARY'), 'rows by the new index and by the key');
+  t.expect.equal(await by('by_both'), await by('PRIMARY'), 'rows read through the new index and the primary key');
 }
 
 export const ddlUnderLoad = [
@@ -61,7 +61,7 @@ export const ddlUnderLoad = [
       for (const change of changes) await altering.query(`ALTER TABLE stock ${change}`);
       await Promise.all(work);
       const expected = writers.flatMap(({ writes }) => [...modelOf(writes)]).toSorted(([a], [b]) => a - b);
-      t.expect.rows(await A.query('SELECT id, amount FROM stock ORDER BY id'), expected, 'rows in the end');
+      t.expect.rows(await A.query('SELECT id, amount FROM stock ORDER BY id'), expected, 'the final rows');
       await checkIndexes(t, A);
     },
   }),

@@ -30,7 +30,7 @@ export const specializedObjects = [
       await A.query('INSERT INTO scratch VALUES (1)');
       t.expect.value(await A.query('SELECT COUNT(*) FROM scratch'), 1, 'its rows');
       t.expect.equal(await listedTables(A), [], 'tables');
-      await t.expect.refused(B.query('SELECT COUNT(*) FROM scratch'), 1146, 'another session');
+      await t.expect.rejects(B.query('SELECT COUNT(*) FROM scratch'), 1146, 'another session');
     },
   }),
   defineTest({
@@ -43,14 +43,14 @@ export const specializedObjects = [
       await A.query('CREATE TABLE log (line VARCHAR(20))');
       const create = "CREATE PROCEDURE note() INSERT INTO log VALUES ('called')";
       if (!t.server.has('procedures')) {
-        await t.expect.refused(A.query(create), [1064, 1105, 1235, 8108], 'CREATE PROCEDURE');
+        await t.expect.rejects(A.query(create), [1064, 1105, 1235, 8108], 'CREATE PROCEDURE');
         return;
       }
       await A.query(create);
       const listed = 'SELECT routine_name FROM information_schema.routines WHERE routine_schema = DATABASE()';
       t.expect.rows(await A.query(listed), [['note']], 'procedures');
       await A.query('CALL note()');
-      t.expect.rows(await A.query('SELECT line FROM log'), [['called']], 'what it wrote');
+      t.expect.rows(await A.query('SELECT line FROM log'), [['called']], 'the rows that the procedure wrote');
     },
   }),
   defineTest({

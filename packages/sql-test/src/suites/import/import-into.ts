@@ -49,7 +49,7 @@ export async function expectFailedImport(
   for await (const _ of watchImportJobs(session, { jobs: [id], intervalMs: 20, signal: t.signal }, t));
   const job = await showImportJob(session, id);
   t.expect.equal(job.status, 'failed', 'state of the job');
-  t.expect.holds(job.message !== '', 'the job says why it failed');
+  t.expect.holds(job.message !== '', 'the job reports why it failed');
   await waitUntilOpen(t, session, job);
   t.expect.value(await session.query(`SELECT COUNT(*) FROM ${table}`), 0, 'rows of the table');
 }
@@ -126,8 +126,8 @@ export const importInto = [
         [1, 'new'],
         [2, 'second'],
       ]);
-      await t.expect.refused(A.query(`IMPORT INTO people FROM '${path}'`), 8173, 'importing into a table with rows');
-      t.expect.rows(await A.query(all), [[1, 'old']], 'rows after the refusal');
+      await t.expect.rejects(A.query(`IMPORT INTO people FROM '${path}'`), 8173, 'importing into a table with rows');
+      t.expect.rows(await A.query(all), [[1, 'old']], 'rows after the rejected import');
       await A.query('TRUNCATE TABLE people');
       await importRows(t, A, `IMPORT INTO people FROM '${path}'`, 2);
       t.expect.rows(
@@ -194,7 +194,7 @@ export const importInto = [
       const ranges =
         'PARTITION BY RANGE (age) (PARTITION young VALUES LESS THAN (40), PARTITION old VALUES LESS THAN MAXVALUE)';
       const withoutAge = A.query(`CREATE TABLE people (id INT PRIMARY KEY, age INT) ${ranges}`);
-      await t.expect.refused(withoutAge, 1503, 'a primary key without the column');
+      await t.expect.rejects(withoutAge, 1503, 'a primary key without the partitioning column');
       await A.query(`CREATE TABLE people (id INT, age INT, PRIMARY KEY (id, age)) ${ranges}`);
       const path = await writeRows(t, [
         [1, 20],
@@ -203,8 +203,16 @@ export const importInto = [
         [4, 40],
       ]);
       await importRows(t, A, `IMPORT INTO people FROM '${path}'`, 4);
-      t.expect.rows(await A.query('SELECT id FROM people PARTITION (young) ORDER BY id'), [[1], [3]], 'the young');
-      t.expect.rows(await A.query('SELECT id FROM people PARTITION (old) ORDER BY id'), [[2], [4]], 'the old');
+      t.expect.rows(
+        await A.query('SELECT id FROM people PARTITION (young) ORDER BY id'),
+        [[1], [3]],
+        'rows of partition young',
+      );
+      t.expect.rows(
+        await A.query('SELECT id FROM people PARTITION (old) ORDER BY id'),
+        [[2], [4]],
+        'rows of partition old',
+      );
     },
   }),
   defineTest({
@@ -250,7 +258,7 @@ export const importInto = [
       const { rows } = await A.query(all);
       t.expect.equal(rows.map((row) => String(row.name)).toSorted(), ['Ann', 'Bob', 'Cem'], 'names');
       // They need not follow each other: each thread takes a range of them.
-      t.expect.equal(new Set(rows.map((row) => row.id)).size, 3, 'different keys');
+      t.expect.equal(new Set(rows.map((row) => row.id)).size, 3, 'distinct keys');
     },
   }),
   defineTest({
@@ -269,8 +277,8 @@ export const importInto = [
       ]);
       await expectFailedImport(t, A, 'people', `IMPORT INTO people FROM '${path}'`);
       const nowhere = A.query("IMPORT INTO people FROM '/nowhere/at-all.csv'");
-      await t.expect.refused(nowhere, 8158, 'a folder that is not there');
-      await t.expect.refused(A.query(`IMPORT INTO people FROM '${path}.csv'`), 8160, 'a file that is not there');
+      await t.expect.rejects(nowhere, 8158, 'a missing directory');
+      await t.expect.rejects(A.query(`IMPORT INTO people FROM '${path}.csv'`), 8160, 'a missing file');
     },
   }),
   defineTest({
@@ -290,7 +298,7 @@ export const importInto = [
         ],
         { separator: '\t' },
       );
-      await t.expect.refused(A.query(`IMPORT INTO people FROM '${path}' FORMAT 'tsv'`), 8157, 'a format named tsv');
+      await t.expect.rejects(A.query(`IMPORT INTO people FROM '${path}' FORMAT 'tsv'`), 8157, 'a format named tsv');
       await importRows(t, A, `IMPORT INTO people FROM '${path}' WITH fields_terminated_by='\\t'`, 2);
       t.expect.rows(
         await A.query(all),
@@ -332,7 +340,7 @@ export const importInto = [
         'rows',
       );
       const unknown = A.query(`IMPORT INTO people FROM '${path}' WITH ignore_lines=1`);
-      await t.expect.refused(unknown, 8163, 'an option of LOAD DATA');
+      await t.expect.rejects(unknown, 8163, 'an option of LOAD DATA');
     },
   }),
 ];

@@ -60,7 +60,7 @@ export const largeImports = [
       t.expect.rows(totals, [[rows, String(pay)]], 'rows and the sum of their pay');
       const years = await A.query('SELECT MIN(hire_date), MAX(hire_date) FROM employees');
       const [first, last] = Object.values(years.rows[0] ?? {}).map(String);
-      t.expect.holds(String(first) >= '2020-01-01' && String(last) <= '2024-12-28', 'everybody came from 2020 to 2024');
+      t.expect.holds(String(first) >= '2020-01-01' && String(last) <= '2024-12-28', 'every date is in 2020 to 2024');
     },
   }),
   defineTest({
@@ -116,7 +116,7 @@ export const largeImports = [
       await A.query(makePeople);
       await A.query("INSERT INTO people VALUES (1, 'old', 1), (2, 'old', 2)");
       const { path, ages } = await writePeople(t, rows);
-      await t.expect.refused(A.query(`IMPORT INTO people FROM '${path}'`), 8173, 'importing into a table with rows');
+      await t.expect.rejects(A.query(`IMPORT INTO people FROM '${path}'`), 8173, 'importing into a table with rows');
       await expectPeople(t, A, 2, 3);
       await A.query('TRUNCATE TABLE people');
       await importRows(t, A, `IMPORT INTO people FROM '${path}'`, rows);
@@ -137,7 +137,7 @@ export const largeImports = [
       const start = t.clock.monotonic();
       await importRows(t, A, `IMPORT INTO people FROM '${path}'`, rows);
       const seconds = (t.clock.monotonic() - start) / 1000;
-      t.note(`${Math.round(rows / seconds)} rows a second`);
+      t.note(`${Math.round(rows / seconds)} rows per second`);
       await expectPeople(t, A, rows, ages);
     },
   }),

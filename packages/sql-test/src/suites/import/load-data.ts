@@ -196,7 +196,7 @@ export const loadData = [
         3,
         'the file',
       );
-      await t.expect.refused(A.query('DELETE FROM teams WHERE id = 1'), 1451, 'deleting a team that has people');
+      await t.expect.rejects(A.query('DELETE FROM teams WHERE id = 1'), 1451, 'deleting a referenced team');
     },
   }),
   defineTest({

@@ -18,18 +18,21 @@ async function startImport(session: Session, table: string, path: string): Promi
 
 /** Looks on until the jobs have ended; their rows may only grow. Returns the last look. */
 async function follow(t: TestContext, monitor: Session, ids: readonly number[]): Promise<readonly ImportJob[]> {
-  let looks = 0;
+  let polls = 0;
   let last: readonly ImportJob[] = [];
   const watch = { jobs: ids, intervalMs: 50, signal: t.signal };
   for await (const jobs of watchImportJobs(monitor, watch, t)) {
-    looks += 1;
+    polls += 1;
     for (const [at, job] of jobs.entries()) {
       const before = last[at]?.importedRows ?? 0;
-      t.expect.holds((job.importedRows ?? 0) >= before, `look ${looks}: job ${job.id} has lost no rows`);
+      t.expect.holds(
+        (job.importedRows ?? 0) >= before,
+        `poll ${polls}: the row count of job ${job.id} has not decreased`,
+      );
     }
     last = jobs;
   }
-  t.note(`${looks} looks`);
+  t.note(`${polls} polls`);
   for (const job of last) await waitUntilOpen(t, monitor, job);
   return last;
 }
@@ -48,7 +51,7 @@ export const monitoredImports = [
       const job = await startImport(importer, 'people', path);
       t.expect.holds(!(await listImportJobs(monitor)).every(({ id }) => id !== job.id), 'the job is listed');
       const [end] = await follow(t, monitor, [job.id]);
-      t.expect.equal([end?.status, end?.importedRows], ['finished', rows], 'its end');
+      t.expect.equal([end?.status, end?.importedRows], ['finished', rows], 'its final status and row count');
       t.expect.value(await monitor.query('SELECT SUM(age) FROM people'), String(ages), 'sum of ages');
     },
   }),
@@ -71,7 +74,7 @@ export const monitoredImports = [
       t.expect.equal(
         ends.map(({ status }) => status),
         ['finished', 'finished', 'finished'],
-        'their ends',
+        'their final states',
       );
       const counts = await Promise.all([0, 1, 2].map((at) => monitor.query(`SELECT COUNT(*) AS n FROM people_${at}`)));
       t.expect.equal(
@@ -93,10 +96,10 @@ export const monitoredImports = [
       const { path } = await writePeople(t, rows);
       const job = await startImport(importer, 'people', path);
       const [end] = await follow(t, monitor, [job.id]);
-      t.expect.equal([end?.status, end?.importedRows], ['finished', rows], 'its end');
-      t.expect.holds(end?.startTime !== undefined && end.endTime !== undefined, 'it says when it began and ended');
-      await t.expect.refused(monitor.query(`CANCEL IMPORT JOB ${job.id}`), 8171, 'cancelling what has ended');
-      await t.expect.refused(monitor.query('SHOW IMPORT JOB 999999999'), 8170, 'a job that is not there');
+      t.expect.equal([end?.status, end?.importedRows], ['finished', rows], 'its final status and row count');
+      t.expect.holds(end?.startTime !== undefined && end.endTime !== undefined, 'the job has a start and an end time');
+      await t.expect.rejects(monitor.query(`CANCEL IMPORT JOB ${job.id}`), 8171, 'cancelling a finished job');
+      await t.expect.rejects(monitor.query('SHOW IMPORT JOB 999999999'), 8170, 'a missing job');
     },
   }),
 ];

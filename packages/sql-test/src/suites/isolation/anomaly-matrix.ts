@@ -4,7 +4,7 @@ import { isolationLevels } from '@tikv-client/sql-schedule/internal';
 import { defineTest } from '../../suite/test.js';
 import type { Test } from '../../suite/test.js';
 
-/** What came of one anomaly, and what was expected. */
+/** The actual and expected verdict of one anomaly. */
 export interface AnomalyFound {
   readonly anomaly: Anomaly;
   readonly profile: IsolationProfile;
@@ -12,10 +12,13 @@ export interface AnomalyFound {
   readonly expected: AnomalyVerdict;
 }
 
-/** One test for each anomaly at each level: does the server let it through, and if not, how does it keep it away? */
+/**
+ * One test for each anomaly at each isolation level. It checks whether the server allows the anomaly, or how it
+ * prevents it.
+ */
 export const anomalyMatrix = anomalyTests();
 
-/** The same tests; `onFound` hears what each one came to. */
+/** Creates those tests. `onFound` receives each verdict. */
 export function anomalyTests(onFound?: (found: AnomalyFound) => void): readonly Test[] {
   return Object.entries(isolationLevels).flatMap(([level, about]) =>
     Object.entries(hermitage).map(([anomaly, { title }]) =>
@@ -27,9 +30,9 @@ export function anomalyTests(onFound?: (found: AnomalyFound) => void): readonly 
         async run(t) {
           const { product } = t.server;
           const profile = isolationProfiles.find((one) => one.level === level && one.products.includes(product));
-          if (profile === undefined) return t.skip(`${product} has no ${about}`);
+          if (profile === undefined) return t.skip(`${product} does not support ${about}`);
           const missing = profile.needs.find((capability) => !t.server.has(capability));
-          if (missing !== undefined) return t.skip(`${t.server.version} has no ${missing}`);
+          if (missing !== undefined) return t.skip(`${t.server.version} does not support ${missing}`);
           const { clock, signal, schema: database } = t;
           const options = { ...profile.options, database, clock, signal };
           const verdict = await probeIsolation(t.server, anomaly as Anomaly, options);

@@ -8,11 +8,14 @@ import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface InterleavingTestOptions extends ScheduleSource {
   readonly orders: number;
-  /** Gets the smallest schedule that fails. */
+  /** Receives the smallest failing schedule. */
   readonly write: (text: string) => void;
 }
 
-/** A schedule whose sessions are played in other orders. Throws ScheduleSyntaxError, also where there is nothing to judge by. */
+/**
+ * Creates a test that tries many interleavings of a schedule. Throws ScheduleSyntaxError, also if the schedule has no
+ * rule to check.
+ */
 export function interleavingTest(
   id: string,
   text: string,
@@ -34,25 +37,26 @@ export function interleavingTest(
       const database = `${t.schema}_order`;
       options.onUndo?.(`DROP DATABASE IF EXISTS ${database}`);
       const seed = t.random.below(2 ** 32);
-      const { orders: played, failure } = await findFailingOrder(server, text, {
+      const { orders: tried, failure } = await findFailingOrder(server, text, {
         database,
         orders,
         seed,
         ...options,
       });
-      t.note(`${played} ${played === 1 ? 'order' : 'orders'} played`);
-      const held = failure === undefined ? played : played - 1;
-      for (let order = 1; order <= held; order++) t.expect.holds(true, `the rules hold in order ${order}`);
+      t.note(`${tried} ${tried === 1 ? 'interleaving' : 'interleavings'} tried`);
+      const held = failure === undefined ? tried : tried - 1;
+      for (let order = 1; order <= held; order++) t.expect.holds(true, `the rules hold in interleaving ${order}`);
       if (failure === undefined) return;
       const { rule, expected, actual, inTurn } = failure;
       write(failure.text);
-      // Its statements are the last that the test's report has then.
+      // Rerun the failure, so that its statements come last in the test's report.
       const again = await runSchedule(server, failure.text, { ...options, database: t.schema }).then(
         () => 'held',
         (error: unknown) => error,
       );
-      if (again === 'held') t.note('played once more it held: sessions race, so repeat it (--repeat 100)');
-      const when = inTurn ? 'also when one session follows the other' : `in order ${played} of ${orders}`;
+      if (again === 'held')
+        t.note('the rule held on a rerun: the sessions race, so use --repeat 100 to reproduce the failure');
+      const when = inTurn ? 'even when the sessions run serially' : `in interleaving ${tried} of ${orders}`;
       const broken = [...schedule.always, ...schedule.finally].find((line) => line.text === rule);
       const origin = {
         source: broken && { file: source.file, line: reporter.lineOf(broken.number), text: rule },

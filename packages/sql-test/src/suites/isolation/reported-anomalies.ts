@@ -1,7 +1,7 @@
 import { anomalies } from '@tikv-client/sql-schedule';
 import { scheduleTests } from './schedule-tests.js';
 
-/** What users reported of two sessions, held against the server. */
+/** Tests for the two-session anomalies that users have reported. */
 export const reportedAnomalies = Object.entries(anomalies).flatMap(([id, text]) =>
   scheduleTests(id, text, { suite: 'anomalies' }),
 );

@@ -2,9 +2,9 @@ import type { RunScheduleOptions, Schedule } from '@tikv-client/sql-schedule';
 import { isIsolationLevel } from '@tikv-client/sql-schedule/internal';
 import type { Capability } from '@tikv-client/sql-session';
 
-/** What a schedule is played under. */
+/** The isolation level and settings under which a schedule runs. */
 export interface Conditions {
-  /** For the test's id; empty for the server as it is. */
+  /** The suffix of the test's id. Empty for the server's defaults. */
   readonly suffix: string;
   readonly needs: readonly Capability[];
   readonly options: Pick<RunScheduleOptions, 'isolation' | 'settings'>;
@@ -24,12 +24,12 @@ const known: Readonly<Record<string, Conditions>> = {
   },
 };
 
-/** The server as it is, and each combination of level and settings that a `when` of the schedule asks for. */
+/** Returns the server's defaults, and each combination of level and settings that a `when` clause names. */
 export function conditionsOf({ lines, finally: last, always, exactlyOne }: Schedule): readonly Conditions[] {
   const all = new Map([['', asItIs]]);
   for (const { variants } of [...lines, ...last, ...always, ...exactlyOne])
     for (const { when } of variants) {
-      // In one order, so that the same conditions are played once.
+      // Sort the facts, so that equal conditions run only once.
       const facts = [...when.filter(isIsolationLevel), ...when.filter((fact) => fact.includes('=')).toSorted()];
       const together = facts.map(conditionOf).reduce(join, asItIs);
       all.set(together.suffix, together);

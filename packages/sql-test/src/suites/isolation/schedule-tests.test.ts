@@ -56,7 +56,7 @@ describe('the tests of a schedule', () => {
     const { reason } = await runTest(test as Test, server);
     expect(written).toEqual(['A: lock => 0 changed\nB: lock => waits for A (row) -- hangs\nB: get\nA: COMMIT']);
     expect(reason).toBe(
-      'line 2: expected an answer before "B: get", got still waits for A (row); move "B: get" below a line with which A ends the transaction',
+      'line 2: expected a result before "B: get", got still waits for A (row); move "B: get" below a line in which A ends the transaction',
     );
   });
 
@@ -81,7 +81,7 @@ describe('the tests of a schedule', () => {
       return (await runTest(test as Test, server)).reason;
     };
     expect(await played()).toContain(
-      'line 4, played 8 times more (where sessions race, write: => 1 changed or 0 changed): expected 1 changed, got 0 changed',
+      'line 4, on rerun 8 (if the sessions race, write: => 1 changed or 0 changed): expected 1 changed, got 0 changed',
     );
     end.waits = false;
     expect([await played(), end.plays]).toEqual([undefined, 2]);

@@ -10,13 +10,18 @@ import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface ScheduleTestOptions extends ScheduleSource {
   readonly suite: string;
-  /** Gets the text with the answers that came where none was written. `isComplete` is false if the run stopped early. */
+  /**
+   * Receives the text with results filled in for lines that had none. `isComplete` is false if the run stopped early.
+   */
   readonly rewrite?: Rewrite | undefined;
 }
 
 type Rewrite = (text: string, isComplete: boolean) => void;
 
-/** A schedule as tests: as the server is, and under what its lines speak of besides. Throws ScheduleSyntaxError. */
+/**
+ * Creates a schedule's tests: one with the server's defaults, and one for each further condition. Throws
+ * ScheduleSyntaxError.
+ */
 export function scheduleTests(
   id: string,
   text: string,
@@ -37,36 +42,36 @@ export function scheduleTests(
         run: async (t) => {
           const reporter = new ScheduleReporter(t, source);
           if (rewrite === undefined)
-            await play(t, reporter, text, { ...options, database: t.schema, onCheck: counter(t) });
-          else await playAgain(t, reporter, await record(t, reporter, text, rewrite));
+            await runOnce(t, reporter, text, { ...options, database: t.schema, onCheck: counter(t) });
+          else await rerun(t, reporter, await record(t, reporter, text, rewrite));
         },
       }),
     );
 }
 
-/** Answers that change sides one time in ten are found by some thirty plays. */
-const mostPlays = 40;
+/** About thirty runs detect a result that differs one time in ten. */
+const maxReruns = 40;
 const playingMs = 10_000;
 
 /**
- * Plays what was just written down: where sessions race, other answers come. That takes two of them, one of which waits; anything else is
- * played once.
+ * Reruns a schedule that was just recorded, to detect results that depend on a race. A race needs two sessions, one of
+ * which waits. Any other schedule is rerun once.
  */
-async function playAgain(t: TestContext, reporter: ScheduleReporter, written: string): Promise<void> {
+async function rerun(t: TestContext, reporter: ScheduleReporter, written: string): Promise<void> {
   const { lines } = parseSchedule(written);
   const waits = lines.some(({ variants }) =>
     variants.some(({ expected }) => expected.some(({ type }) => type === 'waits')),
   );
   const end = t.clock.monotonic() + playingMs;
-  await play(t, reporter, written, { database: t.schema, onCheck: counter(t) }, ', played once more');
-  for (let plays = 2; waits && plays <= mostPlays && t.clock.monotonic() < end; plays++)
-    await inNewSchema(t, `again${plays}`, (database) =>
-      play(t, reporter, written, { database }, `, played ${plays} times more`),
+  await runOnce(t, reporter, written, { database: t.schema, onCheck: counter(t) }, ', on a rerun');
+  for (let runs = 2; waits && runs <= maxReruns && t.clock.monotonic() < end; runs++)
+    await inNewSchema(t, `again${runs}`, (database) =>
+      runOnce(t, reporter, written, { database }, `, on rerun ${runs}`),
     );
 }
 
 function counter(t: TestContext): () => void {
-  return () => t.expect.holds(true, 'the result is the one that is written');
+  return () => t.expect.holds(true, 'the result matches the schedule');
 }
 
 async function record(t: TestContext, reporter: ScheduleReporter, text: string, rewrite: Rewrite): Promise<string> {
@@ -91,7 +96,7 @@ async function record(t: TestContext, reporter: ScheduleReporter, text: string, 
   }
 }
 
-/** In a schema beside the test's, as each play needs an empty one. */
+/** Runs `work` in a new schema, because each run needs an empty one. */
 async function inNewSchema<Result>(
   t: TestContext,
   name: string,
@@ -100,7 +105,7 @@ async function inNewSchema<Result>(
   const database = `${t.schema}_${name}`;
   {
     await using connection = await t.server.connect({ name, signal: t.signal });
-    // As the test's own is: SHOW CREATE TABLE and comparisons of texts answer the same.
+    // Match the test's own schema, so that SHOW CREATE TABLE and string comparisons give the same results.
     await connection.query(`CREATE DATABASE ${database} CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`);
   }
   t.afterwards(`DROP DATABASE IF EXISTS ${database}`);
@@ -110,8 +115,8 @@ async function inNewSchema<Result>(
 /** Unknown, global and read-only variables. */
 const notOfSessions: ReadonlySet<number> = new Set([1193, 1229, 1238]);
 
-/** `when`: for what was just written down, which has to come again: where sessions race, it does not. */
-async function play(
+/** Runs a schedule once. `when` is set for a rerun of a just-recorded schedule, where a mismatch indicates a race. */
+async function runOnce(
   t: TestContext,
   reporter: ScheduleReporter,
   text: string,
@@ -126,9 +131,9 @@ async function play(
     });
   } catch (error) {
     if (error instanceof SqlError && notOfSessions.has(error.errno) && error.statement.startsWith('SET SESSION '))
-      t.skip(`${t.server.product} lets no session say ${error.statement}: ${error.serverMessage}`);
+      t.skip(`${t.server.product} does not allow ${error.statement}: ${error.serverMessage}`);
     if (!(error instanceof ScheduleError)) throw error;
-    const advice = `${when} (where sessions race, write: => ${error.expected} or ${error.actual})`;
+    const advice = `${when} (if the sessions race, write: => ${error.expected} or ${error.actual})`;
     throw reporter.failure(error, when === undefined ? '' : advice);
   }
 }

@@ -193,7 +193,7 @@ describe('a wait', () => {
       expect.stringMatching(/^line 3: the blocker in "waits for D" cannot be checked/),
     ]);
     expect((await run(schedule('A'), server(undefined))).warnings).toEqual([
-      expect.stringMatching(/^line 3: the wait cannot be told from a slow statement/),
+      expect.stringMatching(/^line 3: the wait cannot be distinguished from a slow statement/),
     ]);
   });
 

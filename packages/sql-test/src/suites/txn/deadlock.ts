@@ -15,7 +15,7 @@ export async function closeCircle(
   second: Wish,
 ): Promise<{ victim: Wish; survivor: Wish }> {
   const waiting = first.session.start(first.statement);
-  await t.expect.blocked(waiting, `${first.session.name} asks for what ${second.session.name} holds`);
+  await t.expect.blocked(waiting, `${first.session.name} requests the lock that ${second.session.name} holds`);
   const closing = second.session.start(second.statement);
   const [one, other] = await Promise.allSettled([waiting.result(), closing.result()]);
   const errors = [one, other].map((end) => (end.status === 'fulfilled' ? 0 : errnoOf(end.reason)));

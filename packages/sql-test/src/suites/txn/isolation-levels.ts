@@ -18,7 +18,7 @@ export const isolationLevels = [
       const { reader, writer } = await t.sessions('reader', 'writer');
       await makeAccounts(reader, [100]);
       if (!t.server.has('read-uncommitted')) {
-        await t.expect.refused(setIsolation('READ UNCOMMITTED', reader), 8048, 'the level');
+        await t.expect.rejects(setIsolation('READ UNCOMMITTED', reader), 8048, 'the level');
         return;
       }
       await setIsolation('READ UNCOMMITTED', reader);
@@ -62,7 +62,7 @@ export const isolationLevels = [
       await writer.query(write(200));
       t.expect.value(await reader.query(read), 100, 'the second read');
       await reader.query('UPDATE accounts SET balance = 7 WHERE id = 2');
-      t.expect.value(await reader.query('SELECT balance FROM accounts WHERE id = 2'), 7, 'a write of its own');
+      t.expect.value(await reader.query('SELECT balance FROM accounts WHERE id = 2'), 7, 'its own write');
       await reader.query('COMMIT');
       t.expect.value(await reader.query(read), 200, 'a read in a new transaction');
     },
@@ -76,7 +76,7 @@ export const isolationLevels = [
       const { reader, writer } = await t.sessions('reader', 'writer');
       await makeAccounts(reader, [100]);
       if (!t.server.has('serializable')) {
-        await t.expect.refused(setIsolation('SERIALIZABLE', reader), 8048, 'the level');
+        await t.expect.rejects(setIsolation('SERIALIZABLE', reader), 8048, 'the level');
         return;
       }
       await setIsolation('SERIALIZABLE', reader);
@@ -122,7 +122,7 @@ export const isolationLevels = [
       await reader.query('BEGIN');
       t.expect.value(await reader.query(count), 2, 'the first count');
       await writer.query('INSERT INTO accounts VALUES (4, 300)');
-      t.expect.value(await reader.query(count), 2, 'the count after an insert by another');
+      t.expect.value(await reader.query(count), 2, 'the count after an insert by another session');
       t.expect.value(await reader.query(`${count} FOR UPDATE`), 3, 'the count of a locking read');
     },
   }),

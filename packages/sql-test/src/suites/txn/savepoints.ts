@@ -51,10 +51,14 @@ export const savepoints = [
       }
       t.expect.rows(await A.query(ids), [[1], [2], [3]], 'rows of three levels');
       await A.query('ROLLBACK TO SAVEPOINT level_2');
-      t.expect.rows(await A.query(ids), [[1], [2]], 'rows of two');
-      await t.expect.refused(A.query('ROLLBACK TO SAVEPOINT level_3'), 1305, 'a savepoint after the one gone back to');
+      t.expect.rows(await A.query(ids), [[1], [2]], 'rows of two levels');
+      await t.expect.rejects(
+        A.query('ROLLBACK TO SAVEPOINT level_3'),
+        1305,
+        'a savepoint later than the one rolled back to',
+      );
       await A.query('ROLLBACK TO SAVEPOINT level_1');
-      t.expect.rows(await A.query(ids), [[1]], 'rows of one');
+      t.expect.rows(await A.query(ids), [[1]], 'rows of one level');
       await A.query("INSERT INTO notes VALUES (9, 'last')");
       await A.query('COMMIT');
       t.expect.rows(await A.query(ids), [[1], [9]], 'rows that were committed');
@@ -74,10 +78,10 @@ export const savepoints = [
       await A.query("INSERT INTO notes VALUES (2, 'b')");
       await A.query('SAVEPOINT inner_one');
       await A.query('RELEASE SAVEPOINT inner_one');
-      t.expect.rows(await A.query(ids), [[1], [2]], 'releasing takes no rows');
-      await t.expect.refused(A.query('ROLLBACK TO SAVEPOINT inner_one'), 1305, 'going back to a released savepoint');
+      t.expect.rows(await A.query(ids), [[1], [2]], 'rows after RELEASE');
+      await t.expect.rejects(A.query('ROLLBACK TO SAVEPOINT inner_one'), 1305, 'rolling back to a released savepoint');
       await A.query('ROLLBACK TO SAVEPOINT outer_one');
-      t.expect.rows(await A.query(ids), [[1]], 'rows after going back to the outer one');
+      t.expect.rows(await A.query(ids), [[1]], 'rows after rolling back to the outer one');
       await A.query("INSERT INTO notes VALUES (3, 'c')");
       await A.query('COMMIT');
       t.expect.rows(await A.query(ids), [[1], [3]], 'rows that were committed');
@@ -97,10 +101,10 @@ export const savepoints = [
       await A.query('INSERT INTO notes VALUES (2, 20)');
       if (t.server.has('check-constraints')) {
         const negative = A.query('INSERT INTO notes VALUES (3, -1)');
-        await t.expect.refused(negative, t.perProduct({ tidb: 3819, mariadb: 4025 }), 'a negative amount');
+        await t.expect.rejects(negative, t.perProduct({ tidb: 3819, mariadb: 4025 }), 'a negative amount');
       }
-      await t.expect.refused(A.query('INSERT INTO notes VALUES (1, 30)'), 1062, 'a key that is taken');
-      t.expect.rows(await A.query(ids), [[1], [2]], 'rows after the refusals');
+      await t.expect.rejects(A.query('INSERT INTO notes VALUES (1, 30)'), 1062, 'a duplicate key');
+      t.expect.rows(await A.query(ids), [[1], [2]], 'rows after the failed statements');
       await A.query('ROLLBACK TO SAVEPOINT here');
       await A.query('COMMIT');
       t.expect.rows(await A.query(ids), [[1]], 'rows that were committed');
@@ -117,7 +121,7 @@ export const savepoints = [
       const levels = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'] as const;
       for (const level of levels) {
         if (level === 'SERIALIZABLE' && !t.server.has('serializable')) {
-          await t.expect.refused(setIsolation(level, A), 8048, level);
+          await t.expect.rejects(setIsolation(level, A), 8048, level);
           continue;
         }
         await setIsolation(level, A);
@@ -147,9 +151,9 @@ export const savepoints = [
         await A.query(`SAVEPOINT after_${id}`);
       }
       await A.query('ROLLBACK TO SAVEPOINT after_5');
-      t.expect.value(await A.query(count), 5, 'rows after going back to the fifth');
+      t.expect.value(await A.query(count), 5, 'rows after rolling back to the fifth');
       await A.query('ROLLBACK TO SAVEPOINT after_1');
-      t.expect.value(await A.query(count), 1, 'rows after going back to the first');
+      t.expect.value(await A.query(count), 1, 'rows after rolling back to the first');
       await A.query("INSERT INTO notes VALUES (11, 'last')");
       await A.query('COMMIT');
       t.expect.value(await A.query(count), 2, 'rows that were committed');

@@ -44,14 +44,14 @@ export const transactionConcurrency = [
       // Outside of a transaction TiDB reads without a lock.
       await C.query('BEGIN');
       const impatient = C.query(`${lock} NOWAIT`);
-      await t.expect.refused(impatient, t.perProduct({ tidb: 3572, mariadb: 1205 }), 'NOWAIT');
+      await t.expect.rejects(impatient, t.perProduct({ tidb: 3572, mariadb: 1205 }), 'NOWAIT');
       await C.query('ROLLBACK');
       t.expect.affected(await A.query('UPDATE accounts SET balance = 10 WHERE id = 1'), 1, 'the update of A');
       await A.query('COMMIT');
-      t.expect.rows(await waiting.result(), [[10]], 'what B finds when its turn comes');
+      t.expect.rows(await waiting.result(), [[10]], 'what B reads once it has the lock');
       t.expect.affected(await B.query('UPDATE accounts SET balance = 20 WHERE id = 1'), 1, 'the update of B');
       await B.query('COMMIT');
-      t.expect.value(await A.query('SELECT SUM(balance) FROM accounts'), '20', 'the sum in the end');
+      t.expect.value(await A.query('SELECT SUM(balance) FROM accounts'), '20', 'the final sum');
     },
   }),
   defineTest({
@@ -80,7 +80,7 @@ export const transactionConcurrency = [
       await A.query('COMMIT');
       t.expect.affected(await B.query(write), 0, 'the second write of one value');
       await B.query('COMMIT');
-      t.expect.value(await A.query(read), 103, 'after two writes of what was read');
+      t.expect.value(await A.query(read), 103, 'after two read-modify-writes');
 
       if (t.server.has('optimistic-transactions')) {
         for (const session of [A, B]) {
@@ -88,7 +88,7 @@ export const transactionConcurrency = [
           await session.query('UPDATE accounts SET balance = balance + 1 WHERE id = 1');
         }
         await A.query('COMMIT');
-        await t.expect.refused(B.query('COMMIT'), 9007, 'the commit of an optimistic transaction that came second');
+        await t.expect.rejects(B.query('COMMIT'), 9007, 'the commit of an optimistic transaction that came second');
       }
     },
   }),
@@ -134,7 +134,7 @@ export const transactionConcurrency = [
       await t.expect.blocked(waiting, 'another writer');
       await A.query('ROLLBACK');
       t.expect.affected(await waiting.result(), 1, 'the other writer');
-      t.expect.value(await A.query(read), 101, 'the balance in the end');
+      t.expect.value(await A.query(read), 101, 'the final balance');
     },
   }),
 ];

@@ -47,7 +47,7 @@ export const transactionEdgeCases = [
       await A.query('ROLLBACK');
       await insert(6);
       await A.query('ROLLBACK');
-      t.expect.rows(await A.query('SELECT id FROM notes ORDER BY id'), [[1], [2], [3], [4], [6]], 'rows that stayed');
+      t.expect.rows(await A.query('SELECT id FROM notes ORDER BY id'), [[1], [2], [3], [4], [6]], 'the remaining rows');
     },
   }),
 ];

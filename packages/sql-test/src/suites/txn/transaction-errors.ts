@@ -18,14 +18,22 @@ export const transactionErrors = [
       );
       await A.query('BEGIN');
       await A.query("INSERT INTO users VALUES (1, 'a@b', 'Ann', 30)");
-      await t.expect.refused(A.query("INSERT INTO users VALUES (1, 'b@b', 'Bob', 30)"), 1062, 'a primary key twice');
-      await t.expect.refused(A.query("INSERT INTO users VALUES (2, 'a@b', 'Bob', 30)"), 1062, 'a unique value twice');
-      await t.expect.refused(A.query("INSERT INTO users VALUES (2, 'b@b', NULL, 30)"), 1048, 'a missing name');
+      await t.expect.rejects(
+        A.query("INSERT INTO users VALUES (1, 'b@b', 'Bob', 30)"),
+        1062,
+        'a duplicate primary key',
+      );
+      await t.expect.rejects(
+        A.query("INSERT INTO users VALUES (2, 'a@b', 'Bob', 30)"),
+        1062,
+        'a duplicate unique value',
+      );
+      await t.expect.rejects(A.query("INSERT INTO users VALUES (2, 'b@b', NULL, 30)"), 1048, 'a missing name');
       if (t.server.has('check-constraints')) {
         const unborn = A.query("INSERT INTO users VALUES (2, 'b@b', 'Bob', -1)");
-        await t.expect.refused(unborn, t.perProduct({ tidb: 3819, mariadb: 4025 }), 'a negative age');
+        await t.expect.rejects(unborn, t.perProduct({ tidb: 3819, mariadb: 4025 }), 'a negative age');
       }
-      t.expect.value(await A.query('SELECT COUNT(*) FROM users'), 1, 'rows after the refusals');
+      t.expect.value(await A.query('SELECT COUNT(*) FROM users'), 1, 'rows after the failed statements');
       await A.query("INSERT INTO users VALUES (2, 'b@b', 'Bob', 30)");
       await A.query('COMMIT');
       t.expect.value(await A.query('SELECT COUNT(*) FROM users'), 2, 'rows that were committed');
@@ -91,8 +99,12 @@ export const transactionErrors = [
       await B.query('INSERT INTO notes VALUES (1)');
       const waiting = B.start('UPDATE accounts SET balance = 9 WHERE id = 1');
       await t.expect.blocked(waiting, 'the second session');
-      await t.expect.refused(waiting.result(), 1205, 'waiting for a second');
-      t.expect.affected(await A.query('UPDATE accounts SET balance = 2'), 3, 'rows locked by oneself');
+      await t.expect.rejects(waiting.result(), 1205, 'waiting for a second');
+      t.expect.affected(
+        await A.query('UPDATE accounts SET balance = 2'),
+        3,
+        'updating rows that the session has locked',
+      );
       await A.query('COMMIT');
       await B.query('COMMIT');
       t.expect.rows(
@@ -144,14 +156,10 @@ export const transactionErrors = [
       await makeAccounts(A, [100]);
       await A.query('BEGIN');
       await A.query('INSERT INTO accounts VALUES (2, 200)');
-      await t.expect.refused(A.query('INSERT INTO accounts VALUES (3, NULL)'), 1048, 'an account without a balance');
-      await t.expect.refused(A.query('INSERT INTO accounts VALUES (4, 1), (2, 1)'), 1062, 'a good row and a duplicate');
-      await t.expect.refused(
-        A.query('UPDATE accounts SET id = 2 WHERE id = 1'),
-        1062,
-        'an update to a key that is taken',
-      );
-      await t.expect.refused(
+      await t.expect.rejects(A.query('INSERT INTO accounts VALUES (3, NULL)'), 1048, 'an account without a balance');
+      await t.expect.rejects(A.query('INSERT INTO accounts VALUES (4, 1), (2, 1)'), 1062, 'a good row and a duplicate');
+      await t.expect.rejects(A.query('UPDATE accounts SET id = 2 WHERE id = 1'), 1062, 'an update to a duplicate key');
+      await t.expect.rejects(
         A.query('UPDATE accounts SET balance = 99999999999'),
         [1264, 1690],
         'a balance that is too large',
@@ -180,7 +188,7 @@ export const transactionErrors = [
       await A.query('INSERT INTO accounts VALUES (2, 200)');
       await A.query('SAVEPOINT good');
       await A.query('INSERT INTO accounts VALUES (3, 300)');
-      await t.expect.refused(A.query('INSERT INTO accounts VALUES (1, 1)'), 1062, 'a key that is taken');
+      await t.expect.rejects(A.query('INSERT INTO accounts VALUES (1, 1)'), 1062, 'a duplicate key');
       await A.query('ROLLBACK TO SAVEPOINT good');
       await A.query('INSERT INTO accounts VALUES (4, 400)');
       await A.query('COMMIT');

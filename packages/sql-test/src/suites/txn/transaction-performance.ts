@@ -80,7 +80,7 @@ export const transactionPerformance = [
       await A.query("INSERT INTO timings SELECT 'inserts', TIMESTAMPDIFF(MICROSECOND, @begun, NOW(6))");
       t.expect.value(await A.query('SELECT COUNT(*) FROM items'), 20, 'rows');
       const timed = await A.query('SELECT work, micros > 0 AND micros < 60000000 FROM timings');
-      t.expect.rows(timed, [['inserts', 1]], 'a time between nothing and a minute');
+      t.expect.rows(timed, [['inserts', 1]], 'a duration between zero and one minute');
     },
   }),
   defineTest({
@@ -98,12 +98,12 @@ export const transactionPerformance = [
       await A.query('COMMIT');
       const lengths = await A.query('SELECT CHAR_LENGTH(body), RIGHT(body, 2) FROM texts ORDER BY id');
       const expected = Array.from({ length: 10 }, (_, at) => [(at + 1) * 100, 'xy']);
-      t.expect.rows(lengths, expected, 'lengths and ends');
+      t.expect.rows(lengths, expected, 'lengths and last characters');
       const longer = A.query("INSERT INTO texts (id, body) VALUES (11, REPEAT('x', 1001))");
-      await t.expect.refused(longer, 1406, 'a character too much');
+      await t.expect.rejects(longer, 1406, 'one character too many');
       // TiDB takes rows of up to 6 MiB; the others keep what fits into a packet.
       const huge = A.query("INSERT INTO texts (id, large) VALUES (12, REPEAT('x', 7000000))");
-      if (t.server.product === 'tidb') await t.expect.refused(huge, 8025, 'a row of 7 MB');
+      if (t.server.product === 'tidb') await t.expect.rejects(huge, 8025, 'a row of 7 MB');
       else t.expect.affected(await huge, 1, 'a row of 7 MB');
     },
   }),

@@ -50,7 +50,7 @@ export const versionChains = [
       await writer.query('BEGIN');
       await writer.query("INSERT INTO documents VALUES (6, 'f', 6)");
       await writer.query('COMMIT');
-      t.expect.value(await reader.query(count), 5, 'the count after an insert by another');
+      t.expect.value(await reader.query(count), 5, 'the count after an insert by another session');
       await reader.query('COMMIT');
       t.expect.value(await reader.query(count), 6, 'the count in a new transaction');
     },

@@ -6,8 +6,8 @@ import type { SqlWorkload } from '../../workloads/sql-workload.js';
 import { sqlWorkloads } from '../../workloads/sql-workloads.js';
 
 /**
- * Each workload for SQL as a test, limited by time or by the run's scale. What clients at work ask is different each time, so a recording cannot
- * answer them.
+ * Creates a test for each SQL workload, limited by time or by the run's scale. Concurrent clients send different
+ * statements in each run, so these tests cannot be replayed from a recording.
  */
 export function workloadTests(durationMs?: number): readonly Test[] {
   return Object.entries(sqlWorkloads).map(([name, make]) => workloadTest(name, make(), durationMs));
@@ -31,7 +31,7 @@ function workloadTest(name: string, workload: SqlWorkload, durationMs: number | 
         signal,
         prepare: workload.wantsSnapshots === true ? [settingForSnapshots(t.server)] : [],
       });
-      t.note(`${ended.done} operations, ${ended.failed} refused, ${ended.unknown} of unknown outcome`);
+      t.note(`${ended.done} operations, ${ended.failed} failed, ${ended.unknown} with unknown outcome`);
       for (const { name: promise, result, detail, findings } of invariants) {
         t.note(`${promise}: ${detail}`);
         t.expect.equal([result, ...findings], ['held'], promise);

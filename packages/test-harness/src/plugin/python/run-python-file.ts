@@ -172,7 +172,7 @@ export async function* runPythonFile(
     const begin = clock.monotonic();
     const id = `${file}::${handler.name}`;
     const faults = new TestFaults(handler.faults, options.trouble?.faults, new SeededRandom(id));
-    const obstacle = options.server === undefined && handler.faults.length > 0 ? onMocks : faults.obstacle;
+    const obstacle = options.server === undefined && handler.faults.length > 0 ? onMocks : faults.skipReason;
     if (handler.defect !== null)
       return {
         ...resultOf(file, handler),

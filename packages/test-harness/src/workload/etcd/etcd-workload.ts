@@ -45,8 +45,8 @@ export class EtcdWorkload {
     });
     const time = (): number => clock.monotonic();
     // Whatever is not undetermined was refused, or never sent.
-    const isRefusal = (error: unknown): boolean => codeOf(error) !== undeterminedCode;
-    this.#registers = new RevisionedRegisters({ time, recorder: new HistoryRecorder({ time }), isRefusal });
+    const isRejection = (error: unknown): boolean => codeOf(error) !== undeterminedCode;
+    this.#registers = new RevisionedRegisters({ time, recorder: new HistoryRecorder({ time }), isRejection });
   }
 
   /** Begins to watch. */
@@ -77,7 +77,7 @@ export class EtcdWorkload {
     const truth = await WatchRecorder.read(client, this.#watches[0]!.from, revision);
     const seen = await Promise.all(this.#watches.map((watch) => watch.until(revision)));
     return [
-      ...this.#registers.judge(truth.filter(({ key }) => registers.includes(key))),
+      ...this.#registers.check(truth.filter(({ key }) => registers.includes(key))),
       checkWatches(truth, seen),
       await this.#counter.judge(client),
     ];

@@ -1,20 +1,22 @@
 import { regionErrorKindOf } from './raw-messages.js';
 import type { AttemptInterceptor, RawResponseMessage } from './raw-messages.js';
 
+/** Counters of a client's request attempts. */
 export interface AttemptCounts {
+  /** The total number of attempts. */
   readonly attempts: number;
-  /** Attempts after the first of their call. */
+  /** The number of attempts after the first of their call. */
   readonly retries: number;
-  /** Attempts that ended in a region error, by its kind. */
+  /** The number of attempts that returned a region error, by kind. */
   readonly regionErrors: Readonly<Record<string, number>>;
-  /** Attempts without an answer, by the name and status of the error. */
+  /** The number of attempts without a response, by the error's name and status. */
   readonly failures: Readonly<Record<string, number>>;
 }
 
-/** Commands that resolve locks, as they are called with and without their prefix. */
+/** The commands that resolve locks, with and without their prefix. */
 const resolving: ReadonlySet<string> = new Set(['ResolveLock', 'KvResolveLock']);
 
-/** Counts what the attempts of a client meet. */
+/** Counters of a TiKV client's attempts, retries and errors, filled in by an interceptor. */
 export class AttemptStatistics {
   #attempts = 0;
   #retries = 0;
@@ -22,11 +24,12 @@ export class AttemptStatistics {
   readonly #regionErrors: Record<string, number> = {};
   readonly #failures: Record<string, number> = {};
 
-  /** Requests that resolved locks and were answered. */
+  /** The number of lock resolution requests that received a response. */
   get locksResolved(): number {
     return this.#locksResolved;
   }
 
+  /** The interceptor to install in the client. */
   readonly interceptor: AttemptInterceptor = {
     name: 'attempt-statistics',
     intercept: async (call, next) => {
@@ -44,6 +47,7 @@ export class AttemptStatistics {
     },
   };
 
+  /** Returns the current counters. */
   counts(): AttemptCounts {
     return {
       attempts: this.#attempts,

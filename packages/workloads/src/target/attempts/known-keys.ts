@@ -1,4 +1,4 @@
-/** The keys that were ever written, in order: what a scan could have returned. */
+/** The sorted set of keys that were ever written, which are the keys that a scan could have returned. */
 export class KnownKeys {
   readonly #all = new Set<string>();
   #sorted: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * The raw commands of TiKV as far as a recorder reads them. Structural, so that whatever the client's interceptors carry fits:
- * field names are those of kvrpcpb in lower camel case.
+ * The parts of TiKV's raw commands that a recorder reads. The types are structural, so that the client's messages fit.
+ * Field names are kvrpcpb's in camel case.
  */
 export interface RawPairMessage {
   readonly key: Uint8Array;
@@ -35,22 +35,27 @@ export interface RawResponseMessage {
   readonly previousValue?: Uint8Array;
 }
 
-/** One attempt, as an interceptor around attempts sees it. */
+/** One attempt of a request, as an interceptor sees it. */
 export interface AttemptCall {
+  /** The store and region that the attempt is sent to. */
   readonly target: { readonly storeId: bigint; readonly regionId: bigint; readonly address: string };
+  /** The TiKV command. */
   readonly command: { readonly name: string };
+  /** The request message. */
   readonly request: unknown;
-  /** 1 for the first attempt of a call. */
+  /** The attempt's number within its call, starting at 1. */
   readonly attempt: number;
 }
 
-/** An interceptor around attempts, as the client takes them. */
+/** An interceptor around each attempt, in the form that `tikv-client` accepts. */
 export interface AttemptInterceptor {
+  /** The interceptor's name. */
   readonly name: string;
+  /** Handles one attempt. It must call `next` to send it. */
   intercept<Call extends AttemptCall>(call: Call, next: (call: Call) => Promise<unknown>): Promise<unknown>;
 }
 
-/** The kind of a region error: the name of the one field that is set beside the message, `other` without one. */
+/** Returns the kind of a region error: the name of the field that is set besides the message, or `other`. */
 export function regionErrorKindOf(error: object): string {
   for (const [name, value] of Object.entries(error)) {
     if (name !== 'message' && typeof value === 'object' && value !== null) return name;

@@ -4,17 +4,17 @@ import { KnownKeys } from './known-keys.js';
 import { regionErrorKindOf } from './raw-messages.js';
 import type { AttemptCall, AttemptInterceptor, RawRequestMessage, RawResponseMessage } from './raw-messages.js';
 
-/** Ends the records of one attempt: `outputOf` says what an answer meant for each key. */
+/** Completes the history entries of one attempt. `outputOf` extracts each key's output from a response. */
 interface Recording {
   answered(response: RawResponseMessage): void;
   refused(): void;
 }
 
 /**
- * Region errors that a store gives before it proposes anything: the attempt certainly had no effect. All other errors leave a
- * write open, because a proposal may have been under way.
+ * Region errors that a store returns before it proposes anything, so the attempt certainly had no effect. Any other
+ * error leaves a write's outcome unknown, because a proposal may have been in flight.
  */
-const refusals: ReadonlySet<string> = new Set([
+const rejections: ReadonlySet<string> = new Set([
   'notLeader',
   'keyNotInRegion',
   'epochNotMatch',
@@ -35,18 +35,20 @@ const refusals: ReadonlySet<string> = new Set([
   'readIndexNotReady',
 ]);
 
+/** Options of {@link recordRawAttempts}. */
 export interface RecordRawAttemptsOptions {
   /**
-   * Says that the network will deliver the request of this attempt twice: the second delivery is recorded as an attempt of its own that
-   * stays open, since nobody hears of its answer. @default never
+   * Reports whether the network will deliver this attempt's request twice. The second delivery is recorded as a
+   * separate attempt with unknown outcome, because the client never sees its response. Default: never.
    */
   readonly isDuplicated?: ((call: AttemptCall) => boolean) | undefined;
 }
 
 /**
- * An interceptor that records every attempt of a raw command as one entry per key. An attempt without an answer stays open, one
- * that was never sent (`sent: false` in its error) or was refused has failed. Scans are recorded as reads of the keys they
- * returned, and of the keys they passed over.
+ * Creates an interceptor that records every attempt of a raw command as one history entry per key.
+ *
+ * An attempt without a response has an unknown outcome. One that was rejected or never sent (`sent: false` in its
+ * error) has failed. A scan is recorded as reads of the keys that it returned and of those that it skipped.
  */
 export function recordRawAttempts(
   recorder: HistoryRecorder,
@@ -67,7 +69,7 @@ export function recordRawAttempts(
         throw error;
       }
       if (response.regionError !== undefined) {
-        if (refusals.has(regionErrorKindOf(response.regionError))) recording.refused();
+        if (rejections.has(regionErrorKindOf(response.regionError))) recording.refused();
       } else if (response.error === undefined || response.error === '') {
         recording.answered(response);
       }
@@ -177,7 +179,7 @@ function ending(attempts: readonly RecordedAttempt[], outputOf: OutputOf): Recor
   return {
     refused: () => attempts.forEach((attempt) => attempt.fail()),
     answered(response) {
-      // The pairs of one answer are read once, not once per key.
+      // Index a response's pairs once, not once per key.
       let values: Map<string, string> | undefined;
       const once: typeof valuesOf = (pairs, text) => (values ??= valuesOf(pairs, text));
       attempts.forEach((attempt, at) => attempt.ok(outputOf(response, at, once)));

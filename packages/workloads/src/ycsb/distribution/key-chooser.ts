@@ -2,17 +2,20 @@ import type { Random } from '@tikv-client/runtime';
 import { fnv64 } from './fnv64.js';
 import { Zipfian, ycsbTheta } from './zipfian.js';
 
-/** Chooses one of `records` records, numbered from 0 in order of insertion. */
+/** A distribution over records, which are numbered from 0 in insertion order. */
 export interface KeyChooser {
+  /** Picks a record number less than `records`. */
   next(random: Random, records: number): number;
 }
 
-/** Every record alike. */
+/** The uniform distribution. */
 export function uniform(): KeyChooser {
   return { next: (random, records) => random.below(records) };
 }
 
-/** YCSB's scrambled zipfian draws from ten billion items and scatters them; the normaliser of that many is a constant. */
+/**
+ * YCSB's scrambled zipfian samples from ten billion items and hashes them. The normalizer for that count is a constant.
+ */
 const scrambledItems = 10_000_000_000;
 const scrambledZeta = 26.46902820178302;
 
