@@ -660,6 +660,9 @@ importers:
       '@tikv-client/errors':
         specifier: workspace:^
         version: link:../errors
+      '@tikv-client/etcd-proto':
+        specifier: workspace:^
+        version: link:../etcd-proto
       '@tikv-client/kvproto':
         specifier: workspace:^
         version: link:../kvproto

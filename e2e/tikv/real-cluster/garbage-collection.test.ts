@@ -1,7 +1,7 @@
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { put, values } from '../txn/txn-setup.js';
-import { clusterUnderTest } from './cluster-under-test.js';
+import { clusterUnderTest, until } from './cluster-under-test.js';
 
 const embedded = { gcLifeTimeMs: Infinity };
 const ownGc = { gc_management_type: 'keyspace_level' };
@@ -59,6 +59,45 @@ describe('garbage collection', () => {
     expect(safePoint).toBe(timestamp);
     expect(blockedBy).toMatch(/^keyspace 'case\w+': .*backup/);
   });
+
+  it.each([
+    ['v1', undefined],
+    ['v2', {}],
+    ['v2', ownGc],
+  ] as const)(
+    "runs by itself under API %s with keyspace config %j, and waits for another client's snapshot",
+    async (apiVersion, config) => {
+      const cluster = await clusterUnderTest({ apiVersion, embedded });
+      const keyspace = config && (await cluster.createKeyspace(config));
+      const url = `tikv://${cluster.pdEndpoints.join(',')}${keyspace === undefined ? '' : `?keyspace=${keyspace}`}`;
+      const [writer, reader] = [await cluster.connect({ pd: url }), await cluster.connect({ pd: url })];
+      const key = cluster.key('k');
+      await overwrite(writer, key);
+      const snapshot = await reader.snapshot({ cache: false });
+      await put(writer, { [key]: '4' });
+      const written = await writer.pd.getTimestamp();
+
+      const options = { retentionMs: 1000, intervalMs: 100, graceMs: 0, allKeyspaces: true };
+      const ofReader = await reader.startGarbageCollector(options);
+      const collectors = [ofReader, await writer.startGarbageCollector(options)];
+      await until('a round stops at the snapshot', () =>
+        collectors.some((collector) => {
+          const result = collector.status().lastResult;
+          return result?.safePoint === snapshot.timestamp && result.blockedBy?.includes(ofReader.status().id);
+        }),
+      );
+      await writer.admin.compact({ prefix: cluster.prefix });
+      expect([await versionsOf(writer, key), String(Buffer.from((await snapshot.get(key)) ?? []))]).toEqual([2, '3']);
+
+      snapshot.release();
+      await until('the safe point passes the last write', async () => (await writer.pd.getGcSafePoint()) > written);
+      expect(collectors.map((collector) => collector.status().lastError)).toEqual([undefined, undefined]);
+      for (const collector of collectors) await collector.close();
+      await writer.admin.compact({ prefix: cluster.prefix });
+      expect(await versionsOf(writer, key)).toBe(1);
+      expect(await writer.admin.findTidb()).toBeUndefined();
+    },
+  );
 
   it('cannot be given a safe point that PD has not reached', async () => {
     const { pd, admin } = await (await clusterUnderTest({ embedded })).connect();

@@ -31,6 +31,7 @@ import type {
 import { GcBarrierCalls } from './part/gc-barriers.js';
 import { GcSafePointCalls } from './part/gc-safe-points.js';
 import { KeyspaceCalls } from './part/keyspace-calls.js';
+import { PdEtcdCalls, etcdOfClient } from './part/pd-etcd.js';
 import { RegionOperationCalls } from './part/region-operations.js';
 import { ResourceGroupCalls } from './part/resource-groups.js';
 import { regionOf, regionsOf } from './region-answer.js';
@@ -120,6 +121,7 @@ class DirectPdClient implements PdClient {
   #closed = false;
 
   constructor(directory: MemberDirectory, caller: PdCaller, tso: TsoStreams, readsFollowers: boolean) {
+    Object.defineProperty(this, etcdOfClient, { value: new PdEtcdCalls(caller) });
     this.keyspaces = new KeyspaceCalls(caller);
     this.gcBarriers = new GcBarrierCalls(caller);
     this.#safePoints = new GcSafePointCalls(caller, (limits) => this.getTimestamp(limits));

@@ -8,6 +8,9 @@ export type { AdminClient, AdminRangeOptions, CompactOptions, SplitRegionsOption
 export type { ClusterGcResult, CollectGarbageOptions } from './admin/collect-cluster-garbage.js';
 export type { BottommostCompaction } from './admin/compaction.js';
 export type { WrittenKey } from './admin/find-transaction.js';
+export type { TidbPresence } from './admin/find-tidb.js';
+export type { GarbageCollectorOptions } from './gc/collector-options.js';
+export type { GarbageCollector, GarbageCollectorState, GarbageCollectorStatus } from './gc/garbage-collector.js';
 export type { LockWait } from './admin/lock-waits.js';
 export type { RegionPlace } from './regions/list-regions.js';
 export type { CloseOptions } from './close-options.js';

@@ -30,6 +30,11 @@ import type { CloseOptions } from './close-options.js';
 import { checkClientDeps } from './deps.js';
 import type { TikvClientDeps } from './deps.js';
 import { ClientFeeds } from './feed/client-feeds.js';
+import { resolveCollectorOptions } from './gc/collector-options.js';
+import type { GarbageCollectorOptions } from './gc/collector-options.js';
+import type { GarbageCollector } from './gc/garbage-collector.js';
+import { OpenReads } from './gc/open-reads.js';
+import { startCollector } from './gc/running-collector.js';
 import { askHealthFeedback } from './health/ask-health-feedback.js';
 import type { TikvHealth } from './health/health.js';
 import { checkHealth } from './health/health.js';
@@ -86,6 +91,8 @@ export class TikvClient {
   readonly #feeds: ClientFeeds;
   readonly #regionErrors: Record<string, number> = {};
   readonly #backoffs: Record<string, number> = {};
+  readonly #openReads = new OpenReads();
+  readonly #collectors = new Set<GarbageCollector>();
   readonly #options: ResolvedTikvClientOptions;
   #txn: { readonly mode: ModeRequester; readonly client: TxnClient } | undefined;
   #closing: Promise<void> | undefined;
@@ -238,6 +245,34 @@ export class TikvClient {
   }
 
   /**
+   * Starts collecting old versions in the background, for a cluster without TiDB. Call it in every process. The collectors take turns, and
+   * none passes an open transaction or snapshot of a client that runs one, a GC barrier or a service safe point. They leave the job to TiDB
+   * where it uses the cluster.
+   *
+   * It resolves once this client's reads are protected, and rejects if PD does not respond within the client's `timeoutMs`. The collector
+   * stops with its own `close` or the client's.
+   *
+   * @example
+   * ```ts
+   * await client.startGarbageCollector({ retentionMs: 3_600_000, onError: console.error });
+   * ```
+   *
+   * @throws ConfigError under API v1 with TTL, which keeps no old versions
+   */
+  async startGarbageCollector(options: GarbageCollectorOptions = {}): Promise<GarbageCollector> {
+    const settings = resolveCollectorOptions(options);
+    if (this.apiVersion === 'v1ttl')
+      throw new ConfigError('apiVersion', "is 'v1ttl', which keeps no old versions to collect");
+    const assertOpen = (): void => {
+      if (this.#closed !== undefined) throw new ClosedError('client');
+    };
+    const { clock, logger } = this.#parts.cacheDeps;
+    const parts = { pd: this.pd, modeParts: this.#parts, openReads: this.#openReads, running: this.#collectors };
+    const deadline = clock.monotonic() + this.#options.timeoutMs;
+    return startCollector({ ...parts, clock, logger, assertOpen }, settings, { deadline });
+  }
+
+  /**
    * Gets a timestamp up to which every store, or every store of the zone, has all data. Any of them can serve a stale
    * read at it. It is 0n until all have reported, and never decreases. After the first call it is refreshed every
    * `safeTsIntervalMs`.
@@ -321,6 +356,7 @@ export class TikvClient {
   }
 
   async #close(): Promise<void> {
+    const collectors = [...this.#collectors].map((collector) => collector.close());
     this.#safeTs.close();
     this.#resourceControl?.close();
     this.#raw.cache.close();
@@ -329,6 +365,7 @@ export class TikvClient {
       await txn.client.close();
       txn.mode.cache.close();
     }
+    if (collectors.length > 0) await Promise.all(collectors);
     this.#rpc.close();
     this.pd.close();
   }
@@ -370,6 +407,7 @@ export class TikvClient {
         random,
         logger,
         safePoint: gcSafePoint(this.pd, this.keyspace?.id),
+        holdRead: (timestamp) => this.#openReads.hold(timestamp),
         keyspace: this.keyspace,
         feeds: this.#feeds.sourceOf('txn', mode.cache),
         broadcastStatus: broadcastStatus(this.pd, this.#rpc),

@@ -13,6 +13,7 @@ export type { LocksOptions } from './client/locks-options.js';
 export type { TxnClientSnapshot } from './client/txn-client-snapshot.js';
 export type { OpenSnapshotOptions } from './snapshot/open-snapshot.js';
 export { Snapshot } from './snapshot/snapshot.js';
+export type { ReadHold } from './snapshot/read-hold.js';
 export type { SnapshotPrefix } from './snapshot/snapshot-prefix.js';
 export type { PrefixReader, TxnReader } from './snapshot/txn-reader.js';
 export type { TxnPrefix } from './transaction/txn-prefix.js';

@@ -27,6 +27,8 @@ import { collectClusterGarbage } from './collect-cluster-garbage.js';
 import type { ClusterGcResult, CollectGarbageOptions } from './collect-cluster-garbage.js';
 import { bottommostLevels, compactStore } from './compaction.js';
 import type { BottommostCompaction } from './compaction.js';
+import { findTidb } from './find-tidb.js';
+import type { TidbPresence } from './find-tidb.js';
 import { findTransaction } from './find-transaction.js';
 import type { WrittenKey } from './find-transaction.js';
 import { lockWaitsOf, withSharedHolders } from './lock-waits.js';
@@ -164,6 +166,20 @@ export class AdminClient {
     if (apiVersion === 'v1ttl')
       throw new ConfigError('apiVersion', "is 'v1ttl', which keeps no old versions to collect");
     return this.#counted(async () => collectClusterGarbage({ pd, modeParts: modeParts() }, target, options));
+  }
+
+  /**
+   * Looks in PD for a TiDB whose history `collectGarbage` would remove. Resolves to undefined if there is none. A TiDB in another keyspace
+   * that has its own safe point counts only with `allKeyspaces`. @default timeoutMs 30000
+   */
+  async findTidb(options: CollectGarbageOptions = {}): Promise<TidbPresence | undefined> {
+    checkOptionNames(options, ['allKeyspaces', ...callOptionNames]);
+    const { allKeyspaces = false } = options;
+    if (typeof allKeyspaces !== 'boolean')
+      throw InvalidArgumentError.of('options.allKeyspaces', 'a boolean', allKeyspaces);
+    const { pd, keyspaceId } = this.#parts;
+    const limits = this.#limits(options, lookTimeoutMs);
+    return this.#counted(async () => findTidb(pd, (id) => allKeyspaces || id === keyspaceId, limits));
   }
 
   /**

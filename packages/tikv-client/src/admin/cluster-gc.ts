@@ -21,6 +21,7 @@ const keyspacesPerPage = 1000;
  */
 export class ClusterGc implements GcControl {
   readonly #pd: ClusterGcPd;
+  readonly #afterTxnSafePoint: ((safePoint: bigint) => Promise<void>) | undefined;
   readonly #mayAdvance: (keyspaceId: number) => boolean;
   /** The GC safe point of each keyspace whose transaction safe point this collection advances. */
   readonly #advanced = new Map<number, bigint>();
@@ -28,7 +29,12 @@ export class ClusterGc implements GcControl {
   #blockedBy: string | undefined;
 
   /** `mayAdvance` selects the keyspaces with their own safe point that this collection advances. The others only limit it. */
-  constructor(pd: ClusterGcPd, mayAdvance: (keyspaceId: number) => boolean) {
+  constructor(
+    pd: ClusterGcPd,
+    mayAdvance: (keyspaceId: number) => boolean,
+    afterTxnSafePoint?: (safePoint: bigint) => Promise<void>,
+  ) {
+    this.#afterTxnSafePoint = afterTxnSafePoint;
     this.#pd = pd;
     this.#mayAdvance = mayAdvance;
   }
@@ -59,6 +65,7 @@ export class ClusterGc implements GcControl {
       const result = await this.#pd.advanceTxnSafePoint(this.#safePoint, undefined, options);
       this.#limitTo(result.newTxnSafePoint, result.blockerDescription);
     }
+    await this.#afterTxnSafePoint?.(this.#safePoint);
     return { newTxnSafePoint: this.#safePoint };
   }
 

@@ -26,11 +26,13 @@ export interface ClusterGcResult extends ResolvedLocks {
 export interface ClusterGcParts {
   readonly pd: ClusterGcPd & { getTimestamp(options?: CallOptions): Promise<bigint> };
   readonly modeParts: ModeParts;
+  /** Runs after the transaction safe point has moved, and before locks are resolved. */
+  readonly afterTxnSafePoint?: ((safePoint: bigint) => Promise<void>) | undefined;
 }
 
 /** Resolves the old locks of the whole cluster, whatever their keyspace, and then moves the safe point that stores read. */
 export async function collectClusterGarbage(
-  { pd, modeParts }: ClusterGcParts,
+  { pd, modeParts, afterTxnSafePoint }: ClusterGcParts,
   target: bigint,
   { allKeyspaces = false, ...options }: CollectGarbageOptions,
 ): Promise<ClusterGcResult> {
@@ -43,7 +45,11 @@ export async function collectClusterGarbage(
     { requester, oracle: pd, clock, random, logger },
   );
   try {
-    const gc = new ClusterGc(pd, (keyspaceId) => allKeyspaces || keyspaceId === modeParts.keyspaceId);
+    const gc = new ClusterGc(
+      pd,
+      (keyspaceId) => allKeyspaces || keyspaceId === modeParts.keyspaceId,
+      afterTxnSafePoint,
+    );
     const { regions, locks, safePoint } = await everyKeyspace.collectGarbage(gc, target, options);
     return jsonReady({ regions, locks, safePoint, blockedBy: gc.blockedBy });
   } finally {

@@ -1,10 +1,12 @@
 import { PdError } from '@tikv-client/errors';
 import type { PdClient } from '@tikv-client/pd-client';
+import { pdEtcdOf } from '@tikv-client/pd-client/internal';
 import type { SafePointSource } from '@tikv-client/txnkv';
+import { announcedSafePoint } from './announced-safe-point.js';
 
 /**
- * The transaction safe point as PD's GC state has it, of the keyspace or else of the cluster. A PD without GC states is asked for
- * its GC safe point from then on: that comes later, but nothing below it can be read for sure.
+ * The transaction safe point of the keyspace, or else of the cluster. PD up to 8.5 has none. There it is the higher of the GC safe point and
+ * the one that a collector has announced.
  */
 export function gcSafePoint(
   pd: Pick<PdClient, 'getGcState' | 'getGcSafePoint'>,
@@ -18,6 +20,16 @@ export function gcSafePoint(
     const ofCluster = await pd.getGcSafePoint(options);
     return ofCluster > state.txnSafePoint ? ofCluster : state.txnSafePoint;
   };
+  const etcd = pdEtcdOf(pd);
+  const announced = async (options: Parameters<SafePointSource['txnSafePoint']>[0]): Promise<bigint> => {
+    try {
+      return etcd === undefined ? 0n : await announcedSafePoint(etcd, options);
+    } catch (error) {
+      // A proxy in front of PD may not serve etcd's API. No collector can announce through it either.
+      if (error instanceof PdError && error.kind !== 'unreachable') return 0n;
+      throw error;
+    }
+  };
   return {
     async txnSafePoint(options) {
       try {
@@ -26,7 +38,8 @@ export function gcSafePoint(
         if (!(error instanceof PdError && error.kind === 'unimplemented')) throw error;
         hasStates = false;
       }
-      return pd.getGcSafePoint(options);
+      const [applied, next] = await Promise.all([pd.getGcSafePoint(options), announced(options)]);
+      return next > applied ? next : applied;
     },
   };
 }

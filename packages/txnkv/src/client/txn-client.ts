@@ -51,6 +51,7 @@ import type { ObserveWork } from '../request/observed-work.js';
 import { withRequestSettings } from '../request/request-settings.js';
 import type { OpenSnapshotOptions } from '../snapshot/open-snapshot.js';
 import { checkReadTimestamp, openSnapshot } from '../snapshot/open-snapshot.js';
+import type { ReadHold } from '../snapshot/read-hold.js';
 import type { SafePointSource } from '../snapshot/safe-point.js';
 import { SafePoint } from '../snapshot/safe-point.js';
 import type { Snapshot } from '../snapshot/snapshot.js';
@@ -77,6 +78,8 @@ export interface TxnClientDeps {
   readonly logger: Logger;
   /** Source of the safe point, below which reads are rejected. Without it, the client does not check. */
   readonly safePoint?: SafePointSource | undefined;
+  /** Called with the timestamp of each new transaction and snapshot, so that garbage collection can wait for them. */
+  readonly holdRead?: ((timestamp: bigint) => ReadHold) | undefined;
   /** Broadcasts the status of a large transaction to all stores. Without it, readers check its primary key. */
   readonly broadcastStatus?: BroadcastStatus | undefined;
   /** Splits regions before a very large commit. Without it, no region is split. */
@@ -129,6 +132,7 @@ export class TxnClient {
       safePoint: new SafePoint(deps.safePoint, clock, background),
       latches: settings.localLatches ? new LatchScheduler() : undefined,
       borrowed: this.#borrowed,
+      holdRead: deps.holdRead,
       splitRegions: deps.splitRegions,
       demandSharedLocks: deps.demandSharedLocks,
       feeds: deps.feeds,
@@ -215,7 +219,7 @@ export class TxnClient {
       clock,
       ageMs: 0,
     });
-    const onEnd = (): void => this.#open.ended(core);
+    const onEnd = this.#track(core);
     const writes = new PipelinedWrites(components, core, new Heartbeat(components, core), flushing, onEnd);
     const transaction = new PipelinedTransaction(components, writes);
     this.#open.begun(core, transaction, writes);
@@ -413,7 +417,7 @@ export class TxnClient {
     const locks = core.pessimistic ? new PessimisticLocks(components, core, heartbeat) : undefined;
     const committer = new Committer(components, core, locks, heartbeat);
     const own = { components, core, locks, committer };
-    const onEnd = (): void => this.#open.ended(core);
+    const onEnd = this.#track(core);
     const transaction =
       observe === undefined ? new Transaction(own, onEnd) : new ObservedTransaction(own, onEnd, observe);
     this.#open.begun(core, transaction, committer);
@@ -436,6 +440,15 @@ export class TxnClient {
     const { closeGraceMs, closeAbandonMs } = this.#options;
     await background.close(pause(closeGraceMs), async () => pause(closeAbandonMs));
     abort.abort();
+  }
+
+  /** Holds the transaction's start timestamp, and returns the function to call when it ends. */
+  #track(core: TransactionCore): () => void {
+    const hold = this.#components.holdRead?.(core.startTs);
+    return () => {
+      hold?.release();
+      this.#open.ended(core);
+    };
   }
 
   #assertOpen(): void {

@@ -2,6 +2,7 @@ import type { FeedSource, ResolveLocks } from '@tikv-client/change-feed';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { LockComponents } from '../lock/components.js';
 import type { LockResolver } from '../lock/lock-resolver.js';
+import type { ReadHold } from './read-hold.js';
 import type { SafePoint } from './safe-point.js';
 import type { BorrowedTimestamps, StartTsCheck } from './start-ts-check.js';
 
@@ -9,6 +10,7 @@ import type { BorrowedTimestamps, StartTsCheck } from './start-ts-check.js';
 export interface ReadComponents extends LockComponents {
   readonly resolver: LockResolver;
   readonly safePoint: SafePoint;
+  readonly holdRead?: ((timestamp: bigint) => ReadHold) | undefined;
   readonly feeds?: FeedSource | undefined;
   readonly resolveAbandonedLocks?: ResolveLocks | undefined;
   readonly borrowed?: BorrowedTimestamps | undefined;

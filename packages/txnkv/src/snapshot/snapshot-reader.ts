@@ -14,6 +14,7 @@ import { maxTs } from '../lock/status-query.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
 import type { ReadComponents } from './components.js';
 import { PassedLocks } from './passed-locks.js';
+import type { ReadHold } from './read-hold.js';
 import { ReplicaRoutes } from './replica-route.js';
 import type { ReplicaRoute } from './replica-route.js';
 import type { Isolation, SnapshotOptions, ValueEntry } from './snapshot-options.js';
@@ -47,6 +48,8 @@ export class SnapshotReader {
   readonly isolation: Isolation;
   readonly keyOnly: boolean;
   readonly routes: ReplicaRoutes;
+  /** A snapshot's hold on its timestamp. It is kept here because iterators and reads in flight can outlive the `Snapshot` object. */
+  hold: ReadHold | undefined;
   readonly #components: ReadComponents;
   readonly #options: SnapshotOptions;
   readonly #cache: ValueCache | undefined;

@@ -43,6 +43,7 @@ export class Snapshot {
     const own = withRequestSettings(components, options);
     this.#components = components;
     this.#view = new ReadView(own, new SnapshotReader(own, timestamp, options));
+    this.#view.reader.hold = components.holdRead?.(timestamp);
   }
 
   get timestamp(): bigint {
@@ -127,5 +128,18 @@ export class Snapshot {
 
   debugSnapshot(): { readonly cachedKeys: number; readonly cacheHits: number; readonly locksPassed: number } {
     return this.#view.reader.debugSnapshot();
+  }
+
+  /**
+   * Stops this snapshot from holding back a running garbage collector. Without this call, that happens once the snapshot is unreachable and
+   * V8 has freed it. Reads keep working until the safe point passes the snapshot's timestamp.
+   */
+  release(): void {
+    this.#view.reader.hold?.release();
+  }
+
+  /** Calls `release`. */
+  [Symbol.dispose](): void {
+    this.release();
   }
 }

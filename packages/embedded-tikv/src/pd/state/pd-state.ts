@@ -70,7 +70,8 @@ export class PdState {
       else this.oracle.leaderChanged();
     });
     this.keyspaces = new KeyspaceTable(this.unixSeconds());
-    this.gc = new GcStates(this.keyspaces, { meta: this.meta });
+    // Before GC states, PD does not write the safe point that readers poll in etcd: the collector does.
+    this.gc = new GcStates(this.keyspaces, { meta: this.release.hasGcStates ? this.meta : undefined });
     this.legacySafePoints = new LegacySafePoints(this.gc);
     this.splitReports = new SplitReports(this.#regions, options.splitReportDelayMs, options.monotonic);
   }

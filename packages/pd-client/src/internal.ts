@@ -1,0 +1,3 @@
+// For the other packages of this project only. It may change in any release.
+export { pdEtcdOf } from './part/pd-etcd.js';
+export type { PdEtcd, PdEtcdEntry } from './part/pd-etcd.js';

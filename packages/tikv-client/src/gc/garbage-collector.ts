@@ -1,0 +1,35 @@
+import type { ClusterGcResult } from '../admin/collect-cluster-garbage.js';
+
+/**
+ * What a collector is doing:
+ *
+ * - `idle`: no round is due.
+ * - `collecting`: it is running a round.
+ * - `standby`: another collector is running a round.
+ * - `tidb`: it leaves collection to TiDB.
+ * - `closed`: it has stopped.
+ */
+export type GarbageCollectorState = 'idle' | 'collecting' | 'standby' | 'tidb' | 'closed';
+
+/** The state of a collector as of its last contact with PD. */
+export interface GarbageCollectorStatus {
+  /** The name of its hold in PD. It appears in `blockedBy` when this process holds the safe point back. */
+  readonly id: string;
+  readonly state: GarbageCollectorState;
+  /** The timestamp from which on this process keeps history. Undefined once it is closed. */
+  readonly heldTimestamp: bigint | undefined;
+  /** The number of rounds that this collector has completed. */
+  readonly rounds: number;
+  /** The result of the last round that this collector completed. */
+  readonly lastResult: ClusterGcResult | undefined;
+  /** The current failure. It is cleared when the failed step succeeds, or another collector completes a round in its place. */
+  readonly lastError: Error | undefined;
+}
+
+/** A garbage collector that runs in the background. See `TikvClient.startGarbageCollector`. */
+export interface GarbageCollector extends AsyncDisposable {
+  /** Returns the current status. It sends no request. */
+  status(): GarbageCollectorStatus;
+  /** Cancels a round in progress and removes this process's hold, waiting at most 2 s for PD. It never rejects, and is idempotent. */
+  close(): Promise<void>;
+}

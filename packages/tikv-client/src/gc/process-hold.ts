@@ -1,0 +1,87 @@
+import { PdError } from '@tikv-client/errors';
+import type { PdCallOptions, PdClient } from '@tikv-client/pd-client';
+
+/** Chooses the timestamp to hold, given the lowest one that PD still accepts. */
+type ChooseHold = (floor: bigint) => bigint;
+
+/** Each further attempt means that a collector moved the safe point between two requests. */
+const maxAttempts = 3;
+
+/**
+ * One process's limit on the safe point, which PD enforces against every collector. It is a GC barrier, or a service safe point on PD up
+ * to 8.5.
+ */
+export class ProcessHold {
+  readonly #pd: PdClient;
+  readonly #id: string;
+  readonly #ttlSeconds: bigint;
+  /** A keyspace with its own safe point needs two barriers, because stores apply the cluster's safe point to it too. */
+  readonly #scopes: readonly (number | undefined)[];
+
+  constructor(pd: PdClient, id: string, ttlMs: number, ownKeyspaceId: number | undefined) {
+    this.#pd = pd;
+    this.#id = id;
+    this.#ttlSeconds = BigInt(Math.ceil(ttlMs / 1000));
+    this.#scopes = ownKeyspaceId === undefined ? [undefined] : [undefined, ownKeyspaceId];
+  }
+
+  /** Sets or moves the hold and restarts its TTL. Resolves to the timestamp from which on reads are protected. */
+  async renew(choose: ChooseHold, options: PdCallOptions): Promise<bigint> {
+    try {
+      let held = 0n;
+      for (const keyspaceId of this.#scopes) {
+        const timestamp = await this.#setBarrier(keyspaceId, choose, options);
+        if (timestamp > held) held = timestamp;
+      }
+      return held;
+    } catch (error) {
+      if (!isOfKind(error, 'unimplemented')) throw error;
+      return this.#setServiceSafePoint(choose, options);
+    }
+  }
+
+  async remove(options: PdCallOptions): Promise<void> {
+    try {
+      for (const keyspaceId of this.#scopes) await this.#pd.gcBarriers.remove(this.#id, { keyspaceId }, options);
+    } catch (error) {
+      if (!isOfKind(error, 'unimplemented')) throw error;
+      await this.#pd.updateServiceGcSafePoint({ serviceId: this.#id, safePoint: 0n, ttlSeconds: 0n }, options);
+    }
+  }
+
+  async #setBarrier(keyspaceId: number | undefined, choose: ChooseHold, options: PdCallOptions): Promise<bigint> {
+    for (let attempt = 1; ; attempt += 1) {
+      const timestamp = choose((await this.#pd.getGcState(keyspaceId, options))?.txnSafePoint ?? 0n);
+      try {
+        await this.#pd.gcBarriers.set(
+          { id: this.#id, timestamp, ttlSeconds: this.#ttlSeconds },
+          { keyspaceId },
+          options,
+        );
+        return timestamp;
+      } catch (error) {
+        if (attempt === maxAttempts || !(error instanceof PdError && /BehindTxnSafePoint/.test(error.message)))
+          throw error;
+      }
+    }
+  }
+
+  /** PD ignores a service safe point below the minimum of all services, and responds with that minimum. */
+  async #setServiceSafePoint(choose: ChooseHold, options: PdCallOptions): Promise<bigint> {
+    let floor = 0n;
+    for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
+      const safePoint = choose(floor);
+      const args = { serviceId: this.#id, safePoint, ttlSeconds: this.#ttlSeconds };
+      floor = await this.#pd.updateServiceGcSafePoint(args, options);
+      if (floor <= safePoint) return safePoint;
+    }
+    throw new PdError({
+      kind: 'invalidValue',
+      message: 'the GC safe point kept passing the service safe point being set',
+    });
+  }
+}
+
+function isOfKind(error: unknown, kind: PdError['kind']): boolean {
+  return error instanceof PdError && error.kind === kind;
+}

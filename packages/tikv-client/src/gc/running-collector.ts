@@ -1,0 +1,312 @@
+import { extractPhysical } from '@tikv-client/codec';
+import { ClosedError } from '@tikv-client/errors';
+import type { PdCallOptions, PdClient } from '@tikv-client/pd-client';
+import type { PdEtcd } from '@tikv-client/pd-client/internal';
+import { jsonReady } from '@tikv-client/runtime';
+import type { Clock, Logger, Timer } from '@tikv-client/runtime';
+import { collectClusterGarbage } from '../admin/collect-cluster-garbage.js';
+import type { ClusterGcResult } from '../admin/collect-cluster-garbage.js';
+import { etcdOf, findTidb, hasOwnSafePoint } from '../admin/find-tidb.js';
+import type { ModeParts } from '../mode/mode-requester.js';
+import { announceSafePoint } from '../txn/announced-safe-point.js';
+import type { CollectorSettings } from './collector-options.js';
+import { decodeRecord, electionKey, encodeRecord, isRoundDue, leaseMs } from './election.js';
+import type { RoundRecord } from './election.js';
+import type { GarbageCollector, GarbageCollectorState, GarbageCollectorStatus } from './garbage-collector.js';
+import type { OpenReads } from './open-reads.js';
+import { ProcessHold } from './process-hold.js';
+
+export interface CollectorParts {
+  readonly pd: PdClient;
+  readonly modeParts: ModeParts;
+  readonly openReads: OpenReads;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** The client's collectors. Each adds itself before it writes to PD, and removes itself once it is closed. */
+  readonly running: Set<GarbageCollector>;
+  /** Throws if the client is closed. */
+  readonly assertOpen: () => void;
+}
+
+interface Round {
+  readonly startedAtMs: number;
+  readonly abort: AbortController;
+  /** Cancels the round when other collectors may take it over. */
+  lease?: Timer;
+  finished?: Promise<void>;
+  outcome?: RoundRecord['state'];
+}
+
+const closeTimeoutMs = 2000;
+
+/** Starts a collector. Resolves once PD has its hold. */
+export async function startCollector(
+  parts: CollectorParts,
+  settings: CollectorSettings,
+  limits: { readonly deadline: number },
+): Promise<GarbageCollector> {
+  const { pd, modeParts } = parts;
+  const { keyspaceId } = modeParts;
+  // PD never issues a timestamp twice.
+  const id = `tikv-client-${await pd.getTimestamp(limits)}`;
+  const isOwn = keyspaceId !== undefined && (await hasOwnSafePoint(pd, keyspaceId, limits));
+  parts.assertOpen();
+  const collector = new RunningCollector(parts, settings, id, isOwn ? keyspaceId : undefined);
+  await collector.start(limits);
+  return collector;
+}
+
+/**
+ * On every tick, it renews this process's hold, and then claims, renews or records a round. Only ticks and `close` write the election
+ * record, so those writes never overlap.
+ */
+class RunningCollector implements GarbageCollector {
+  readonly #parts: CollectorParts;
+  readonly #settings: CollectorSettings;
+  readonly #id: string;
+  readonly #etcd: PdEtcd;
+  readonly #key: string;
+  readonly #hold: ProcessHold;
+  readonly #stop = new AbortController();
+  #state: GarbageCollectorState = 'idle';
+  #round: Round | undefined;
+  #ticking: Promise<void> | undefined;
+  #closing: Promise<void> | undefined;
+  #heldTimestamp: bigint | undefined;
+  #rounds = 0;
+  #lastResult: ClusterGcResult | undefined;
+  #tickError: Error | undefined;
+  #roundError: Error | undefined;
+
+  constructor(parts: CollectorParts, settings: CollectorSettings, id: string, ownKeyspaceId: number | undefined) {
+    this.#parts = parts;
+    this.#settings = settings;
+    this.#id = id;
+    this.#etcd = etcdOf(parts.pd);
+    this.#key = electionKey(ownKeyspaceId);
+    this.#hold = new ProcessHold(parts.pd, id, settings.holdTtlMs, ownKeyspaceId);
+  }
+
+  /** Runs the first tick for the caller, and the others in the background. */
+  async start({ deadline }: { readonly deadline: number }): Promise<void> {
+    this.#parts.running.add(this);
+    const first = this.#tick({ deadline, signal: this.#stop.signal });
+    this.#ticking = first.then(
+      () => this.#keepTicking(),
+      () => undefined,
+    );
+    try {
+      await first;
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
+    this.#parts.logger.info('started the garbage collector', { id: this.#id });
+  }
+
+  status(): GarbageCollectorStatus {
+    const isClosed = this.#stop.signal.aborted;
+    const status = jsonReady<GarbageCollectorStatus>({
+      id: this.#id,
+      state: isClosed ? 'closed' : this.#state,
+      heldTimestamp: isClosed ? undefined : this.#heldTimestamp,
+      rounds: this.#rounds,
+      lastResult: this.#lastResult,
+      lastError: undefined,
+    });
+    return Object.assign(status, { lastError: this.#tickError ?? this.#roundError });
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #keepTicking(): Promise<void> {
+    const { signal } = this.#stop;
+    for (;;) {
+      try {
+        await this.#parts.clock.sleep(this.#settings.tickMs, signal);
+        await this.#tick({ signal });
+        this.#tickError = undefined;
+      } catch (error) {
+        if (signal.aborted) return;
+        this.#tickError = this.#report('the garbage collector could not coordinate through PD and will retry', error);
+      }
+    }
+  }
+
+  async #tick(options: PdCallOptions): Promise<void> {
+    const { pd, openReads, clock } = this.#parts;
+    const { retentionMs, maxReadAgeMs, intervalMs } = this.#settings;
+    const tickedAt = clock.monotonic();
+    const now = await pd.getTimestamp(options);
+    const nowMs = extractPhysical(now);
+    // The hold is below `now` even without open reads, so it also covers every read that begins before the next tick.
+    const limit = before(now, this.#state === 'tidb' ? this.#settings.tickMs : retentionMs);
+    const tooOld = before(now, maxReadAgeMs);
+    const choose = (floor: bigint): bigint =>
+      max(floor, min(limit, openReads.oldestBetween(max(floor, tooOld), limit)));
+    this.#heldTimestamp = await this.#hold.renew(choose, options);
+
+    const entry = await this.#etcd.get(this.#key, options);
+    const record = decodeRecord(entry?.value);
+    const write = (state: RoundRecord['state'], atMs: number): Promise<boolean> =>
+      this.#etcd.swap(this.#key, entry?.revision ?? 0n, encodeRecord({ owner: this.#id, state, atMs }), options);
+    const round = this.#round;
+    if (round !== undefined) {
+      const { outcome } = round;
+      const isOwner = record?.owner === this.#id;
+      if (outcome !== undefined) {
+        if (isOwner) await write(outcome, outcome === 'done' ? round.startedAtMs : nowMs);
+        this.#round = undefined;
+      } else if (!isOwner) {
+        round.abort.abort();
+      } else if (await write('collecting', nowMs)) {
+        this.#extendLease(round, tickedAt);
+      }
+      return;
+    }
+
+    if (record?.state === 'done') this.#roundError = undefined;
+    if (!isRoundDue(record, this.#id, nowMs, intervalMs)) {
+      this.#state = record?.state === 'collecting' ? 'standby' : 'idle';
+    } else if (await this.#yieldsToTidb(options)) {
+      this.#state = 'tidb';
+      this.#roundError = undefined;
+    } else if (await write('collecting', nowMs)) {
+      this.#beginRound(now, tickedAt);
+    } else {
+      this.#state = 'standby';
+    }
+  }
+
+  async #yieldsToTidb(options: PdCallOptions): Promise<boolean> {
+    const { pd, modeParts, logger } = this.#parts;
+    const { allKeyspaces, ignoreStoppedTidb } = this.#settings;
+    const tidb = await findTidb(pd, (id) => allKeyspaces === true || id === modeParts.keyspaceId, options);
+    if (tidb === undefined || (!tidb.isRunning && ignoreStoppedTidb === true)) return false;
+    if (this.#state === 'tidb') return true;
+    if (tidb.isRunning) logger.info('TiDB uses this cluster, so garbage collection is left to it', { ...tidb });
+    else
+      logger.warn('no garbage is collected: TiDB has used this cluster but is not running; see ignoreStoppedTidb', {
+        ...tidb,
+      });
+    return true;
+  }
+
+  #beginRound(now: bigint, claimedAt: number): void {
+    this.#stop.signal.throwIfAborted();
+    const { retentionMs, tickMs } = this.#settings;
+    const round: Round = { startedAtMs: extractPhysical(now), abort: new AbortController() };
+    this.#round = round;
+    this.#state = 'collecting';
+    this.#extendLease(round, claimedAt);
+    // The holds of idle processes lag by a tick. Staying behind them keeps them out of `blockedBy`.
+    round.finished = this.#runRound(round, before(now, retentionMs + 2 * tickMs));
+  }
+
+  #extendLease(round: Round, renewedAt: number): void {
+    const { clock } = this.#parts;
+    round.lease?.cancel();
+    if (round.outcome !== undefined) return;
+    round.lease = clock.setTimer(Math.max(0, renewedAt + leaseMs - clock.monotonic()), () => round.abort.abort());
+  }
+
+  async #runRound(round: Round, target: bigint): Promise<void> {
+    const { pd, modeParts, clock, logger } = this.#parts;
+    const { allKeyspaces, graceMs, roundTimeoutMs, onCollected } = this.#settings;
+    const { signal } = round.abort;
+    const letReadersLearn = async (safePoint: bigint): Promise<void> => {
+      await announceSafePoint(this.#etcd, safePoint, { signal });
+      await clock.sleep(graceMs, signal);
+    };
+    try {
+      const options = { allKeyspaces, signal, timeoutMs: graceMs + roundTimeoutMs };
+      const result = await collectClusterGarbage(
+        { pd, modeParts, afterTxnSafePoint: letReadersLearn },
+        target,
+        options,
+      );
+      this.#endRound(round, 'done');
+      this.#rounds += 1;
+      this.#lastResult = result;
+      this.#roundError = undefined;
+      if (result.blockedBy === undefined) logger.info('collected garbage', { ...result });
+      else logger.warn('garbage collection was held back', { ...result });
+      this.#notify(onCollected, result);
+    } catch (error) {
+      this.#endRound(round, signal.aborted ? 'abandoned' : 'failed');
+      if (!signal.aborted) this.#roundError = this.#report('garbage collection failed and will be retried', error);
+      else if (!this.#stop.signal.aborted)
+        logger.warn('stopped a garbage collection whose lease was lost', { id: this.#id });
+    }
+  }
+
+  #endRound(round: Round, outcome: RoundRecord['state']): void {
+    round.outcome = outcome;
+    round.lease?.cancel();
+    this.#state = 'idle';
+  }
+
+  async #close(): Promise<void> {
+    const { clock, logger, running } = this.#parts;
+    this.#stop.abort(new ClosedError('garbage collector'));
+    this.#round?.abort.abort();
+    await Promise.all([this.#ticking, this.#round?.finished]);
+    const options = { deadline: clock.monotonic() + closeTimeoutMs };
+    for (const result of await Promise.allSettled([this.#hold.remove(options), this.#resign(options)])) {
+      if (result.status === 'fulfilled') continue;
+      const error: unknown = result.reason;
+      logger.warn("could not remove the garbage collector's entry from PD, where it will expire", {
+        id: this.#id,
+        error,
+      });
+    }
+    running.delete(this);
+  }
+
+  /** Records the end of this collector's round, so that the others need not wait for its lease. */
+  async #resign(options: PdCallOptions): Promise<void> {
+    const entry = await this.#etcd.get(this.#key, options);
+    const record = decodeRecord(entry?.value);
+    if (entry === undefined || record?.owner !== this.#id || record.state !== 'collecting') return;
+    const round = this.#round;
+    const last: RoundRecord =
+      round?.outcome === 'done'
+        ? { ...record, state: 'done', atMs: round.startedAtMs }
+        : { ...record, state: 'abandoned' };
+    await this.#etcd.swap(this.#key, entry.revision, encodeRecord(last), options);
+  }
+
+  #report(message: string, thrown: unknown): Error {
+    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    this.#parts.logger.warn(message, { id: this.#id, error });
+    this.#notify(this.#settings.onError, error);
+    return error;
+  }
+
+  /** Calls back after the status has been updated. A callback that throws or rejects must not stop the collector. */
+  #notify<T>(listener: ((value: T) => unknown) | undefined, value: T): void {
+    Promise.resolve(value)
+      .then((given) => listener?.(given))
+      .catch((error: unknown) => this.#parts.logger.error('a callback of the garbage collector failed', { error }));
+  }
+}
+
+/** The timestamp `ms` earlier, and at least the first valid one. */
+function before(timestamp: bigint, ms: number): bigint {
+  return max(1n, timestamp - (BigInt(ms) << 18n));
+}
+
+function min(a: bigint, b: bigint): bigint {
+  return a < b ? a : b;
+}
+
+function max(a: bigint, b: bigint): bigint {
+  return a > b ? a : b;
+}
