@@ -16,7 +16,7 @@ export async function routeRows(): Promise<Row[]> {
     ...(await storeRows()),
     ...Object.keys(gatewayRoutes).map((path): Row => [`etcd-raft client ${path}`, ['POST']]),
     ...(await etcdStatusRows()),
-    ...pathsIn('etcd-raft/src/member/member-list-page.ts').map((path): Row => [`etcd-raft peer ${path}`]),
+    ...pathsIn('etcd-raft/src/member/members-endpoint.ts').map((path): Row => [`etcd-raft peer ${path}`]),
     ['etcd-raft kv /{key}', keysOfTable('etcd-raft/src/gateway/key-api.ts', 'methods')],
     ...pathsIn('etcd-raft/src/gateway/key-api.ts').map((path): Row => [`etcd-raft kv ${path}`]),
   ];
@@ -76,7 +76,7 @@ async function storeRows(): Promise<Row[]> {
 /** These routes have no table. A member on loopback is asked for every path that the handlers' sources mention. */
 async function etcdStatusRows(): Promise<Row[]> {
   await using cluster = await createEtcdCluster();
-  const words = ['status-pages', 'client-pages'].flatMap((name) => wordsIn(`etcd-raft/src/member/${name}.ts`));
+  const words = ['health-endpoints', 'client-http'].flatMap((name) => wordsIn(`etcd-raft/src/member/${name}.ts`));
   const names = [...new Set(words)].filter((word) => /^\/?[a-z][a-z_/]*$/.test(word));
   const served = async (paths: readonly string[]): Promise<string[]> => {
     const found: string[] = [];

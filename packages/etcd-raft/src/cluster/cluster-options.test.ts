@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { resolveClusterOptions } from './cluster-options.js';
 
 test.each<[unknown, string, string]>([
-  [{ members: '3' }, 'members', 'must be a whole number from 1 to 9, got "3"'],
+  [{ members: '3' }, 'members', 'must be an integer from 1 to 9, got "3"'],
   [{ services: { maxTxnOp: 3 } }, 'services.maxTxnOp', 'is not an option; use one of electionTimeoutMs, maxTxnOps, '],
   [{ services: { maxTxnOps: '3' } }, 'services.maxTxnOps', 'must be a number from 0, got "3"'],
   [{ services: { bcryptCost: 99 } }, 'services.bcryptCost', 'must be a number from 4 to 31, got 99'],

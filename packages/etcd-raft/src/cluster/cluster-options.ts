@@ -10,27 +10,30 @@ import { settleServiceOptions } from '../server/server-options.js';
 import type { EtcdServiceOptions } from '../server/server-options.js';
 import type { ClusterTls } from './cluster-tls.js';
 
+/** The options of `createEtcdCluster`. */
 export interface EtcdClusterOptions {
-  /** 1 to 9. @default 1 */
+  /** The number of members, from 1 to 9. @default 1 */
   readonly members?: number | undefined;
-  /** Where members keep their keys: `rocksdb` takes the package `@tikv-client/engine-rocksdb`. @default 'memory' */
+  /** The storage engine. `rocksdb` needs the package `@tikv-client/engine-rocksdb`. @default 'memory' */
   readonly engine?: EngineName | undefined;
-  /** Milliseconds; see the command's `--heartbeat-interval` and `--election-timeout`. @default 100 and 1000 */
+  /** The interval between a leader's heartbeats, in milliseconds. @default 100 */
   readonly heartbeatMs?: number | undefined;
+  /** The election timeout, in milliseconds. @default 1000 */
   readonly electionMs?: number | undefined;
-  /** Writes after which a member saves a snapshot and cuts its log. @default 10000 */
+  /** The number of writes after which a member takes a snapshot and truncates its log. @default 10000 */
   readonly snapshotCount?: number | undefined;
+  /** The number of entries before a snapshot that are kept for slow followers. @default 5000 */
   readonly snapshotCatchUpEntries?: number | undefined;
-  /** As etcd: changes of members are refused until the others have been connected for 5 s. @default false */
+  /** Rejects membership changes until the other members have been connected for 5 s, as etcd does. @default false */
   readonly strictReconfigCheck?: boolean | undefined;
-  /** Keys are pages too, at `keyEndpoint` of each member. @default false */
+  /** Serves the HTTP key-value API at each member's `keyEndpoint`. @default false */
   readonly keyApi?: boolean | undefined;
   /**
    * Serves clients over TLS. `true` generates certificates, and `'mutual'` also requires a client certificate: pass
    * `cluster.clientTls` to the client. An object supplies your own certificates. @default false
    */
   readonly tls?: boolean | 'mutual' | ServerTls | undefined;
-  /** Limits of the services. */
+  /** The limits of the gRPC services. */
   readonly services?: EtcdServiceOptions | undefined;
 }
 
@@ -47,7 +50,7 @@ const known = {
   services: true,
 } satisfies Record<keyof EtcdClusterOptions, true>;
 
-/** What the second argument of `createEtcdCluster` has. */
+/** The keys of the second argument of `createEtcdCluster`. */
 export const depNames = {
   transport: true,
   clock: true,
@@ -66,17 +69,17 @@ export interface ResolvedClusterOptions {
   readonly services: EtcdServiceOptions;
 }
 
-/** What a cluster stands on. */
-export interface ClusterWorld {
+/** The resolved dependencies of a cluster. */
+export interface ClusterEnvironment {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly clients: Listener;
   readonly tls: ClusterTls | undefined;
-  /** Where a member listens: 2379 for clients, 9121 for keys as pages. */
+  /** The address at which a member listens. `port` is 2379 for clients, and 9121 for the HTTP key-value API. */
   readonly address: (name: string, port: number) => string;
   readonly createDisk: (name: string) => Disk;
-  /** Opens the keys of a member, which are there again after a restart if the engine keeps them. */
+  /** Opens a member's engine. A persistent engine has the same keys after a restart. */
   readonly openEngine: (name: string) => OrderedEngine | Promise<OrderedEngine>;
   /** Called once no member runs any more. */
   readonly release: () => Promise<void>;
@@ -95,7 +98,7 @@ export function resolveClusterOptions(options: EtcdClusterOptions): ResolvedClus
   }
   const { members = 1, engine = 'memory', electionMs, heartbeatMs, snapshotCatchUpEntries, snapshotCount } = options;
   if (!Number.isInteger(members) || members < 1 || members > 9) {
-    throw new ConfigError('members', `must be a whole number from 1 to 9, got ${describeValue(members)}`);
+    throw new ConfigError('members', `must be an integer from 1 to 9, got ${describeValue(members)}`);
   }
   if (!isEngineName(engine)) {
     throw new ConfigError('engine', `must be one of ${engineNames.join(', ')}, got ${describeValue(engine)}`);

@@ -2,9 +2,11 @@ import type { ServerTls } from '@tikv-client/transport';
 
 /** What a client needs to connect to a test cluster with generated certificates. All values are PEM. */
 export interface ClusterClientTls {
+  /** The certificate of the cluster's CA. */
   readonly ca: string;
   /** With `tls: 'mutual'`: a client certificate with the common name `root`. */
   readonly cert?: string;
+  /** The private key of `cert`. */
   readonly key?: string;
 }
 

@@ -13,29 +13,42 @@ import { openEngine } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
 import { engineFamilies } from '../store/store-space.js';
 import { depNames, resolveClusterOptions } from './cluster-options.js';
-import type { ClusterWorld, EtcdClusterOptions } from './cluster-options.js';
+import type { ClusterEnvironment, EtcdClusterOptions } from './cluster-options.js';
 import { generateClusterTls } from './cluster-tls.js';
 import type { ClusterTls } from './cluster-tls.js';
 import { EtcdCluster } from './etcd-cluster.js';
 
+/** Replacements for the resources that a test cluster uses. */
 export interface EtcdClusterDeps {
-  /** Where clients come from: a `MemoryNetwork`, on which members are called `etcd-1:2379` and so on. @default gRPC on free local ports */
+  /**
+   * Accepts client connections. On a `MemoryNetwork`, the members' addresses are `etcd-1:2379` and so on.
+   * @default gRPC on free loopback ports
+   */
   readonly transport?: Listener | undefined;
+  /** The clock of all members. @default the system clock */
   readonly clock?: Clock | undefined;
+  /** The source of randomness. @default the system's */
   readonly random?: Random | undefined;
+  /** Receives the log lines of all members. @default no logging */
   readonly logger?: Logger | undefined;
-  /** The data directory of each member. @default in memory, as long as the cluster lives */
+  /** Creates a member's data directory. @default a directory in memory, which lasts as long as the cluster */
   readonly createDisk?: ((member: string) => Disk) | undefined;
   /**
-   * Opens the engine of each member, with the families of `engineFamilies`, whenever it starts. One that keeps its keys has to have those of
-   * the same member again. @default what `engine` says; RocksDB in a folder of the system's for temporary files, which goes with the cluster
+   * Opens a member's engine with `engineFamilies`, each time the member starts. A persistent engine must return the
+   * same member's data again.
+   * @default the engine named by `engine`. RocksDB uses a temporary folder, which `close` removes.
    */
   readonly openEngine?: ((member: string) => OrderedEngine | Promise<OrderedEngine>) | undefined;
 }
 
 /**
- * Starts an etcd cluster in this process and resolves when it serves: an etcd for tests, without a container.
- * @throws ConfigError
+ * Starts an etcd cluster in this process, for tests, and resolves when it serves clients.
+ *
+ * @throws ConfigError if an option is invalid
+ * @example
+ * const cluster = await createEtcdCluster({ members: 3 });
+ * console.log(cluster.endpoints);
+ * await cluster.close();
  */
 export async function createEtcdCluster(
   options: EtcdClusterOptions = {},
@@ -47,7 +60,7 @@ export async function createEtcdCluster(
   if (resolved.engine === 'rocksdb' && deps.createDisk !== undefined && deps.openEngine === undefined) {
     throw new ConfigError(
       'openEngine',
-      'is needed beside createDisk: log and keys of a member have to last equally long',
+      'is required with createDisk and RocksDB, so that the log and the keys of a member have the same lifetime',
     );
   }
   return EtcdCluster.start(resolved, {
@@ -70,13 +83,13 @@ async function tlsOf({ tls = false }: EtcdClusterOptions): Promise<ClusterTls | 
 async function enginesOf(
   engine: EngineName,
   open: EtcdClusterDeps['openEngine'],
-): Promise<Pick<ClusterWorld, 'openEngine' | 'release'>> {
+): Promise<Pick<ClusterEnvironment, 'openEngine' | 'release'>> {
   if (open !== undefined || engine === 'memory') {
     const openInMemory = (): OrderedEngine => createMemoryEngine({ families: engineFamilies });
     return { openEngine: open ?? openInMemory, release: () => Promise.resolve() };
   }
   const folder = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
-  // Runners of tests end the process when a test has failed, and nobody closes the cluster then.
+  // A test runner may exit after a failure without closing the cluster.
   const removeAtExit = (): void => rmSync(folder, { recursive: true, force: true });
   process.once('exit', removeAtExit);
   return {

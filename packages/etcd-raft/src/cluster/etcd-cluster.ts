@@ -3,66 +3,74 @@ import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Disk } from '@tikv-client/runtime';
 import type { Listener } from '@tikv-client/transport';
 import { EtcdMember } from '../member/etcd-member.js';
-import type { ClusterWorld, ResolvedClusterOptions } from './cluster-options.js';
+import type { ClusterEnvironment, ResolvedClusterOptions } from './cluster-options.js';
 import type { ClusterClientTls } from './cluster-tls.js';
-import { KeptAddresses } from './kept-addresses.js';
+import { ReservingListener } from './reserving-listener.js';
 import { PeerNetwork } from './peer-network.js';
 import type { PartitionDirection } from './peer-network.js';
 
-/** A member as its cluster shows it. */
+/** The current state of one member of a test cluster. */
 export interface ClusterMember {
+  /** The name that the cluster's methods take, such as `etcd-1`. */
   readonly name: string;
+  /** The member's ID. */
   readonly id: bigint;
-  /** `host:port` for clients; the same after a restart. */
+  /** The `host:port` address for clients. It stays the same across restarts. */
   readonly endpoint: string;
-  /** `host:port` where keys are pages; undefined without `keyApi`. */
+  /** The `host:port` address of the HTTP key-value API. Undefined without `keyApi`. */
   readonly keyEndpoint: string | undefined;
+  /** False after the member has been stopped or killed. */
   readonly isRunning: boolean;
+  /** Whether the member is the cluster's `leader`. */
   readonly isLeader: boolean;
+  /** Whether the member is running as a learner. */
   readonly isLearner: boolean;
 }
 
-interface Place {
+/** The state of one member that outlives its restarts. */
+interface Slot {
   readonly name: string;
   readonly peerUrl: string;
   disk: Disk;
-  /** Of its newest life. */
-  addresses: KeptAddresses | undefined;
+  /** The client addresses of the member's latest run. */
+  addresses: ReservingListener | undefined;
   endpoint: string;
   keyEndpoint: string | undefined;
   id: bigint;
   member: EtcdMember | undefined;
   /** While the member is being opened. */
   opening: Promise<void> | undefined;
-  /** While it runs again and does not serve yet. */
+  /** Set while the member has restarted and does not serve yet. */
   joining: Promise<void> | undefined;
 }
 
-/** An etcd cluster in this process. Members talk in memory; clients come over sockets, or in memory too. */
+/**
+ * An etcd cluster in this process. Its members communicate in memory. Clients connect over sockets, or in memory too.
+ */
 export class EtcdCluster {
   readonly #options: ResolvedClusterOptions;
-  readonly #world: ClusterWorld;
+  readonly #environment: ClusterEnvironment;
   readonly #peers: PeerNetwork;
-  readonly #places: Place[] = [];
+  readonly #slots: Slot[] = [];
   /** The number in the newest member's name. Names of removed members are not used again. */
   #lastNumber = 0;
   #isClosed = false;
 
-  private constructor(options: ResolvedClusterOptions, world: ClusterWorld) {
+  private constructor(options: ResolvedClusterOptions, environment: ClusterEnvironment) {
     this.#options = options;
-    this.#world = world;
-    this.#peers = new PeerNetwork(world.clock);
+    this.#environment = environment;
+    this.#peers = new PeerNetwork(environment.clock);
   }
 
   /** Called by `createEtcdCluster`. */
-  static async start(options: ResolvedClusterOptions, world: ClusterWorld): Promise<EtcdCluster> {
-    const cluster = new EtcdCluster(options, world);
-    for (let number = 1; number <= options.members; number++) cluster.#addPlace();
+  static async start(options: ResolvedClusterOptions, environment: ClusterEnvironment): Promise<EtcdCluster> {
+    const cluster = new EtcdCluster(options, environment);
+    for (let number = 1; number <= options.members; number++) cluster.#addSlot();
     try {
-      await Promise.all(cluster.#places.map((place) => cluster.#open(place, 'new')));
-      // Nobody can lead yet, so there is nothing to wait for.
-      cluster.#places[0]!.member!.node.campaign();
-      await Promise.all(cluster.#places.map((place) => place.member!.join()));
+      await Promise.all(cluster.#slots.map((slot) => cluster.#open(slot, 'new')));
+      // There is no leader yet, so skip the first election timeout.
+      cluster.#slots[0]!.member!.node.campaign();
+      await Promise.all(cluster.#slots.map((slot) => slot.member!.join()));
       return cluster;
     } catch (error) {
       await cluster.close();
@@ -70,19 +78,20 @@ export class EtcdCluster {
     }
   }
 
-  /** `host:port` of every member, running or not. */
+  /** The `host:port` client address of every member, running or not. */
   get endpoints(): string[] {
-    return this.#places.map(({ endpoint }) => endpoint);
+    return this.#slots.map(({ endpoint }) => endpoint);
   }
 
   /** The `tls` option for a client, if the cluster generated its certificates. */
   get clientTls(): ClusterClientTls | undefined {
-    return this.#world.tls?.client;
+    return this.#environment.tls?.client;
   }
 
+  /** The current state of every member, running or not. */
   get members(): ClusterMember[] {
     const leader = this.#leader()?.member?.node.status.memberId;
-    return this.#places.map(({ name, id, endpoint, keyEndpoint, member }) => ({
+    return this.#slots.map(({ name, id, endpoint, keyEndpoint, member }) => ({
       name,
       id,
       endpoint,
@@ -93,52 +102,54 @@ export class EtcdCluster {
     }));
   }
 
-  /** The member that leads in the newest term that any running member knows. */
+  /** The leader of the latest term that any running member knows. */
   get leader(): ClusterMember | undefined {
     return this.members.find(({ isLeader }) => isLeader);
   }
 
-  /** Stops a member in good order: a leader hands over first. */
+  /** Stops a member gracefully. A leader transfers leadership first. */
   async stopMember(name: string): Promise<void> {
-    const place = this.#running(name);
-    const { member } = place;
-    place.member = undefined;
+    const slot = this.#running(name);
+    const { member } = slot;
+    slot.member = undefined;
     await member!.close();
   }
 
-  /** Ends a member as `kill -9` does. Its data stays. */
+  /** Stops a member as `kill -9` would. Its data is kept. */
   async killMember(name: string): Promise<void> {
-    const place = this.#running(name);
-    const { member } = place;
-    place.member = undefined;
+    const slot = this.#running(name);
+    const { member } = slot;
+    slot.member = undefined;
     await member!.kill();
   }
 
   /**
-   * Brings a stopped member back with its data, at its old address. Resolves when it serves again. That takes a majority: as long as too few
-   * members run it resolves when this one does, and the call that completes the majority waits for all. Members that are cut off do not count.
+   * Restarts a stopped member with its data, at its old address, and resolves when it serves.
+   *
+   * Serving needs a quorum of running members that are not partitioned. Without one, the call resolves as soon as the
+   * member runs. The call that restores the quorum waits for all of them to serve.
    */
   async startMember(name: string): Promise<void> {
-    const place = this.#place(name);
+    const slot = this.#slot(name);
     if (this.#isClosed) throw new ClosedError('etcd cluster');
-    if (place.member !== undefined || place.opening !== undefined) {
+    if (slot.member !== undefined || slot.opening !== undefined) {
       throw new ConfigError('name', `${name} is running`);
     }
-    await this.#open(place, 'new');
-    const member = place.member!;
-    place.joining = member.join().finally(() => (place.joining = undefined));
-    if (this.#peers.isCutOff(name) || !this.#hasMajority(member)) {
-      // Whoever stops it meanwhile knows that it does not serve.
-      place.joining.catch(() => undefined);
+    await this.#open(slot, 'new');
+    const member = slot.member!;
+    slot.joining = member.join().finally(() => (slot.joining = undefined));
+    if (this.#peers.isPartitioned(name) || !this.#hasQuorum(member)) {
+      // The join fails if the member is stopped first, and no caller waits for it.
+      slot.joining.catch(() => undefined);
       return;
     }
-    const others = this.#places.flatMap((other) => (this.#peers.isCutOff(other.name) ? [] : (other.joining ?? [])));
-    await Promise.all([place.joining, Promise.allSettled(others)]);
+    const others = this.#slots.flatMap((other) => (this.#peers.isPartitioned(other.name) ? [] : (other.joining ?? [])));
+    await Promise.all([slot.joining, Promise.allSettled(others)]);
   }
 
   /** Stops the member, unless it has stopped or was killed before, and starts it. */
   async restartMember(name: string): Promise<void> {
-    if (this.#place(name).member !== undefined) await this.stopMember(name);
+    if (this.#slot(name).member !== undefined) await this.stopMember(name);
     await this.startMember(name);
   }
 
@@ -153,7 +164,7 @@ export class EtcdCluster {
     if (!['both', 'outbound', 'inbound'].includes(direction)) {
       throw new ConfigError('direction', `must be 'both', 'outbound' or 'inbound', got ${describeValue(direction)}`);
     }
-    this.#peers.cutOff(this.#place(name).name, direction);
+    this.#peers.partition(this.#slot(name).name, direction);
   }
 
   /** Limits each connection between this member and the others, in both directions. */
@@ -161,23 +172,23 @@ export class EtcdCluster {
     if (typeof bytesPerSecond !== 'number' || !(bytesPerSecond > 0)) {
       throw new ConfigError('bytesPerSecond', `must be a number above 0, got ${describeValue(bytesPerSecond)}`);
     }
-    this.#peers.limitBandwidth(this.#place(name).name, bytesPerSecond);
+    this.#peers.limitBandwidth(this.#slot(name).name, bytesPerSecond);
   }
 
-  /** Packets between this member and the others take so much longer. */
+  /** Adds `ms` milliseconds of latency to packets between this member and the others. */
   slowMember(name: string, ms: number): void {
     if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity)) {
       throw new ConfigError('ms', `must be a number from 0, got ${describeValue(ms)}`);
     }
-    this.#peers.delay(this.#place(name).name, ms);
+    this.#peers.delay(this.#slot(name).name, ms);
   }
 
   /** Undoes `partitionMember`, `slowMember` and `limitBandwidth`. */
   healMember(name: string): void {
-    this.#peers.heal(this.#place(name).name);
+    this.#peers.heal(this.#slot(name).name);
   }
 
-  /** Resolves when the member leads. */
+  /** Transfers leadership to the member, and resolves when it is the leader. */
   async transferLeader(name: string): Promise<void> {
     const leader = this.#leader();
     if (leader?.member === undefined) throw new ConfigError('name', 'there is no leader to hand over');
@@ -186,59 +197,60 @@ export class EtcdCluster {
 
   /** Adds a member and starts it. Resolves with its name when it serves. */
   async addMember({ isLearner = false }: { readonly isLearner?: boolean } = {}): Promise<string> {
-    const helper = this.#leader()?.member ?? this.#places.find(({ member }) => member !== undefined)?.member;
-    if (helper === undefined) throw new ConfigError('members', 'none is running');
-    const place = this.#addPlace();
+    const proposer = this.#leader()?.member ?? this.#slots.find(({ member }) => member !== undefined)?.member;
+    if (proposer === undefined) throw new ConfigError('members', 'none is running');
+    const slot = this.#addSlot();
     try {
-      await helper.node.addMember({ peerUrls: [place.peerUrl], isLearner });
-      await this.#open(place, 'existing');
+      await proposer.node.addMember({ peerUrls: [slot.peerUrl], isLearner });
+      await this.#open(slot, 'existing');
     } catch (error) {
-      this.#places.splice(this.#places.indexOf(place), 1);
-      if (place.name === `etcd-${this.#lastNumber}`) this.#lastNumber -= 1;
+      this.#slots.splice(this.#slots.indexOf(slot), 1);
+      if (slot.name === `etcd-${this.#lastNumber}`) this.#lastNumber -= 1;
       throw error;
     }
-    await place.member!.join();
-    return place.name;
+    await slot.member!.join();
+    return slot.name;
   }
 
-  /** Removes a member from the cluster and stops it. It may be running or not, and a leader hands over first. */
+  /** Removes a running or stopped member from the cluster, and stops it. A leader transfers leadership first. */
   async removeMember(name: string): Promise<void> {
-    const place = this.#place(name);
-    await place.opening;
-    const others = this.#places.filter((other) => other !== place && other.member !== undefined);
-    const helper = (others.find((other) => !this.#peers.isCutOff(other.name)) ?? others[0])?.member;
-    if (helper === undefined) throw new ConfigError('name', `${name} cannot be removed: no other member is running`);
-    await place.member?.node.handOver();
-    await helper.node.removeMember(place.id);
-    if (!this.#places.includes(place)) return;
-    this.#places.splice(this.#places.indexOf(place), 1);
-    await place.member?.kill();
-    await place.addresses?.release();
+    const slot = this.#slot(name);
+    await slot.opening;
+    const others = this.#slots.filter((other) => other !== slot && other.member !== undefined);
+    const proposer = (others.find((other) => !this.#peers.isPartitioned(other.name)) ?? others[0])?.member;
+    if (proposer === undefined) throw new ConfigError('name', `${name} cannot be removed: no other member is running`);
+    await slot.member?.node.handOver();
+    await proposer.node.removeMember(slot.id);
+    if (!this.#slots.includes(slot)) return;
+    this.#slots.splice(this.#slots.indexOf(slot), 1);
+    await slot.member?.kill();
+    await slot.addresses?.release();
   }
 
-  /** Ends all members, those that are about to start too. */
+  /** Stops all members, including those that are starting. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    const opening = this.#places.flatMap((place) => place.opening ?? []);
-    const running = this.#places.flatMap(({ member }) => member ?? []);
-    for (const place of this.#places) place.member = undefined;
-    // All at once: there is nobody to hand over to.
+    const opening = this.#slots.flatMap((slot) => slot.opening ?? []);
+    const running = this.#slots.flatMap(({ member }) => member ?? []);
+    for (const slot of this.#slots) slot.member = undefined;
+    // Kill them all at once, because no member is left to take over leadership.
     await Promise.all([...running.map((member) => member.kill()), Promise.allSettled(opening)]);
-    await Promise.all(this.#places.flatMap(({ addresses }) => addresses?.release() ?? []));
-    await this.#world.release();
+    await Promise.all(this.#slots.flatMap(({ addresses }) => addresses?.release() ?? []));
+    await this.#environment.release();
   }
 
+  /** Calls `close`. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }
 
-  #addPlace(): Place {
+  #addSlot(): Slot {
     const name = `etcd-${++this.#lastNumber}`;
     const peerUrl = `http://${name}:2380`;
-    const endpoint = this.#world.address(name, 2379);
-    const keyEndpoint = this.#options.keyApi ? this.#world.address(name, 9121) : undefined;
-    const disk = this.#world.createDisk(name);
-    const place: Place = {
+    const endpoint = this.#environment.address(name, 2379);
+    const keyEndpoint = this.#options.keyApi ? this.#environment.address(name, 9121) : undefined;
+    const disk = this.#environment.createDisk(name);
+    const slot: Slot = {
       name,
       peerUrl,
       disk,
@@ -250,23 +262,23 @@ export class EtcdCluster {
       opening: undefined,
       joining: undefined,
     };
-    this.#places.push(place);
-    return place;
+    this.#slots.push(slot);
+    return slot;
   }
 
-  #open(place: Place, state: InitialCluster['state']): Promise<void> {
-    place.opening = this.#openMember(place, state).finally(() => {
-      place.opening = undefined;
+  #open(slot: Slot, state: InitialCluster['state']): Promise<void> {
+    slot.opening = this.#openMember(slot, state).finally(() => {
+      slot.opening = undefined;
     });
-    return place.opening;
+    return slot.opening;
   }
 
-  async #openMember(place: Place, state: InitialCluster['state']): Promise<void> {
-    const { clock, random, logger, clients, tls } = this.#world;
-    const { name, endpoint, keyEndpoint, disk } = place;
-    const members = this.#places.map(({ name: one, peerUrl }) => ({ name: one, peerUrls: [peerUrl] }));
+  async #openMember(slot: Slot, state: InitialCluster['state']): Promise<void> {
+    const { clock, random, logger, clients, tls } = this.#environment;
+    const { name, endpoint, keyEndpoint, disk } = slot;
+    const members = this.#slots.map(({ name: one, peerUrl }) => ({ name: one, peerUrls: [peerUrl] }));
     const { network } = this.#peers;
-    const addresses = new KeptAddresses(clients, tls?.server);
+    const addresses = new ReservingListener(clients, tls?.server);
     const member = await EtcdMember.open(
       {
         initialCluster: { name, members, state, token: this.#options.token },
@@ -279,7 +291,7 @@ export class EtcdCluster {
       },
       {
         disk,
-        engine: await this.#world.openEngine(name),
+        engine: await this.#environment.openEngine(name),
         peers: { transport: network.from(name), listener: network as Listener },
         clients: addresses,
         clock,
@@ -290,46 +302,46 @@ export class EtcdCluster {
       await addresses.release();
       throw error;
     });
-    await place.addresses?.release();
-    place.addresses = addresses;
+    await slot.addresses?.release();
+    slot.addresses = addresses;
     if (this.#isClosed) {
       await member.kill();
       throw new ClosedError('etcd cluster');
     }
-    place.member = member;
-    place.endpoint = member.endpoints[0]!;
-    place.keyEndpoint = member.keyEndpoints[0];
-    place.id = member.node.status.memberId;
+    slot.member = member;
+    slot.endpoint = member.endpoints[0]!;
+    slot.keyEndpoint = member.keyEndpoints[0];
+    slot.id = member.node.status.memberId;
   }
 
-  /** Whether enough voters run, as far as one member knows who votes. */
-  #hasMajority({ node }: EtcdMember): boolean {
+  /** Whether a quorum of the voters that this member knows is running and not partitioned. */
+  #hasQuorum({ node }: EtcdMember): boolean {
     const voters = node.members.filter(({ isLearner }) => !isLearner);
     const running = voters.filter(({ id }) =>
-      this.#places.some((place) => place.id === id && place.member !== undefined && !this.#peers.isCutOff(place.name)),
+      this.#slots.some((slot) => slot.id === id && slot.member !== undefined && !this.#peers.isPartitioned(slot.name)),
     );
     return running.length * 2 > voters.length;
   }
 
-  #leader(): Place | undefined {
+  #leader(): Slot | undefined {
     let newest: { readonly term: bigint; readonly leader: bigint } | undefined;
-    for (const { member } of this.#places) {
+    for (const { member } of this.#slots) {
       const { leader, term } = member?.node.status ?? {};
       if (leader !== undefined && term !== undefined && term >= (newest?.term ?? 0n)) newest = { leader, term };
     }
-    return this.#places.find(({ id, member }) => member !== undefined && id === newest?.leader);
+    return this.#slots.find(({ id, member }) => member !== undefined && id === newest?.leader);
   }
 
-  #place(name: string): Place {
-    const place = this.#places.find((one) => one.name === name);
-    if (place !== undefined) return place;
-    const names = this.#places.map((one) => one.name).join(', ');
-    throw new ConfigError('name', `must be that of a member: ${names}`);
+  #slot(name: string): Slot {
+    const slot = this.#slots.find((one) => one.name === name);
+    if (slot !== undefined) return slot;
+    const names = this.#slots.map((one) => one.name).join(', ');
+    throw new ConfigError('name', `must be the name of a member: ${names}`);
   }
 
-  #running(name: string): Place {
-    const place = this.#place(name);
-    if (place.member === undefined) throw new ConfigError('name', `${name} is not running: startMember starts it`);
-    return place;
+  #running(name: string): Slot {
+    const slot = this.#slot(name);
+    if (slot.member === undefined) throw new ConfigError('name', `${name} is not running: startMember starts it`);
+    return slot;
   }
 }

@@ -6,8 +6,8 @@ import type { LinkVerdict } from '@tikv-client/transport';
 export type PartitionDirection = 'both' | 'outbound' | 'inbound';
 
 /**
- * The network between members in one process. A member that is cut off is so as by a broken switch: connections stay, what is said
- * meanwhile waits, and arrives when the member is healed, unless that takes longer than connections last.
+ * The in-memory network between members. A partition behaves like a broken switch: connections stay open, and their
+ * data is delivered after healing, unless they time out first.
  */
 export class PeerNetwork {
   readonly network: MemoryNetwork;
@@ -20,13 +20,13 @@ export class PeerNetwork {
     this.network = new MemoryNetwork({ clock, link: (from, to) => this.#verdict(from, to) });
   }
 
-  cutOff(member: string, direction: PartitionDirection): void {
+  partition(member: string, direction: PartitionDirection): void {
     if (direction !== 'inbound') this.#cannotSend.add(member);
     if (direction !== 'outbound') this.#cannotReceive.add(member);
   }
 
-  /** Whether the member is cut off in either direction. */
-  isCutOff(member: string): boolean {
+  /** Whether the member is partitioned in either direction. */
+  isPartitioned(member: string): boolean {
     return this.#cannotSend.has(member) || this.#cannotReceive.has(member);
   }
 
@@ -35,7 +35,7 @@ export class PeerNetwork {
     this.#bytesPerSecond.set(member, bytesPerSecond);
   }
 
-  /** All packets from and to the member take so much longer. */
+  /** Adds `ms` milliseconds of latency to all packets from and to the member. */
   delay(member: string, ms: number): void {
     if (ms > 0) this.#delaysMs.set(member, ms);
     else this.#delaysMs.delete(member);

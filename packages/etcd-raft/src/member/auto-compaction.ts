@@ -3,7 +3,7 @@ import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { encodeCommand } from '../store/command.js';
 import type { EtcdStore } from '../store/etcd-store.js';
 
-/** How much history is kept: the revisions of the last so many milliseconds, or so many revisions. */
+/** How much history automatic compaction keeps: a period in milliseconds, or a number of revisions. */
 export type Retention =
   | { readonly mode: 'periodic'; readonly ms: number }
   | { readonly mode: 'revision'; readonly count: number };
@@ -21,8 +21,8 @@ const revisionIntervalMs = 300_000;
 const samplesPerInterval = 10;
 
 /**
- * Compacts old revisions as time passes. All members keep watch, and the leader acts, so that a new one goes on where the old one was.
- * Returns what stops it.
+ * Starts automatic compaction, and returns the function that stops it. Every member samples the revision and only the
+ * leader compacts, so a new leader continues where the old one stopped.
  */
 export function startAutoCompaction(retention: Retention, deps: AutoCompactionDeps): () => void {
   const { clock, logger, replicator, store } = deps;
@@ -41,7 +41,7 @@ export function startAutoCompaction(retention: Retention, deps: AutoCompactionDe
       await replicator.propose(encodeCommand({ kind: 'compact', request, caller: { user: '', authRevision: 0 } }));
       logger.info('compacted old revisions', { revision });
     } catch (error) {
-      // The next round does it.
+      // The next round retries.
       logger.warn('could not compact old revisions', { revision, reason: String(error) });
     }
   };

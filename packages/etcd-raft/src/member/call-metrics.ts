@@ -6,14 +6,15 @@ import { Counter, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { Refusal } from '../store/refusal.js';
 import { requestStats } from './request-stats.js';
-import { TalliedCounter } from './tallied-counter.js';
-import type { Tally } from './tallied-counter.js';
+import { BufferedCounter } from './buffered-counter.js';
+import type { CounterCell } from './buffered-counter.js';
 import { ClientVersions } from './client-versions.js';
 
+/** Enables the measurement of call latency. */
 export interface CallTimes {
-  /** Calls that take longer have a line in the log. Milliseconds. */
+  /** Logs a warning for a call that takes longer, in milliseconds. */
   readonly warnAfterMs: number;
-  /** How long calls take is a metric, for each method. */
+  /** Exports a latency histogram for each method. */
   readonly isMetric: boolean;
 }
 
@@ -21,14 +22,14 @@ export interface CallMetricsDeps {
   readonly registry: Registry;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Left out: nobody looks at the time. */
+  /** Latency is not measured if this is omitted. */
   readonly times?: CallTimes | undefined;
 }
 
 /** Methods that propose nothing, or mostly wait for other callers. */
 const reads =
   /\/(?:Range|Lock|Campaign|Status|Hash|HashKV|MemberList|MoveLeader|Defragment|LeaseTimeToLive|LeaseLeases|AuthStatus|Authenticate|UserGet|UserList|RoleGet|RoleList|Leader|Check|List)$/;
-/** What is said when members did not agree in time. */
+/** The reasons that count as a onError proposal or read. */
 const failures: ReadonlySet<string> = new Set([
   'no-leader',
   'stopped',
@@ -38,20 +39,20 @@ const failures: ReadonlySet<string> = new Set([
   'timeout-connection-lost',
 ]);
 
-/** What is told of calls, under the names that etcd and Go's gRPC have for it. */
+/** Metrics of gRPC calls, under the names that etcd and grpc-go use. */
 export class CallMetrics {
   readonly #deps: CallMetricsDeps;
-  readonly #started: TalliedCounter;
-  readonly #handled: TalliedCounter;
-  readonly #messagesReceived: TalliedCounter;
-  readonly #messagesSent: TalliedCounter;
+  readonly #started: BufferedCounter;
+  readonly #handled: BufferedCounter;
+  readonly #messagesReceived: BufferedCounter;
+  readonly #messagesSent: BufferedCounter;
   readonly #versions: ClientVersions;
   readonly #failed: Counter;
   readonly #failedReads: Counter;
   readonly #seconds: Histogram | undefined;
-  readonly #ranges: Tally;
-  readonly #received: Tally;
-  readonly #sent: Tally;
+  readonly #ranges: CounterCell;
+  readonly #received: CounterCell;
+  readonly #sent: CounterCell;
   #proposals = 0;
   #watchStreams = 0;
 
@@ -61,51 +62,55 @@ export class CallMetrics {
     const registers = [registry];
     const labels = ['grpc_method', 'grpc_service', 'grpc_type'];
     const counter = (name: string, help: string, labelNames: readonly string[] = []) =>
-      new TalliedCounter({ name, help, labelNames, registry });
-    this.#started = counter('grpc_server_started_total', 'Calls that began.', labels);
-    this.#handled = counter('grpc_server_handled_total', 'Calls that ended, however they did.', [
+      new BufferedCounter({ name, help, labelNames, registry });
+    this.#started = counter('grpc_server_started_total', 'RPCs started.', labels);
+    this.#handled = counter('grpc_server_handled_total', 'RPCs completed, whether or not they succeeded.', [
       'grpc_code',
       ...labels,
     ]);
-    this.#messagesReceived = counter('grpc_server_msg_received_total', 'Requests, also those of streams.', labels);
-    this.#messagesSent = counter('grpc_server_msg_sent_total', 'Answers, also those of streams.', labels);
+    this.#messagesReceived = counter(
+      'grpc_server_msg_received_total',
+      'Messages received, including stream messages.',
+      labels,
+    );
+    this.#messagesSent = counter('grpc_server_msg_sent_total', 'Messages sent, including stream messages.', labels);
     this.#versions = new ClientVersions(registry);
-    this.#ranges = counter('etcd_mvcc_range_total', 'Reads of keys that this member has answered.').of();
-    this.#received = counter('etcd_network_client_grpc_received_bytes_total', 'Bytes of requests.').of();
-    this.#sent = counter('etcd_network_client_grpc_sent_bytes_total', 'Bytes of answers.').of();
+    this.#ranges = counter('etcd_mvcc_range_total', 'Range requests that this member has served.').of();
+    this.#received = counter('etcd_network_client_grpc_received_bytes_total', 'Bytes received from gRPC clients.').of();
+    this.#sent = counter('etcd_network_client_grpc_sent_bytes_total', 'Bytes sent to gRPC clients.').of();
     this.#failed = new Counter({
       name: 'etcd_server_proposals_failed_total',
-      help: 'Writes on which members did not agree in time.',
+      help: 'Writes that timed out or had no leader.',
       registers,
     });
     this.#failedReads = new Counter({
       name: 'etcd_server_read_indexes_failed_total',
-      help: 'Reads that members did not confirm in time.',
+      help: 'Linearizable reads that were not confirmed in time.',
       registers,
     });
     const streams: Gauge = new Gauge({
       name: 'etcd_debugging_mvcc_watch_stream_total',
-      help: 'Streams of clients that watch.',
+      help: 'Open watch streams.',
       registers,
       collect: () => streams.set(this.#watchStreams),
     });
     const pending: Gauge = new Gauge({
       name: 'etcd_server_proposals_pending',
-      help: 'Writes that are not answered yet.',
+      help: 'Writes in flight.',
       registers,
       collect: () => pending.set(this.#proposals),
     });
     if (times?.isMetric === true) {
       this.#seconds = new Histogram({
         name: 'grpc_server_handling_seconds',
-        help: 'How long calls took.',
+        help: 'RPC latency in seconds.',
         labelNames: labels,
         registers,
       });
     }
   }
 
-  /** The same handlers, whose calls are counted. */
+  /** Wraps handlers so that their calls are counted. */
   counted({ unary = {}, stream = {} }: Handlers): Pick<Handlers, 'unary' | 'stream'> {
     return {
       unary: mapValues(unary, (path, handler) => this.#unary(path, handler)),
@@ -116,34 +121,34 @@ export class CallMetrics {
   #unary(path: string, handler: UnaryHandler): UnaryHandler {
     const labels = labelsOf(path, 'unary');
     const started = this.#started.of(labels);
-    const ended = this.#ended(labels);
+    const countHandled = this.#countHandled(labels);
     const requests = this.#messagesReceived.of(labels);
-    const answers = this.#messagesSent.of(labels);
+    const responses = this.#messagesSent.of(labels);
     const ranges = path === kvMethods.Range.path ? 1 : 0;
     const proposes = reads.test(path) ? 0 : 1;
     const { clock, times } = this.#deps;
     return (request, call) => {
-      const begun = times === undefined ? 0 : clock.monotonic();
-      const over = (answer?: Uint8Array): void => {
+      const startedAt = times === undefined ? 0 : clock.monotonic();
+      const finish = (response?: Uint8Array): void => {
         this.#proposals -= proposes;
         if (times === undefined) return;
-        const ms = clock.monotonic() - begun;
+        const ms = clock.monotonic() - startedAt;
         this.#seconds?.observe(labels, ms / 1_000);
-        if (ms > times.warnAfterMs) this.#warn(ms, call.peer, requestStats(path, request, answer));
+        if (ms > times.warnAfterMs) this.#warn(ms, call.peer, requestStats(path, request, response));
       };
-      const answered = (answer: Uint8Array): Uint8Array => {
-        ended(StatusCode.OK);
-        this.#sent.add(answer.length);
-        answers.add();
+      const onResponse = (response: Uint8Array): Uint8Array => {
+        countHandled(StatusCode.OK);
+        this.#sent.add(response.length);
+        responses.add();
         this.#ranges.add(ranges);
-        over(answer);
-        return answer;
+        finish(response);
+        return response;
       };
-      const failed = (error: unknown): never => {
+      const onError = (error: unknown): never => {
         const code = codeOf(error);
-        ended(code);
-        if (waitedInVain(error, code)) (proposes === 1 ? this.#failed : this.#failedReads).inc();
-        over();
+        countHandled(code);
+        if (isTimeout(error, code)) (proposes === 1 ? this.#failed : this.#failedReads).inc();
+        finish();
         throw error;
       };
       started.add();
@@ -151,13 +156,13 @@ export class CallMetrics {
       this.#versions.add('unary', call.metadata);
       this.#received.add(request.length);
       this.#proposals += proposes;
-      let answer: Uint8Array | Promise<Uint8Array>;
+      let response: Uint8Array | Promise<Uint8Array>;
       try {
-        answer = handler(request, call);
+        response = handler(request, call);
       } catch (error) {
-        return failed(error);
+        return onError(error);
       }
-      return answer instanceof Promise ? answer.then(answered, failed) : answered(answer);
+      return response instanceof Promise ? response.then(onResponse, onError) : onResponse(response);
     };
   }
 
@@ -173,9 +178,9 @@ export class CallMetrics {
       /\/(?:etcdserverpb\.Watch\/Watch|.*\/LeaseKeepAlive)$/.test(path) ? 'bidi_stream' : 'server_stream',
     );
     const started = this.#started.of(labels);
-    const ended = this.#ended(labels);
+    const countHandled = this.#countHandled(labels);
     const requests = this.#messagesReceived.of(labels);
-    const answers = this.#messagesSent.of(labels);
+    const responses = this.#messagesSent.of(labels);
     const watches = path === watchMethods.Watch.path ? 1 : 0;
     return (stream, call) => {
       started.add();
@@ -186,7 +191,7 @@ export class CallMetrics {
         {
           send: (message) => {
             this.#sent.add(message.length);
-            answers.add();
+            responses.add();
             return stream.send(message);
           },
           end: (status) => {
@@ -206,33 +211,33 @@ export class CallMetrics {
         onDrain: () => handlers.onDrain?.(),
         onClose: () => {
           this.#watchStreams -= watches;
-          ended(code);
+          countHandled(code);
           handlers.onClose?.();
         },
       };
     };
   }
 
-  /** Counts a call that ended with this code. */
-  #ended(labels: Record<string, string>): (code: number) => void {
-    // All of them, since alerts divide rates of failures by rates of calls, and the first failure has to count.
-    const tallies = new Map(
+  /** Returns a function that counts a completed call by its status code. */
+  #countHandled(labels: Record<string, string>): (code: number) => void {
+    // Every code starts at 0, so that an alert on the failure rate sees the first failure.
+    const cells = new Map(
       [...codeNames].map(([code, name]) => [code, this.#handled.of({ grpc_code: name, ...labels })]),
     );
-    return (code) => (tallies.get(code) ?? tallies.get(StatusCode.UNKNOWN)!).add();
+    return (code) => (cells.get(code) ?? cells.get(StatusCode.UNKNOWN)!).add();
   }
 }
 
 const codeNames = new Map(Object.entries(StatusCode).map(([name, code]) => [code as number, goName(name)]));
 
-/** In the order of the alphabet, as etcd writes them. */
+/** The labels are in alphabetical order, as in etcd. */
 function labelsOf(path: string, type: string): Record<string, string> {
   const [, service = '', method = ''] = path.split('/');
   return { grpc_method: method, grpc_service: service, grpc_type: type };
 }
 
-/** Nobody waits any more, whoever of the two gave up: a client with a short deadline sees no leader, too. */
-function waitedInVain(error: unknown, code: number): boolean {
+/** Whether the client or the server gave up. A client with a short deadline gives up first when there is no leader. */
+function isTimeout(error: unknown, code: number): boolean {
   if (code === StatusCode.CANCELLED || code === StatusCode.DEADLINE_EXCEEDED) return true;
   return error instanceof Refusal && failures.has(error.reason);
 }

@@ -1,35 +1,35 @@
 import type { Metadata } from '@tikv-client/transport';
 import type { Registry } from 'prom-client';
-import { TalliedCounter } from './tallied-counter.js';
-import type { Tally } from './tallied-counter.js';
+import { BufferedCounter } from './buffered-counter.js';
+import type { CounterCell } from './buffered-counter.js';
 
-/** Versions that are told apart. What clients call themselves is their own choice, and must not fill the memory. */
+/** Limits the number of label values, which clients choose and could otherwise use to fill memory. */
 const maxVersions = 100;
 
-/** Which versions of etcd's client the callers have. */
+/** Counts requests by the client API version in their metadata. */
 export class ClientVersions {
-  readonly #requests: TalliedCounter;
-  readonly #tallies = { unary: new Map<string, Tally>(), stream: new Map<string, Tally>() };
+  readonly #requests: BufferedCounter;
+  readonly #cells = { unary: new Map<string, CounterCell>(), stream: new Map<string, CounterCell>() };
 
   constructor(registry: Registry) {
-    this.#requests = new TalliedCounter({
+    this.#requests = new BufferedCounter({
       name: 'etcd_server_client_requests_total',
-      help: 'Calls, by the version that clients give themselves.',
+      help: 'Requests, by the API version that the client reports.',
       labelNames: ['type', 'client_api_version'],
       registry,
     });
   }
 
   add(type: 'unary' | 'stream', metadata: Metadata): void {
-    const tallies = this.#tallies[type];
+    const cells = this.#cells[type];
     const version = versionIn(metadata);
-    let tally = tallies.get(version);
-    if (tally === undefined) {
-      const name = tallies.size < maxVersions ? version : 'unknown';
-      tally = tallies.get(name) ?? this.#requests.of({ type, client_api_version: name });
-      tallies.set(name, tally);
+    let cell = cells.get(version);
+    if (cell === undefined) {
+      const name = cells.size < maxVersions ? version : 'unknown';
+      cell = cells.get(name) ?? this.#requests.of({ type, client_api_version: name });
+      cells.set(name, cell);
     }
-    tally.add();
+    cell.add();
   }
 }
 

@@ -1,16 +1,16 @@
 import type { StoreHash } from '../store/mvcc/store-hash.js';
 
-/** What a member says that its keys come to at a revision. */
+/** A member's hash of its keys at a revision. */
 export interface MemberHash extends StoreHash {
   readonly member: bigint;
 }
 
-/** Stands for all members where nobody can tell whose data is wrong. */
+/** Represents all members, when it is unknown which of them are corrupt. */
 export const everyMember = 0n;
 
 /**
- * Whose data is not that of the others, by hashes of one revision. Those of members that are compacted to another one say nothing. What
- * more than half of all members have is right; without such a majority it is `everyMember`.
+ * Returns the members whose hash of one revision differs from the quorum's. If hashes differ and none has a quorum, it
+ * returns `everyMember`. Hashes with another compact revision are not comparable, and are ignored.
  */
 export function corruptMembers(own: MemberHash, others: readonly MemberHash[], memberCount: number): readonly bigint[] {
   const byHash = new Map<number, bigint[]>();
@@ -20,6 +20,6 @@ export function corruptMembers(own: MemberHash, others: readonly MemberHash[], m
   }
   if (byHash.size < 2) return [];
   const groups = [...byHash.values()];
-  const right = groups.find(({ length }) => 2 * length > memberCount);
-  return right === undefined ? [everyMember] : groups.filter((group) => group !== right).flat();
+  const quorum = groups.find(({ length }) => 2 * length > memberCount);
+  return quorum === undefined ? [everyMember] : groups.filter((group) => group !== quorum).flat();
 }

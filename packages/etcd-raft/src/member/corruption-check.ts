@@ -9,46 +9,46 @@ import type { EtcdStore } from '../store/etcd-store.js';
 import { corruptMembers, everyMember } from './compare-hashes.js';
 import type { MemberHash } from './compare-hashes.js';
 
-/** When members compare their data. Each time all of it is read once. */
+/** When members compare hashes of their data. Each comparison reads all of the hashed data once. */
 export interface CorruptionChecks {
-  /** Before the member serves clients. */
+  /** Compares before the member serves clients. */
   readonly atStart: boolean;
-  /** The leader compares the newest data so often, in milliseconds. 0: never */
+  /** The interval at which the leader compares the latest revision, in milliseconds. 0 disables it. */
   readonly everyMs: number;
-  /** The leader compares what the last compaction has left so often, which costs nothing but the asking. 0: never */
+  /** The interval at which the leader compares the latest compacted revision, if it is new. 0 disables it. */
   readonly compactionsEveryMs: number;
 }
 
 export interface CorruptionCheckDeps {
   readonly store: Pick<EtcdStore, 'hashKeys' | 'state'>;
   readonly replicator: Pick<Replicator<unknown>, 'members' | 'propose' | 'status'>;
-  /** To other members. */
+  /** Connects to the other members. */
   readonly transport: Transport;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** Thrown by a member whose data is not that of the others. */
+/** Thrown when a member's data differs from the other members'. */
 export class CorruptionError extends Error {
   override readonly name = 'CorruptionError';
 }
 
-/** Reading a large store takes its time. */
-const answerMs = 30_000;
+/** Hashing a large store is slow. */
+const hashTimeoutMs = 30_000;
 const { AlarmRequest_AlarmAction: AlarmAction, AlarmType } = etcdserverpb;
 
-/** What members ask each other, as anybody may ask them who is allowed to. For the port of members. */
+/** Serves `HashKV` on the peer port, for the other members' corruption checks. */
 export function hashHandlers(store: CorruptionCheckDeps['store'], self: bigint): Pick<Handlers, 'unary'> {
   const method = maintenanceMethods.HashKV;
-  const answer = async ({ revision: asked }: etcdserverpb.HashKVRequest) => {
-    const { hash, compactRevision, revision } = await store.hashKeys(asked);
+  const hashKv = async ({ revision: requested }: etcdserverpb.HashKVRequest) => {
+    const { hash, compactRevision, revision } = await store.hashKeys(requested);
     const header = { clusterId: 0n, memberId: self, revision: BigInt(store.state.keys.revision), raftTerm: 0n };
     return { header, hash, compactRevision: BigInt(compactRevision), hashRevision: BigInt(revision) };
   };
-  return { unary: { [method.path]: methodHandler(method, answer) } };
+  return { unary: { [method.path]: methodHandler(method, hashKv) } };
 }
 
-/** Finds members whose data has become another than that of the others, by a defect or a disk. */
+/** Detects members whose data has diverged from the others', through a bug or a bad disk. */
 export class CorruptionCheck {
   readonly #deps: CorruptionCheckDeps;
   readonly #timers = new Set<Timer>();
@@ -58,7 +58,7 @@ export class CorruptionCheck {
     this.#deps = deps;
   }
 
-  /** @throws CorruptionError when this member is the one, or when nobody can tell */
+  /** @throws CorruptionError if this member is corrupt, or if it is unknown which member is */
   async beforeServing(): Promise<void> {
     const { logger, replicator } = this.#deps;
     const { memberId } = replicator.status;
@@ -88,7 +88,7 @@ export class CorruptionCheck {
     for (const timer of this.#timers) timer.cancel();
   }
 
-  /** The leader alone asks, so that the others are read once. */
+  /** Only the leader runs a check, so that each member hashes its data once. */
   #repeat(ms: number, check: () => Promise<readonly bigint[]>): void {
     if (ms === 0 || this.#isClosed) return;
     const { clock, logger, replicator } = this.#deps;
@@ -97,21 +97,21 @@ export class CorruptionCheck {
       const { leader, memberId } = replicator.status;
       const checked = leader === memberId ? check().then((corrupt) => this.#alarm(corrupt)) : Promise.resolve();
       void checked
-        .catch((error: unknown) => logger.warn('members could not be compared', { error }))
+        .catch((error: unknown) => logger.warn('corruption check failed', { error }))
         .then(() => this.#repeat(ms, check));
     });
     timer.unref();
     this.#timers.add(timer);
   }
 
-  /** Whose data is wrong at a revision, 0 for the newest. */
+  /** Returns the members that are corrupt at a revision. 0 is the latest revision. */
   async #compare(revision: bigint): Promise<readonly bigint[]> {
     const { logger, replicator, store } = this.#deps;
     const { memberId } = replicator.status;
     const own = { member: memberId, ...(await store.hashKeys(revision)) };
     const members = replicator.members.filter(({ id }) => id !== memberId);
-    const answers = await Promise.all(members.map((member) => this.#ask(member, BigInt(own.revision))));
-    const others = answers.filter((answer) => answer !== undefined);
+    const responses = await Promise.all(members.map((member) => this.#fetchHash(member, BigInt(own.revision))));
+    const others = responses.filter((response) => response !== undefined);
     const corrupt = corruptMembers(own, others, members.length + 1);
     const comparable = others.filter(({ compactRevision }) => compactRevision === own.compactRevision);
     logger.info('finished peer corruption check', {
@@ -125,17 +125,17 @@ export class CorruptionCheck {
     return corrupt;
   }
 
-  async #ask({ id, peerUrls }: Member, revision: bigint): Promise<MemberHash | undefined> {
+  async #fetchHash({ id, peerUrls }: Member, revision: bigint): Promise<MemberHash | undefined> {
     const { clock, logger, transport } = this.#deps;
     const { address, isSecure } = addressOfUrl(peerUrls[0]!);
     const channel = transport.open(address, isSecure ? { tls: {} } : {});
     try {
-      const deadline = clock.monotonic() + answerMs;
-      const answer = await callMethod(channel, maintenanceMethods.HashKV, { revision }, { deadline });
-      const { compactRevision, hash, hashRevision } = answer;
+      const deadline = clock.monotonic() + hashTimeoutMs;
+      const response = await callMethod(channel, maintenanceMethods.HashKV, { revision }, { deadline });
+      const { compactRevision, hash, hashRevision } = response;
       return { member: id, hash, revision: Number(hashRevision), compactRevision: Number(compactRevision) };
     } catch (error) {
-      // It is behind or has gone on, is away, or of a version that is not asked.
+      // The peer is behind, has compacted the revision, is down, or has a version without this RPC.
       logger.info('cannot fetch hash from remote peer', { 'remote-peer-id': id.toString(16), error });
       return undefined;
     } finally {
@@ -143,7 +143,7 @@ export class CorruptionCheck {
     }
   }
 
-  /** All members refuse to go on until somebody has looked at it. */
+  /** Raises the CORRUPT alarm, which makes all members reject requests until an operator disarms it. */
   async #alarm(corrupt: readonly bigint[]): Promise<void> {
     const { replicator, store } = this.#deps;
     const known = new Set(store.state.alarms.list(AlarmType.CORRUPT).map(({ memberID }) => memberID));

@@ -15,86 +15,100 @@ import type { SignedTokens } from '../server/signed-tokens.js';
 import { EtcdStore } from '../store/etcd-store.js';
 import type { StoreResult } from '../store/etcd-store.js';
 import { keyApi } from '../gateway/key-api.js';
-import { clientPages, forOwnNames, withMetrics } from './client-pages.js';
+import { clientHttp, withHostCheck, withMetrics } from './client-http.js';
 import { CallMetrics } from './call-metrics.js';
 import type { CallTimes } from './call-metrics.js';
 import { CorruptionCheck, hashHandlers } from './corruption-check.js';
 import type { CorruptionChecks } from './corruption-check.js';
 import { HealthMetrics } from './health-metrics.js';
-import { measuredUpkeep } from './upkeep-metrics.js';
-import { withMemberList } from './member-list-page.js';
+import { withMaintenanceMetrics } from './maintenance-metrics.js';
+import { withMemberList } from './members-endpoint.js';
 import { MemberMetrics } from './member-metrics.js';
 import { startAutoCompaction } from './auto-compaction.js';
 import type { Retention } from './auto-compaction.js';
-import { statusPages } from './status-pages.js';
+import { healthEndpoints } from './health-endpoints.js';
 import { openToAll } from './web-access.js';
 import type { WebAccess } from './web-access.js';
 
-/** One member: how it finds the others, where it listens, and the limits of its parts. */
+/** The options of one member: its cluster, its addresses and its limits. */
 export interface EtcdMemberOptions {
+  /** The member's name, and the cluster that it forms or joins on its first start. */
   readonly initialCluster: InitialCluster;
-  /** `host:port` for other members. */
+  /** The `host:port` addresses on which to serve the other members. */
   readonly peerAddresses: readonly string[];
-  /** `host:port` for clients; port 0 lets the system choose. */
+  /** The `host:port` addresses on which to serve clients. Port 0 selects a free port. */
   readonly clientAddresses: readonly string[];
-  /** `host:port` that serve clients over HTTP alone: the JSON gateway, `/health` and the like. */
+  /** Addresses that serve only HTTP: the JSON gateway, and the health and metrics endpoints. */
   readonly httpAddresses?: readonly string[] | undefined;
-  /** `host:port` that serve `/health` and the like alone. */
+  /** Addresses that serve only the health and metrics endpoints. */
   readonly statusAddresses?: readonly string[] | undefined;
-  /** `host:port` that serve keys as pages. */
+  /** Addresses that serve the HTTP key-value API. */
   readonly keyAddresses?: readonly string[] | undefined;
-  /** Where clients are told to find the member. @default where it listens */
+  /** The client URLs to advertise. @default the addresses on which the member listens */
   readonly clientUrls?: readonly string[] | undefined;
   /** The scheme of the default `clientUrls`. @default 'http' */
   readonly clientScheme?: 'http' | 'https' | undefined;
-  /** When members compare their data. @default never */
+  /** When members compare hashes of their data. @default never */
   readonly corruptionChecks?: CorruptionChecks | undefined;
-  /** What is told of calls that take long, and of how long all do. @default nothing */
+  /** Logging of slow calls, and latency metrics. @default neither */
   readonly callTimes?: CallTimes | undefined;
-  /** Who may ask over HTTP. @default everybody */
+  /** The CORS origins and `Host` headers to accept. @default all */
   readonly access?: WebAccess | undefined;
-  /** `/v3/` serves the JSON gateway. @default true */
+  /** Serves the JSON gateway under `/v3/`. @default true */
   readonly hasGateway?: boolean | undefined;
+  /** The maximum number of concurrent calls on one client connection. */
   readonly maxConcurrentStreams?: number | undefined;
+  /** Enables automatic compaction. @default no automatic compaction */
   readonly retention?: Retention | undefined;
+  /** The options of the Raft node. Its name is always that of `initialCluster`. */
   readonly node?: Partial<RaftNodeOptions> | undefined;
+  /** The limits of the gRPC services. */
   readonly services?: EtcdServiceOptions | undefined;
 }
 
-/** Stands between the parts of a member: for tests that order bugs, to see that they are found. */
+/** Hooks that wrap the parts of a member. Tests use them to seed bugs. */
 export interface EtcdMemberSeams {
-  /** What is replicated. @default the store */
+  /** Returns the state machine to replicate. @default the store */
   readonly stateMachine?: ((store: EtcdStore) => StateMachine<StoreResult>) | undefined;
-  /** What services write and read through. @default the node */
+  /** Returns the replicator that the services use. @default the node */
   readonly replicator?: ((node: Replicator<StoreResult>) => Replicator<StoreResult>) | undefined;
 }
 
+/** The resources that a member uses. */
 export interface EtcdMemberDeps {
+  /** The data directory. */
   readonly disk: Disk;
-  /** For the log of raft alone. @default `disk` */
+  /** A separate directory for the write-ahead log. @default `disk` */
   readonly logDisk?: Disk | undefined;
-  /** Where the store keeps its keys, with the families of `engineFamilies`. The member closes it. @default a memory engine */
+  /** The store's engine, opened with `engineFamilies`. The member closes it. @default a memory engine */
   readonly engine?: OrderedEngine | undefined;
-  /** To and from the other members. */
+  /** Connects to the other members, and accepts their connections. */
   readonly peers: { readonly transport: Transport; readonly listener: Listener };
+  /** Accepts client connections. */
   readonly clients: Listener;
+  /** Drives heartbeats, deadlines and leases. */
   readonly clock: Clock;
+  /** Randomizes election timeouts, IDs and tokens. */
   readonly random: Random;
+  /** Receives the member's log lines. */
   readonly logger: Logger;
-  /** @default tokens that members remember */
+  /** Signs and verifies auth tokens, such as JWTs. @default simple tokens, which members keep in memory */
   readonly signedTokens?: SignedTokens | undefined;
-  /** Who the members are, for one that begins in a new cluster. @default those of `initialCluster` */
+  /** Discovers the members of a new cluster on the first start. @default the members of `initialCluster` */
   readonly discover?: ((own: InitialCluster) => Promise<InitialCluster>) | undefined;
-  /** @default hosts are compared by their names where somebody wrote a URL differently */
+  /** Resolves host names, to match peer URLs that are spelled differently. @default hosts are compared by name */
   readonly addressOf?: AddressOf | undefined;
-  /** What is in it is told at `/metrics` too; the member adds its own. @default an empty one */
+  /** The registry that `/metrics` serves. The member adds its metrics to it. @default an empty registry */
   readonly metrics?: Registry | undefined;
+  /** Hooks for tests. */
   readonly seams?: EtcdMemberSeams | undefined;
 }
 
-/** An etcd member in this process: the store, the node that replicates it, and its ports. */
+/** An etcd member in this process: the store, the Raft node that replicates it, and its listeners. */
 export class EtcdMember {
+  /** The Raft node. */
   readonly node: RaftNode<StoreResult>;
+  /** The replicated state machine. */
   readonly store: EtcdStore;
   readonly #options: EtcdMemberOptions;
   readonly #deps: EtcdMemberDeps;
@@ -134,14 +148,14 @@ export class EtcdMember {
   }
 
   /**
-   * Reads the member's data and opens its ports. It takes part from now on, and serves clients once `join` has ended.
-   * @throws ConfigError, StorageError, InitialClusterError, or what opening a port fails with
+   * Reads the member's data, opens its ports and starts replicating. It serves clients once `join` has resolved.
+   * @throws ConfigError, StorageError, InitialClusterError, or the error of opening a port
    */
   static async open(options: EtcdMemberOptions, deps: EtcdMemberDeps): Promise<EtcdMember> {
     const { addressOf, clock, discover, disk, engine, logDisk, logger, peers, random, seams } = deps;
     const { initialCluster } = options;
     const { transport } = peers;
-    // Refused before anything is opened.
+    // Validate the options before anything is opened.
     settleServiceOptions(options.services ?? {});
     const store = await openStore(clock, engine);
     const node = await openRaftNode(
@@ -164,19 +178,19 @@ export class EtcdMember {
     return member;
   }
 
-  /** `host:port` where clients are served. */
+  /** The `host:port` addresses on which clients are served. */
   get endpoints(): readonly string[] {
     return this.#endpoints;
   }
 
-  /** `host:port` where keys are pages. */
+  /** The `host:port` addresses of the HTTP key-value API. */
   get keyEndpoints(): readonly string[] {
     return this.#keyEndpoints;
   }
 
   /**
-   * Resolves when the member is one of its cluster, has all that was written before, and serves clients.
-   * @throws CorruptionError when it has something else, if it is to look
+   * Resolves when the member has published its URLs, has applied all earlier writes, and serves clients.
+   * @throws CorruptionError if `corruptionChecks.atStart` is set and the member's data differs from the others'
    */
   async join(signal?: AbortSignal): Promise<void> {
     const { clientScheme = 'http', retention } = this.#options;
@@ -193,21 +207,21 @@ export class EtcdMember {
   }
 
   /**
-   * Sends clients to the other members, hands leadership over, answers what it was asked before, and stops. Idempotent. That takes a
-   * moment, and as long as calls wait for an answer where there is none.
+   * Shuts down gracefully. It sends clients to the other members, transfers leadership, completes the calls in flight,
+   * and stops. If those calls cannot complete, it waits for their timeout. Idempotent.
    */
   async close(): Promise<void> {
-    const answered = Promise.all(this.#clientServers.map((server) => server.close({ graceMs: this.node.maxCallMs })));
+    const drained = Promise.all(this.#clientServers.map((server) => server.close({ graceMs: this.node.maxCallMs })));
     await this.node.handOver();
     this.#services.endWaits();
-    await answered;
+    await drained;
     this.#isReady = false;
     await this.node.close();
     await this.#closeParts();
     await this.store.close();
   }
 
-  /** Stops at once, as if the process had died. */
+  /** Stops immediately, as if the process had crashed. */
   async kill(): Promise<void> {
     this.#isReady = false;
     await Promise.all([this.node.abandon(), this.#closeParts()]);
@@ -226,43 +240,43 @@ export class EtcdMember {
     const { clients, peers } = this.#deps;
     const { clientAddresses, maxConcurrentStreams, peerAddresses } = this.#options;
     const { httpAddresses = [], keyAddresses = [], statusAddresses = [] } = this.#options;
-    const pages = statusPages({
+    const health = healthEndpoints({
       metrics: new HealthMetrics(this.#registry),
       store: this.store,
       replicator: this.node,
       isReady: () => this.#isReady,
     });
-    const http = withMetrics(pages, this.#registry);
+    const http = withMetrics(health, this.#registry);
     const { peerHandlers, status } = this.node;
     const { unary } = hashHandlers(this.store, status.memberId);
-    const toMembers = {
+    const forPeers = {
       ...peerHandlers,
       unary: { ...peerHandlers.unary, ...unary },
       http: withMemberList(http, this.node),
     };
     for (const address of peerAddresses) {
-      this.#peerServers.push(await peers.listener.listen(toMembers, { address }));
+      this.#peerServers.push(await peers.listener.listen(forPeers, { address }));
     }
     for (const address of statusAddresses) this.#clientServers.push(await clients.listen({ http }, { address }));
     const { clock, logger } = this.#deps;
     const calls = new CallMetrics({ registry: this.#registry, clock, logger, times: this.#options.callTimes });
-    const upkeep = measuredUpkeep(
-      holdBack(this.#services.handlers, () => this.#isReady),
+    const measured = withMaintenanceMetrics(
+      rejectUntilReady(this.#services.handlers, () => this.#isReady),
       clock,
       this.#registry,
     );
-    const services = calls.counted(upkeep);
+    const services = calls.counted(measured);
     const hasCertificateUsers = (): boolean =>
       this.#options.services?.certificateUsers === true && this.store.state.auth.enabled;
     const { access = openToAll, hasGateway = true } = this.#options;
     const gateway = hasGateway ? services : undefined;
     const { maxRequestBytes, maxTxnOps } = settleServiceOptions(this.#options.services ?? {});
     const maxReceiveBytes = Math.min(maxRequestBytes + requestOverheadBytes, 2 ** 31 - 1);
-    // In JSON bytes take a third more, and blanks are nobody's business. Reading one holds up all others.
+    // Base64 adds a third, and JSON may contain whitespace. Parsing blocks the event loop, so the size is bounded.
     const maxBodyBytes = Math.min(2 * maxReceiveBytes, 2 ** 31 - 1);
     const limits = { maxHttpBodyBytes: maxBodyBytes };
     const requests = { clock, maxReceiveBytes, maxBodyBytes };
-    const overHttp = clientPages({ pages: http, services: gateway, hasCertificateUsers, access, ...requests });
+    const overHttp = clientHttp({ fallback: http, services: gateway, hasCertificateUsers, access, ...requests });
     for (const address of clientAddresses) {
       const options = { ...limits, address, maxConcurrentStreams, maxReceiveBytes, grpcFrom: this.#joined };
       const server = await clients.listen({ ...services, ...overHttp }, options);
@@ -273,9 +287,9 @@ export class EtcdMember {
       this.#clientServers.push(await clients.listen(overHttp, { ...limits, address }));
     }
     const keys = keyApi({ unary: services.unary ?? {}, addMember: this.#services.addMember, maxTxnOps });
-    const pagesOfKeys = forOwnNames(keys, access);
+    const keyHandler = withHostCheck(keys, access);
     for (const address of keyAddresses) {
-      const server = await clients.listen({ http: pagesOfKeys }, { ...limits, address });
+      const server = await clients.listen({ http: keyHandler }, { ...limits, address });
       this.#clientServers.push(server);
       this.#keyEndpoints = [...this.#keyEndpoints, server.address];
     }
@@ -291,18 +305,18 @@ async function openStore(clock: Clock, engine: OrderedEngine | undefined): Promi
   }
 }
 
-/** Handlers that turn calls away until the member may serve: its state is still that of its last snapshot. */
-function holdBack({ unary, stream }: Handlers, isReady: () => boolean): Handlers {
-  const refuse = (): never => {
+/** Rejects calls until the member is ready. Before that, its state may be as old as its last snapshot. */
+function rejectUntilReady({ unary, stream }: Handlers, isReady: () => boolean): Handlers {
+  const notReady = (): never => {
     throw new StatusError(StatusCode.UNAVAILABLE, 'etcdserver: not capable');
   };
-  const heldUnary = Object.entries(unary ?? {}).map(([path, handler]): [string, UnaryHandler] => [
+  const gatedUnary = Object.entries(unary ?? {}).map(([path, handler]): [string, UnaryHandler] => [
     path,
-    (request, call) => (isReady() ? handler(request, call) : refuse()),
+    (request, call) => (isReady() ? handler(request, call) : notReady()),
   ]);
-  const heldStream = Object.entries(stream ?? {}).map(([path, handler]): [string, StreamHandler] => [
+  const gatedStream = Object.entries(stream ?? {}).map(([path, handler]): [string, StreamHandler] => [
     path,
-    (one, call) => (isReady() ? handler(one, call) : refuse()),
+    (one, call) => (isReady() ? handler(one, call) : notReady()),
   ]);
-  return { unary: Object.fromEntries(heldUnary), stream: Object.fromEntries(heldStream) };
+  return { unary: Object.fromEntries(gatedUnary), stream: Object.fromEntries(gatedStream) };
 }

@@ -1,7 +1,7 @@
 import { Counter, Gauge } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-/** What became of the questions of those who watch over a member. */
+/** Counts the results of health checks. */
 export class HealthMetrics {
   readonly #successes: Counter;
   readonly #failures: Counter;
@@ -12,33 +12,33 @@ export class HealthMetrics {
     const registers = [registry];
     this.#successes = new Counter({
       name: 'etcd_server_health_success',
-      help: 'Answers of /health that all is well.',
+      help: 'Successful /health checks.',
       registers,
     });
     this.#failures = new Counter({
       name: 'etcd_server_health_failures',
-      help: 'Answers of /health that something is not.',
+      help: 'Failed /health checks.',
       registers,
     });
     this.#check = new Gauge({
       name: 'etcd_server_healthcheck',
-      help: 'Whether this check of /livez or /readyz was passed the last time.',
+      help: 'Whether this check of /livez or /readyz passed the last time.',
       labelNames: ['type', 'name'],
       registers,
     });
     this.#checks = new Counter({
       name: 'etcd_server_healthchecks_total',
-      help: 'Checks of /livez and /readyz, by how they ended.',
+      help: 'Checks of /livez and /readyz, by result.',
       labelNames: ['type', 'name', 'status'],
       registers,
     });
   }
 
-  answered(isWell: boolean): void {
-    (isWell ? this.#successes : this.#failures).inc();
+  recordHealth(isHealthy: boolean): void {
+    (isHealthy ? this.#successes : this.#failures).inc();
   }
 
-  checked(type: string, name: string, isPassed: boolean): void {
+  recordCheck(type: string, name: string, isPassed: boolean): void {
     this.#check.set({ type, name }, isPassed ? 1 : 0);
     this.#checks.inc({ type, name, status: isPassed ? 'success' : 'error' });
   }

@@ -8,7 +8,7 @@ import { etcdVersion } from '../server/server-options.js';
 import type { EtcdStore } from '../store/etcd-store.js';
 import { keyToString } from '../store/key-string.js';
 import { readCounter } from './read-counter.js';
-import { TalliedCounter } from './tallied-counter.js';
+import { BufferedCounter } from './buffered-counter.js';
 
 export interface MemberMetricsDeps {
   readonly store: EtcdStore;
@@ -17,11 +17,14 @@ export interface MemberMetricsDeps {
   readonly services: ServiceTallies;
   readonly clock: Pick<Clock, 'now'>;
   readonly quotaBytes: number;
-  /** What the metrics are added to. */
+  /** The registry to add the metrics to. */
   readonly registry: Registry;
 }
 
-/** What a member tells of its data and its place in the cluster, for Prometheus: under etcd's names wherever it means the same. */
+/**
+ * Prometheus metrics of a member's data and its role in the cluster. They have etcd's names where the meaning is the
+ * same.
+ */
 export class MemberMetrics {
   readonly #stop: () => void;
 
@@ -38,14 +41,14 @@ export class MemberMetrics {
       ['etcd_server_id', 'server_id', local],
       ['etcd_server_version', 'server_version', etcdVersion],
     ] as const) {
-      new Gauge({ name, help: 'Always 1; what it says is the label.', labelNames: [label], registers }).set(
+      new Gauge({ name, help: 'Always 1. The information is in the label.', labelNames: [label], registers }).set(
         { [label]: value },
         1,
       );
     }
     const version: Gauge<'cluster_version'> = new Gauge({
       name: 'etcd_cluster_version',
-      help: 'Always 1; what it says is the label.',
+      help: 'Always 1. The information is in the label.',
       labelNames: ['cluster_version'],
       registers,
       collect: () => {
@@ -55,7 +58,7 @@ export class MemberMetrics {
     });
     const peers: Gauge<'Local' | 'Remote'> = new Gauge({
       name: 'etcd_network_known_peers',
-      help: 'Members of the cluster, this one among them.',
+      help: 'Members of the cluster, including this one.',
       labelNames: ['Local', 'Remote'],
       registers,
       collect: () => {
@@ -65,7 +68,7 @@ export class MemberMetrics {
     });
     const alarms: Gauge<'server_id' | 'alarm_type'> = new Gauge({
       name: 'etcd_debugging_server_alarms',
-      help: 'Alarms that are on, by who has raised them.',
+      help: 'Active alarms, by member and type.',
       labelNames: ['server_id', 'alarm_type'],
       registers,
       collect: () => {
@@ -75,25 +78,25 @@ export class MemberMetrics {
         }
       },
     });
-    const lifetimes = new Histogram({
+    const ttls = new Histogram({
       name: 'etcd_debugging_lease_ttl_total',
-      help: 'Seconds for which leases were granted.',
+      help: 'TTLs of granted leases, in seconds.',
       buckets: exponentialBuckets(1, 2, 24),
       registers,
     });
     const compactedAt = new Gauge({
       name: 'etcd_debugging_mvcc_db_compaction_last',
-      help: 'When the last compaction since the start was, in seconds since 1970.',
+      help: 'Unix time of the last compaction since the member started.',
       registers,
     });
     const counter = (name: string, help: string): Counter => new Counter({ name, help, registers });
-    const leaders = counter('etcd_server_leader_changes_seen_total', 'Leaders that followed one another.');
-    const granted = counter('etcd_debugging_lease_granted_total', 'Leases granted, as this member saw it.');
-    const revoked = counter('etcd_debugging_lease_revoked_total', 'Leases ended, as this member saw it.');
-    const tallied = (name: string, help: string) => new TalliedCounter({ name, help, registry }).of();
-    const puts = tallied('etcd_mvcc_put_total', 'Keys written, as this member saw it.');
-    const deletions = tallied('etcd_mvcc_delete_total', 'Keys deleted, as this member saw it.');
-    const txns = tallied('etcd_mvcc_txn_total', 'Transactions that changed several keys, as this member saw it.');
+    const leaders = counter('etcd_server_leader_changes_seen_total', 'Leader changes seen by this member.');
+    const granted = counter('etcd_debugging_lease_granted_total', 'Leases granted on this member.');
+    const revoked = counter('etcd_debugging_lease_revoked_total', 'Leases revoked on this member.');
+    const buffered = (name: string, help: string) => new BufferedCounter({ name, help, registry }).of();
+    const puts = buffered('etcd_mvcc_put_total', 'Keys written on this member.');
+    const deletions = buffered('etcd_mvcc_delete_total', 'Keys deleted on this member.');
+    const txns = buffered('etcd_mvcc_txn_total', 'Transactions that changed several keys on this member.');
     const unlisten = replicator.onLeaderChange((leader) => {
       if (leader !== undefined) leaders.inc();
     });
@@ -108,7 +111,7 @@ export class MemberMetrics {
     const name = 'etcd_debugging_mvcc_keys_total';
     const present: Gauge = new Gauge({
       name,
-      help: 'Keys that there are.',
+      help: 'Live keys.',
       registers,
       collect: () => present.set(keys),
     });
@@ -125,7 +128,7 @@ export class MemberMetrics {
       compacted: () => compactedAt.set(Math.trunc(clock.now() / 1_000)),
       leaseGranted: ({ ttl }) => {
         granted.inc();
-        lifetimes.observe(Number(ttl));
+        ttls.observe(Number(ttl));
       },
       leaseRevoked: () => revoked.inc(),
       assigned: ignore,
@@ -148,10 +151,10 @@ const alarmNames: Readonly<Record<number, string>> = { 1: 'NOSPACE', 2: 'CORRUPT
 function countersOf({ node, services }: MemberMetricsDeps) {
   const { leases, watches } = services;
   return [
-    ['etcd_server_slow_apply_total', 'Times that writes took too long to apply.', () => node.slowApplies],
-    ['etcd_server_slow_read_indexes_total', 'Reads that members were asked for again.', () => node.slowReads],
-    ['etcd_server_heartbeat_send_failures_total', 'Heartbeats that left too late.', () => node.lateHeartbeats],
-    ['etcd_debugging_server_lease_expired_total', 'Leases that ended unrenewed.', () => leases.expirations],
+    ['etcd_server_slow_apply_total', 'Batches of entries that were slow to apply.', () => node.slowApplies],
+    ['etcd_server_slow_read_indexes_total', 'ReadIndex requests that were retried.', () => node.slowReads],
+    ['etcd_server_heartbeat_send_failures_total', 'Heartbeats that were sent late.', () => node.lateHeartbeats],
+    ['etcd_debugging_server_lease_expired_total', 'Leases that expired.', () => leases.expirations],
     ['etcd_debugging_lease_renewed_total', 'Renewals of leases by this member as leader.', () => leases.renewals],
     ['etcd_debugging_mvcc_events_total', 'Events sent to watchers.', () => watches.sentEvents],
   ] as const satisfies readonly (readonly [string, string, () => number])[];
@@ -162,12 +165,12 @@ function gaugesOf({ node, services, store, replicator, quotaBytes }: MemberMetri
   const status = () => replicator.status;
   return [
     ['etcd_server_has_leader', 'Whether there is a leader.', () => status().leader !== undefined],
-    ['etcd_server_is_leader', 'Whether this member leads.', () => status().leader === status().memberId],
+    ['etcd_server_is_leader', 'Whether this member is the leader.', () => status().leader === status().memberId],
     ['etcd_server_is_learner', 'Whether this member is a learner.', () => status().isLearner],
     ['etcd_server_proposals_committed_total', 'Entries of the log that are committed.', () => status().committedIndex],
     ['etcd_server_proposals_applied_total', 'Entries of the log that are applied.', () => status().appliedIndex],
-    ['etcd_server_quota_backend_bytes', 'Size of the data after which writes are refused.', () => quotaBytes],
-    ['etcd_mvcc_db_total_size_in_bytes', 'Bytes that the data takes.', () => store.bytes],
+    ['etcd_server_quota_backend_bytes', 'Size of the data above which writes are rejected.', () => quotaBytes],
+    ['etcd_mvcc_db_total_size_in_bytes', 'Size of the data, in bytes.', () => store.bytes],
     ['etcd_mvcc_db_total_size_in_use_in_bytes', 'Bytes of the data that are in use.', () => store.bytesInUse],
     ['etcd_debugging_mvcc_current_revision', 'The newest revision.', () => store.state.keys.revision],
     [
@@ -175,11 +178,11 @@ function gaugesOf({ node, services, store, replicator, quotaBytes }: MemberMetri
       'The revision of the last compaction.',
       () => Math.max(store.state.keys.compactRevision, 0),
     ],
-    ['etcd_debugging_mvcc_watcher_total', 'Watchers that there are.', () => watches.watcherCount],
+    ['etcd_debugging_mvcc_watcher_total', 'Open watchers.', () => watches.watcherCount],
     ['etcd_debugging_mvcc_slow_watcher_total', 'Watchers that are behind.', () => watches.unsyncedCount],
     [
       'etcd_server_snapshot_apply_in_progress_total',
-      'Whether a snapshot of another member takes the place of the data.',
+      'Whether the member is installing a snapshot from the leader.',
       () => node.isInstalling,
     ],
     ['etcd_debugging_auth_revision', 'Revision of users and roles.', () => store.state.auth.revision],

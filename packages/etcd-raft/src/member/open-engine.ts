@@ -5,7 +5,7 @@ import { StorageError } from '@tikv-client/raft-node';
 import { stat } from 'node:fs/promises';
 import { engineFamilies } from '../store/store-space.js';
 
-/** Where a member can keep its keys. */
+/** The storage engines for a member's keys. */
 export const engineNames = ['memory', 'rocksdb'] as const;
 export type EngineName = (typeof engineNames)[number];
 
@@ -17,12 +17,13 @@ export function isEngineName(name: string): name is EngineName {
 }
 
 /**
- * Opens the engine of a member. `folder` is RocksDB's alone.
- * @throws ConfigError when RocksDB cannot be loaded, StorageError when another process has the folder, or when it belongs to the other engine
+ * Opens a member's engine. `folder` is used only by RocksDB.
+ * @throws ConfigError if RocksDB cannot be loaded
+ * @throws StorageError if another process has locked the folder, or the data belongs to the other engine
  */
 export async function openEngine(name: EngineName, folder: string): Promise<OrderedEngine> {
   if (name === 'memory') {
-    if (await isThere(folder)) {
+    if (await exists(folder)) {
       throw new StorageError('foreign', `the keys of this member are in RocksDB (${folder}): use that engine`);
     }
     return createMemoryEngine({ families: engineFamilies, packValues: true });
@@ -32,7 +33,7 @@ export async function openEngine(name: EngineName, folder: string): Promise<Orde
     return await rocksdb.openRocksDbEngine({ path: folder, families: engineFamilies, writeBufferBytes });
   } catch (cause) {
     const reason = messageOf(cause);
-    // All that the binding tells of a lock is RocksDB's sentence.
+    // The binding reports a held lock only through RocksDB's message.
     if (/\block\b/i.test(reason)) {
       throw new StorageError('in-use', 'another process uses the data directory', { cause });
     }
@@ -52,7 +53,7 @@ async function loadRocksDb() {
   return rocksdb;
 }
 
-function isThere(path: string): Promise<boolean> {
+function exists(path: string): Promise<boolean> {
   return stat(path).then(
     () => true,
     () => false,

@@ -1,7 +1,7 @@
 import { Counter } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-/** A counter of what somebody else counts: it is asked when the metrics are read. */
+/** Registers a counter whose value is kept elsewhere, and is read on each scrape. */
 export function readCounter(registry: Registry, name: string, help: string, read: () => number): void {
   const counter: Counter = new Counter({
     name,

@@ -4,46 +4,48 @@ import type { LogFields } from '@tikv-client/runtime';
 import { numberFields } from '@tikv-client/wire';
 
 /**
- * What the log tells of a call that took long, in etcd's fields: how much was asked for and answered, and about which keys. Of values only
- * the size. Counts are -1 where there is nothing to count.
+ * Returns etcd's log fields for a slow request: counts, sizes and keys. Values appear only as their size. A count is -1
+ * if the method has none.
  */
-export function requestStats(path: string, request: Uint8Array, answer: Uint8Array | undefined): LogFields {
-  const [asked, answered, content] = countsOf(path, request, answer);
+export function requestStats(path: string, request: Uint8Array, response: Uint8Array | undefined): LogFields {
+  const [requestCount, responseCount, content] = countsOf(path, request, response);
   return {
     'response type': path,
-    'request count': asked,
+    'request count': requestCount,
     'request size': request.length,
-    'response count': answered,
-    'response size': answer?.length ?? 0,
+    'response count': responseCount,
+    'response size': response?.length ?? 0,
     'request content': content,
   };
 }
 
-type Counts = readonly [asked: number, answered: number, content: string];
+type Counts = readonly [requestCount: number, responseCount: number, content: string];
 
-function countsOf(path: string, request: Uint8Array, answer: Uint8Array | undefined): Counts {
+function countsOf(path: string, request: Uint8Array, response: Uint8Array | undefined): Counts {
   const { Range, Put, DeleteRange, Txn } = kvMethods;
   switch (path) {
     case Range.path:
-      return [0, numberAt(4, answer), rangeText(Range.request.decode(request))];
+      return [0, numberAt(4, response), rangeText(Range.request.decode(request))];
     case Put.path:
       return [1, 0, putText(Put.request.decode(request))];
     case DeleteRange.path:
-      return [0, numberAt(2, answer), rangeText(DeleteRange.request.decode(request))];
+      return [0, numberAt(2, response), rangeText(DeleteRange.request.decode(request))];
     case Txn.path: {
       const { compare, success, failure } = Txn.request.decode(request);
       const compared = compare.map((one) => `compare:<${rangeText(one)}> `).join('');
       const content = `${compared}success:<${stepsText(success)}> failure:<${stepsText(failure)}>`;
-      return [(numberAt(2, answer) === 1 ? success : failure).length, 0, content];
+      return [(numberAt(2, response) === 1 ? success : failure).length, 0, content];
     }
     default:
       return [-1, -1, ''];
   }
 }
 
-/** The number in a field of an answer: `count`, `deleted` or `succeeded`. To decode a million keys for it would hold up everybody else. */
-function numberAt(field: number, answer: Uint8Array | undefined): number {
-  return answer === undefined ? 0 : Number(numberFields(answer, field)[field - 1]);
+/**
+ * Reads `count`, `deleted` or `succeeded` from a response. Decoding a million keys for it would block the event loop.
+ */
+function numberAt(field: number, response: Uint8Array | undefined): number {
+  return response === undefined ? 0 : Number(numberFields(response, field)[field - 1]);
 }
 
 function stepsText(steps: readonly etcdserverpb.RequestOp[]): string {
@@ -71,7 +73,7 @@ function putText({ key, value }: { readonly key: Uint8Array; readonly value: Uin
   return `key:${quoted(key)} value_size:${value.length}`;
 }
 
-/** Keys are bytes: those that are no text have a form of their own. */
+/** Quotes a key byte by byte, because it need not be text. */
 function quoted(key: Uint8Array): string {
   return JSON.stringify(Buffer.from(key).toString('latin1'));
 }

@@ -1,16 +1,16 @@
 import type { HttpRequestHead, HttpResponse } from '@tikv-client/transport';
 
-/** Which pages of others may ask a member, and under which names of its own. `*` stands for all. */
+/** The CORS origins and `Host` headers that a member accepts. `*` allows all. */
 export interface WebAccess {
-  /** Pages that browsers let read the answers, as in `https://example.com`. */
+  /** The origins whose pages may read responses, such as `https://example.com`. */
   readonly origins: readonly string[];
-  /** Names in the `Host` of requests in plain text: others may be a page's that has the member's address under its own name. */
+  /** The host names allowed in plain-text requests. This prevents DNS rebinding. */
   readonly hosts: readonly string[];
 }
 
 export const openToAll: WebAccess = { origins: ['*'], hosts: ['*'] };
 
-/** The refusal of a request to a name that is not the member's; undefined for all others. */
+/** Returns the error response for a request whose `Host` is not allowed, and otherwise undefined. */
 export function misdirected({ headers, isSecure }: HttpRequestHead, { hosts }: WebAccess): HttpResponse | undefined {
   const host = (headers['host'] ?? '').replace(/:\d+$/, '');
   if (isSecure === true || hosts.length === 0 || hosts.includes('*') || hosts.includes(host)) return undefined;
@@ -31,7 +31,7 @@ This requirement has been added to help prevent "DNS Rebinding" attacks (CVE-201
   };
 }
 
-/** What tells a browser that a page may read the answer; nothing for pages that may not. */
+/** Returns the CORS headers for a request. There are none if its origin is not allowed. */
 export function crossOrigin({ headers }: HttpRequestHead, { origins }: WebAccess): Readonly<Record<string, string>> {
   const { origin = '' } = headers;
   const isOpen = origins.length === 0 || origins.includes('*');

@@ -4,8 +4,8 @@ import { StatusCode } from '@tikv-client/transport';
 import type { Channel, ClientStream, Handlers, RpcOptions, StreamHandlers } from '@tikv-client/transport';
 import { Counter, Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
-import { TalliedCounter } from '../../member/tallied-counter.js';
-import type { Tally } from '../../member/tallied-counter.js';
+import { BufferedCounter } from '../../member/buffered-counter.js';
+import type { CounterCell } from '../../member/buffered-counter.js';
 import type { Ways } from '../tls/secure-ways.js';
 import { SnapshotMetrics } from './snapshot-metrics.js';
 
@@ -23,15 +23,15 @@ export function measuredPeers({ transport, listener }: Ways, clock: Clock, regis
 
 class PeerMetrics {
   readonly #clock: Clock;
-  readonly #sent: TalliedCounter;
-  readonly #received: TalliedCounter;
+  readonly #sent: BufferedCounter;
+  readonly #received: BufferedCounter;
   readonly #failures: Counter;
   readonly #active: Gauge;
   /** Connected ones, by member. */
   readonly #streams = new Map<string, number>();
   readonly #disconnected: Counter;
   readonly #roundTrips: Histogram;
-  readonly #tallies = new Map<string, Tally>();
+  readonly #tallies = new Map<string, CounterCell>();
   readonly #sentSnapshots: SnapshotMetrics;
   readonly #receivedSnapshots: SnapshotMetrics;
 
@@ -41,7 +41,7 @@ class PeerMetrics {
     this.#receivedSnapshots = new SnapshotMetrics('receive', clock, registry);
     const registers = [registry];
     const tallied = (name: string, help: string, label: string) =>
-      new TalliedCounter({ name, help, labelNames: [label], registry });
+      new BufferedCounter({ name, help, labelNames: [label], registry });
     this.#sent = tallied('etcd_network_peer_sent_bytes_total', 'Bytes sent to a member.', 'To');
     this.#received = tallied('etcd_network_peer_received_bytes_total', 'Bytes that came from a member.', 'From');
     this.#failures = new Counter({
@@ -220,7 +220,7 @@ class PeerMetrics {
   }
 
   /** One for each member, however often it connects. */
-  #tally(counter: TalliedCounter, label: 'From' | 'To', id: string): Tally {
+  #tally(counter: BufferedCounter, label: 'From' | 'To', id: string): CounterCell {
     const name = `${label} ${id}`;
     const tally = this.#tallies.get(name) ?? counter.of({ [label]: id });
     this.#tallies.set(name, tally);

@@ -1,13 +1,13 @@
 import type { Replicator } from '@tikv-client/raft-node';
 import type { HttpHandler } from '@tikv-client/transport';
 
-/** Adds what etcd serves on the port for members: `/members`, who they are, as a client without gRPC can read it. */
+/** Serves the member list as JSON at `/members`, as etcd does on its peer port. Other requests go to `fallback`. */
 export function withMemberList(
-  pages: HttpHandler,
+  fallback: HttpHandler,
   replicator: Pick<Replicator<unknown>, 'members' | 'status'>,
 ): HttpHandler {
   return (request) => {
-    if (request.method !== 'GET' || request.url.split('?', 1)[0] !== '/members') return pages(request);
+    if (request.method !== 'GET' || request.url.split('?', 1)[0] !== '/members') return fallback(request);
     const members = replicator.members.map(({ id, peerUrls, isLearner, name, clientUrls }) => {
       const rest = JSON.stringify({
         peerURLs: peerUrls,
@@ -15,7 +15,7 @@ export function withMemberList(
         name: name || undefined,
         clientURLs: clientUrls.length > 0 ? clientUrls : undefined,
       });
-      // Ids have 64 bits.
+      // A 64-bit ID does not fit in a JavaScript number.
       return `{"id":${id},${rest.slice(1)}`;
     });
     const headers = {

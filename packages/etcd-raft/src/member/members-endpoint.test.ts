@@ -1,6 +1,6 @@
 import type { HttpRequest, HttpResponse } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
-import { withMemberList } from './member-list-page.js';
+import { withMemberList } from './members-endpoint.js';
 
 test('members are listed as etcd writes them', async () => {
   const replicator = {

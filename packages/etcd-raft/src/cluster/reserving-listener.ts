@@ -1,7 +1,9 @@
 import type { Handlers, Listener, Server, ServerOptions, ServerTls } from '@tikv-client/transport';
 
-/** What a member opens for clients stays reserved once it is closed, so that the member can come back to it. */
-export class KeptAddresses implements Listener {
+/**
+ * A listener that keeps its addresses reserved after they are closed, so that a restarted member gets the same ones.
+ */
+export class ReservingListener implements Listener {
   readonly #inner: Listener;
   readonly #tls: ServerTls | undefined;
   readonly #servers: Server[] = [];
@@ -17,7 +19,7 @@ export class KeptAddresses implements Listener {
     return { address: server.address, close: (how) => server.close({ ...how, keepAddress: true }) };
   }
 
-  /** Closes all for good: the member has come back to them, or never will. */
+  /** Frees the addresses. Call it once the member listens on them again, or will not restart. */
   async release(): Promise<void> {
     await Promise.all(this.#servers.splice(0).map((server) => server.close()));
   }

@@ -5,19 +5,19 @@ import { etcdVersion } from '../server/server-options.js';
 import type { EtcdStore } from '../store/etcd-store.js';
 import type { HealthMetrics } from './health-metrics.js';
 
-export interface StatusPagesDeps {
-  readonly metrics: Pick<HealthMetrics, 'answered' | 'checked'>;
+export interface HealthEndpointsDeps {
+  readonly metrics: Pick<HealthMetrics, 'recordHealth' | 'recordCheck'>;
   readonly store: Pick<EtcdStore, 'state'>;
   readonly replicator: Pick<Replicator<unknown>, 'linearize' | 'status'>;
   /** False until the member has joined its cluster. */
   readonly isReady: () => boolean;
 }
 
-/** Rejects with the reason why something is not well. */
+/** Throws or rejects with the reason why the check fails. */
 type Check = (signal: AbortSignal) => void | Promise<void>;
 
-/** etcd's pages for people and machines that watch over a member: `/health`, `/livez`, `/readyz`, `/version` and `/debug/vars`. */
-export function statusPages(deps: StatusPagesDeps): HttpHandler {
+/** Serves etcd's monitoring endpoints: `/health`, `/livez`, `/readyz`, `/version` and `/debug/vars`. */
+export function healthEndpoints(deps: HealthEndpointsDeps): HttpHandler {
   const { metrics, replicator, store, isReady } = deps;
   const alarmNames = (): string[] => {
     return store.state.alarms.list().map(({ alarm }) => (alarm === 1 ? 'NOSPACE' : 'CORRUPT'));
@@ -52,13 +52,13 @@ export function statusPages(deps: StatusPagesDeps): HttpHandler {
         reason = `RANGE ERROR:${reasonOf(error)}`;
       }
     }
-    metrics.answered(reason === '');
-    // etcd gives it no type, and so it has that of plain text.
+    metrics.recordHealth(reason === '');
+    // etcd sets no content type here, so Go sends that of plain text.
     const type = { 'content-type': 'text/plain; charset=utf-8' };
     return { ...json(reason === '' ? 200 : 503, { health: String(reason === ''), reason }), headers: type };
   };
 
-  /** Of what etcd tells there, the part that is no matter of its language. */
+  /** The part of etcd's `/debug/vars` that is not specific to Go. */
   const raftStatus = (): HttpResponse => {
     const { appliedIndex, committedIndex, leader = 0n, memberId, term } = replicator.status;
     const raftState = leader === memberId ? 'StateLeader' : 'StateFollower';
@@ -68,17 +68,17 @@ export function statusPages(deps: StatusPagesDeps): HttpHandler {
   };
 
   return async ({ method, url, signal }: HttpRequest): Promise<HttpResponse> => {
-    // Through a proxy the whole address may come. What else stands there need be none: `//[` is a page that is missing.
+    // A proxy may send an absolute URL. Other targets need not parse as URLs: `//[` is simply not found.
     const local = url.replace(/^https?:\/\/[^/?]*/i, '');
     const pathname = local.split('?', 1)[0]!;
     const searchParams = new URLSearchParams(local.slice(pathname.length));
     if (pathname === '/debug/vars') return raftStatus();
-    const [, page, check] = pathname.split('/');
-    if (!['health', 'livez', 'readyz', 'version'].includes(page ?? '')) {
+    const [, endpoint, check] = pathname.split('/');
+    if (!['health', 'livez', 'readyz', 'version'].includes(endpoint ?? '')) {
       return notFound;
     }
     if (method !== 'GET') return { status: 405, headers: { ...plain, allow: 'GET' }, body: 'Method Not Allowed\n' };
-    switch (page) {
+    switch (endpoint) {
       case 'version':
         return json(200, {
           etcdserver: etcdVersion,
@@ -88,8 +88,12 @@ export function statusPages(deps: StatusPagesDeps): HttpHandler {
       case 'health':
         return health(searchParams, signal);
       default:
-        return runChecks(page === 'livez' ? liveChecks : readyChecks, check, searchParams, signal, (name, isPassed) =>
-          metrics.checked(page!, name, isPassed),
+        return runChecks(
+          endpoint === 'livez' ? liveChecks : readyChecks,
+          check,
+          searchParams,
+          signal,
+          (name, isPassed) => metrics.recordCheck(endpoint!, name, isPassed),
         );
     }
   };
@@ -105,27 +109,27 @@ async function runChecks(
   only: string | undefined,
   query: URLSearchParams,
   signal: AbortSignal,
-  told: (name: string, isPassed: boolean) => void,
+  record: (name: string, isPassed: boolean) => void,
 ): Promise<HttpResponse> {
   const wanted = Object.entries(checks).filter(([name]) =>
     only === undefined || only === '' ? !query.getAll('exclude').includes(name) : name === only,
   );
   if (only !== undefined && only !== '' && wanted.length === 0) return notFound;
-  let isFine = true;
+  let allPassed = true;
   const lines = await Promise.all(
     wanted.map(async ([name, check]) => {
       try {
         await check(signal);
-        told(name, true);
+        record(name, true);
         return `[+]${name} ok\n`;
       } catch (error) {
-        isFine = false;
-        told(name, false);
+        allPassed = false;
+        record(name, false);
         return `[-]${name} failed: ${reasonOf(error)}\n`;
       }
     }),
   );
-  if (!isFine) return { status: 503, headers: plain, body: lines.join('') };
+  if (!allPassed) return { status: 503, headers: plain, body: lines.join('') };
   return { status: 200, headers: plain, body: query.has('verbose') ? `${lines.join('')}ok\n` : 'ok\n' };
 }
 

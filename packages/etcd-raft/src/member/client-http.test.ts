@@ -1,10 +1,10 @@
 import { systemClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
-import { clientPages } from './client-pages.js';
-import type { ClientPages } from './client-pages.js';
+import { clientHttp } from './client-http.js';
+import type { ClientHttpOptions } from './client-http.js';
 
-const options: ClientPages = {
-  pages: () => ({ status: 200 }),
+const options: ClientHttpOptions = {
+  fallback: () => ({ status: 200 }),
   services: {},
   hasCertificateUsers: () => true,
   access: { origins: ['https://a.example'], hosts: ['member'] },
@@ -25,9 +25,9 @@ test.each([
   ['for another protocol', false, withHeaders({ upgrade: 'h2c' })],
   ['for a page', false, { url: '/health' }],
 ])('a WebSocket that is asked for %s: %s', (_how, isServed, difference) => {
-  expect(clientPages(options).upgrade({ ...asked, ...difference }) !== undefined).toBe(isServed);
+  expect(clientHttp(options).upgrade({ ...asked, ...difference }) !== undefined).toBe(isServed);
 });
 
 test('without a gateway there are no WebSockets', () => {
-  expect(clientPages({ ...options, services: undefined }).upgrade(asked)).toBeUndefined();
+  expect(clientHttp({ ...options, services: undefined }).upgrade(asked)).toBeUndefined();
 });

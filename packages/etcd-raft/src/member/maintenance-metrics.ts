@@ -7,21 +7,21 @@ import type { Registry } from 'prom-client';
 
 type Calls = Pick<Handlers, 'unary' | 'stream'>;
 
-/** The same handlers, and how long those take that work on all of the data. */
-export function measuredUpkeep({ unary = {}, stream = {} }: Calls, clock: Clock, registry: Registry): Calls {
+/** Wraps the handlers of defragmentation, hashing and snapshots to measure their duration. */
+export function withMaintenanceMetrics({ unary = {}, stream = {} }: Calls, clock: Clock, registry: Registry): Calls {
   const registers = [registry];
   const { Defragment, Hash, HashKV, Snapshot } = maintenanceMethods;
-  const histogram = (name: string, help: string, buckets: number[]): ((begun: number) => void) => {
+  const histogram = (name: string, help: string, buckets: number[]): ((startedAt: number) => void) => {
     const seconds = new Histogram({ name, help, buckets, registers });
-    return (begun) => seconds.observe((clock.monotonic() - begun) / 1_000);
+    return (startedAt) => seconds.observe((clock.monotonic() - startedAt) / 1_000);
   };
-  const timed = (path: string, over: (begun: number) => void): UnaryHandler => {
+  const timed = (path: string, observe: (startedAt: number) => void): UnaryHandler => {
     const handler = unary[path]!;
     return async (request, call) => {
-      const begun = clock.monotonic();
-      const answer = await handler(request, call);
-      over(begun);
-      return answer;
+      const startedAt = clock.monotonic();
+      const response = await handler(request, call);
+      observe(startedAt);
+      return response;
     };
   };
   const defragment = timed(
@@ -39,16 +39,16 @@ export function measuredUpkeep({ unary = {}, stream = {} }: Calls, clock: Clock,
   });
   const sent = histogram(
     'etcd_disk_backend_snapshot_duration_seconds',
-    'How long it took to send a client all of the data.',
+    'How long it took to send a snapshot to a client.',
     exponentialBuckets(0.01, 2, 17),
   );
   const snapshot: StreamHandler = (call, context) => {
-    const begun = clock.monotonic();
+    const startedAt = clock.monotonic();
     return stream[Snapshot.path]!(
       {
         send: (message) => call.send(message),
         end: (status) => {
-          if ((status?.code ?? StatusCode.OK) === StatusCode.OK) sent(begun);
+          if ((status?.code ?? StatusCode.OK) === StatusCode.OK) sent(startedAt);
           call.end(status);
         },
       },
