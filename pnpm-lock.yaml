@@ -934,6 +934,9 @@ importers:
       '@inquirer/password':
         specifier: 'catalog:'
         version: 5.2.5(@types/node@20.19.25)
+      '@tikv-client/backoff':
+        specifier: workspace:^
+        version: link:../backoff
       '@tikv-client/checkers':
         specifier: workspace:^
         version: link:../checkers

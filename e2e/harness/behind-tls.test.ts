@@ -5,7 +5,7 @@ import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { systemClock } from '@tikv-client/runtime';
 import { demoOptionsSchema, runDemo } from '@tikv-client/test-harness';
 import { expect, test } from 'vitest';
-import { openTarget } from '../../packages/test-harness/src/cli/open-target.js';
+import { openTarget } from '../../packages/test-harness/src/cli/execute/open-target.js';
 import { makeCertificates } from '../../packages/transport/test/certificates.js';
 
 test('the harness works on a TiKV that speaks TLS alone, also through proxies', { timeout: 60_000 }, async () => {
@@ -36,7 +36,7 @@ test('the harness works on a TiKV that speaks TLS alone, also through proxies', 
         onWorkload: () => undefined,
       },
     );
-    expect(result).toMatchObject({ ok: true, workloads: [{ faults: [{ what: 'every connection breaks' }] }] });
+    expect(result).toMatchObject({ ok: true, workloads: [{ faults: [{ what: 'all connections are reset' }] }] });
   } finally {
     await cluster.close();
     rmSync(folder, { recursive: true });

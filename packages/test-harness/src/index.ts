@@ -1,4 +1,4 @@
-// Workloads with their verdicts, what they run on, and reports: what the `tikv-harness` program is made of.
+// The library behind `tikv-harness`: the demo, cluster adapters and reports.
 export {
   anomalies,
   describeSandbox,
@@ -273,7 +273,7 @@ export type { DemoInput, DemoOptions, ModeChoice } from './run/options.js';
 export { registry } from './run/registry.js';
 export type { DemoResult, FaultMark, WorkloadResult } from './run/result.js';
 export type { DemoDeps } from './run/run-demo.js';
-export type { WorkloadProgress } from './run/run-workload.js';
+export type { WorkloadProgress } from './run/measure-workload.js';
 export type { FaultPlanOptions, TimedFault } from './run/schedule.js';
 export { rawTargetOf } from './target/tikv/client-target.js';
 export { txnTargetOf } from './target/tikv/client-txn-target.js';

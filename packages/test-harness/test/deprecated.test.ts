@@ -2,8 +2,8 @@ import { HistoryRecorder } from '@tikv-client/checkers';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { MemoryTarget, MemoryTxnStore } from '@tikv-client/workloads/internal';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { parseFlags } from '../src/cli/parse-flags.js';
 import { completeClient } from '../src/deprecated/minimal-client.js';
+import { planDemo } from './cli/plan-of.js';
 import * as harness from '../src/index.js';
 import type { FaultAction, Format1Result, MinimalClient, MinimalTarget } from '../src/index.js';
 import { sampleResult, sampleWorkload } from './sample-result.js';
@@ -44,7 +44,7 @@ function memoryStores() {
 
 describe('faults', () => {
   test('--faults kill-store means stop-store', async () => {
-    expect(await parseFlags(['demo', '--faults', 'split,kill-store,stop-store'])).toMatchObject({
+    expect(await planDemo('--faults split,kill-store,stop-store')).toMatchObject({
       options: { faults: ['split', 'stop-store'] },
     });
   });

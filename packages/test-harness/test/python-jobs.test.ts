@@ -8,7 +8,7 @@ import { KillSwitch } from '@tikv-client/workloads/internal';
 import { afterAll, expect, test } from 'vitest';
 import { pythonJob } from '../src/run/tests/python-job.js';
 import type { PythonJobOptions } from '../src/run/tests/python-job.js';
-import { runJobs } from '../src/run/tests/run-jobs.js';
+import { dispatchJobs } from '../src/run/tests/dispatch-jobs.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-python-jobs-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -53,13 +53,13 @@ async function run(server: ScriptedServer, more: Partial<PythonJobOptions> = {})
   const deps = { clock: systemClock, openServer: () => Promise.reject(new Error('no server here')) };
   const job = pythonJob({ path: file, found: false }, options, deps);
   const { signal } = new AbortController();
-  return runJobs([job], { workers: 4, repeat: 1, signal, onResult: () => undefined });
+  return dispatchJobs([job], { workers: 4, repeat: 1, signal, onResult: () => undefined });
 }
 
 test('each handler has a schema of its own, and one that hurts the server comes last and alone', async () => {
   const faults = new KillSwitch();
   const server = new ScriptedServer(() => (faults.isDown ? failure(2013) : undefined));
-  const results = await run(server, { trouble: { server, faults } });
+  const results = await run(server, { injection: { server, faults } });
   expect(results.map(({ title, outcome, reason }) => [title, outcome, reason])).toEqual([
     ['Undeclared', 'failed', 'ValueError in execute: the test does not declare kill-server in its faults (line 16)'],
     ['Peaceful', 'passed', undefined],

@@ -11,7 +11,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { findPythonFiles } from '../src/plugin/python/find-python-files.js';
 import { runPythonFile } from '../src/plugin/python/run-python-file.js';
 import type { PythonRunOptions } from '../src/plugin/python/run-python-file.js';
-import { wayToFailure } from '../src/report/way-to-failure.js';
+import { statementsBeforeFailure } from '../src/report/failure-trace.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-python-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -83,7 +83,7 @@ describe('plugins in Python', () => {
       Raising: failed, 0, error: ValueError in enter: no such thing (line 28)
       RaisingInExecute: failed, 0, error: KeyError in execute: 'missing' (line 33)
       Erring: failed, 0, assertion: returned Error: three rows are missing
-      Unfinished: failed, 0, assertion: ended in Connecting, not in Completed
+      Unfinished: failed, 0, assertion: finished in state Connecting, expected Completed
       Unanswered: failed, 0, error: the mock connection 'default' has no answer for: SELECT COUNT(*) FROM account; set one with connection.answer(statement, rows), or give a server with --target (line 51)
       Leaving: failed, 0, error: SystemExit in execute: 0 (line 57)
       Crashing: failed, 0, crash: python3 exited with code 7 in execute
@@ -107,7 +107,7 @@ describe('plugins in Python', () => {
 
   test('nobody takes the answer of a mock for one of a server', async () => {
     const [unanswered] = await run(verdicts, { selects: (name) => name === 'Unanswered' });
-    expect(wayToFailure(unanswered!)).toEqual(['default: SELECT COUNT(*) FROM account => asked of a mock']);
+    expect(statementsBeforeFailure(unanswered!)).toEqual(['default: SELECT COUNT(*) FROM account => mock result']);
   });
 
   test('a misspelt execute fails, a failure has its source line, and the context hides its password', async () => {
@@ -136,7 +136,7 @@ describe('plugins in Python', () => {
     const [hung] = await run(verdicts, { selects: (name) => name === 'Hanging', timeoutMs: 6000 });
     expect(hung).toMatchObject({
       outcome: 'failed',
-      failure: { kind: 'timeout', message: 'hung in execute at line 68, given up after 6000 ms' },
+      failure: { kind: 'timeout', message: 'timed out in execute at line 68 after 6000 ms' },
     });
   });
 
@@ -147,7 +147,7 @@ describe('plugins in Python', () => {
     ['import sys\nsys.exit(1)\n', 'line 2: SystemExit: 1'],
   ])('%j is refused in one line', async (text, why) => {
     const file = write('refused.py', text);
-    await expect(run(file)).rejects.toMatchObject({ message: `${file} does not load: ${why}` });
+    await expect(run(file)).rejects.toMatchObject({ message: `${file} cannot be loaded: ${why}` });
   });
 
   test('a handler that waits for a lock of its own is ended, and says whose it was', async () => {
@@ -159,7 +159,7 @@ describe('plugins in Python', () => {
     const file = join(import.meta.dirname, 'plugins/failures.py');
     const [hung] = await run(file, { server, selects: (name) => name === 'Hanging', timeoutMs: 6000 });
     const wait = 'conn_1: UPDATE stock SET amount = 9 => waits for conn_0 (row)';
-    expect(hung?.reason).toBe(`hung in execute at line 38, given up after 6000 ms: ${wait}`);
+    expect(hung?.reason).toBe(`timed out in execute at line 38 after 6000 ms: ${wait}`);
   });
 
   test('an interruption ends the handler under way, and keeps what others have come to', async () => {
@@ -182,7 +182,7 @@ describe('plugins in Python', () => {
   });
 
   test('a file without a handler, and no Python', async () => {
-    await expect(run(write('empty.py', 'x = 1\n'))).rejects.toThrow('empty.py holds no handler: define a class');
+    await expect(run(write('empty.py', 'x = 1\n'))).rejects.toThrow('empty.py defines no handler: add a subclass');
     await expect(run(verdicts, { python: 'python-of-nowhere' })).rejects.toThrow(
       'python-of-nowhere cannot be started (ENOENT): install Python 3.8 or later',
     );
@@ -247,6 +247,6 @@ describe('plugins in Python', () => {
       { path: helper, found: false },
     ]);
     await expect(findPythonFiles([join(own, 'nowhere')])).rejects.toThrow('nowhere does not exist');
-    await expect(findPythonFiles([write('notes.txt', '')])).rejects.toThrow('notes.txt is no Python file');
+    await expect(findPythonFiles([write('notes.txt', '')])).rejects.toThrow('notes.txt is not a Python file');
   });
 });

@@ -6,7 +6,7 @@ import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { systemClock } from '@tikv-client/runtime';
 import { freePorts } from '@tikv-client/simulator';
 import { expect, test } from 'vitest';
-import { openTarget } from '../src/cli/open-target.js';
+import { openTarget } from '../src/cli/execute/open-target.js';
 import { demoOptionsSchema, runDemo } from '../src/index.js';
 import type { DemoInput, DemoResult } from '../src/index.js';
 

@@ -168,7 +168,7 @@ async function run(
   return { result, store, transactions, begun, undone };
 }
 
-describe('the main job', () => {
+describe('the demo', () => {
   test('a failed clean-up is a warning that names the prefix, and the verdict stands', async () => {
     const { result } = await run({ durationMs: 100, workloads: ['A'] }, 'cannot clean up');
     expect(result).toMatchObject({ ok: true, failure: undefined });
@@ -229,7 +229,7 @@ describe('the main job', () => {
     expect(first!.operations).toBeGreaterThan(120);
     expect(first!.faults).toHaveLength(8);
     expect(first!.invariants).toEqual([
-      { name: 'what was written can be read back', result: 'unknown', detail: 'Error: no answer', findings: [] },
+      { name: 'the data can be read back', result: 'unknown', detail: 'Error: no answer', findings: [] },
     ]);
     expect(second!.invariants.map((invariant) => invariant.result)).toEqual(['held', 'held']);
   });
@@ -246,7 +246,7 @@ describe('the main job', () => {
   });
 });
 
-describe('transactions in the main job', () => {
+describe('transactions in the demo', () => {
   test('both modes on a correct store: every part holds, in keys of its own', async () => {
     const { result, transactions, store } = await run({
       mode: 'both',

@@ -1,8 +1,8 @@
 import { describeSeed, runSeed } from '@tikv-client/simulator';
 import { expect, test } from 'vitest';
-import { runEtcd } from '../src/run/run-etcd.js';
+import { measureEtcdCluster } from '../src/run/measure-etcd-cluster.js';
 
-test('the part on etcd keeps its promises while the leader dies and a member is cut off', async () => {
+test('the part on etcd keeps its promises while the leader is killed and a member is cut off', async () => {
   const seeded = await runSeed(3, {
     name: 'etcd part',
     async run({ clock, network: transport }) {
@@ -13,10 +13,10 @@ test('the part on etcd keeps its promises while the leader dies and a member is 
         signal: new AbortController().signal,
         onProgress: () => undefined,
       };
-      const { invariants, faults, operations } = await runEtcd({ durationMs: 8_000 }, { seed: 3 }, deps);
+      const { invariants, faults, operations } = await measureEtcdCluster({ durationMs: 8_000 }, { seed: 3 }, deps);
       expect(invariants.filter(({ result }) => result !== 'held')).toEqual([]);
       expect(invariants).toHaveLength(5);
-      expect(faults.map(({ what }) => what)).toEqual(['the leader dies', 'a member is cut off from the others']);
+      expect(faults.map(({ what }) => what)).toEqual(['the leader is killed', 'the leader is partitioned']);
       expect(operations).toBeGreaterThan(200);
     },
   });

@@ -2,7 +2,7 @@ import { SimulatedClock } from '@tikv-client/runtime';
 import { failure, ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import { sqlWorkloads } from '../src/index.js';
-import { runSql } from '../src/run/run-sql.js';
+import { measureSqlWorkload } from '../src/run/measure-sql-workload.js';
 import type { WorkloadResult } from '../src/run/result.js';
 
 /** Runs a workload on a server that refuses every insert from the hundredth on. */
@@ -15,7 +15,9 @@ async function run(errno: number): Promise<{ result: WorkloadResult; log: readon
   });
   const options = { clients: 4, seed: 1, prepare: [], faultNames: [], faults: undefined };
   const deps = { clock, signal: new AbortController().signal, onProgress: () => undefined };
-  const result = await clock.runUntil(runSql(server, sqlWorkloads['set']!(), { operations: 1000 }, options, deps));
+  const result = await clock.runUntil(
+    measureSqlWorkload(server, sqlWorkloads['set']!(), { operations: 1000 }, options, deps),
+  );
   if (result === undefined) throw new Error('it never ended');
   return { result, log: server.log, again: inserts - 100 };
 }
@@ -26,10 +28,12 @@ test('a server that refuses everything has kept no promise', async () => {
   const server = new ScriptedServer((_, serverId) => (serverId > 1 && serverId < 6 ? failure(1290) : undefined));
   const options = { clients: 4, seed: 1, prepare: [], faultNames: [], faults: undefined };
   const deps = { clock, signal: new AbortController().signal, onProgress: () => undefined };
-  const result = await clock.runUntil(runSql(server, sqlWorkloads['set']!(), { operations: 50 }, options, deps));
+  const result = await clock.runUntil(
+    measureSqlWorkload(server, sqlWorkloads['set']!(), { operations: 50 }, options, deps),
+  );
   expect(result?.invariants.map(({ name, result: outcome }) => [name, outcome])).toEqual([
     ['every acknowledged row is present', 'held'],
-    ['something was done', 'unknown'],
+    ['at least one call succeeded', 'unknown'],
   ]);
 });
 
@@ -38,7 +42,7 @@ test('what was done before the server could not be used any more is told, and it
   expect(result.operations).toBeGreaterThan(99);
   expect(result.invariants).toEqual([
     {
-      name: 'what was written can be read back',
+      name: 'the data can be read back',
       result: 'unknown',
       detail: expect.stringMatching(/^SqlError: 1146 .*no more/) as string,
       findings: [],

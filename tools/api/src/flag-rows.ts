@@ -6,8 +6,9 @@ import { parseFlags as parseEtcdFlags } from '../../../packages/etcd-raft/src/cl
 import { serverConfig } from '../../../packages/etcd-raft/src/cli/server-config.js';
 import { serverLogLevel } from '../../../packages/etcd-raft/src/cli/server-log.js';
 import { snapshotFlags } from '../../../packages/etcd-raft/src/cli/snapshot-flags.js';
-import { parseFaults } from '../../../packages/test-harness/src/cli/fault-names.js';
-import { parseFlags as parseHarnessFlags } from '../../../packages/test-harness/src/cli/parse-flags.js';
+import { parseFaults } from '../../../packages/test-harness/src/cli/plan/fault-names.js';
+import { commands as harnessCommands } from '../../../packages/test-harness/src/cli/commands/commands.js';
+import { parseCommandLine } from '../../../packages/test-harness/src/cli/parse/parse-command-line.js';
 import type { Setting } from '../../../packages/test-harness/src/config/setting.js';
 import { allSettings } from '../../../packages/test-harness/src/config/settings.js';
 import { faultNames as deprecatedFaults } from '../../../packages/test-harness/src/deprecated/faults.js';
@@ -19,7 +20,9 @@ import { keysOfTable, wordsIn } from './source-tables.js';
 /** The subcommands, flags, enumerated values, variables and configuration keys of the three programs. */
 export async function flagRows(): Promise<Row[]> {
   const embedded = await commandOf(() => parseCli(['--help'], ''));
-  const harness = await commandOf(() => parseHarnessFlags(['--help']));
+  const harness = await commandOf(() =>
+    parseCommandLine(['--help'], harnessCommands, { environment: {}, version: '' }),
+  );
   return [...commandRows(embedded, ''), ...commandRows(harness, ''), ...(await harnessRows()), ...etcdRows()];
 }
 

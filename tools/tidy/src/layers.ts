@@ -87,6 +87,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     layer: 'testing',
     mayImport: [
       'runtime',
+      'backoff',
       'errors',
       'backoff',
       'text-file',

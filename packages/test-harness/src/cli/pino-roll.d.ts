@@ -6,7 +6,7 @@ declare module 'pino-roll' {
     once(event: 'close' | 'error', listener: (error?: Error) => void): this;
   }
 
-  /** A file with a number, followed by the next one when it has its size. */
+  /** Opens a numbered file, and starts the next one when it reaches `size`. */
   export default function roll(options: {
     readonly file: string;
     readonly size: string;

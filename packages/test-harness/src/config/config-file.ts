@@ -2,19 +2,19 @@ import { extname } from 'node:path';
 import { readTextFile, TextFileError } from '@tikv-client/text-file';
 import { parse, TomlError } from 'smol-toml';
 import { parseJson } from '../data/parse-json.js';
-import { ConfigError } from './config-error.js';
+import { SettingsError } from './settings-error.js';
 
-/** Read when no file is named, the first one that is there. */
-const usualFiles = ['tikv-harness.toml', 'tikv-harness.json'] as const;
+/** The first of these that exists is read if no file is named. */
+const defaultFiles = ['tikv-harness.toml', 'tikv-harness.json'] as const;
 
 export interface ConfigFile {
   readonly name: string;
   readonly content: unknown;
 }
 
-/** Reads the named file, or a usual one where there is one. Throws ConfigError. */
+/** Reads the named file, or a default file if one exists. Throws SettingsError. */
 export async function readConfigFile(named: string | undefined): Promise<ConfigFile | undefined> {
-  for (const name of named === undefined ? usualFiles : [named]) {
+  for (const name of named === undefined ? defaultFiles : [named]) {
     let text: string;
     try {
       text = readTextFile(name, {
@@ -24,17 +24,17 @@ export async function readConfigFile(named: string | undefined): Promise<ConfigF
     } catch (error) {
       if (!(error instanceof TextFileError)) throw error;
       if (named === undefined && error.code === 'ENOENT') continue;
-      throw new ConfigError([error.message]);
+      throw new SettingsError([error.message]);
     }
     return { name, content: parseConfig(name, text) };
   }
   return undefined;
 }
 
-/** By the extension: `.toml`, or `.json` and none. Throws ConfigError with the line. */
+/** Parses TOML for a `.toml` file, and JSON for `.json` or no extension. Throws SettingsError with the line number. */
 export function parseConfig(name: string, text: string): unknown {
   const extension = extname(name).toLowerCase();
-  if (!['.toml', '.json', ''].includes(extension)) throw new ConfigError([`${name}: must end in .toml or .json`]);
+  if (!['.toml', '.json', ''].includes(extension)) throw new SettingsError([`${name}: must end in .toml or .json`]);
   try {
     return extension === '.toml' ? parse(text) : parseJson(text);
   } catch (error) {
@@ -42,6 +42,6 @@ export function parseConfig(name: string, text: string): unknown {
       .replace('Invalid TOML document: ', '')
       .split('\n');
     const where = error instanceof TomlError ? `line ${error.line}, column ${error.column}: ` : '';
-    throw new ConfigError([`${name}: ${where}${why}`]);
+    throw new SettingsError([`${name}: ${where}${why}`]);
   }
 }

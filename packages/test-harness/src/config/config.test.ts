@@ -35,13 +35,13 @@ describe('configuration', () => {
     });
     expect(() => resolveConfig(allSettings, all)).toThrow(
       [
-        'c.json: unknown key run.worker; known there: tags, withoutTags, tests, workers, shard, repeat, rerun, compare, order, seed, timeout, duration, scale, record, writeAnswers, dryRun, allow, interleavings, keepSchemas',
+        'c.json: unknown key run.worker; available keys: tags, withoutTags, tests, shard, rerun, workers, repeat, order, seed, timeout, duration, scale, keepSchemas, compare, record, writeAnswers, dryRun, allow, interleavings',
         'c.json: server must be a table of settings',
-        'c.json: unknown key speed; known there: target, server, run, python, output, monitor, data, log, workload, cluster',
-        'TIDB_HOST: must be a text that is not empty',
-        'TIDB_PORT: must be a whole number from 1 to 65535, not "none"',
-        '--workers: must be a whole number from 1 to 256, not "0"',
-        'c.json: run.order: must be listed, random, not "up"',
+        'c.json: unknown key speed; available keys: target, server, run, python, output, monitor, data, log, workload, cluster',
+        'TIDB_HOST: must be a non-empty string',
+        'TIDB_PORT: must be an integer from 1 to 65535, got none',
+        '--workers: must be an integer from 1 to 256, got "0"',
+        'c.json: run.order: must be listed or random, got up',
       ].join('\n'),
     );
     expect(() => parseConfig('c.toml', 'a = 1\nb = = 2\n')).toThrow(/^c\.toml: line 2, column \d+: /);
@@ -49,7 +49,7 @@ describe('configuration', () => {
   });
 
   test.each([
-    ['{"run":{},\n "run":{}}', 'c.json: line 2, column 2: run stands here a second time'],
+    ['{"run":{},\n "run":{}}', 'c.json: line 2, column 2: duplicate key run'],
     ['{"run":{"seed":1,}}', 'c.json: line 1, column 18: property name expected'],
     ['// mine\n{}', 'c.json: line 1, column 1: invalid comment token'],
     ['', 'c.json: line 1, column 1: value expected'],
@@ -111,7 +111,7 @@ describe('configuration', () => {
       { target: 'db:4000' },
       '--target: address must look like mysql://user@host:port/database (or mariadb://, tidb://), tikv://pd:2379, etcd://host:2379 or replay:FILE',
     ],
-    [{ target: 'tidb://db', 'server.host': 'db' }, '--target and --host both name a server: give one of them'],
+    [{ target: 'tidb://db', 'server.host': 'db' }, '--target and --host both name a server: use only one of them'],
     [{ target: 'replay:' }, '--target: replay: needs a file, as in replay:run.json'],
   ])('%j is refused', (flags, why) => {
     expect(() => chooseServer(resolveConfig(serverSettings, given({ flags })))).toThrow(why);
@@ -128,7 +128,7 @@ describe('configuration', () => {
     expect(printed).toMatch(/server\.password = \*\*\* +# TIDB_PASSWORD/);
     for (const format of ['toml', 'json'] as const) {
       const text = generateConfig(allSettings, config, format);
-      if (format === 'toml') expect(text).toMatch(/# false: never ask for a password .*\npasswordPrompt = true/);
+      if (format === 'toml') expect(text).toMatch(/# false: Do not prompt .*\npasswordPrompt = true/);
       expect(`${printed}${text}`).not.toContain('hunter2');
       const file = { name: `c.${format}`, content: parseConfig(`c.${format}`, text) };
       const again = resolveConfig(allSettings, given({ file }));

@@ -1,28 +1,28 @@
-import { ConfigError } from './config-error.js';
+import { SettingsError } from './settings-error.js';
 import type { Setting, Settings, Values } from './setting.js';
 
-/** Where values come from, the first one wins. */
+/** The sources of values, in order of precedence. */
 export const sources = ['flag', 'environment', 'file', 'default'] as const;
 export type Source = (typeof sources)[number];
 
-/** What each source gave, as it was written. */
+/** The unparsed values of each source. */
 export interface Given {
-  /** By key. */
+  /** By the key of their setting. */
   readonly flags: Readonly<Record<string, unknown>>;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** A file that was read: tables in tables. */
+  /** The configuration file, as nested tables. */
   readonly file?: { readonly name: string; readonly content: unknown } | undefined;
 }
 
 export interface ResolvedConfig<Rows extends Settings> {
   readonly values: Values<Rows>;
-  /** As it was written, and where. Settings that nobody gave and that have no default are missing. */
+  /** Each unparsed value and its source. Settings with no value and no default are absent. */
   readonly written: ReadonlyMap<string, { readonly value: unknown; readonly source: Source }>;
 }
 
 /**
- * Takes each setting from the first source that gives it, even if what it gives is the default. `known`: everything a file may hold, where
- * that is more than what is asked for. Throws ConfigError with all problems.
+ * Takes each setting from the first source that has it, even if that value equals the default. `known` lists every key
+ * that the file may contain. Throws SettingsError with all problems.
  */
 export function resolveConfig<const Rows extends Settings>(
   rows: Rows,
@@ -42,11 +42,11 @@ export function resolveConfig<const Rows extends Settings>(
     else {
       const why = parsed.error.issues.map(({ message }) => message).join('; ');
       problems.push(
-        `${nameIn(found.source, key, row, given.file?.name)}: ${row.secret === true ? 'cannot be read' : why}`,
+        `${nameIn(found.source, key, row, given.file?.name)}: ${row.secret === true ? 'invalid value' : why}`,
       );
     }
   }
-  if (problems.length > 0) throw new ConfigError(problems);
+  if (problems.length > 0) throw new SettingsError(problems);
   return { values: values as Values<Rows>, written };
 }
 
@@ -63,13 +63,13 @@ function firstOf(
   return row.fallback === undefined ? undefined : { value: row.fallback, source: 'default' };
 }
 
-/** What a person has to look for to change it. */
+/** The name under which the user set the value. */
 function nameIn(source: Source, key: string, row: Setting, file = ''): string {
   if (source === 'flag') return longFlag(row);
   return source === 'environment' ? (row.variable ?? key) : `${file}: ${key}`;
 }
 
-/** `--host` of `-H, --host <address>`. */
+/** The long name of a flag: `--host` for `-H, --host <address>`. */
 export function longFlag({ flag }: Setting): string {
   return /--[\w-]+/.exec(flag)?.[0] ?? flag;
 }
@@ -87,7 +87,7 @@ function flatten(content: unknown, file: string, known: Settings, problems: stri
       // Tables of plugins that this command does not load.
       else if (prefix === '' && name === 'plugin') visitPlugins(value);
       else if (Object.keys(known).some((one) => one.startsWith(`${key}.`))) visit(value, `${key}.`);
-      else problems.push(`${file}: unknown key ${key}; known there: ${namesBelow(prefix, known).join(', ')}`);
+      else problems.push(`${file}: unknown key ${key}; available keys: ${namesBelow(prefix, known).join(', ')}`);
     }
   };
   const visitPlugins = (tables: unknown): void => {

@@ -3,14 +3,14 @@ import type { SqlServerOptions } from '@tikv-client/sql-session';
 import { resolveServerAddress } from '@tikv-client/sql-session/internal';
 import { parseClusterTarget } from './cluster-target.js';
 import type { ClusterTarget } from './cluster-target.js';
-import { ConfigError } from './config-error.js';
+import { SettingsError } from './settings-error.js';
 import { longFlag, sources } from './resolve-config.js';
 import type { ResolvedConfig } from './resolve-config.js';
 import { serverSettings } from './settings.js';
 
-/** The server that a configuration means. */
+/** The server that the settings select. */
 export type ServerChoice =
-  /** `given`: somebody named one; else it is the default address. */
+  /** `given` is false if the user named no server, so that this is the default address. */
   | { readonly kind: 'sql'; readonly given: boolean; readonly options: SqlServerOptions }
   | { readonly kind: 'replay'; readonly file: string }
   | ClusterTarget;
@@ -19,8 +19,9 @@ type ServerConfig = ResolvedConfig<typeof serverSettings>;
 type Key = keyof typeof serverSettings;
 
 /**
- * Puts `target` and the single settings together. A host that comes from a stronger source than the target replaces it whole; otherwise the
- * target counts, and single settings from stronger sources, or for what it leaves open, refine it. Throws ConfigError.
+ * Combines `target` with the individual settings. A host from a source of higher precedence replaces the target
+ * entirely. Other settings override a part of the target if they have higher precedence, and fill in the parts that it
+ * omits. Throws SettingsError.
  */
 export function chooseServer(config: ServerConfig): ServerChoice {
   const { values, written } = config;
@@ -28,18 +29,18 @@ export function chooseServer(config: ServerConfig): ServerChoice {
     const source = written.get(key)?.source;
     return source === undefined ? sources.length : sources.indexOf(source);
   };
-  const usual = sources.indexOf('default');
+  const defaultRank = sources.indexOf('default');
   const { target } = values;
   const common = { connectTimeoutMs: values['server.connectTimeout'], tls: values['server.tls'] };
   if (values['server.host'].includes('@'))
-    throw new ConfigError([
+    throw new SettingsError([
       '--host: must be a host or host:port; pass a URL with --target, or use --user and --password',
     ]);
   if (target === undefined || rank('server.host') < rank('target')) {
     const { host, port } = splitHost(values['server.host']);
     return {
       kind: 'sql',
-      given: Math.min(rank('server.host'), rank('server.port')) < usual,
+      given: Math.min(rank('server.host'), rank('server.port')) < defaultRank,
       options: {
         ...common,
         host,
@@ -52,11 +53,11 @@ export function chooseServer(config: ServerConfig): ServerChoice {
   }
   if (target.startsWith('replay:')) {
     const file = target.slice('replay:'.length);
-    if (file === '') throw new ConfigError(['--target: replay: needs a file, as in replay:run.json']);
-    refuseGiven(
+    if (file === '') throw new SettingsError(['--target: replay: needs a file, as in replay:run.json']);
+    rejectGiven(
       config,
-      [...sqlAlone, ...logins, 'server.ca', 'server.cert', 'server.key'],
-      'is for servers, and --target names a recording',
+      [...sqlOnly, ...logins, 'server.ca', 'server.cert', 'server.key'],
+      'applies only to servers, but --target is a recording',
     );
     return { kind: 'replay', file };
   }
@@ -64,15 +65,15 @@ export function chooseServer(config: ServerConfig): ServerChoice {
     inTarget === undefined || rank(key) < rank('target') ? single : inTarget;
   const cluster = clusterOf(target);
   if (cluster !== undefined) {
-    refuseStrangers(cluster, config);
-    const isGiven = cluster.login !== undefined || logins.some((key) => rank(key) < usual);
+    rejectSqlFlags(cluster, config);
+    const isGiven = cluster.login !== undefined || logins.some((key) => rank(key) < defaultRank);
     if (!takesLogin(cluster) || !isGiven) return cluster;
     const user = over('server.user', cluster.login?.user, values['server.user']) ?? 'root';
     const password = over('server.password', cluster.login?.password, values['server.password']);
     return { ...cluster, login: { user, password } };
   }
   if (rank('server.host') === rank('target'))
-    throw new ConfigError(['--target and --host both name a server: give one of them']);
+    throw new SettingsError(['--target and --host both name a server: use only one of them']);
   const address = addressOf(target);
   const url = new URL(target);
   return {
@@ -91,7 +92,7 @@ export function chooseServer(config: ServerConfig): ServerChoice {
 }
 
 const logins = ['server.user', 'server.password', 'server.passwordFile'] as const;
-const sqlAlone = [
+const sqlOnly = [
   'server.host',
   'server.port',
   'server.database',
@@ -104,24 +105,23 @@ function takesLogin({ kind, addresses }: ClusterTarget): boolean {
   return kind === 'etcd' && addresses !== undefined;
 }
 
-/** Flags that a cluster has no use for. */
-function refuseStrangers(cluster: ClusterTarget, config: ServerConfig): void {
-  const elsewhere = 'and --target names another';
-  refuseGiven(config, sqlAlone, `is for servers for SQL, ${elsewhere}`);
-  if (!takesLogin(cluster)) refuseGiven(config, logins, `is for servers for SQL and etcd://host:port, ${elsewhere}`);
+/** Rejects the flags that do not apply to a cluster. */
+function rejectSqlFlags(cluster: ClusterTarget, config: ServerConfig): void {
+  rejectGiven(config, sqlOnly, 'applies only to SQL servers');
+  if (!takesLogin(cluster)) rejectGiven(config, logins, 'applies only to SQL servers and etcd://host:port');
 }
 
-/** The environment and the file may hold them for other commands. */
-function refuseGiven({ written }: ServerConfig, keys: readonly Key[], why: string): void {
+/** Rejects only flags. Values from the environment or the file may be meant for other commands. */
+function rejectGiven({ written }: ServerConfig, keys: readonly Key[], why: string): void {
   const given = keys.find((key) => written.get(key)?.source === 'flag');
-  if (given !== undefined) throw new ConfigError([`${longFlag(serverSettings[given])}: ${why}`]);
+  if (given !== undefined) throw new SettingsError([`${longFlag(serverSettings[given])}: ${why}`]);
 }
 
 function clusterOf(target: string): ClusterTarget | undefined {
   try {
     return parseClusterTarget(target);
   } catch (error) {
-    throw new ConfigError([`--target: ${(error as Error).message}`]);
+    throw new SettingsError([`--target: ${(error as Error).message}`]);
   }
 }
 
@@ -130,12 +130,12 @@ function addressOf(target: string): ReturnType<typeof resolveServerAddress> {
     return resolveServerAddress(target);
   } catch (error) {
     if (error instanceof ServerAddressError)
-      throw new ConfigError([`--target: ${error.message}, tikv://pd:2379, etcd://host:2379 or replay:FILE`]);
+      throw new SettingsError([`--target: ${error.message}, tikv://pd:2379, etcd://host:2379 or replay:FILE`]);
     throw error;
   }
 }
 
-/** `host:port`, `[::1]:port`, or a host alone. */
+/** Parses `host:port`, `[::1]:port` or a bare host. */
 function splitHost(text: string): { readonly host: string; readonly port: number | undefined } {
   const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
   const host = bracketed ?? plain;

@@ -1,27 +1,30 @@
+import { describeValue } from '@tikv-client/errors';
 import { z } from 'zod';
 
-/**
- * A setting: one row gives it a key in files, a flag, a variable of the environment, its bounds and its line in the help. Every source may
- * write values as text.
- */
+/** A setting: its flag, environment variable, validation and help. Every source may give its value as a string. */
 export interface Setting<Value = unknown> {
-  /** As commander reads it: `-H, --host <address>`. */
+  /** The flag in commander's syntax, such as `-H, --host <address>`. */
   readonly flag: string;
-  /** In the environment. */
+  /** The name of the environment variable. */
   readonly variable?: string | undefined;
-  /** One line, without the default. */
+  /** The help text, without the range and the default. */
   readonly about: string;
+  /** The heading under which the help lists the flag. */
+  readonly group?: string | undefined;
+  /** Parses a value. Its description, if any, is the range that the help shows. */
   readonly schema: z.ZodType<Value>;
-  /** As it would be written. Absent: the setting may be missing. */
+  /** The default, as a user would write it. Without one, the value may be undefined. */
   readonly fallback?: string | number | boolean | undefined;
-  /** Never printed. */
+  /** Describes, for the help, a default that depends on other settings. */
+  readonly defaultText?: string | undefined;
+  /** Whether the value must never be printed. */
   readonly secret?: boolean | undefined;
 }
 
-/** By key: `server.host` is `host` in the table `server` of a file. */
+/** Settings by key. The key `server.host` is `host` in the table `server` of a configuration file. */
 export type Settings = Readonly<Record<string, Setting>>;
 
-/** Values of settings, by key. */
+/** The parsed values of settings, by key. */
 export type Values<Rows extends Settings> = {
   readonly [Key in keyof Rows]: Rows[Key] extends Setting<infer Value>
     ? undefined extends Rows[Key]['fallback']
@@ -30,7 +33,20 @@ export type Values<Rows extends Settings> = {
     : never;
 };
 
-function read<Value>(parse: (value: unknown) => Value): z.ZodType<Value> {
+/** Lists the settings under one heading of the help. */
+export function inGroup<const Rows extends Settings>(group: string, rows: Rows): Rows {
+  return Object.fromEntries(Object.entries(rows).map(([key, row]) => [key, { ...row, group }])) as Settings as Rows;
+}
+
+/** The settings with these keys. */
+export function pickSettings<Rows extends Settings, Key extends keyof Rows>(
+  rows: Rows,
+  ...keys: readonly Key[]
+): Pick<Rows, Key> {
+  return Object.fromEntries(keys.map((key) => [key, rows[key]])) as Pick<Rows, Key>;
+}
+
+function parsedBy<Value>(parse: (value: unknown) => Value): z.ZodType<Value> {
   return z.unknown().transform((value, context) => {
     try {
       return parse(value);
@@ -41,81 +57,92 @@ function read<Value>(parse: (value: unknown) => Value): z.ZodType<Value> {
   });
 }
 
-/** A text that is not empty. */
-export const text = read((value) => {
-  // Spaces around it are slips of whoever typed or pasted it.
-  const trimmed = typeof value === 'string' ? value.trim() : '';
-  if (trimmed === '') throw new TypeError('must be a text that is not empty');
-  return trimmed;
-});
+function invalid(expected: string, value: unknown): TypeError {
+  return new TypeError(`must be ${expected}, got ${describeValue(value)}`);
+}
 
-/** Any text; a password may be empty. */
-export const anyText = read((value) => {
-  if (typeof value !== 'string') throw new TypeError('must be a text');
-  return value;
-});
-
-export function whole(least: number, most: number): z.ZodType<number> {
-  return read((value) => {
-    const number = typeof value === 'string' && /^\d{1,15}$/.test(value) ? Number(value) : value;
-    if (typeof number !== 'number' || !Number.isInteger(number) || number < least || number > most)
-      throw new TypeError(`must be a whole number from ${least} to ${most}, not ${show(value)}`);
-    return number;
+/** A non-empty string, trimmed and then passed to `parse`. The message of an error that `parse` throws is shown. */
+export function textParsedBy<Value>(parse: (value: string) => Value): z.ZodType<Value> {
+  return parsedBy((value) => {
+    const trimmed = typeof value === 'string' ? value.trim() : '';
+    if (trimmed === '') throw new TypeError('must be a non-empty string');
+    return parse(trimmed);
   });
 }
 
-/** `500k`, `10m`, `1g`. */
-export const fileSize = read((value) => {
-  if (typeof value !== 'string' || !/^[1-9]\d{0,5}[kmg]$/.test(value))
-    throw new TypeError(`must be a size such as 500k, 10m or 1g, not ${show(value)}`);
+/** A non-empty string, without surrounding whitespace. */
+export const text = textParsedBy((value) => value);
+
+/** Any string. A password may be empty. */
+export const anyText = parsedBy((value) => {
+  if (typeof value !== 'string') throw new TypeError('must be a string');
   return value;
 });
 
-/** A number above 0, at most 1. */
-export const share = read((value) => {
+export function integer(min: number, max: number): z.ZodType<number> {
+  const range = `${min} to ${max}`;
+  return parsedBy((value) => {
+    const number = typeof value === 'string' && /^\d{1,15}$/.test(value) ? Number(value) : value;
+    if (typeof number !== 'number' || !Number.isInteger(number) || number < min || number > max)
+      throw invalid(`an integer from ${range}`, value);
+    return number;
+  }).describe(range);
+}
+
+/** `500k`, `10m`, `1g`. */
+export const fileSize = parsedBy((value) => {
+  if (typeof value !== 'string' || !/^[1-9]\d{0,5}[kmg]$/.test(value))
+    throw invalid('a size such as 500k, 10m or 1g', value);
+  return value;
+});
+
+/** A number above 0 and at most 1. */
+export const fraction = parsedBy((value) => {
   const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
   if (typeof number !== 'number' || !(number > 0 && number <= 1))
-    throw new TypeError(`must be a number above 0 and at most 1, not ${show(value)}`);
+    throw invalid('a number above 0 and at most 1', value);
   return number;
 });
 
-export const onOff = read((value) => {
+export const onOff = parsedBy((value) => {
   if (typeof value === 'boolean') return value;
   if (value === 'true' || value === '1') return true;
   if (value === 'false' || value === '0' || value === '') return false;
-  throw new TypeError(`must be true or false, not ${show(value)}`);
+  throw invalid('true or false', value);
 });
 
-export function oneOf<const Name extends string>(...names: readonly Name[]): z.ZodType<Name> {
-  return read((value) => {
-    const found = names.find((name) => name === value);
-    if (found === undefined) throw new TypeError(`must be ${names.join(', ')}, not ${show(value)}`);
+export function oneOf<const Name extends string>(...choices: readonly Name[]): z.ZodType<Name> {
+  return parsedBy((value) => {
+    const found = choices.find((choice) => choice === value);
+    if (found === undefined) throw invalid(`${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`, value);
     return found;
   });
 }
 
-/** Names, in a list or with commas between them. */
-export const names = read((value): readonly string[] => {
+/** An array of names, or a comma-separated string. */
+export const nameList = parsedBy((value): readonly string[] => {
   const list: unknown = typeof value === 'string' ? value.split(',').map((name) => name.trim()) : value;
   if (!Array.isArray(list) || !list.every((name): name is string => typeof name === 'string' && name !== ''))
-    throw new TypeError(`must be names with commas between them, not ${show(value)}`);
+    throw invalid('a comma-separated list of names', value);
   return list;
 });
 
-const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const unitsMs: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
 
-/** `500ms`, `30s`, `2m`, `1h`, as milliseconds. */
-export function duration(leastMs: number, mostMs: number): z.ZodType<number> {
-  return read((value) => {
+/** A duration such as `500ms`, `30s`, `2m` or `1h`, parsed to milliseconds. */
+export function duration(minMs: number, maxMs: number): z.ZodType<number> {
+  const range = `${formatDuration(minMs)} to ${formatDuration(maxMs)}`;
+  return parsedBy((value) => {
     const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(String(value)) ?? [];
     const ms = Number(number) * (unitsMs[unit ?? ''] ?? Number.NaN);
-    if (Number.isNaN(ms)) throw new TypeError(`must be a time such as 500ms, 30s or 2m, not ${show(value)}`);
-    if (ms < leastMs || ms > mostMs)
-      throw new TypeError(`must be ${leastMs} ms to ${mostMs / 1000} s, not ${show(value)}`);
+    if (Number.isNaN(ms)) throw invalid('a duration such as 500ms, 30s or 2m', value);
+    if (ms < minMs || ms > maxMs) throw invalid(`from ${range}`, value);
     return ms;
-  });
+  }).describe(range);
 }
 
-function show(value: unknown): string {
-  return typeof value === 'string' ? `"${value}"` : (JSON.stringify(value) ?? String(value));
+/** Uses the largest unit that divides the duration. */
+function formatDuration(ms: number): string {
+  const [unit, factor] = Object.entries(unitsMs).find(([, size]) => ms % size === 0) ?? ['ms', 1];
+  return `${ms / factor}${unit}`;
 }

@@ -1,355 +1,395 @@
-import { realFaultNames } from '../target/trouble/real-faults.js';
-import { anyText, duration, fileSize, names, onOff, oneOf, share, text, whole } from './setting.js';
-import type { Settings } from './setting.js';
+import { realFaultNames } from '../target/faults/real-faults.js';
+import { defaultTikvFaults } from './default-faults.js';
+import { anyText, duration, fileSize, fraction, inGroup, integer, nameList, oneOf, onOff, text } from './setting.js';
 
 export const logLevels = ['debug', 'info', 'warn', 'error'] as const;
 
-const day = 86_400_000;
+export const dayMs = 86_400_000;
 
-/** Which server, and who asks it. */
+/** The server and the login. */
 export const serverSettings = {
-  target: {
-    flag: '--target <url>',
-    variable: 'TIDB_URL',
-    about:
-      'mysql://user@host:port/database (also tidb://, mariadb://), tikv://pd1,pd2, etcd://user@host:port, or replay:FILE',
-    schema: text,
-  },
-  'server.host': {
-    flag: '-H, --host <address>',
-    variable: 'TIDB_HOST',
-    about: 'host, or host:port, of the server',
-    schema: text,
-    fallback: '127.0.0.1',
-  },
-  'server.port': {
-    flag: '--port <n>',
-    variable: 'TIDB_PORT',
-    about: 'port of the server',
-    schema: whole(1, 65_535),
-    fallback: 4000,
-  },
-  'server.user': {
-    flag: '-u, --user <name>',
-    variable: 'TIDB_USER',
-    about: 'who connects',
-    schema: text,
-    fallback: 'root',
-  },
-  'server.password': {
-    flag: '--password <password>',
-    variable: 'TIDB_PASSWORD',
-    about: 'password; other users of this machine can see it in the list of processes',
-    schema: anyText,
-    secret: true,
-  },
-  'server.passwordFile': {
-    flag: '--password-file <file>',
-    variable: 'TIDB_PASSWORD_FILE',
-    about: 'file with the password in its first line',
-    schema: text,
-  },
-  'server.passwordPrompt': {
-    flag: '--no-password-prompt',
-    about: 'never ask for a password that the server wants and nobody gave',
-    schema: onOff,
-    fallback: true,
-  },
-  'server.database': {
-    flag: '-d, --database <name>',
-    variable: 'TIDB_DATABASE',
-    about: 'schema to work in; without it plugins get one of their own, dropped afterwards',
-    schema: text,
-  },
-  'server.tls': {
-    flag: '--tls <how>',
-    about: 'TLS to a SQL server: required (verifies its certificate and host name) or insecure (verifies nothing)',
-    schema: oneOf('required', 'insecure'),
-  },
-  'server.ca': {
-    flag: '--ca <file>',
-    about: "CA certificates that verify the server's certificate (PEM); enables TLS",
-    schema: text,
-  },
-  'server.cert': { flag: '--cert <file>', about: 'client certificate (PEM); enables TLS', schema: text },
-  'server.key': { flag: '--key <file>', about: 'private key of the client certificate (PEM)', schema: text },
-  'server.tlsServerName': {
-    flag: '--tls-server-name <name>',
-    about: "name that a SQL server's certificate must have, if it is not the host; enables TLS",
-    schema: text,
-  },
-  'server.connectTimeout': {
-    flag: '--connect-timeout <time>',
-    about: 'longest wait for a connection',
-    schema: duration(1, day),
-    fallback: '10s',
-  },
-} as const satisfies Settings;
+  ...inGroup('Connection', {
+    target: {
+      flag: '--target <url>',
+      variable: 'TIDB_URL',
+      about:
+        'Server to run on: mysql://user@host:port/database (also tidb:// and mariadb://), tikv://pd1,pd2, etcd://user@host:port, tikv or etcd for an embedded cluster, or replay:FILE for a recording',
+      schema: text,
+    },
+    'server.host': {
+      flag: '-H, --host <address>',
+      variable: 'TIDB_HOST',
+      about: 'Address of the SQL server, as host or host:port',
+      schema: text,
+      fallback: '127.0.0.1',
+    },
+    'server.port': {
+      flag: '--port <n>',
+      variable: 'TIDB_PORT',
+      about: 'Port of the SQL server',
+      schema: integer(1, 65_535),
+      fallback: 4000,
+    },
+    'server.user': {
+      flag: '-u, --user <name>',
+      variable: 'TIDB_USER',
+      about: 'User name for a SQL server, or for etcd with authentication',
+      schema: text,
+      fallback: 'root',
+    },
+    'server.password': {
+      flag: '--password <password>',
+      variable: 'TIDB_PASSWORD',
+      about: 'Password for the login. As a flag, it is visible in the process list; prefer --password-file',
+      schema: anyText,
+      secret: true,
+    },
+    'server.passwordFile': {
+      flag: '--password-file <file>',
+      variable: 'TIDB_PASSWORD_FILE',
+      about: 'Read the password from the first line of this file',
+      schema: text,
+    },
+    'server.passwordPrompt': {
+      flag: '--no-password-prompt',
+      about: 'Do not prompt when a SQL server needs a password and none was given',
+      schema: onOff,
+      fallback: true,
+    },
+    'server.database': {
+      flag: '-d, --database <name>',
+      variable: 'TIDB_DATABASE',
+      about: 'Schema to connect to. Without it, each Python handler gets a temporary schema',
+      schema: text,
+    },
+    'server.connectTimeout': {
+      flag: '--connect-timeout <time>',
+      about: 'Timeout for connecting to a SQL server',
+      schema: duration(1, dayMs),
+      fallback: '10s',
+    },
+  }),
+  ...inGroup('TLS', {
+    'server.tls': {
+      flag: '--tls <mode>',
+      about: 'Use TLS to a SQL server: required verifies its certificate and host name, and insecure verifies neither',
+      schema: oneOf('required', 'insecure'),
+    },
+    'server.ca': {
+      flag: '--ca <file>',
+      about: "CA certificates that verify the server's certificate (PEM). Enables TLS",
+      defaultText: "Node's CAs",
+      schema: text,
+    },
+    'server.cert': { flag: '--cert <file>', about: 'Client certificate (PEM). Enables TLS', schema: text },
+    'server.key': { flag: '--key <file>', about: 'Private key of the client certificate (PEM)', schema: text },
+    'server.tlsServerName': {
+      flag: '--tls-server-name <name>',
+      about: "Name that a SQL server's certificate must have. Enables TLS",
+      defaultText: 'the host',
+      schema: text,
+    },
+  }),
+} as const;
 
-/** Which tests, how many at once, in which order. */
+/** Which tests run, and how. */
 export const runSettings = {
-  'run.tags': { flag: '--tags <names>', about: 'only tests with one of these tags', schema: names },
-  'run.withoutTags': { flag: '--without-tags <names>', about: 'no test with one of these tags', schema: names },
-  'run.tests': {
-    flag: '--tests <names>',
-    about: 'only tests whose id or title holds one of these texts, whatever their case',
-    schema: names,
-  },
-  'run.workers': {
-    flag: '--workers <n>',
-    about: 'tests under way at the same time, each in a schema of its own',
-    schema: whole(1, 256),
-    fallback: 4,
-  },
-  'run.shard': {
-    flag: '--shard <part/parts>',
-    about: 'one part of all tests, as 2/3: for several machines',
-    schema: text,
-  },
-  'run.repeat': {
-    flag: '--repeat <n>',
-    about: 'runs everything so often, until something fails',
-    schema: whole(1, 1_000_000),
-    fallback: 1,
-  },
-  'run.rerun': {
-    flag: '--rerun-failures <file>',
-    about: 'only what failed in the run that wrote this file (--json)',
-    schema: text,
-  },
-  'run.compare': {
-    flag: '--compare <file>',
-    about:
-      'runs the tests of an earlier run (--json) and tells what changed: verdicts, rows, errors, waits; exit code 1 if anything did',
-    schema: text,
-  },
-  'run.order': {
-    flag: '--order <order>',
-    about: 'listed, or random by the seed',
-    schema: oneOf('listed', 'random'),
-    fallback: 'listed',
-  },
-  'run.seed': {
-    flag: '--seed <n>',
-    about: 'seed of the order and of what tests draw',
-    schema: whole(0, 2 ** 32 - 1),
-    fallback: 1,
-  },
-  'run.timeout': {
-    flag: '--timeout <time>',
-    about: 'longest time of one test',
-    schema: duration(1, day),
-    fallback: '60s',
-  },
-  'run.duration': {
-    flag: '--duration <time>',
-    about: 'how long clients work in each test of the suite workloads (default: by --scale), on top of --timeout',
-    schema: duration(100, day),
-  },
-  'run.scale': {
-    flag: '--scale <share>',
-    about: 'share of the rows that tests are meant for, above 0, at most 1',
-    schema: share,
-    fallback: 0.01,
-  },
-  'run.record': {
-    flag: '--record <file>',
-    about: 'writes down what the server answered, for --target replay:FILE',
-    schema: text,
-  },
-  'run.writeAnswers': {
-    flag: '--write-answers',
-    about: 'writes what the server answers into files of schedules, where they do not say it yet',
-    schema: onOff,
-    fallback: false,
-  },
-  'run.dryRun': {
-    flag: '--dry-run',
-    about: 'prints how each schedule or pasted report is read, without contacting a server',
-    schema: onOff,
-    fallback: false,
-  },
-  'run.allow': {
-    flag: '--allow <kinds>',
-    about:
-      'lets schedules change the server outside their own schema: schemas, globals, accounts, files, kill, server or all',
-    schema: names,
-  },
-  'run.interleavings': {
-    flag: '--interleavings <n>',
-    about:
-      'plays the sessions of a schedule in so many orders; the smallest that breaks its lines finally: and always: is written beside it',
-    schema: whole(1, 1_000_000),
-  },
-  'run.keepSchemas': {
-    flag: '--keep-schemas',
-    about: 'leaves the schemas of failed tests on the server',
-    schema: onOff,
-    fallback: false,
-  },
-} as const satisfies Settings;
+  ...inGroup('Test selection', {
+    'run.tags': {
+      flag: '--tags <names>',
+      about: 'Select tests that have one of these comma-separated tags',
+      schema: nameList,
+    },
+    'run.withoutTags': {
+      flag: '--without-tags <names>',
+      about: 'Exclude tests that have one of these comma-separated tags',
+      schema: nameList,
+    },
+    'run.tests': {
+      flag: '--tests <names>',
+      about: 'Select tests whose ID or title contains one of these comma-separated strings, ignoring case',
+      schema: nameList,
+    },
+    'run.shard': {
+      flag: '--shard <index/count>',
+      about: 'Run one share of the tests, such as 2/3 on the second of three machines',
+      schema: text,
+    },
+    'run.rerun': {
+      flag: '--rerun-failures <file>',
+      about: 'Run only the tests that failed in this --json result',
+      schema: text,
+    },
+  }),
+  ...inGroup('Execution', {
+    'run.workers': {
+      flag: '--workers <n>',
+      about: 'Tests to run concurrently, each in a separate schema',
+      schema: integer(1, 256),
+      fallback: 4,
+    },
+    'run.repeat': {
+      flag: '--repeat <n>',
+      about: 'Run the tests n times with new random values, stopping at the first failure',
+      schema: integer(1, 1_000_000),
+      fallback: 1,
+    },
+    'run.order': {
+      flag: '--order <order>',
+      about: 'Order of the tests: listed, or random (shuffled by --seed)',
+      schema: oneOf('listed', 'random'),
+      fallback: 'listed',
+    },
+    'run.seed': {
+      flag: '--seed <n>',
+      about: 'Seed for the test order and for random values in tests',
+      schema: integer(0, 2 ** 32 - 1),
+      fallback: 1,
+    },
+    'run.timeout': {
+      flag: '--timeout <time>',
+      about: 'Timeout of one test',
+      schema: duration(1, dayMs),
+      fallback: '60s',
+    },
+    'run.duration': {
+      flag: '--duration <time>',
+      about: 'Duration of each test in the "workloads" suite, in addition to --timeout',
+      defaultText: 'set by --scale',
+      schema: duration(100, dayMs),
+    },
+    'run.scale': {
+      flag: '--scale <fraction>',
+      about: "Fraction of each test's nominal row count, above 0 and at most 1",
+      schema: fraction,
+      fallback: 0.01,
+    },
+    'run.keepSchemas': {
+      flag: '--keep-schemas',
+      about: 'Keep the schemas of failed tests on the server',
+      schema: onOff,
+      fallback: false,
+    },
+  }),
+  ...inGroup('Comparing and recording', {
+    'run.compare': {
+      flag: '--compare <file>',
+      about:
+        'Rerun the tests of this --json result and report changed verdicts, rows, errors and lock waits. The exit code is 1 if anything changed',
+      schema: text,
+    },
+    'run.record': {
+      flag: '--record <file>',
+      about: "Record the server's responses, for use with --target replay:FILE",
+      schema: text,
+    },
+  }),
+  ...inGroup('Schedules', {
+    'run.writeAnswers': {
+      flag: '--write-answers',
+      about: "Write the server's results into the schedule lines that have none",
+      schema: onOff,
+      fallback: false,
+    },
+    'run.dryRun': {
+      flag: '--dry-run',
+      about: 'Print how each schedule or pasted report is read, without contacting a server',
+      schema: onOff,
+      fallback: false,
+    },
+    'run.allow': {
+      flag: '--allow <kinds>',
+      about:
+        'Let schedules change the server outside their own schema: a comma-separated list of schemas, globals, accounts, files, kill and server, or all',
+      schema: nameList,
+    },
+    'run.interleavings': {
+      flag: '--interleavings <n>',
+      about:
+        "Try n interleavings of a schedule's sessions. The smallest one that violates a finally: or always: line is saved as NAME.smallest.txt",
+      schema: integer(1, 1_000_000),
+    },
+  }),
+} as const;
 
-/** What clients at work do, and what happens to them. */
+/** The load that a workload generates, its faults, and its access to TiKV and etcd. */
 export const workloadSettings = {
-  'workload.duration': {
-    flag: '--duration <time>',
-    about: 'how long clients work (default: 10s, where --operations is not given)',
-    schema: duration(100, day),
-  },
-  'workload.operations': {
-    flag: '--operations <n>',
-    about: 'how much all clients do together, instead of or beside --duration',
-    schema: whole(1, 1_000_000_000),
-  },
-  'workload.clients': {
-    flag: '--clients <n>',
-    about: 'clients at work at the same time',
-    schema: whole(1, 4096),
-    fallback: 8,
-  },
-  'workload.prepare': {
-    flag: '--prepare <statement>',
-    about: 'what each connection to a SQL server asks first, such as SET SESSION TRANSACTION ISOLATION LEVEL …',
-    schema: text,
-  },
-  'workload.faults': {
-    flag: '--faults <names>',
-    about: `none, all or names; on a server of yours ${realFaultNames(true).join(', ')} (default: none), on an embedded cluster those of demo --help`,
-    schema: text,
-  },
-  'workload.start': {
-    flag: '--start <command>',
-    about: 'starts the server of --target, ends it afterwards, and may kill or pause it meanwhile',
-    schema: text,
-  },
-  'workload.ca': { flag: '--ca <file>', about: 'replaces server.ca for TiKV and etcd', schema: text },
-  'workload.cert': { flag: '--cert <file>', about: 'replaces server.cert for TiKV and etcd', schema: text },
-  'workload.key': { flag: '--key <file>', about: 'replaces server.key for TiKV and etcd', schema: text },
-  'workload.mode': {
-    flag: '--mode <mode>',
-    about: 'raw or txn: which keys of TiKV, where both have a workload of this name',
-    schema: oneOf('raw', 'txn'),
-  },
-  'workload.apiVersion': { flag: '--api-version <n>', about: 'of a real TiKV, 1 or 2', schema: oneOf('1', '2') },
-  'workload.keyspace': { flag: '--keyspace <name>', about: 'of a real TiKV with API version 2', schema: text },
-} as const satisfies Settings;
+  ...inGroup('Workload', {
+    'workload.duration': {
+      flag: '--duration <time>',
+      about: 'Duration of the workload, such as 500ms, 30s or 2m',
+      defaultText: '10s, unless --operations is set',
+      schema: duration(100, dayMs),
+    },
+    'workload.operations': {
+      flag: '--operations <n>',
+      about: 'Stop after n operations in total. Can be combined with --duration',
+      schema: integer(1, 1_000_000_000),
+    },
+    'workload.clients': { flag: '--clients <n>', about: 'Concurrent clients', schema: integer(1, 4096), fallback: 8 },
+    'workload.prepare': {
+      flag: '--prepare <statement>',
+      about: 'Statement that each SQL connection runs first, such as SET SESSION TRANSACTION ISOLATION LEVEL …',
+      schema: text,
+    },
+  }),
+  ...inGroup('Faults', {
+    'workload.faults': {
+      flag: '--faults <names>',
+      about: `Faults to inject: none, all or a comma-separated list. A real server supports ${realFaultNames(true).join(', ')}. For an embedded cluster, an unknown name prints the list`,
+      defaultText: `${defaultTikvFaults.join(',')} on embedded TiKV, all on embedded etcd, none on a real server`,
+      schema: text,
+    },
+    'workload.start': {
+      flag: '--start <command>',
+      about:
+        'Shell command that starts the server of --target. Faults can then kill or pause the server, and the harness stops it afterwards',
+      schema: text,
+    },
+  }),
+  ...inGroup('TiKV and etcd', {
+    'workload.ca': { flag: '--ca <file>', about: 'Overrides server.ca for TiKV and etcd', schema: text },
+    'workload.cert': { flag: '--cert <file>', about: 'Overrides server.cert for TiKV and etcd', schema: text },
+    'workload.key': { flag: '--key <file>', about: 'Overrides server.key for TiKV and etcd', schema: text },
+    'workload.mode': {
+      flag: '--mode <mode>',
+      about: 'Key space for a workload that exists in both: raw or txn',
+      defaultText: 'txn',
+      schema: oneOf('raw', 'txn'),
+    },
+    'workload.apiVersion': {
+      flag: '--api-version <n>',
+      about: 'API version of the TiKV cluster: 1 or 2',
+      defaultText: '1 on a real cluster, otherwise the one that the mode needs',
+      schema: oneOf('1', '2'),
+    },
+    'workload.keyspace': {
+      flag: '--keyspace <name>',
+      about: 'Keyspace on a real TiKV cluster with API version 2',
+      defaultText: 'DEFAULT',
+      schema: text,
+    },
+  }),
+} as const;
 
-/** The cluster that a program starts. */
-export const clusterSettings = {
+/** The embedded cluster of the `cluster` command. */
+export const clusterSettings = inGroup('Embedded cluster', {
   'cluster.members': {
     flag: '--members <n>',
-    about: 'stores of TiKV, or members of etcd',
-    schema: whole(1, 9),
+    about: 'Number of TiKV stores or etcd members',
+    schema: integer(1, 9),
     fallback: 3,
   },
   'cluster.apiVersion': {
     flag: '--api-version <n>',
-    about: 'of TiKV: 1 for raw or transactional keys, 2 for both',
+    about: 'API version of the TiKV cluster: 1 holds either raw or transactional keys, and 2 holds both',
     schema: oneOf('1', '2'),
     fallback: '2',
   },
-} as const satisfies Settings;
+});
 
-export const pythonSettings = {
+export const pythonSettings = inGroup('Python', {
   'python.program': {
     flag: '--python <program>',
     variable: 'PYTHON',
-    about: 'interpreter for plugins in Python, 3.8 or later',
+    about: 'Interpreter for plugins, Python 3.8 or later',
     schema: text,
     fallback: 'python3',
   },
-} as const satisfies Settings;
+});
 
-export const outputSettings = {
+export const outputSettings = inGroup('Output', {
   'output.verbose': {
     flag: '-v, --verbose',
-    about: 'every test with its time, and what plugins print',
+    about: 'Print each test with its duration, and the output of plugins',
     schema: onOff,
     fallback: false,
   },
   'output.showSql': {
     flag: '--show-sql',
     variable: 'SHOW_SQL',
-    about: 'every statement, with its session, its time and its answer',
+    about: 'Print each statement with its session, duration and result',
     schema: onOff,
     fallback: false,
   },
-  'output.json': { flag: '--json <file>', about: 'writes the whole result as JSON', schema: text },
-  'output.junit': { flag: '--junit <file>', about: 'writes a JUnit report, for CI', schema: text },
+  'output.json': { flag: '--json <file>', about: 'Write the full result as JSON', schema: text },
+  'output.junit': { flag: '--junit <file>', about: 'Write a JUnit XML report for CI', schema: text },
   'output.report': {
     flag: '--report <file>',
-    about: 'writes one HTML page with a timeline of every session',
+    about: 'Write a self-contained HTML report with a timeline of every session',
     schema: text,
   },
-} as const satisfies Settings;
+});
 
-/** How to look at import jobs. */
-export const monitorSettings = {
+/** How `monitor` polls import jobs. */
+export const monitorSettings = inGroup('Polling', {
   'monitor.interval': {
     flag: '--interval <time>',
-    about: 'time between two looks at the import jobs',
-    schema: duration(10, day),
+    about: 'Time between polls of the import jobs',
+    schema: duration(10, dayMs),
     fallback: '5s',
   },
   'monitor.duration': {
     flag: '--duration <time>',
-    about: 'how long to look on while jobs run',
-    schema: duration(10, 30 * day),
+    about: 'Stop polling after this long, even if jobs are still running',
+    schema: duration(10, 30 * dayMs),
     fallback: '5m',
   },
-} as const satisfies Settings;
+});
 
-/** What made-up rows look like. */
-export const dataSettings = {
+/** The rows that `generate-data` writes. */
+export const dataSettings = inGroup('Generated data', {
   'data.rows': {
     flag: '-r, --rows <n>',
-    about: 'rows to write',
-    schema: whole(1, 10_000_000_000),
+    about: 'Rows to write',
+    schema: integer(1, 10_000_000_000),
     fallback: 100_000,
   },
   'data.columns': {
-    flag: '--columns <which>',
-    about: 'simple (id, name, age) or complex (14 columns after a header)',
+    flag: '--columns <set>',
+    about: 'Columns to write: simple (id, name and age, without a header) or complex (14 columns with a header)',
     schema: oneOf('simple', 'complex'),
     fallback: 'complex',
   },
   'data.format': {
     flag: '-f, --format <format>',
-    about: 'csv or tsv; without it the name of the file decides',
+    about: 'File format: csv or tsv',
+    defaultText: 'tsv for a .tsv file, otherwise csv',
     schema: oneOf('csv', 'tsv'),
   },
   'data.escapeFormulas': {
     flag: '--escape-formulas',
-    about: "puts ' before text that a spreadsheet would evaluate, such as phone numbers; not for files to import",
+    about:
+      "Put ' before text that a spreadsheet would evaluate, such as +49 phone numbers. This changes the data, so do not use it for imports",
     schema: onOff,
     fallback: false,
   },
-} as const satisfies Settings;
+});
 
-/** What every command may write down while it works. */
-export const logSettings = {
+/** The log, which every command supports. */
+export const logSettings = inGroup('Logging', {
   'log.file': {
     flag: '--log-file <file>',
     variable: 'TIDB_LOG_FILE',
-    about: 'a log in JSON lines, in numbered files of which six are kept: harness.log is harness.1.log',
+    about: 'Write a JSON-lines log to numbered files: harness.log becomes harness.1.log. The last six files are kept',
     schema: text,
   },
   'log.level': {
     flag: '--log-level <level>',
     variable: 'TIDB_LOG_LEVEL',
-    about: 'debug (every statement, too), info, warn or error',
+    about: 'Log level: debug (includes every statement), info, warn or error',
     schema: oneOf(...logLevels),
     fallback: 'info',
   },
   'log.size': {
     flag: '--log-size <size>',
-    about: 'size of one file of the log: 500k, 10m, 1g',
+    about: 'Size at which the next log file starts, such as 500k, 10m or 1g',
     schema: fileSize,
     fallback: '10m',
   },
-} as const satisfies Settings;
+});
 
-/** Everything that a configuration file may hold. */
+/** Every key that a configuration file may contain. */
 export const allSettings = {
   ...serverSettings,
   ...runSettings,

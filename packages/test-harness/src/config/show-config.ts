@@ -4,7 +4,7 @@ import type { ResolvedConfig } from './resolve-config.js';
 import { longFlag } from './resolve-config.js';
 import type { Settings } from './setting.js';
 
-/** Each setting that has a value, with where it comes from; secrets and passwords inside addresses are masked. */
+/** Lists each setting that has a value, with its source. Secrets and passwords in addresses are masked. */
 export function describeConfig<Rows extends Settings>(rows: Rows, { written }: ResolvedConfig<Rows>): string[] {
   const lines = [...written].map(([key, { value, source }]): readonly [string, string] => [
     `${key} = ${rows[key]?.secret === true ? masked : JSON.stringify(withPassword(key, value, `:${masked}`))}`,
@@ -21,7 +21,9 @@ export function withPassword(key: string, value: unknown, instead: string): unkn
   return maskSecrets(value).replaceAll(`:${masked}@`, `${instead}@`);
 }
 
-/** A file with every setting: values where there are some, the others as comments (TOML) or left out (JSON). Secrets are never in it. */
+/**
+ * Generates a configuration file without secrets. A setting with no value is commented out in TOML and omitted in JSON.
+ */
 export function generateConfig<Rows extends Settings>(
   rows: Rows,
   { written }: ResolvedConfig<Rows>,
@@ -46,7 +48,7 @@ export function generateConfig<Rows extends Settings>(
     if (table !== current) lines.push('', `[${table}]`);
     current = table;
     const variable = row.variable === undefined ? '' : `, ${row.variable}`;
-    // Such a flag turns off what the key turns on.
+    // A --no-… flag sets its key to false.
     const when = row.flag.startsWith('--no-') ? 'false: ' : '';
     lines.push(`# ${when}${row.about} (${longFlag(row)}${variable})`);
     const value = withPassword(key, written.get(key)?.value, '');

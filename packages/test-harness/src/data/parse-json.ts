@@ -1,14 +1,14 @@
 import { parseTree, printParseErrorCode } from 'jsonc-parser';
 import type { Node, ParseError } from 'jsonc-parser';
 
-/** Parses a JSON text for people: problems have a line and a column, and a name that comes twice is one. Throws SyntaxError. */
+/** Parses JSON and rejects duplicate keys. Throws SyntaxError with a line and column. */
 export function parseJson(text: string): unknown {
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { disallowComments: true });
   const [error] = errors;
   if (error !== undefined) throw flawAt(text, error.offset, wordsOf(error));
   const again = tree === undefined ? undefined : repeatedName(tree);
-  if (again !== undefined) throw flawAt(text, again.offset, `${String(again.value)} stands here a second time`);
+  if (again !== undefined) throw flawAt(text, again.offset, `duplicate key ${String(again.value)}`);
   return JSON.parse(text);
 }
 
@@ -24,7 +24,7 @@ function flawAt(text: string, offset: number, problem: string): SyntaxError {
   return new SyntaxError(`line ${before.length}, column ${before.at(-1)!.length + 1}: ${problem}`);
 }
 
-/** The second of two members with one name, of which JSON.parse would quietly take the last. */
+/** Finds a duplicate key, which JSON.parse would silently accept. */
 function repeatedName({ type, children = [] }: Node): Node | undefined {
   const seen = new Set<unknown>();
   for (const child of children) {

@@ -3,46 +3,46 @@ import { pathToFileURL } from 'node:url';
 import type { Test } from '@tikv-client/sql-test';
 import type { Settings } from '../config/setting.js';
 
-/** A module that cannot serve as a plugin; one line that says why. */
+/** A test module or schedule file cannot be loaded. The message is one line. */
 export class ModuleLoadError extends Error {
   override readonly name = 'ModuleLoadError';
 }
 
-/** What a module of tests brings. */
+/** A loaded test module or schedule file. */
 export interface TestModule {
   readonly path: string;
-  /** Flags and keys of its own: `plugin.NAME.KEY`. */
+  /** The settings that it adds, with keys of the form `plugin.NAME.KEY`. */
   readonly settings: Settings;
-  /** Its tests, made with the values of its settings. */
+  /** Creates its tests from the values of all settings. */
   readonly tests: (values: Readonly<Record<string, unknown>>) => readonly Test[];
 }
 
-/** Whether an argument names a module, and not a suite. */
+/** Whether an argument names a test module rather than a suite. */
 export function isModulePath(argument: string): boolean {
   return /\.[cm]?[jt]s$/i.test(argument);
 }
 
 /**
- * Imports a module of tests: `defineTest(…)`, lists of them, or `tests(values)` that makes some, under any exported names. `settings` adds
- * flags. Throws ModuleLoadError.
+ * Imports a test module. Any export may be a test from `defineTest` or an array of tests. A `tests(values)` function
+ * creates more, and `settings` adds flags. Throws ModuleLoadError.
  */
 export async function loadTestModule(path: string): Promise<TestModule> {
   if (!/\.[cm]?[jt]s$/.test(path))
-    throw new ModuleLoadError(`${path} does not load: Node needs its extension in lower case, so rename the file`);
+    throw new ModuleLoadError(`${path} cannot be loaded: Node needs its extension in lower case, so rename the file`);
   let module: Readonly<Record<string, unknown>>;
   try {
     module = (await import(pathToFileURL(resolve(path)).href)) as Readonly<Record<string, unknown>>;
   } catch (error) {
-    throw new ModuleLoadError(`${path} does not load: ${reasonOf(error)}`, { cause: error });
+    throw new ModuleLoadError(`${path} cannot be loaded: ${reasonOf(error)}`, { cause: error });
   }
   const { settings = {}, tests, ...others } = module;
-  const stranger = Object.keys(settings as Settings).find((key) => !key.startsWith('plugin.'));
-  if (stranger !== undefined)
-    throw new ModuleLoadError(`${path}: the setting ${stranger} must be called plugin.NAME.KEY`);
+  const misnamed = Object.keys(settings as Settings).find((key) => !key.startsWith('plugin.'));
+  if (misnamed !== undefined)
+    throw new ModuleLoadError(`${path}: the setting ${misnamed} must be called plugin.NAME.KEY`);
   const listed = Object.values(typeof tests === 'function' ? others : { ...others, tests }).flat();
   const found = [...new Set(listed.filter(isTest))].map(complete);
   if (found.length === 0 && typeof tests !== 'function')
-    throw new ModuleLoadError(`${path} exports no test: export what defineTest returns`);
+    throw new ModuleLoadError(`${path} exports no test: export the result of defineTest`);
   return {
     path,
     settings: settings as Settings,
@@ -64,7 +64,7 @@ function isTest(value: unknown): value is Test {
   );
 }
 
-/** One that an earlier version of `defineTest` made does not know of faults. */
+/** Tests from an earlier release of `defineTest` have no `faults`. */
 function complete(test: Test): Test {
   const added: Partial<Test> = { faults: [] };
   return { ...added, ...test };
@@ -73,9 +73,9 @@ function complete(test: Test): Test {
 function reasonOf(error: unknown): string {
   const { code, message } = error as Partial<NodeJS.ErrnoException>;
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
-    return "this Node reads no TypeScript: compile it, or set NODE_OPTIONS='--import tsx' with tsx installed";
+    return "this version of Node cannot run TypeScript: compile the file, or set NODE_OPTIONS='--import tsx' with tsx installed";
   if (/Cannot use import statement|Unexpected token 'export'/.test(message ?? ''))
-    return 'it has import and export, and its package.json says CommonJS: call it .mjs, or set "type": "module" there';
+    return 'it uses import or export in a CommonJS package: rename it to .mjs, or set "type": "module" in package.json';
   if (code === 'ERR_MODULE_NOT_FOUND') return (message ?? '').replace(/ imported from .*/, '');
   return (message ?? String(error)).split('\n')[0] ?? '';
 }

@@ -57,7 +57,7 @@ export function loadSchedule(path: string): ScheduleModule {
   });
   const { text, schedule, paste, lineOf } = file;
   const { lines, finally: last, always } = schedule;
-  if (lines.length === 0) throw new ModuleLoadError(`${path} has no session that does anything, as in A: SELECT 1`);
+  if (lines.length === 0) throw new ModuleLoadError(`${path} has no session statement, such as "A: SELECT 1"`);
   const expectsNothing = [...lines, ...last, ...always].every(({ variants }) => variants.length === 0);
   const name = basename(path, extname(path)).replaceAll(/[^\w.-]+/g, '-');
   const id = /^[a-z]/i.test(name) ? name : `schedule-${name}`;
@@ -93,7 +93,7 @@ export function loadSchedule(path: string): ScheduleModule {
       const isWritten = values['run.writeAnswers'] === true;
       if (expectsNothing && !isWritten && isRun)
         throw new ModuleLoadError(
-          `${path}: no line says what is to come (=> …); --write-answers writes what the server answers`,
+          `${path}: no line has an expected result (=> …); use --write-answers to record the server's results`,
         );
       return scheduleTests(id, text, { ...origin, suite: 'schedules', rewrite: isWritten ? rewrite : undefined });
     },

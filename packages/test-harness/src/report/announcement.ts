@@ -1,12 +1,12 @@
 import type { KeyMode } from '@tikv-client/workloads';
+import { isReal, modesOf } from '../run/options.js';
 import type { DemoOptions } from '../run/options.js';
-import { isReal } from '../run/options.js';
 import { faultsOf } from '../run/schedule.js';
 import { selectWorkloads, wantsEtcd } from '../run/selection.js';
 
 const about: Readonly<Record<KeyMode, string>> = { raw: 'raw keys', txn: 'transactions' };
 
-/** What a run is going to show, before anything has begun. */
+/** Describes the demo before it starts. */
 export function announcement(options: DemoOptions): string {
   const workloads = selectWorkloads(options);
   const limited = options.durationMs !== undefined || options.operations !== undefined;
@@ -17,7 +17,11 @@ export function announcement(options: DemoOptions): string {
     ? `the ${options.etcd === undefined ? 'cluster' : system} at ${(options.pd ?? options.etcd ?? []).join(', ')}`
     : `an embedded ${system} cluster with ${options.stores} ${parts}`;
   const count = workloads.length + (wantsEtcd(options) ? 1 : 0);
-  const lines = [`${count} ${count === 1 ? 'workload' : 'workloads'} on ${where}${time}:`];
+  const lines = [`Running ${count} ${count === 1 ? 'workload' : 'workloads'} on ${where}${time}:`];
+  if (options.pd !== undefined && options.mode === undefined && modesOf(options).join() === 'raw')
+    lines.unshift(
+      'Only raw workloads are selected, assuming API version 1. Pass --mode txn for the transactional ones.',
+    );
   for (const mode of ['raw', 'txn'] as const) {
     const own = workloads.filter((workload) => workload.mode === mode);
     if (own.length > 0)
@@ -25,7 +29,7 @@ export function announcement(options: DemoOptions): string {
   }
   if (wantsEtcd(options)) lines.push(`  ${'etcd'.padEnd(13)} registers, a lock and watches on three etcd members`);
   const faults = faultsOf(options);
-  if (faults.length > 0) lines.push(`Meanwhile things go wrong: ${faults.join(', ')}.`);
+  if (faults.length > 0) lines.push(`Injected faults: ${faults.join(', ')}.`);
   lines.push('Then the data is read back and checked against the responses that the clients received.');
   return lines.join('\n');
 }

@@ -1,26 +1,26 @@
 import type { ResultChange, RunComparison, TestChange } from '@tikv-client/sql-test';
-import { several } from './headline.js';
-import { onOneLine } from './way-to-failure.js';
+import { plural } from './headline.js';
+import { onOneLine } from './failure-trace.js';
 
-/** Answers of one test that are told unless all are asked for: later ones often follow from the first. */
-const mostAnswers = 3;
+/** Changed results shown per test without --verbose. Later changes often follow from the first. */
+const maxShownResults = 3;
 
-/** What changed between two runs, for a person; the verdict is the last line. */
+/** Formats the changes between two runs. The last line is the verdict. */
 export function formatComparison(comparison: RunComparison, { all = false }: { readonly all?: boolean } = {}): string {
   const { before, now, changes, gone, added, varying, tests, answers } = comparison;
   const lines = changes.flatMap((change) => [
     `CHANGED ${change.id}${change.title === change.id ? '' : ` ${change.title}`}`,
     ...changeLines(change, all),
   ]);
-  if (gone.length > 0) lines.push(`only before: ${gone.join(', ')}`);
-  if (added.length > 0) lines.push(`only now: ${added.join(', ')}`);
+  if (gone.length > 0) lines.push(`only in the earlier run: ${gone.join(', ')}`);
+  if (added.length > 0) lines.push(`only in the later run: ${added.join(', ')}`);
   if (varying.length > 0)
-    lines.push(`answers that are new in each run are not compared; there are such in ${varying.toSorted().join(', ')}`);
+    lines.push(`results that differ in every run were not compared in: ${varying.toSorted().join(', ')}`);
   if (lines.length > 0) lines.push('');
   lines.push(
     `before: ${before}`,
     `now:    ${now}`,
-    `${comparisonVerdict(comparison)} (${several(tests, 'test')}, ${several(answers, 'answer')} compared)`,
+    `${comparisonVerdict(comparison)} (${plural(tests, 'test')}, ${plural(answers, 'result')} compared)`,
   );
   return lines.join('\n');
 }
@@ -31,22 +31,22 @@ export function comparisonVerdict({ changed, changes, gone, added }: RunComparis
   const verdicts = changes.filter((change) => change.verdicts !== undefined).length;
   const answers = changes.reduce((sum, change) => sum + change.answers.length, 0);
   const parts = [
-    verdicts > 0 && several(verdicts, 'verdict'),
-    answers > 0 && several(answers, 'answer'),
-    gone.length > 0 && `${several(gone.length, 'test')} gone`,
-    added.length > 0 && `${several(added.length, 'new test')}`,
+    verdicts > 0 && plural(verdicts, 'verdict'),
+    answers > 0 && plural(answers, 'result'),
+    gone.length > 0 && `${plural(gone.length, 'test')} missing`,
+    added.length > 0 && `${plural(added.length, 'new test')}`,
   ];
   return `CHANGED: ${parts.filter((part) => part !== false).join(', ')}`;
 }
 
-/** What one test did otherwise. */
+/** The lines that describe the changes in one test. */
 export function changeLines({ verdicts, answers }: TestChange, all: boolean): string[] {
-  const told = all ? answers : answers.slice(0, mostAnswers);
-  const left = answers.length - told.length;
+  const shown = all ? answers : answers.slice(0, maxShownResults);
+  const left = answers.length - shown.length;
   return [
     ...(verdicts === undefined ? [] : [`  before: ${firstLine(verdicts[0])}`, `  now:    ${firstLine(verdicts[1])}`]),
-    ...told.flatMap(answerLines),
-    ...(left === 0 ? [] : [`  and ${several(left, 'more answer')}: --verbose`]),
+    ...shown.flatMap(answerLines),
+    ...(left === 0 ? [] : [`  and ${plural(left, 'more result')} (see --verbose)`]),
   ];
 }
 

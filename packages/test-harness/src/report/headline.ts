@@ -2,15 +2,17 @@ import type { Invariant } from '@tikv-client/workloads';
 import { labelOf } from '@tikv-client/workloads/internal';
 import type { DemoResult, WorkloadResult } from '../run/result.js';
 
-/** What a person wants to know first, in words that every report uses. */
+/** The summary that the terminal output and the HTML report share. */
 export interface Headline {
+  /** The verdict in one line, starting with `OK`, `FAILED`, `INCONCLUSIVE` or `INTERRUPTED`. */
   readonly verdict: string;
-  /** A number and what it counts. */
+  /** The main figures, each as a formatted number and its label. */
   readonly figures: ReadonlyArray<readonly [value: string, of: string]>;
-  /** The longest time in which no call ended well; undefined where nothing ran. */
+  /** A description of the longest period without a successful call. Undefined if no workload ran. */
   readonly stall: string | undefined;
 }
 
+/** Returns the verdict and the main figures of a result. */
 export function headlineOf(result: DemoResult): Headline {
   const { workloads } = result;
   const calls = workloads.reduce((sum, { operations }) => sum + operations, 0);
@@ -31,18 +33,17 @@ export function headlineOf(result: DemoResult): Headline {
 
 function verdictOf({ ok, interrupted, workloads, failure }: DemoResult, invariants: readonly Invariant[]): string {
   const count = (of: Invariant['result']): number => invariants.filter(({ result }) => result === of).length;
-  if (count('violated') > 0) return `NOT OK: ${several(count('violated'), 'invariant')} violated`;
-  if (count('unknown') > 0) return `NOT OK: ${several(count('unknown'), 'invariant')} could not be checked`;
-  if (failure !== undefined) return `NOT OK: ${failure}`;
-  if (interrupted && workloads.length === 0) return 'interrupted before a workload was through';
-  if (interrupted)
-    return `interrupted in or after ${counted(workloads.length)} ${workloads.length === 1 ? 'workload' : 'workloads'}, with no invariant violated`;
-  return ok ? 'OK: every invariant held' : 'NOT OK';
+  if (count('violated') > 0) return `FAILED: ${plural(count('violated'), 'invariant')} violated`;
+  if (count('unknown') > 0) return `INCONCLUSIVE: ${plural(count('unknown'), 'invariant')} could not be checked`;
+  if (failure !== undefined) return `FAILED: ${failure}`;
+  if (interrupted && workloads.length === 0) return 'INTERRUPTED: no workload finished';
+  if (interrupted) return `INTERRUPTED: no invariant violated in ${plural(workloads.length, 'workload')}`;
+  return ok ? 'OK: all invariants held' : 'FAILED';
 }
 
 function worstStall(workloads: readonly WorkloadResult[]): string | undefined {
   const worst = workloads.reduce<WorkloadResult | undefined>(
-    (most, row) => (most === undefined || row.stall.ms > most.stall.ms ? row : most),
+    (max, row) => (max === undefined || row.stall.ms > max.stall.ms ? row : max),
     undefined,
   );
   if (worst === undefined) return undefined;
@@ -59,7 +60,7 @@ function seconds(ms: number): string {
 }
 
 /** `1 test`, `1,234 tests`. */
-export function several(number: number, what: string): string {
+export function plural(number: number, what: string): string {
   return `${counted(number)} ${what}${number === 1 ? '' : 's'}`;
 }
 

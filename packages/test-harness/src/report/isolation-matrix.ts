@@ -3,20 +3,22 @@ import { isolationLevels } from '@tikv-client/sql-schedule/internal';
 import type { AnomalyFound } from '@tikv-client/sql-test/internal';
 
 const meanings = [
-  ['seen', 'it happened'],
-  ['versions', 'everybody read what fits together'],
-  ['waits', 'somebody had to wait until it was over'],
-  ['damaged', 'the table holds what no order of the writes leaves'],
+  ['seen', 'the anomaly occurred'],
+  ['versions', 'prevented by reading consistent versions'],
+  ['waits', 'prevented by a lock wait'],
+  ['damaged', 'the final rows match no serial order of the writes'],
 ] as const;
 
-/** A row for each anomaly, a column for each level; a `!` marks what was not expected of this server. Empty where nothing was found. */
+/**
+ * Formats a row for each anomaly and a column for each level. `!` marks a result that is unexpected for this server.
+ */
 export function formatIsolationMatrix(found: readonly AnomalyFound[]): string {
   const levels = Object.keys(isolationLevels).filter((level) => found.some(({ profile }) => profile.level === level));
   if (levels.length === 0) return '';
   const rows = Object.entries(hermitage).flatMap(([anomaly, { title }]) => {
     const own = found.filter((one) => one.anomaly === anomaly);
     if (own.length === 0) return [];
-    // Of several rounds the last one.
+    // With --repeat, the last round is shown.
     const cells = levels.map((level) => cellOf(own.findLast(({ profile }) => profile.level === level)));
     return [[anomaly, ...cells, title]];
   });
@@ -32,7 +34,7 @@ export function formatIsolationMatrix(found: readonly AnomalyFound[]): string {
   const verdicts = new Set(found.map(({ verdict }) => String(verdict)));
   const legend = meanings.flatMap(([word, meaning]) => (verdicts.has(word) ? [`${word}: ${meaning}`] : []));
   if (found.some(({ verdict }) => typeof verdict === 'number'))
-    legend.push('a number: a transaction was refused with this error');
+    legend.push('a number: prevented by failing a transaction with this error code');
   return [
     ...lines,
     '',

@@ -4,7 +4,7 @@ import type { XMLElement } from 'xmlbuilder';
 import type { TestRunResult } from '../run/tests/run-result.js';
 import { changeLines } from './comparison.js';
 import { printable } from './printable.js';
-import { sourceLines, wayToFailure } from './way-to-failure.js';
+import { sourceLines, statementsBeforeFailure } from './failure-trace.js';
 
 interface Case {
   readonly test: TestResult;
@@ -20,7 +20,7 @@ interface Case {
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** The run as JUnit XML: a suite for each suite, a case for each time a test ran. */
+/** Renders a run as JUnit XML, with one test case for each time that a test ran. */
 export function renderJunit(run: TestRunResult): string {
   const changes = new Map(run.comparison?.changes.map((change) => [change.id, change]));
   const cases = run.tests.map((test) => ({ test, mark: markOf(test, changes.get(test.id)) }));
@@ -69,7 +69,7 @@ function addCase(suite: XMLElement, { test, mark }: Case): void {
     ...warnings.map((warning) => `warning: ${warning}`),
     // In CI this report may be the only output available.
     ...sourceLines(failure),
-    ...(test.outcome === 'failed' ? wayToFailure(test) : []),
+    ...(test.outcome === 'failed' ? statementsBeforeFailure(test) : []),
     ...(test.output === undefined ? [] : [test.output]),
   ];
   if (output.length > 0) add(element, 'system-out', {}, output.join('\n'));

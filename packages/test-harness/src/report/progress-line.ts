@@ -1,10 +1,10 @@
 import { labelOf } from '@tikv-client/workloads/internal';
-import type { WorkloadProgress } from '../run/run-workload.js';
+import type { WorkloadProgress } from '../run/measure-workload.js';
 import type { WorkloadResult } from '../run/result.js';
 
-/** Where a run stands, in one line: `raw A update heavy  3.2/8.0 s  12345 ops  4100/s  p99 12.3 ms  faults 3`. */
+/** The status line of a running workload: `raw A update heavy  3.2/8.0 s  12345 ops  4100/s  p99 12.3 ms  failed 0`. */
 export function progressLine(
-  { label, title, phase, note = 'getting ready', statistics, limits, faults }: WorkloadProgress,
+  { label, title, phase, note = 'loading', statistics, limits, faults }: WorkloadProgress,
   now: number,
 ): string {
   const part = name(label, title);
@@ -34,9 +34,10 @@ export function progressLine(
   return parts.join('  ');
 }
 
-/** The line that stays once a workload is through. */
+/** The line that is printed when a workload finishes. */
 export function workloadLine(row: WorkloadResult): string {
-  const verdict = row.invariants.every(({ result }) => result === 'held') ? 'ok' : 'NOT OK';
+  const has = (wanted: string): boolean => row.invariants.some(({ result }) => result === wanted);
+  const verdict = has('violated') ? 'FAILED' : has('unknown') ? 'INCONCLUSIVE' : 'ok';
   const rate = `${row.operations} ops  ${row.operationsPerSecond.toFixed(0)}/s  p50 ${row.latency.p50Ms.toFixed(2)} ms  p99 ${row.latency.p99Ms.toFixed(1)} ms`;
   return `${name(labelOf(row), row.title)}  ${rate}  longest stall ${row.stall.ms.toFixed(0)} ms  ${verdict}`;
 }

@@ -11,7 +11,7 @@ describe('report', () => {
     const page = renderReport(sampleResult(), assets);
     expect(page.startsWith('<!doctype html>')).toBe(true);
     for (const part of [
-      '<h1>OK: every invariant held</h1>',
+      '<h1>OK: all invariants held</h1>',
       '<dt>1 of 1</dt><dd>invariants held</dd>',
       'Worst stall: 0.32 s without a successful call, in raw A after 0.45 s: store 2 stops',
       '>raw A</a> <small>update heavy</small></th><td class="held"><b>OK</b></td><td>300</td>',
@@ -19,7 +19,7 @@ describe('report', () => {
       'notLeader 6',
       '310 attempts on all 10 keys',
       '0.50 to 0.80 s: store 2 stops',
-      '(refused: no other store is up)',
+      '(rejected: no other store is up)',
       'id="throughput-0"',
       'id="latency-0"',
       '.uplot {}',
@@ -46,7 +46,7 @@ describe('report', () => {
     expect(page.match(/<\/script>/g)).toHaveLength(3);
     expect(page).not.toContain('alert("x")</script>');
     expect(page).not.toContain('<!--');
-    expect(page).toContain('NOT OK: 1 invariant violated');
+    expect(page).toContain('FAILED: 1 invariant violated');
   });
 
   test('its script draws two charts per workload from the data, with a line for each fault', () => {

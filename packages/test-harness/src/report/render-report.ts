@@ -4,13 +4,15 @@ import { counted, headlineOf } from './headline.js';
 import { pageScript, pageStyle, reportTemplate } from './report-template.js';
 import { byKind, retriesByKind } from './summary.js';
 
-/** uPlot's script and style, as text: they become part of the page. */
+/** The uPlot files that `renderReport` inlines into the page. */
 export interface ReportAssets {
+  /** The contents of `uplot/dist/uPlot.iife.min.js`. */
   readonly chartScript: string;
+  /** The contents of `uplot/dist/uPlot.min.css`. */
   readonly chartStyle: string;
 }
 
-/** The whole report as one HTML page that needs no network. */
+/** Renders the report as one self-contained HTML page. */
 export function renderReport(result: DemoResult, assets: ReportAssets): string {
   return new Eta({ autoTrim: false }).renderString(reportTemplate, {
     result,
@@ -36,7 +38,7 @@ function verdictOf({ invariants }: WorkloadResult): { readonly result: string; r
   return { result: 'held', text: 'OK' };
 }
 
-/** JSON that can stand inside a script element, whatever strings it holds. */
+/** Serializes JSON so that it is safe inside a script element. */
 export function scriptJson(value: unknown): string {
   return JSON.stringify(value)
     .replaceAll('<', '\\u003c')

@@ -1,10 +1,10 @@
-/** The page around the figures. Eta escapes what `=` prints; `~` is for the parts this package wrote itself. */
+/** The Eta template of the workload report. `=` escapes its value. `~` is only for markup from this package. */
 export const reportTemplate = `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>TiKV client: main job, <%= it.result.target %></title>
+<title>Workload report: <%= it.result.target %></title>
 <style><%~ it.chartStyle %></style>
 <style><%~ it.pageStyle %></style>
 </head>
@@ -15,10 +15,10 @@ export const reportTemplate = `<!doctype html>
 <% if (it.headline.stall) { %><p>Worst stall: <%= it.headline.stall %></p><% } %>
 <% if (it.result.failure) { %><p class="violated">Stopped: <%= it.result.failure %></p><% } %>
 <% if (it.result.cleanupFailure) { %><p class="unknown">Warning: <%= it.result.cleanupFailure %></p><% } %>
-<p class="about"><%= it.result.target %>, <%= it.result.seconds.toFixed(1) %> s<%= it.result.interrupted ? ', interrupted' : '' %>. Again: <code><%= it.result.replay %></code></p>
+<p class="about"><%= it.result.target %>, <%= it.result.seconds.toFixed(1) %> s<%= it.result.interrupted ? ', interrupted' : '' %>. Rerun: <code><%= it.result.replay %></code></p>
 </header>
 <% const broken = it.result.workloads.flatMap((row) => row.invariants.filter(({ result }) => result !== 'held').map((invariant) => ({ row, invariant }))); %>
-<% if (broken.length > 0) { %><h2>Not kept</h2>
+<% if (broken.length > 0) { %><h2>Invariants that did not hold</h2>
 <ul class="invariants"><% broken.forEach(({ row, invariant }) => { %>
 <li class="<%= invariant.result %>"><b><%= invariant.result %></b> <%= row.mode %> <%= row.name %>: <%= invariant.name %> <small><%= invariant.detail %></small><% invariant.findings.forEach((finding) => { %><pre><%= finding %></pre><% }) %></li><% }) %>
 </ul><% } %>
@@ -37,8 +37,8 @@ export const reportTemplate = `<!doctype html>
 </ul>
 <div class="chart" id="throughput-<%= at %>" role="img" aria-label="calls per second over time"></div>
 <div class="chart" id="latency-<%= at %>" role="img" aria-label="latency over time, on a logarithmic axis"></div>
-<% if (row.faults.length > 0) { %><details><summary><%= row.faults.length %> faults</summary><ol><% row.faults.forEach((fault) => { %>
-<li><%= (fault.atMs / 1000).toFixed(2) %><%= fault.untilMs ? ' to ' + (fault.untilMs / 1000).toFixed(2) : '' %> s: <%= fault.what %><%= fault.error ? ' (refused: ' + fault.error + ')' : '' %></li><% }) %>
+<% if (row.faults.length > 0) { %><details><summary><%= row.faults.length %> <%= row.faults.length === 1 ? 'fault' : 'faults' %></summary><ol><% row.faults.forEach((fault) => { %>
+<li><%= (fault.atMs / 1000).toFixed(2) %><%= fault.untilMs ? ' to ' + (fault.untilMs / 1000).toFixed(2) : '' %> s: <%= fault.what %><%= fault.error ? ' (rejected: ' + fault.error + ')' : '' %></li><% }) %>
 </ol></details><% } %>
 </section><% }) %>
 <script type="application/json" id="result"><%~ it.json %></script>
@@ -71,7 +71,7 @@ small { opacity: .75; } pre { white-space: pre-wrap; overflow-wrap: anywhere; bo
 .u-legend { font-size: .85em; }
 `;
 
-/** Draws the charts: throughput and latency over one time axis. A fault is a dashed line with its name, and a shade while it lasts. */
+/** Draws throughput and latency over time. A fault is a labelled dashed line, shaded while it lasts. */
 export const pageScript = `(() => {
   const result = JSON.parse(document.getElementById('result').textContent);
   const dark = matchMedia('(prefers-color-scheme: dark)').matches;

@@ -21,12 +21,12 @@ describe('summary', () => {
     expect(text).toMatch(/raw B: read mostly +1,234,567/);
     expect(text).toContain('retries: notLeader 18, epochNotMatch 9, rpc unavailable 3');
     expect(text).toContain('failed calls: UNDETERMINED 6');
-    expect(text).toContain('faults: store 2 stops 3, the leader of a region moves (refused) 3');
+    expect(text).toContain('faults: store 2 stops 3, the leader of a region moves (rejected) 3');
     expect(text.split('\n').slice(-4)).toEqual([
-      'OK: every invariant held',
+      'OK: all invariants held',
       '3 of 3 invariants held · 1,235,167 calls, 6 failed · 3 faults',
       'worst stall: 1.9 s without a successful call, in txn bank after 0.40 s: store 2 stops',
-      'again: tikv-harness demo --seed 1',
+      'rerun: tikv-harness demo --seed 1',
     ]);
     for (const line of text.split('\n')) expect(line.length).toBeLessThanOrEqual(110);
   });
@@ -35,9 +35,11 @@ describe('summary', () => {
     const result = sampleResult({ ok: false, workloads: [sampleWorkload({ invariants: broken })] });
     const text = formatSummary(result);
     expect(text).toContain('VIOLATED  raw A: order: d\n      key "k"\n      line two');
-    expect(text).toContain('NOT OK: 1 invariant violated');
+    expect(text).toContain('FAILED: 1 invariant violated');
     const unseen = sampleWorkload({ invariants: [{ ...broken[0]!, result: 'unknown' }] });
-    expect(headlineOf({ ...result, workloads: [unseen] }).verdict).toBe('NOT OK: 1 invariant could not be checked');
+    expect(headlineOf({ ...result, workloads: [unseen] }).verdict).toBe(
+      'INCONCLUSIVE: 1 invariant could not be checked',
+    );
   });
 
   test('a failure and an interruption are named', () => {
@@ -47,7 +49,7 @@ describe('summary', () => {
     expect(text).toContain('stopped: PdError: nobody answers');
     expect(text).toContain('interrupted: this is a partial summary');
     expect(headlineOf(sampleResult({ interrupted: true })).verdict).toContain(
-      'interrupted in or after 1 workload, with no invariant violated',
+      'INTERRUPTED: no invariant violated in 1 workload',
     );
   });
 });

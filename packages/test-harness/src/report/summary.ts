@@ -21,7 +21,10 @@ const plainBorders = {
   middle: '  ',
 };
 
-/** The closing table, the failed invariants, and the verdict, as plain text. The last lines are the ones that are read first. */
+/**
+ * Formats the table of workloads, the failed invariants and the verdict. The verdict is at the end, where a terminal
+ * shows it.
+ */
 export function formatSummary(result: DemoResult): string {
   const { workloads } = result;
   const lines = [`${result.target}, ${result.seconds.toFixed(1)} s`, ''];
@@ -40,11 +43,11 @@ export function formatSummary(result: DemoResult): string {
   const { verdict, figures, stall } = headlineOf(result);
   lines.push(verdict, figures.map(([value, of]) => `${value} ${of}`).join(' · '));
   if (stall !== undefined) lines.push(`worst stall: ${stall}`);
-  lines.push(`again: ${result.replay}`);
+  lines.push(`rerun: ${result.replay}`);
   return lines.join('\n');
 }
 
-/** What made attempts be repeated: region errors and failed attempts of all workloads, by kind. */
+/** The causes of retries in all workloads, by kind of region error or failure. */
 export function retriesByKind(rows: readonly WorkloadResult[]): Record<string, number> {
   return merge(rows.flatMap(({ attempts }) => [attempts.regionErrors, attempts.failures]));
 }
@@ -89,7 +92,7 @@ function failedInvariants(workloads: readonly WorkloadResult[]): string[] {
 function faultCounts(rows: readonly WorkloadResult[]): Record<string, number> {
   const counts: Record<string, number> = {};
   for (const { what, error } of rows.flatMap(({ faults }) => faults)) {
-    const name = error === undefined ? what : `${what} (refused)`;
+    const name = error === undefined ? what : `${what} (rejected)`;
     counts[name] = (counts[name] ?? 0) + 1;
   }
   return counts;
@@ -102,7 +105,7 @@ function merge(records: ReadonlyArray<Readonly<Record<string, number>>>): Record
   return merged;
 }
 
-/** The most frequent first; empty where there is none. */
+/** Formats counts in descending order. */
 export function byKind(counts: Readonly<Record<string, number>>): string {
   const entries = Object.entries(counts).sort(([, a], [, b]) => b - a);
   return entries.map(([name, count]) => `${name} ${count}`).join(', ');

@@ -66,7 +66,7 @@ test('a failure tells what sessions did, so that it can be done again by hand', 
     'expected 1 row',
     'A: INSERT INTO t VALUES (1) => 1 changed',
     'B: SELECT 1 FROM t FOR UPDATE => error 1205',
-    'B: SELECT 2 => no answer',
+    'B: SELECT 2 => no response',
     'A: SELECT * FROM t => 2 rows',
   ]);
 });
@@ -74,9 +74,9 @@ test('a failure tells what sessions did, so that it can be done again by hand', 
 test('many statements and many failures are cut short, and it says where the rest is', () => {
   const many = Array.from({ length: 20 }, (_, at) => ({ session: 'A', statement: `SELECT ${at}`, startedMs: at }));
   const text = formatTestSummary(run(['a', 'b', 'c', 'd'].map((id) => failed(id, many))));
-  expect(text.match(/8 statements before that: --report or --show-sql has them/g)).toHaveLength(3);
+  expect(text.match(/8 earlier statements omitted; see --report or --show-sql/g)).toHaveLength(3);
   expect(text.match(/A: SELECT 19/g)).toHaveLength(3);
-  expect(text).toContain('how it came to the other failures: --report or --show-sql');
+  expect(text).toContain('for the statements of the other failures, use --report or --show-sql');
 });
 
 test('what fails many tests before they begin is told once', () => {

@@ -1,118 +1,134 @@
 import type { KeyMode } from '@tikv-client/workloads';
 import { minValueBytes } from '@tikv-client/workloads/internal';
 import { z } from 'zod';
-import { mostOperations } from '../target/etcd/transaction-limit.js';
+import { maxTxnOperations } from '../target/etcd/transaction-limit.js';
 import { registry, workloadNames } from './registry.js';
 
 const address = z.string().regex(/^(\[[0-9a-fA-F:]+\]|[^\s:,/]+):\d{1,5}$/, 'must be host:port');
 
-const usualAccounts = 200;
+const defaultAccounts = 200;
 
 const modeChoices = ['raw', 'txn', 'both'] as const;
-/** Which key spaces workloads use. */
+/** The key spaces that workloads use: raw, transactional or both. */
 export type ModeChoice = (typeof modeChoices)[number];
 
-/** Settings of the main job. Unknown fields are refused. */
+/**
+ * The Zod schema of the demo's options. `parse` applies the defaults, and rejects unknown fields and invalid
+ * combinations.
+ */
 export const demoOptionsSchema = z
   .strictObject({
-    /** @default both; with `pd` under API version 1, which keeps the two apart, raw */
+    /** The key spaces to use. @default 'both', or 'raw' with `data` or API version 1 */
     mode: z.enum(modeChoices).optional(),
-    /** Names from the registry. @default the usual ones */
+    /** The names of workloads in `registry`. @default a selection that fits in a minute */
     workloads: z
-      .array(z.string().refine((name) => workloadNames.includes(name), `must be of ${workloadNames.join(', ')}`))
+      .array(z.string().refine((name) => workloadNames.includes(name), `must be one of ${workloadNames.join(', ')}`))
       .min(1)
       .optional(),
-    /** Records loaded before each YCSB workload. */
+    /** The number of records loaded before each YCSB workload. */
     records: z.int().min(1).max(10_000_000).default(1000),
-    /** Length of each workload. @default what the whole has time for, or no limit where `operations` is given */
+    /** The duration of each workload. @default a share of one minute, or no limit if `operations` is set */
     durationMs: z.number().min(100).max(86_400_000).optional(),
-    /** Operations of each workload. */
+    /** The number of operations in each workload. */
     operations: z.int().min(1).max(1_000_000_000).optional(),
+    /** The size of each value, in bytes. */
     valueBytes: z.int().min(minValueBytes).max(1_048_576).default(100),
-    /** Calls under way at the same time. */
+    /** The number of calls in flight at a time. */
     concurrency: z.int().min(1).max(4096).default(64),
+    /** The seed for keys, operations and faults. */
     seed: z
       .int()
       .min(0)
       .max(2 ** 32 - 1)
       .default(1),
-    /** Names from the target's catalogue. @default the usual ones; on a real cluster none */
+    /**
+     * The names of faults in the target's catalogue. @default a selection on an embedded cluster, none on a real one
+     */
     faults: z.array(z.string()).optional(),
-    /** PD addresses of a real cluster; absent: an embedded one. */
+    /** The PD addresses of a real cluster. Without them, an embedded cluster is used. */
     pd: z.array(address).min(1).optional(),
-    /** PEM files for a real cluster that speaks TLS: its authority, and a certificate of ours with its key. */
+    /** The path of the CA certificates (PEM) for a real cluster with TLS. */
     ca: z.string().min(1).optional(),
+    /** The path of the client certificate (PEM). */
     cert: z.string().min(1).optional(),
+    /** The path of the client certificate's private key (PEM). */
     key: z.string().min(1).optional(),
-    /** Line for the shell that starts the real server, so that it can be killed. */
+    /** A shell command that starts the real server, so that faults can kill or pause it. */
     start: z.string().min(1).optional(),
-    /** A file of keys and values, which is loaded and read instead of the workloads. */
+    /** The path of a key-value file to load and read instead of running the workloads. */
     data: z.string().min(1).optional(),
-    /** Members of an etcd, which then takes the place of TiKV; an empty list: embedded ones. */
+    /** The addresses of etcd members to use instead of TiKV. An empty list starts embedded members. */
     etcd: z.array(address).optional(),
-    /** @default 2 for an embedded cluster that serves both modes, else 1 */
+    /** TiKV's API version. @default 2 for an embedded cluster that serves both modes, otherwise 1 */
     apiVersion: z.union([z.literal(1), z.literal(2)], 'must be 1 or 2').optional(),
-    /** Keyspace of a real cluster. @default DEFAULT with API version 2 */
+    /** The keyspace on a real cluster. @default 'DEFAULT' with API version 2 */
     keyspace: z.string().min(1).max(256).optional(),
-    /** Accounts of the bank. */
-    accounts: z.int().min(2).max(5000).default(usualAccounts),
+    /** The number of accounts in the bank workload. */
+    accounts: z.int().min(2).max(5000).default(defaultAccounts),
+    /** The number of stores or members in an embedded cluster. */
     stores: z.int().min(1).max(9).default(3),
+    /** The initial number of regions in an embedded TiKV cluster. */
     regions: z.int().min(1).max(1000).default(4),
-    /** Attempts kept for the checkers per workload; beyond it a random part of the keys is judged. */
+    /** The number of attempts kept per workload for the checkers. Beyond it, only part of the history is checked. */
     maxHistory: z.int().min(1000).max(20_000_000).default(1_500_000),
-    /** Whole time of one call. */
+    /** The deadline of one call, including retries, in milliseconds. */
     callTimeoutMs: z.int().min(100).max(600_000).default(15_000),
   })
   .superRefine((options, context) => {
-    const refuse = (field: string, message: string): void =>
+    const reject = (field: string, message: string): void =>
       context.addIssue({ code: 'custom', path: [field], message });
     if ((options.cert === undefined) !== (options.key === undefined))
-      refuse(options.cert === undefined ? 'cert' : 'key', 'a certificate and its key go together');
+      reject(
+        options.cert === undefined ? 'cert' : 'key',
+        'the client certificate (--cert) and its key (--key) must be given together',
+      );
     for (const field of ['ca', 'cert'] as const)
       if (options[field] !== undefined && !isReal(options))
-        refuse(field, 'needs --target with the address of a cluster');
+        reject(field, 'needs --target with the address of a cluster');
     if (options.start !== undefined && !isReal(options))
-      refuse('start', 'needs --target with the address at which the server will answer');
+      reject('start', 'needs --target with the address that the server will listen on');
     if (options.etcd !== undefined) {
       for (const field of ['pd', 'apiVersion', 'keyspace'] as const)
-        if (options[field] !== undefined) refuse(field, 'is for TiKV, and etcd was chosen');
-      if (options.accounts > mostOperations - 1 && options.accounts !== usualAccounts)
-        refuse('accounts', `must be at most ${mostOperations - 1} on etcd, which takes no larger transactions`);
+        if (options[field] !== undefined) reject(field, 'applies only to TiKV, but the target is etcd');
+      if (options.accounts > maxTxnOperations - 1 && options.accounts !== defaultAccounts)
+        reject('accounts', `must be at most ${maxTxnOperations - 1} on etcd, which limits the size of a transaction`);
     }
     if (options.mode === 'both' && apiVersionOf(options) === 1) {
-      refuse(
+      reject(
         'mode',
-        'both needs API version 2: under version 1 raw and transactional data must not meet in one cluster; choose raw or txn, or give --api-version 2',
+        'both needs API version 2: under version 1, raw and transactional data must not share a cluster; choose raw or txn, or pass --api-version 2',
       );
     }
     if (options.data !== undefined && options.workloads !== undefined)
-      refuse('workloads', 'has no meaning with --data, whose records are read');
+      reject('workloads', 'cannot be combined with --data');
     const modes = modesOf(options);
-    const elsewhere = (options.workloads ?? []).filter(
+    const inOtherMode = (options.workloads ?? []).filter(
       (name) => workloadNames.includes(name) && !registry.some((row) => row.name === name && modes.includes(row.mode)),
     );
-    if (elsewhere.length > 0) {
-      refuse('workloads', `${elsewhere.join(', ')}: not in mode ${modes.join()}; choose another --mode`);
+    if (inOtherMode.length > 0) {
+      reject('workloads', `${inOtherMode.join(', ')}: not available in mode ${modes.join()}; choose another --mode`);
     }
     if (options.keyspace === undefined || options.etcd !== undefined) return;
     if (options.pd === undefined) {
-      refuse('keyspace', 'needs --pd: the embedded cluster has the keyspace DEFAULT');
+      reject('keyspace', 'needs a real cluster (--target tikv://…); the embedded cluster uses the keyspace DEFAULT');
     } else if (apiVersionOf(options) === 1) {
-      refuse('keyspace', 'needs --api-version 2');
+      reject('keyspace', 'needs --api-version 2');
     }
   });
 
+/** The demo's options as a caller writes them, before `demoOptionsSchema` applies defaults. */
 export type DemoInput = z.input<typeof demoOptionsSchema>;
+/** The demo's validated options, with defaults applied. */
 export type DemoOptions = z.output<typeof demoOptionsSchema>;
 
 type Choices = Pick<DemoOptions, 'mode' | 'apiVersion' | 'pd' | 'etcd' | 'data'>;
 
-/** It runs somewhere else, and belongs to somebody. */
+/** Whether the options name a real cluster rather than an embedded one. */
 export function isReal({ pd, etcd }: Pick<DemoOptions, 'pd' | 'etcd'>): boolean {
   return pd !== undefined || (etcd?.length ?? 0) > 0;
 }
 
-/** Which modes run. */
+/** Returns the key spaces that the options select. */
 export function modesOf({ mode, apiVersion, pd, data }: Choices): readonly KeyMode[] {
   const choice =
     mode ??
@@ -120,7 +136,7 @@ export function modesOf({ mode, apiVersion, pd, data }: Choices): readonly KeyMo
   return choice === 'both' ? ['raw', 'txn'] : [choice];
 }
 
-/** The API version of the cluster. */
+/** Returns the TiKV API version that the options specify or imply. */
 export function apiVersionOf(options: Choices): 1 | 2 {
   const byDefault = options.pd === undefined && modesOf(options).length === 2 ? 2 : 1;
   return options.apiVersion ?? byDefault;

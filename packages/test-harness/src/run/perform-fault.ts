@@ -1,8 +1,9 @@
 import type { Clock, Logger } from '@tikv-client/runtime';
+import { messageOf } from '../config/error-text.js';
 import type { FaultMark } from './result.js';
 import type { TimedFault } from './schedule.js';
 
-/** Makes a fault happen and takes it back after its time, or at once when the workload is over. */
+/** Injects a fault, and heals it after its duration or as soon as `signal` is aborted. */
 export async function performFault(
   { fault, durationMs }: TimedFault,
   {
@@ -29,9 +30,9 @@ export async function performFault(
     await clock.sleep(durationMs, signal).catch(() => undefined);
     await undo();
     mark.untilMs = now();
-    logger?.info('the fault is over', { what: fault.text });
+    logger?.info('fault healed', { what: fault.text });
   } catch (error) {
-    mark.error = error instanceof Error ? error.message : String(error);
-    logger?.warn('the fault was refused', { what: fault.text, error: mark.error });
+    mark.error = messageOf(error);
+    logger?.warn('fault rejected', { what: fault.text, error: mark.error });
   }
 }

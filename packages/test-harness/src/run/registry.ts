@@ -20,7 +20,7 @@ function numbered(prefix: string, count: number): string[] {
   return Array.from({ length: count }, (_, at) => `${prefix}${String(at).padStart(5, '0')}`);
 }
 
-/** Everything that the harness can run, in the order in which it runs. */
+/** The built-in workloads for TiKV and etcd, in the order in which they run. */
 export const registry: readonly Workload[] = [
   ...letters.map(rawYcsb),
   rawRegisters,
@@ -43,8 +43,8 @@ export const registry: readonly Workload[] = [
   ...letters.map(txnYcsb),
 ];
 
-/** What runs where nobody says what. */
-export const usualNames: readonly string[] = ['A', 'F', 'registers', 'bank', 'append'];
+/** The workloads that the demo runs by default. */
+export const defaultWorkloadNames: readonly string[] = ['A', 'F', 'registers', 'bank', 'append'];
 
-/** The names that `--workloads` takes, each once. */
+/** The distinct names that `--workloads` accepts. */
 export const workloadNames: readonly string[] = [...new Set(registry.map(({ name }) => name))];

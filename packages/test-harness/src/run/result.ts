@@ -1,73 +1,94 @@
 import type { AttemptCounts, Invariant, KeyMode, LatencySummary, Stall, TimelinePoint } from '@tikv-client/workloads';
 
-/** A fault as it happened. */
+/** A fault that was injected during a workload. */
 export interface FaultMark {
-  /** Milliseconds after the workload began. */
+  /** When it was injected, in milliseconds since the workload started. */
   readonly atMs: number;
-  /** When it was taken back; absent where there was nothing to take back. */
+  /** When it was healed. Absent for an instantaneous fault. */
   readonly untilMs?: number | undefined;
+  /** A description of the fault. */
   readonly what: string;
-  /** Set when the cluster refused it. */
+  /** The error message, if injecting or healing it failed. */
   readonly error?: string | undefined;
 }
 
-/** One workload as it went. */
+/** The measurements and invariants of one workload. */
 export interface WorkloadResult {
-  /** Which key space of TiKV, or another system. */
+  /** The key space (`raw` or `txn`), or `etcd` or `sql` for workloads specific to those systems. */
   readonly mode: KeyMode | 'etcd' | 'sql';
+  /** The workload's name, as `--workloads` takes it. */
   readonly name: string;
   /** @deprecated Use `name`. */
   readonly workload?: string | undefined;
+  /** A short description of the workload. */
   readonly title: string;
+  /** The duration in seconds, without loading and checking. */
   readonly seconds: number;
+  /** The number of operations, including failed ones. */
   readonly operations: number;
+  /** The mean throughput. */
   readonly operationsPerSecond: number;
+  /** The latency of all operations. */
   readonly latency: LatencySummary;
+  /** The latency by kind of operation. */
   readonly byKind: Readonly<Record<string, LatencySummary>>;
-  /** The longest time in which no call ended well. */
+  /** The longest period without a successful call. */
   readonly stall: Stall;
+  /** Counts of RPC attempts, retries and their causes. */
   readonly attempts: AttemptCounts;
-  /** Waits before retries, by the name of their backoff curve. */
+  /** The number of waits before retries, by backoff kind. */
   readonly backoffs: Readonly<Record<string, number>>;
-  /** Region errors of attempts whose call went on; `failedCalls` says how many did not. */
+  /** The number of region errors that the client recovered from. */
   readonly regionErrorsHealed: number;
+  /** The number of calls that failed. */
   readonly failedCalls: number;
+  /** The number of failed calls, by error code. */
   readonly errors: Readonly<Record<string, number>>;
-  /** Raw: compare-and-swaps that found another value. Transactions: attempts that met a conflict and were repeated. */
+  /** The number of conflicts: compare-and-swaps that found another value, or transactions that were retried. */
   readonly conflicts: number;
-  /** Requests that resolved locks of other transactions and were answered. */
+  /** The number of completed requests that resolved other transactions' locks. */
   readonly locksResolved: number;
-  /** Calls and commits whose outcome the client could not tell. */
+  /** The number of calls and commits with an undetermined outcome. */
   readonly undetermined: number;
+  /** The injected faults, in order. */
   readonly faults: readonly FaultMark[];
+  /** The length of each interval of `timeline`, in milliseconds. */
   readonly stretchMs: number;
+  /** Throughput and latency over time. */
   readonly timeline: readonly TimelinePoint[];
+  /** The result of checking each invariant. */
   readonly invariants: readonly Invariant[];
-  /** Seconds spent reading back and judging. */
+  /** The seconds spent reading the data back and checking it. */
   readonly verifySeconds: number;
 }
 
-/** A whole run: all reports are made from it, and `--json` writes it. */
+/** The result of `demo` or `workload`. `--json` writes it, and every report is built from it. */
 export interface DemoResult {
+  /** The version of this format. */
   readonly format: 2;
-  /** Every invariant of every workload held, and nothing went wrong beside them. */
+  /** Whether every invariant held and no error stopped the run. */
   readonly ok: boolean;
-  /** Ended by a signal before all workloads were through. */
+  /** Whether a signal stopped the run early. */
   readonly interrupted: boolean;
+  /** A description of the cluster or server. */
   readonly target: string;
+  /** The seed for keys, operations and faults. */
   readonly seed: number;
+  /** The options of the run, with defaults applied. */
   readonly settings: Readonly<Record<string, unknown>>;
-  /** The command that runs the same again. */
+  /** The command line that repeats the run. */
   readonly replay: string;
-  /** What kept the job from going on; absent where nothing did. */
+  /** The error that stopped the run, if any. */
   readonly failure?: string | undefined;
   /** Why the clean-up failed, which may have left keys below the run's prefix. It does not affect `ok`. */
   readonly cleanupFailure?: string | undefined;
+  /** The duration of the whole run, in seconds. */
   readonly seconds: number;
+  /** The result of each workload, in the order in which they ran. */
   readonly workloads: readonly WorkloadResult[];
 }
 
-/** The result with its verdict: every invariant held, and nothing kept the run from going on. */
+/** Completes a result with its format and verdict. */
 export function demoResult(parts: Omit<DemoResult, 'format' | 'ok'>): DemoResult {
   const held = parts.workloads.every(({ invariants }) => invariants.every(({ result }) => result === 'held'));
   return { format: 2, ok: held && parts.failure === undefined, ...parts };

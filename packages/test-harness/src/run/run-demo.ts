@@ -1,39 +1,49 @@
 import type { Clock, Logger } from '@tikv-client/runtime';
 import type { RunLimits, Target } from '@tikv-client/workloads';
+import { describeError } from '../config/error-text.js';
 import { RecordError } from '../data/key-values/record-error.js';
-import { ServerStartError } from '../target/trouble/started-server.js';
+import { ServerStartError } from '../target/faults/started-server.js';
 import { UnreachableError } from '../target/unreachable-error.js';
+import type { RunEtcdDeps } from './measure-etcd-cluster.js';
+import { measureWorkload } from './measure-workload.js';
+import type { WorkloadProgress } from './measure-workload.js';
 import { apiVersionOf, isReal, modesOf } from './options.js';
 import type { DemoOptions } from './options.js';
 import { replayCommand } from './replay.js';
 import { demoResult } from './result.js';
 import type { DemoResult, WorkloadResult } from './result.js';
-import type { RunEtcdDeps } from './run-etcd.js';
-import { runWorkload } from './run-workload.js';
-import type { WorkloadProgress } from './run-workload.js';
 import { faultsOf, limitsOf } from './schedule.js';
 import { selectWorkloads, wantsEtcd } from './selection.js';
 
+/** The dependencies and callbacks of `runDemo`. */
 export interface DemoDeps {
+  /** The clock for durations and fault schedules. */
   readonly clock: Clock;
+  /** Opens the cluster that the options describe. `runDemo` closes it. */
   readonly openTarget: (options: DemoOptions) => Promise<Target>;
-  /** Runs the part on etcd members, where it is wanted and there is one. */
+  /** Runs the etcd workload, which ends a demo with default options. Without it, that workload is omitted. */
   readonly runEtcd?:
     | ((limits: RunLimits, options: DemoOptions, deps: RunEtcdDeps) => Promise<WorkloadResult>)
     | undefined;
-  /** Ends the job early and gracefully: what is done is summed up. */
+  /** Stops the demo early. The result then covers the work done so far. */
   readonly signal: AbortSignal;
+  /** Called when a workload changes phase or has progress to report. */
   readonly onProgress: (progress: WorkloadProgress) => void;
+  /** Called with each workload's result. */
   readonly onWorkload: (result: WorkloadResult) => void;
-  /** The command that runs the same again. @default `demo` with these options */
+  /** The command line that repeats the run. @default `tikv-harness demo` with these options */
   readonly replay?: string | undefined;
-  /** Told of faults and verdicts as they happen. */
+  /** The logger for faults and invariants. */
   readonly logger?: Logger | undefined;
-  /** Told what goes on between the workloads. */
+  /** Called with a description of each activity between workloads, such as connecting. */
   readonly onStep?: ((what: string) => void) | undefined;
 }
 
-/** The main job: workloads one after the other on one target. Failures are in the result; it throws what only the caller can put right: RecordError for a file of keys and values, UnreachableError for an address, ServerStartError for a command. */
+/**
+ * Runs workloads one after another on one target. Failures are reported in the result.
+ *
+ * @throws RecordError for a bad data file, UnreachableError for a bad address, ServerStartError for a bad start command
+ */
 export async function runDemo(options: DemoOptions, deps: DemoDeps): Promise<DemoResult> {
   const { clock, signal, onStep } = deps;
   const startedAt = clock.monotonic();
@@ -41,7 +51,7 @@ export async function runDemo(options: DemoOptions, deps: DemoDeps): Promise<Dem
   const address = isReal(options) ? (options.pd ?? options.etcd ?? []).join(', ') : undefined;
   let description = address === undefined ? 'embedded cluster' : `cluster at ${address}`;
   let failure: string | undefined;
-  let wrongCall: Error | undefined;
+  let usageError: Error | undefined;
   let target: Target | undefined;
   try {
     onStep?.(address === undefined ? 'starting a cluster' : `connecting to ${address}`);
@@ -61,17 +71,17 @@ export async function runDemo(options: DemoOptions, deps: DemoDeps): Promise<Dem
     };
     for (const workload of workloads) {
       if (signal.aborted) break;
-      add(await runWorkload(workload, next(), faults, options, { ...deps, target }));
+      add(await measureWorkload(workload, next(), faults, options, { ...deps, target }));
     }
     if (runEtcd !== undefined && !signal.aborted) add(await runEtcd(next(), options, deps));
   } catch (error) {
     if ([RecordError, UnreachableError, ServerStartError].some((kind) => error instanceof kind))
-      wrongCall = error as Error;
-    else if (!signal.aborted) failure = messageOf(error);
+      usageError = error as Error;
+    else if (!signal.aborted) failure = describeError(error);
   }
-  onStep?.(address === undefined ? 'stopping the cluster' : 'removing what was written');
+  onStep?.(address === undefined ? 'stopping the cluster' : 'deleting the test data');
   const cleanupFailure = target === undefined ? undefined : await closeTarget(target);
-  if (wrongCall !== undefined) throw wrongCall;
+  if (usageError !== undefined) throw usageError;
   const modes = modesOf(options);
   return demoResult({
     interrupted: signal.aborted,
@@ -93,10 +103,6 @@ export async function closeTarget(target: Target): Promise<string | undefined> {
     return undefined;
   } catch (error) {
     const prefix = Buffer.from(target.prefix).toString();
-    return `the clean-up failed, so keys may remain below ${prefix} (${messageOf(error)})`;
+    return `the clean-up failed, so keys may remain below ${prefix} (${describeError(error)})`;
   }
-}
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }

@@ -1,10 +1,11 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import type { TargetFaults } from '@tikv-client/workloads';
 import { describe, expect, test } from 'vitest';
-import { limitsOf, planFaults, usualFaults } from './schedule.js';
+import { defaultTikvFaults } from '../config/default-faults.js';
+import { limitsOf, planFaults } from './schedule.js';
 
 const faults: TargetFaults = {
-  names: usualFaults,
+  names: defaultTikvFaults,
   draw: (name, random, _mode, keys) => {
     const text = `${name} ${Buffer.from(keys[random.below(keys.length)] ?? []).toString()}`;
     return { name, text, lasts: true, perform: async () => () => undefined };
@@ -13,7 +14,7 @@ const faults: TargetFaults = {
 
 function plan(seed: number, durationMs = 8000): ReturnType<typeof planFaults> {
   const keys = ['a', 'b', 'c', 'd'].map((key) => Buffer.from(key));
-  return planFaults({ faults, names: usualFaults, durationMs, mode: 'raw', keys }, new SeededRandom(seed));
+  return planFaults({ faults, names: defaultTikvFaults, durationMs, mode: 'raw', keys }, new SeededRandom(seed));
 }
 
 describe('fault plan', () => {
@@ -23,7 +24,7 @@ describe('fault plan', () => {
       expect(planned.map(({ atMs }) => atMs)).toEqual(planned.map(({ atMs }) => atMs).sort((a, b) => a - b));
       for (const { atMs, action } of planned) expect(atMs + action.durationMs).toBeLessThanOrEqual(8000);
       const count = (name: string): number => planned.filter(({ action }) => action.fault.name === name).length;
-      expect(usualFaults.map(count)).toEqual([2, 4, 1, 1]);
+      expect(defaultTikvFaults.map(count)).toEqual([2, 4, 1, 1]);
     }
   });
 

@@ -5,22 +5,22 @@ import type { FaultMark } from './result.js';
 import { planFaults } from './schedule.js';
 import type { FaultPlanOptions } from './schedule.js';
 
-/** Time over which faults are spread where operations alone limit a workload. */
+/** The period over which faults are spread if a workload has only an operation limit. */
 const faultsWithinMs = 8000;
 
 export interface UnderFaultsOptions extends Omit<FaultPlanOptions, 'faults' | 'durationMs'> {
-  /** Absent: nothing goes wrong on purpose. */
+  /** Undefined injects no faults. */
   readonly faults: FaultPlanOptions['faults'] | undefined;
   readonly durationMs: number | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly startedAt: number;
-  /** Gets a mark for each fault that happens. */
+  /** Receives a mark for each injected fault. */
   readonly marks: FaultMark[];
   readonly logger?: Logger | undefined;
 }
 
-/** Lets faults happen while `work` goes on; all are taken back when it has ended, or when it calls `heal`. */
+/** Injects faults while `work` runs. All of them are healed when it finishes or calls `heal`. */
 export async function underFaults<T>(
   options: UnderFaultsOptions,
   work: (heal: () => Promise<void>) => Promise<T>,

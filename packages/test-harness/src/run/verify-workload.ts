@@ -2,13 +2,14 @@ import { deadlineAfter } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 import { codeOf } from '@tikv-client/workloads';
 import type { Invariant, KeyMode, OpenedClient, WorkloadJob } from '@tikv-client/workloads';
+import { describeError } from '../config/error-text.js';
 
-/** Twice as long as the fault puts PD's clock back. */
-const longestWaitMs = 10_000;
+/** Twice as long as the clock fault sets PD's clock back. */
+const maxWaitMs = 10_000;
 
 /**
- * Reads what a workload has left, and judges it. What cannot be read is a promise that was not shown: the counts of the run, its faults,
- * and the workloads after it are worth as much as before. Rejects only when the signal is aborted.
+ * Reads a workload's data back and checks its invariants. A failed read becomes an inconclusive invariant, so that the
+ * measurements are kept and later workloads still run.
  */
 export async function verifyWorkload(
   job: WorkloadJob,
@@ -16,22 +17,22 @@ export async function verifyWorkload(
   { mode, clock }: { readonly mode: KeyMode; readonly clock: Clock },
 ): Promise<readonly Invariant[]> {
   try {
-    if (mode === 'txn') await timestampsGoOn(client, clock);
+    if (mode === 'txn') await waitForTimestamps(client, clock);
     return await job.verify(client);
   } catch (error) {
     return [notReadBack(error)];
   }
 }
 
-/** The promise that nobody can look into any more. */
+/** The inconclusive invariant for data that could not be read back. */
 export function notReadBack(error: unknown): Invariant {
-  const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return { name: 'what was written can be read back', result: 'unknown', detail, findings: [] };
+  const detail = describeError(error);
+  return { name: 'the data can be read back', result: 'unknown', detail, findings: [] };
 }
 
-/** A clock that was put back gives no timestamps above the known ones until it has made up for that. */
-async function timestampsGoOn({ txn }: OpenedClient, clock: Clock): Promise<void> {
-  const deadline = deadlineAfter(clock, longestWaitMs);
+/** After PD's clock is set back, it issues no usable timestamps until it has caught up. */
+async function waitForTimestamps({ txn }: OpenedClient, clock: Clock): Promise<void> {
+  const deadline = deadlineAfter(clock, maxWaitMs);
   for (;;) {
     try {
       await txn.snapshot();

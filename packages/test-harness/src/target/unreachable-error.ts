@@ -1,22 +1,20 @@
-/** Nobody answers where a real cluster was said to be. */
+/** A real cluster cannot be reached, or denies access. */
 export class UnreachableError extends Error {
   override readonly name = 'UnreachableError';
 
   constructor(system: 'tikv' | 'etcd', addresses: readonly string[], cause: unknown) {
-    const who = system === 'tikv' ? 'PD' : 'etcd';
-    const why = cause instanceof Error ? cause.message : String(cause);
-    // An etcd that answers this is there.
-    const refuses = /user name is empty|authentication failed|permission denied/.test(why);
-    const advice = /may speak TLS/.test(why)
-      ? 'where it speaks TLS, give --ca with the PEM of its authority'
-      : 'check --target, and that its port is the one for clients';
+    const server = system === 'tikv' ? 'PD' : 'etcd';
+    const where = addresses.join(', ');
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    const isDenied = /user name is empty|authentication failed|permission denied/.test(reason);
+    const advice = /may (speak|use|require) TLS/.test(reason)
+      ? 'if it uses TLS, pass its CA certificate with --ca'
+      : 'check that --target has the address and client port of a running server';
     super(
-      refuses
-        ? `etcd at ${addresses.join(', ')} lets nobody in without a user who may do this: check user and password, as in etcd://user:password@host:2379 (${why})`
-        : `no ${who} answers at ${addresses.join(', ')}: ${advice} (${why})`,
-      {
-        cause,
-      },
+      isDenied
+        ? `etcd at ${where} denied access: check --user and the password, and that the user may read and write (${reason})`
+        : `cannot connect to ${server} at ${where}: ${advice} (${reason})`,
+      { cause },
     );
   }
 }

@@ -11,16 +11,16 @@ const { call, folder, write } = programInFolder();
 describe('workloads', () => {
   const resultOf = (): DemoResult => JSON.parse(readFileSync(join(folder, 'w.json'), 'utf8')) as DemoResult;
 
-  test('on a server for SQL, while every connection breaks', async () => {
+  test('on a server for SQL, while all connections are reset', async () => {
     await using jobs = await startImportServer();
     const { code, lines } = await call(
       'workload set --duration 1s --faults reset-connections --json @w.json --report @w.html',
       { TIDB_URL: jobs.url },
     );
-    expect([code, lines.join('\n').match(/OK: .*/)?.[0]]).toEqual([0, 'OK: every invariant held']);
+    expect([code, lines.join('\n').match(/OK: .*/)?.[0]]).toEqual([0, 'OK: all invariants held']);
     expect(resultOf()).toMatchObject({
       ok: true,
-      workloads: [{ mode: 'sql', name: 'set', faults: [{ what: 'every connection breaks' }] }],
+      workloads: [{ mode: 'sql', name: 'set', faults: [{ what: 'all connections are reset' }] }],
     });
     expect(lines).toContain((await call('report @w.json')).lines[0]);
   });
@@ -64,7 +64,10 @@ describe('workloads', () => {
     await using cluster = await createEmbeddedCluster({ stores: 1, apiVersion: 'v2', tls: { cert, key } });
     const words = `run workloads --target tikv://${cluster.pdEndpoints.join(',')} --api-version 2 --tests txn-set --scale 0.01`;
     expect(await call(`${words} --ca @ca.pem`)).toMatchObject({ code: 0 });
-    expect(await call(words)).toEqual({ code: 2, lines: [expect.stringContaining('where it speaks TLS, give --ca')] });
+    expect(await call(words)).toEqual({
+      code: 2,
+      lines: [expect.stringContaining('if it uses TLS, pass its CA certificate with --ca')],
+    });
   });
 
   test('on an etcd with authentication', async () => {
@@ -81,7 +84,7 @@ describe('workloads', () => {
     const run = async (words: string): Promise<Ended> => call(`workload bank --operations 50 --json @w.json ${words}`);
     expect(await run(`--target etcd://${place}`)).toEqual({
       code: 2,
-      lines: [expect.stringContaining(`etcd at ${place} lets nobody in`)],
+      lines: [expect.stringContaining(`etcd at ${place} denied access`)],
     });
     expect(await run(`--target etcd://${place} --user root --password wrong`)).toMatchObject({ code: 2 });
     expect(await run(`--target etcd://${place} --user root --password-file @password`)).toMatchObject({ code: 0 });

@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePorts } from '@tikv-client/simulator';
 import { afterAll } from 'vitest';
-import { isWrongCall } from '../../src/cli/io.js';
-import { parseFlags } from '../../src/cli/parse-flags.js';
+import { runHarness } from '../../src/cli/run-harness.js';
+import { isUsageError } from '../../src/cli/usage-error.js';
 
 export interface Ended {
   readonly code: number;
@@ -16,7 +17,9 @@ export interface Program {
   readonly write: (name: string, text: string | Uint8Array) => void;
   /** What the last call wrote to standard error. */
   readonly said: readonly string[];
-  /** What the program does with these words, without a process of its own. */
+  /**
+   * Runs a command line in this process. `CLOSED` stands for a free loopback port, in the words and in error messages.
+   */
   readonly call: (
     words: string,
     environment?: Readonly<Record<string, string>>,
@@ -36,17 +39,16 @@ export function programInFolder(): Program {
     async call(words, environment = {}, signal = new AbortController().signal) {
       const lines: string[] = [];
       said.length = 0;
+      const port = words.includes('CLOSED') ? String((await freePorts(1))[0]) : undefined;
+      const args = words.split(' ').map((word) => word.replace('@', `${folder}/`).replace('CLOSED', port ?? ''));
+      const print = (line: string): void => void lines.push(line);
+      const printStatus = (line: string): void => void said.push(line);
       try {
-        const request = await parseFlags(words.split(' ').map((word) => word.replace('@', `${folder}/`)));
-        if (request.kind === 'exit') return { code: request.code, lines: request.text.trim().split('\n') };
-        if (request.kind !== 'command') throw new Error(request.kind);
-        const print = (line: string): void => void lines.push(line);
-        const say = (line: string): void => void said.push(line);
-        const code = await request.begin({ print, say, environment, signal, interactive: false });
-        return { code, lines };
+        return { code: await runHarness(args, { print, printStatus, environment, signal, interactive: false }), lines };
       } catch (error) {
-        if (isWrongCall(error)) return { code: 2, lines: error.message.split('\n') };
-        throw error;
+        if (!isUsageError(error)) throw error;
+        const message = port === undefined ? error.message : error.message.replaceAll(`:${port}`, ':CLOSED');
+        return { code: 2, lines: message.split('\n') };
       }
     },
   };

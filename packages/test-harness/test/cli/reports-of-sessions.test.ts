@@ -26,7 +26,7 @@ describe('a report of two sessions', () => {
     const asked = await call(`run @nowait.txt ${server}`);
     expect([asked.code, asked.lines]).toEqual([
       2,
-      [expect.stringContaining('nowait.txt: no line says what is to come')],
+      [expect.stringContaining('nowait.txt: no line has an expected result')],
     ]);
     const played = await call(`run @nowait.txt ${server} --write-answers`);
     expect([played.code, played.lines[0]]).toEqual([0, expect.stringContaining("saved this server's results")]);
@@ -70,13 +70,17 @@ finally: SELECT COUNT(*) FROM t => `;
     const broken = await call('run @broken.txt --interleavings 5', target);
     const told = broken.lines.join('\n');
     expect([broken.code, told]).toEqual([1, expect.stringContaining('expected 3, got 2')]);
-    expect(told).toMatch(/^again: .*tikv-harness run \S+broken\.smallest\.txt$/m);
+    expect(told).toMatch(/^rerun: .*tikv-harness run \S+broken\.smallest\.txt$/m);
     expect((await call('run @broken.smallest.txt', target)).lines.join('\n')).toContain('expected 3, got 2');
   });
 
   test.each([
     ['--interleavings 5', '', 'interleaving needs a rule to check: add a line such as finally:'],
-    ['--interleavings 5 --write-answers', 'finally: SELECT 1 => 1', '--write-answers: writes the answers of one order'],
+    [
+      '--interleavings 5 --write-answers',
+      'finally: SELECT 1 => 1',
+      '--write-answers: cannot be combined with --interleavings',
+    ],
   ])('%s is refused where it shows nothing', async (flags, rule, why) => {
     write('orders.txt', `A: SELECT 1\nB: SELECT 1\n${rule}\n`);
     const { code, lines } = await call(`run @orders.txt ${flags}`);
@@ -85,7 +89,7 @@ finally: SELECT COUNT(*) FROM t => `;
 
   test.each([
     ['A SELECT 1', 'nowait.txt: line 1: a line must start with a session name, as in A: SELECT 1'],
-    ['setup: SELECT 1', 'nowait.txt has no session that does anything, as in A: SELECT 1'],
+    ['setup: SELECT 1', 'nowait.txt has no session statement, such as "A: SELECT 1"'],
   ])('%s is refused', async (text, why) => {
     write('nowait.txt', text);
     const { code, lines } = await call(`run @nowait.txt ${server}`);

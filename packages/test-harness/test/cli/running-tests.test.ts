@@ -101,7 +101,7 @@ describe('running tests', () => {
     expect(code).toBe(1);
     const run = JSON.parse(readFileSync(join(folder, 'strays.json'), 'utf8')) as TestRunResult;
     const said = Object.fromEntries(run.tests.map(({ id, failure }) => [id, `${failure?.kind}: ${failure?.message}`]));
-    const forgotten = 'the test did not wait for this: is an await missing?';
+    const forgotten = 'the test did not await this; check for a missing await';
     expect(said).toEqual({
       query: expect.stringMatching(/^error: 1049 .*Unknown database 'nowhere'/) as string,
       refusal: `assertion: a key that is taken: expected error 1062, got no error; ${forgotten}`,
@@ -118,7 +118,7 @@ describe('running tests', () => {
     const same = await call(`run --compare @before.json --target replay:${recording} --json @same.json`);
     expect([same.code, same.lines.join('\n')]).toEqual([
       0,
-      expect.stringMatching(/NO DIFFERENCE \(\d+ tests, \d+ answers/),
+      expect.stringMatching(/NO DIFFERENCE \(\d+ tests, \d+ results/),
     ]);
     const other = await call(
       `run --compare @before.json --target replay:${after} --json @after.json --junit @c.xml --report @c.html`,
@@ -151,7 +151,7 @@ describe('running tests', () => {
     const { tests } = JSON.parse(readFileSync(join(folder, 'plugins.json'), 'utf8')) as TestRunResult;
     const said = tests.map(({ outcome, reason }) => `${outcome} ${reason}`).toSorted();
     expect(said).toEqual([
-      expect.stringContaining("test_broken.py does not load: line 1: ModuleNotFoundError: No module named 'nothing"),
+      expect.stringContaining("test_broken.py cannot be loaded: line 1: ModuleNotFoundError: No module named 'nothing"),
       'passed undefined',
     ]);
   });
@@ -172,7 +172,7 @@ describe('running tests', () => {
     const path = { PATH: process.env['PATH'] ?? '' };
     expect(await call('python @rows.py --record @rows.jsonl', path)).toMatchObject({
       code: 2,
-      lines: ['--record: there is no server to listen to, name one with --target'],
+      lines: ['--record: needs a server; specify one with --target'],
     });
     const jobs = await startImportServer();
     const real = await call('python @rows.py --record @rows.jsonl', { ...path, TIDB_URL: jobs.url });

@@ -64,7 +64,7 @@ test.each([
   ['--ca @empty.pem', 'is not a PEM file'],
 ])('%s is rejected before connecting', async (flags, message) => {
   write('empty.pem', '');
-  expect(await call(`run txn --port 1 ${flags}`)).toEqual({ code: 2, lines: [expect.stringContaining(message)] });
+  expect(await call(`run txn --port CLOSED ${flags}`)).toEqual({ code: 2, lines: [expect.stringContaining(message)] });
 });
 
 test('a denied login points out whitespace at the end of the password file', async () => {

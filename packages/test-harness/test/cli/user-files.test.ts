@@ -20,8 +20,8 @@ describe('arguments', () => {
     });
     expect(existsSync(join(folder, 'out.js'))).toBe(true);
     write('pw.txt', 'A: a password, not a schedule (');
-    expect((await call('run txn --password-file @pw.txt --port 1')).lines).toEqual([
-      expect.stringContaining('nobody answers at 127.0.0.1:1'),
+    expect((await call('run txn --password-file @pw.txt --port CLOSED')).lines).toEqual([
+      expect.stringContaining('cannot connect to 127.0.0.1:CLOSED'),
     ]);
   });
 
@@ -69,8 +69,8 @@ describe('encodings and limits', () => {
   const readers = [
     ['list @f.txt', 'f.txt'],
     ['config print -c @f.toml', 'f.toml'],
-    ['run txn --port 1 --password-file @f', 'f'],
-    ['demo --target etcd://127.0.0.1:1 --password-file @f', 'f'],
+    ['run txn --port CLOSED --password-file @f', 'f'],
+    ['demo --target etcd://127.0.0.1:CLOSED --password-file @f', 'f'],
     ['run --target replay:@f.jsonl', 'f.jsonl'],
     ['report @f.json', 'f.json'],
   ];
@@ -86,7 +86,7 @@ describe('encodings and limits', () => {
     ['list @f.sql', 'f.sql', `A: SELECT ${'('.repeat(201)}`, 'nested more than 200 levels deep'],
     ['report @f.json', 'f.json', '['.repeat(100_000), 'nested more than 64 levels deep'],
     ['config print -c @f.toml', 'f.toml', '#'.repeat(2 ** 20 + 1), 'larger than the limit of 1 MiB'],
-    ['run txn --port 1 --password-file @f', 'f', 'x'.repeat(2 ** 16 + 1), 'larger than the limit of 64 KiB'],
+    ['run txn --port CLOSED --password-file @f', 'f', 'x'.repeat(2 ** 16 + 1), 'larger than the limit of 64 KiB'],
   ])('%s enforces its limit (%#)', async (words, name, text, message) => {
     write(name, text);
     expect(await call(words)).toEqual({ code: 2, lines: [expect.stringContaining(message)] });

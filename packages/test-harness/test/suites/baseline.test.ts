@@ -2,7 +2,7 @@ import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { defineTest, runTest } from '@tikv-client/sql-test';
 import type { TestContext, TestResult } from '@tikv-client/sql-test';
 import { expect, test } from 'vitest';
-import { compareWithBaseline } from '../../src/cli/baseline.js';
+import { compareWithBaseline } from '../../src/cli/execute/compare-with-baseline.js';
 import type { TestRunResult } from '../../src/run/tests/run-result.js';
 
 /** Runs a one-query test against a server that returns `value`. */

@@ -2,19 +2,17 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { parseFlags } from '../../src/cli/parse-flags.js';
+import { runHarness } from '../../src/cli/run-harness.js';
 import { openSqlServer, startImportServer } from '../../src/index.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'harness-commands-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 async function call(...args: readonly string[]): Promise<{ code: number; printed: string[]; said: string[] }> {
-  const request = await parseFlags(args);
-  if (request.kind !== 'command') throw new Error(JSON.stringify(request));
   const [printed, said]: [string[], string[]] = [[], []];
-  const code = await request.begin({
+  const code = await runHarness(args, {
     print: (line) => void printed.push(line),
-    say: (line) => void said.push(line),
+    printStatus: (line) => void said.push(line),
     environment: {},
     signal: new AbortController().signal,
     interactive: false,
@@ -38,7 +36,7 @@ test('generate-data writes the same people for the same seed, and monitor follow
   const jobs = await startImportServer();
   const server = await openSqlServer(jobs.url);
   try {
-    expect(await call('monitor', '--target', jobs.url)).toMatchObject({ code: 0, said: ['no import job runs'] });
+    expect(await call('monitor', '--target', jobs.url)).toMatchObject({ code: 0, said: ['no import job is running'] });
     const connection = await server.connect();
     for (const statement of [
       'CREATE DATABASE shop',
@@ -51,14 +49,14 @@ test('generate-data writes the same people for the same seed, and monitor follow
       await connection.query(statement);
     const good = await call('monitor', '1', '--interval', '10ms', '--target', jobs.url);
     expect(good.code).toBe(0);
-    expect(good.printed.at(-1)).toMatch(/^1 finished 50 rows of \d+B into shop.people, begun 2\S+ \S+, ended 2/);
+    expect(good.printed.at(-1)).toMatch(/^1 finished 50 rows of \d+B into shop.people, started 2\S+ \S+, ended 2/);
     const bad = await call('monitor', '1', '2', '--interval', '10ms', '--target', jobs.url);
     expect(bad).toMatchObject({ code: 1 });
     expect(bad.printed.at(-1)).toMatch(
       /^2 failed importing of \d+B into shop.numbers, .* Incorrect int value: '\w+ \w+' for column 'name'$/,
     );
     await expect(call('monitor', '9', '--target', jobs.url)).rejects.toThrow("Job ID 9 doesn't exist");
-    await expect(call('monitor', 'nine')).rejects.toThrow('a job has a number, not "nine"');
+    await expect(call('monitor', 'nine')).rejects.toThrow('"nine" is not a job ID');
   } finally {
     await server.close();
     await jobs.close();

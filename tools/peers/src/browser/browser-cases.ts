@@ -134,7 +134,7 @@ export const browserCases: readonly BrowserCase[] = [
     },
   },
   {
-    id: 'main-job',
+    id: 'demo-report',
     write: writeDemo,
     async use(page) {
       match(await page.locator('h1').innerText(), /held|kept|OK/i);

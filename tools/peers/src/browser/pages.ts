@@ -40,7 +40,7 @@ export function writeSimulation(folder: string, seed: number): string {
   return page;
 }
 
-/** The report of the main job. */
+/** The report of the demo. */
 export function writeDemo(folder: string): string {
   const page = join(folder, 'demo.html');
   run(harness, ['demo', '--mode', 'raw', '--workloads', 'A', '--duration', '1s', '--report', page], 0);

@@ -39,7 +39,7 @@ export const pluginCases: readonly SqlCase[] = [
           [
             'Hanging',
             'timeout',
-            'hung in execute at line 38, given up after 5000 ms: conn_1: UPDATE stock SET amount = 9 => waits for conn_0 (row)',
+            'timed out in execute at line 38 after 5000 ms: conn_1: UPDATE stock SET amount = 9 => waits for conn_0 (row)',
           ],
         ],
       );

@@ -1,28 +1,32 @@
 import { once } from 'node:events';
 import { clusterSettings } from '../../config/settings.js';
-import { UsageError } from '../io.js';
-import { refuseFlags } from '../refuse-flags.js';
-import type { Invocation, SettingsCommand } from '../settings-command.js';
+import { plural } from '../../report/headline.js';
+import type { CommandDefinition, Invocation } from '../command.js';
+import { rejectFlags } from '../plan/reject-flags.js';
+import { UsageError } from '../usage-error.js';
 
-export const clusterCommand: SettingsCommand<typeof clusterSettings> = {
+export const clusterCommand: CommandDefinition<typeof clusterSettings> = {
   name: 'cluster',
-  about:
-    'starts an embedded TiKV cluster, or etcd members, prints the address and runs until it is stopped; data lives in memory',
-  args: '<tikv|etcd>',
+  summary: 'Start an in-memory TiKV or etcd cluster',
+  description:
+    'Start an embedded TiKV or etcd cluster, print its address, and run until interrupted. Data is kept in memory.',
+  args: { '<tikv|etcd>': 'Kind of cluster to start' },
   examples: ['cluster tikv', 'cluster etcd --members 5'],
   settings: clusterSettings,
-  run,
+  plan(invocation) {
+    const [system] = invocation.args;
+    if (system !== 'tikv' && system !== 'etcd') throw new UsageError(`cluster: choose tikv or etcd, not ${system}`);
+    if (system === 'etcd')
+      rejectFlags(invocation.config, clusterSettings, { 'cluster.apiVersion': 'applies only to TiKV' });
+    return { kind: 'tool', execute: () => serve(system, invocation) };
+  },
 };
 
-async function run({ config, args, io }: Invocation<typeof clusterSettings>): Promise<number> {
+async function serve(system: 'tikv' | 'etcd', { config, io }: Invocation<typeof clusterSettings>): Promise<number> {
   const { 'cluster.members': members, 'cluster.apiVersion': apiVersion } = config.values;
-  const [system] = args;
-  if (system !== 'tikv' && system !== 'etcd') throw new UsageError(`cluster: choose tikv or etcd, not ${system}`);
-  if (system === 'etcd') refuseFlags(config, clusterSettings, { 'cluster.apiVersion': 'is for TiKV' });
   const cluster = system === 'tikv' ? await startTikv(members, apiVersion) : await startEtcd(members);
   io.print(cluster.address);
-  const part = system === 'tikv' ? 'store' : 'member';
-  io.say(`${members} ${part}${members === 1 ? '' : 's'}, in memory; Ctrl-C ends ${members === 1 ? 'it' : 'them'}`);
+  io.printStatus(`running ${plural(members, system === 'tikv' ? 'store' : 'member')} in memory; press Ctrl-C to stop`);
   if (!io.signal.aborted) await once(io.signal, 'abort');
   await cluster.close();
   return 0;

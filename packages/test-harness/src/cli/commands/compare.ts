@@ -1,38 +1,34 @@
 import { compareRuns } from '@tikv-client/sql-test';
 import { outputSettings } from '../../config/settings.js';
-import { formatComparison } from '../../report/comparison.js';
-import { readTestRun } from '../read-test-run.js';
-import { checkOutputs, writeReports } from '../report-run.js';
-import type { Invocation, SettingsCommand } from '../settings-command.js';
+import type { CommandDefinition } from '../command.js';
+import { planOutputs } from '../plan/outputs.js';
+import { readTestRun } from '../plan/read-results.js';
 
 const settings = {
-  'output.verbose': { ...outputSettings['output.verbose'], about: 'every answer that changed' },
-  'output.json': { ...outputSettings['output.json'], about: 'writes the later result with what changed, as JSON' },
-  'output.junit': { ...outputSettings['output.junit'], about: 'writes a JUnit report in which changed tests failed' },
+  'output.verbose': {
+    ...outputSettings['output.verbose'],
+    about: 'Print every changed result, not only the first three of each test',
+  },
+  'output.json': { ...outputSettings['output.json'], about: 'Write the later run, with the changes, as JSON' },
+  'output.junit': { ...outputSettings['output.junit'], about: 'Write a JUnit XML report in which changed tests fail' },
   'output.report': outputSettings['output.report'],
 } as const;
 
-export const compareCommand: SettingsCommand<typeof settings> = {
+export const compareCommand: CommandDefinition<typeof settings> = {
   name: 'compare',
-  about:
-    'tells what changed between two results of run --json, before and after an upgrade say: verdicts, rows, errors, waits. Exit code 1 if anything did',
-  args: '<before> <after>',
+  summary: 'Compare the JSON results of two test runs',
+  description:
+    'Compare two test runs, for example before and after an upgrade, and report changed verdicts, rows, errors and lock waits. The exit code is 1 if anything changed.',
+  args: {
+    '<before>': 'File that "run --json" wrote for the earlier run',
+    '<after>': 'File that "run --json" wrote for the later run',
+  },
   examples: ['run --json before.json', 'run --json after.json', 'compare before.json after.json'],
   settings,
-  run,
+  plan({ config, args: [before = '', after = ''] }) {
+    const outputs = planOutputs(config.values);
+    const later = readTestRun(after, '');
+    const comparison = compareRuns(readTestRun(before, ''), later);
+    return { kind: 'saved-result', outcome: { kind: 'comparison', run: { ...later, comparison } }, outputs };
+  },
 };
-
-async function run({ config, args, io }: Invocation<typeof settings>): Promise<number> {
-  const [before = '', after = ''] = args;
-  const outputs = { ...config, values: { ...config.values, 'output.showSql': false } };
-  checkOutputs(outputs);
-  const now = readTestRun(after, '');
-  const comparison = compareRuns(readTestRun(before, ''), now);
-  io.print(formatComparison(comparison, { all: config.values['output.verbose'] }));
-  if (comparison.changes.some(({ answers }) => answers.length > 0))
-    io.say(
-      '(times and other values that are new in each run count here, unless the runs had --repeat 2; run --compare leaves them out by itself)',
-    );
-  await writeReports({ ...now, comparison }, outputs, io);
-  return comparison.changed ? 1 : 0;
-}

@@ -6,23 +6,27 @@ import { SeededRandom, systemClock } from '@tikv-client/runtime';
 import { delimitedText, employee, employeeColumns, people } from '@tikv-client/sql-test/suites';
 import type { Field } from '@tikv-client/sql-test/suites';
 import { dataSettings, runSettings } from '../../config/settings.js';
-import { UsageError } from '../io.js';
-import type { Invocation, SettingsCommand } from '../settings-command.js';
+import type { CommandDefinition, Invocation } from '../command.js';
+import { UsageError } from '../usage-error.js';
 
-const settings = { ...dataSettings, 'run.seed': runSettings['run.seed'] } as const;
+const settings = {
+  ...dataSettings,
+  'run.seed': { ...runSettings['run.seed'], group: 'Generated data', about: 'Seed for the generated rows' },
+} as const;
 
-export const generateDataCommand: SettingsCommand<typeof settings> = {
+export const generateDataCommand: CommandDefinition<typeof settings> = {
   name: 'generate-data',
-  about: 'writes a file of made-up people, to be imported; the same ones for the same seed',
-  args: '<file>',
+  summary: 'Generate a CSV or TSV file for import tests',
+  description: 'Generate a CSV or TSV file of fictitious people for import tests. The same seed gives the same rows.',
+  args: { '<file>': 'File to write' },
   examples: ['generate-data people.csv --rows 1000000 --columns simple', 'generate-data people.tsv --seed 7'],
   settings,
-  run,
+  plan: (invocation) => ({ kind: 'tool', execute: () => generateData(invocation) }),
 };
 
 const progressMs = 2000;
 
-async function run({ config, args, io }: Invocation<typeof settings>): Promise<number> {
+async function generateData({ config, args, io }: Invocation<typeof settings>): Promise<number> {
   const { values } = config;
   const [path = ''] = args;
   const rows = values['data.rows'];
@@ -32,16 +36,16 @@ async function run({ config, args, io }: Invocation<typeof settings>): Promise<n
   const begin = systemClock.monotonic();
   const rate = (written: number): string => {
     const seconds = Math.max(1, systemClock.monotonic() - begin) / 1000;
-    return `${written.toLocaleString('en')} rows, ${Math.round(written / seconds).toLocaleString('en')} a second`;
+    return `${written.toLocaleString('en')} rows, ${Math.round(written / seconds).toLocaleString('en')} rows/s`;
   };
   function* lines(): Generator<readonly Field[], void> {
     if (isComplex) yield employeeColumns;
-    let told = begin;
+    let lastReport = begin;
     for (const person of people(rows, random)) {
       yield isComplex ? employee(person, random) : [person.id, person.name, person.age];
-      if (person.id % 10_000 !== 0 || systemClock.monotonic() - told < progressMs) continue;
-      told = systemClock.monotonic();
-      io.say(rate(person.id));
+      if (person.id % 10_000 !== 0 || systemClock.monotonic() - lastReport < progressMs) continue;
+      lastReport = systemClock.monotonic();
+      io.printStatus(rate(person.id));
     }
   }
   const text = delimitedText(lines(), {
@@ -54,6 +58,6 @@ async function run({ config, args, io }: Invocation<typeof settings>): Promise<n
     if (io.signal.aborted) return 130;
     throw new UsageError(`${path} cannot be written (${(error as NodeJS.ErrnoException).code})`, { cause: error });
   }
-  io.say(`${path}: ${rate(rows)}`);
+  io.printStatus(`${path}: ${rate(rows)}`);
   return 0;
 }

@@ -1,66 +1,53 @@
 import type { Test } from '@tikv-client/sql-test';
 import { anomalyTests } from '@tikv-client/sql-test/internal';
 import type { AnomalyFound } from '@tikv-client/sql-test/internal';
-import { outputSettings, runSettings, serverSettings } from '../../config/settings.js';
+import { outputSettings, serverSettings } from '../../config/settings.js';
 import { formatIsolationMatrix } from '../../report/isolation-matrix.js';
 import { SelectionError, selectTests } from '../../run/tests/select-tests.js';
-import { readBaseline } from '../baseline.js';
-import { UsageError } from '../io.js';
-import { checkOutputs } from '../report-run.js';
-import { runTests } from '../run-tests.js';
-import type { Invocation, SettingsCommand } from '../settings-command.js';
+import type { CommandDefinition } from '../command.js';
+import { readBaseline } from '../plan/baseline.js';
+import { chooseTarget, planSqlTarget } from '../plan/choose-target.js';
+import { planSqlTests, planTests, testSettings } from '../plan/plan-tests.js';
+import { UsageError } from '../usage-error.js';
 
-const settings = {
-  ...serverSettings,
-  'run.workers': runSettings['run.workers'],
-  'run.repeat': runSettings['run.repeat'],
-  'run.order': runSettings['run.order'],
-  'run.seed': runSettings['run.seed'],
-  'run.timeout': runSettings['run.timeout'],
-  'run.compare': {
-    ...runSettings['run.compare'],
-    about: 'tells what changed since an earlier matrix (--json); exit code 1 if anything did',
-  },
-  'run.record': runSettings['run.record'],
-  'run.keepSchemas': runSettings['run.keepSchemas'],
-  ...outputSettings,
-} as const;
+const settings = { ...serverSettings, ...testSettings, ...outputSettings } as const;
 
-export const isolationCommand: SettingsCommand<typeof settings> = {
+export const isolationCommand: CommandDefinition<typeof settings> = {
   name: 'isolation',
-  about:
-    'shows which anomalies a SQL server lets through at each isolation level, and how it keeps the others away. Levels: RU, RC, RR, SI, SER (default: all that it has)',
-  args: '[level...]',
+  summary: 'Show which anomalies a SQL server allows',
+  description: 'Show which anomalies a SQL server allows at each isolation level, and how it prevents the others.',
+  args: {
+    '[level...]':
+      'RU (read uncommitted), RC (read committed), RR (repeatable read), SI (snapshot isolation) or SER (serializable) (default: every level that the server supports)',
+  },
   examples: [
     'isolation --target tidb://root@127.0.0.1:4000',
     'isolation RC RR --host db:4000 --report isolation.html',
-    'isolation --json before.json, and after an upgrade: isolation --compare before.json',
+    'isolation --json before.json      # before an upgrade',
+    'isolation --compare before.json   # after it',
     'isolation --target replay:matrix.jsonl',
   ],
   settings,
-  run,
+  plan({ config: given, args, replay, io }) {
+    const { baseline, config } = readBaseline(given, args.length === 0 ? 'everything' : 'the same tests');
+    const plan = planTests(config, { replay, baseline });
+    const found: AnomalyFound[] = [];
+    const tests = selectLevels(
+      anomalyTests((anomaly) => found.push(anomaly)),
+      args,
+    );
+    const target = planSqlTarget(chooseTarget(config, io), config, 'SQL tests');
+    const findings = { describe: () => formatIsolationMatrix(found) };
+    return { ...plan, source: planSqlTests(config, { target, tests, scale: 1, findings }) };
+  },
 };
 
-async function run({ config: given, args, replay, io }: Invocation<typeof settings>): Promise<number> {
-  const { run: before, config } = readBaseline(given);
-  const covers = args.length === 0 ? 'everything' : 'the same tests';
-  const baseline = before === undefined ? undefined : ({ run: before, covers } as const);
-  checkOutputs(config);
-  const found: AnomalyFound[] = [];
-  const tests = ofLevels(
-    anomalyTests((one) => found.push(one)),
-    args,
-  );
-  return runTests({ tests, scale: 1, replay, baseline, findings: () => formatIsolationMatrix(found) }, config, io);
-}
-
-function ofLevels(tests: readonly Test[], levels: readonly string[]): readonly Test[] {
+function selectLevels(tests: readonly Test[], levels: readonly string[]): readonly Test[] {
   if (levels.length === 0) return tests;
   try {
     return selectTests(tests, { tags: levels.map((level) => level.toUpperCase()) });
   } catch (error) {
-    if (error instanceof SelectionError)
-      throw new UsageError(error.message.replace('no tag', 'no level'), { cause: error });
-    throw error;
+    if (!(error instanceof SelectionError)) throw error;
+    throw new UsageError(error.message.replace('unknown tag', 'unknown level'), { cause: error });
   }
 }

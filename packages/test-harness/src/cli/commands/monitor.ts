@@ -2,32 +2,40 @@ import { systemClock } from '@tikv-client/runtime';
 import { SqlError, watchImportJobs } from '@tikv-client/sql-session';
 import type { ImportJob } from '@tikv-client/sql-session';
 import { monitorSettings, serverSettings } from '../../config/settings.js';
-import { UsageError } from '../io.js';
-import { openServer, sqlChoice } from '../open-server.js';
-import type { Invocation, SettingsCommand } from '../settings-command.js';
+import type { CommandDefinition, Invocation } from '../command.js';
+import { logIn } from '../execute/log-in.js';
+import { chooseTarget, planSqlTarget } from '../plan/choose-target.js';
+import type { SqlTarget } from '../plan/choose-target.js';
+import { UsageError } from '../usage-error.js';
 
 const settings = { ...serverSettings, ...monitorSettings } as const;
 
-export const monitorCommand: SettingsCommand<typeof settings> = {
+export const monitorCommand: CommandDefinition<typeof settings> = {
   name: 'monitor',
-  about:
-    "follows TiDB's import jobs until they have ended: those named, or all that run. Exit code 1 when one did not finish",
-  args: '[jobs...]',
+  summary: "Follow TiDB's import jobs",
+  description:
+    "Poll TiDB's import jobs and print their progress until they stop. The exit code is 1 if a job does not finish.",
+  args: { '[jobs...]': 'IDs of the jobs to follow (default: all running jobs)' },
   examples: ['monitor --host db:4000', 'monitor 60001 60002 --interval 1s --duration 2h'],
   settings,
-  run,
+  plan(invocation) {
+    const { config, args, io } = invocation;
+    const invalid = args.find((id) => !/^\d{1,15}$/.test(id));
+    if (invalid !== undefined) throw new UsageError(`"${invalid}" is not a job ID; SHOW IMPORT JOBS lists them`);
+    const target = planSqlTarget(chooseTarget(config, io), config, 'import jobs');
+    if (target.kind === 'replay') throw new UsageError('--target: a recording has no import jobs to follow');
+    return { kind: 'tool', execute: () => monitor(target, args.map(Number), invocation) };
+  },
 };
 
-async function run({ config, args, io }: Invocation<typeof settings>): Promise<number> {
-  const jobs = args.map((text) => {
-    if (!/^\d{1,15}$/.test(text))
-      throw new UsageError(`a job has a number, not "${text}": SHOW IMPORT JOBS lists them`);
-    return Number(text);
-  });
-  const choice = await sqlChoice(config, 'import jobs', io);
-  if (choice.kind === 'replay') throw new UsageError('--target: a recording has no import jobs to follow');
-  await using server = await openServer(choice.options, config, io);
-  if (!server.has('import-into')) throw new UsageError(`${server.version} has no import jobs: TiDB has them since 7.2`);
+async function monitor(
+  target: SqlTarget,
+  jobs: readonly number[],
+  { config, io }: Invocation<typeof settings>,
+): Promise<number> {
+  await using server = (await logIn(target, io)).server;
+  if (!server.has('import-into'))
+    throw new UsageError(`${server.version} has no import jobs; they need TiDB 7.2 or later`);
   await using connection = await server.connect();
   const deadline = systemClock.monotonic() + config.values['monitor.duration'];
   const options = {
@@ -37,12 +45,12 @@ async function run({ config, args, io }: Invocation<typeof settings>): Promise<n
   };
   let last: readonly ImportJob[] = [];
   try {
-    for await (const looked of watchImportJobs(connection, options)) {
-      for (const [at, job] of looked.entries()) {
+    for await (const polled of watchImportJobs(connection, options)) {
+      for (const [at, job] of polled.entries()) {
         const line = describe(job);
         if (last[at] === undefined || line !== describe(last[at])) io.print(line);
       }
-      last = looked;
+      last = polled;
       if (systemClock.monotonic() >= deadline) break;
     }
   } catch (error) {
@@ -51,15 +59,15 @@ async function run({ config, args, io }: Invocation<typeof settings>): Promise<n
       throw new UsageError(error.serverMessage, { cause: error });
     throw error;
   }
-  if (last.length === 0) io.say('no import job runs');
+  if (last.length === 0) io.printStatus('no import job is running');
   return last.every(({ status }) => status === 'finished') ? 0 : 1;
 }
 
-/** `60001 running importing 120,000 rows of 11GB into test.t, begun 2026-01-01 10:00:00`. */
+/** `60001 running importing 120,000 rows of 11GB into test.t, started 2026-01-01 10:00:00`. */
 function describe(job: ImportJob): string {
   const rows = job.importedRows === undefined ? '' : ` ${job.importedRows.toLocaleString('en')} rows`;
   const times = [
-    ...(job.startTime === undefined ? [] : [`begun ${seconds(job.startTime)}`]),
+    ...(job.startTime === undefined ? [] : [`started ${seconds(job.startTime)}`]),
     ...(job.endTime === undefined ? [] : [`ended ${seconds(job.endTime)}`]),
   ];
   const words = [job.id, job.status, ...(job.phase === '' ? [] : [job.phase])].join(' ');

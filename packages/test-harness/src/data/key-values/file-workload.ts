@@ -14,14 +14,14 @@ import { KeySample } from './key-sample.js';
 import { readKeyValues } from './read-key-values.js';
 import { RecordError } from './record-error.js';
 
-/** Keys that reads are drawn from and compared with the file. */
-const mostKept = 100_000;
-/** Of one write. */
-const mostPairs = 512;
-const mostBytes = 2 ** 20;
+/** The number of keys that are sampled for reads and compared with the file. */
+const maxSampleKeys = 100_000;
+/** The limits of one write. */
+const maxBatchPairs = 512;
+const maxBatchBytes = 2 ** 20;
 const shown = 3;
 
-/** Loads a file of keys and values, then clients read: every answer has to be what the file says. */
+/** A workload that loads a key-value file and checks that every read returns the file's value. */
 export function fileWorkload(file: string, mode: KeyMode): Workload {
   return { mode, name: 'data', title: basename(file), open: (environment) => open(file, mode, environment) };
 }
@@ -29,7 +29,7 @@ export function fileWorkload(file: string, mode: KeyMode): Workload {
 function open(file: string, mode: KeyMode, environment: WorkloadEnvironment): WorkloadJob {
   const { clock, settings, target, random, signal, say } = environment;
   const access = accessOf(mode, environment);
-  const sample = new KeySample(mostKept);
+  const sample = new KeySample(maxSampleKeys);
   const wrong: string[] = [];
   let [records, reads] = [0, 0];
   const compare = (keys: readonly string[], pairs: readonly Pair[]): void => {
@@ -47,37 +47,37 @@ function open(file: string, mode: KeyMode, environment: WorkloadEnvironment): Wo
     async load(client) {
       const begin = clock.monotonic();
       for await (const { pairs, readBytes } of readKeyValues(file)) {
-        for (const part of parts(pairs, Math.min(mostPairs, target.mostKeys ?? mostPairs))) {
+        for (const part of parts(pairs, Math.min(maxBatchPairs, target.mostKeys ?? maxBatchPairs))) {
           signal.throwIfAborted();
           await persist(() => access(client).write(part));
         }
         for (const { key, value } of pairs) sample.add(key, value);
         records += pairs.length;
         const rate = Math.round((records / Math.max(1, clock.monotonic() - begin)) * 1000);
-        say?.(`${records} records loaded, ${(readBytes / 2 ** 20).toFixed(1)} MiB, ${rate} a second`);
+        say?.(`${records} records loaded, ${(readBytes / 2 ** 20).toFixed(1)} MiB, ${rate} records/s`);
       }
-      if (records === 0) throw new RecordError(file, { line: 1, column: 1 }, 'there is no record in this file');
+      if (records === 0) throw new RecordError(file, { line: 1, column: 1 }, 'the file has no records');
     },
     async run(client, limits, statistics) {
       const [keys, chooser, draws] = [sample.keys(), scrambledZipfian(), random.fork('reads')];
       const draw = (): string => keys[chooser.next(draws, keys.length)]!;
       const workers = Array.from({ length: settings.concurrency });
       await runWorkers(workers, { ...limits, signal }, { clock, statistics }, () => {
-        // Now and then several at once.
+        // One read in ten is a batch.
         const wanted = draws.below(10) === 0 ? [...new Set(Array.from({ length: 10 }, draw))] : [draw()];
         const work = async (): Promise<void> => compare(wanted, await access(client).read(wanted.map(bytesOf)));
         return { kind: wanted.length === 1 ? 'get' : 'batchGet', work };
       });
     },
     async verify(client) {
-      const during = invariant('every read returns what the file says', `${reads} reads`, wrong.splice(0));
+      const during = invariant('every read returns the value in the file', `${reads} reads`, wrong.splice(0));
       const keys = sample.keys();
-      for (let from = 0; from < keys.length; from += mostPairs) {
-        const some = keys.slice(from, from + mostPairs);
+      for (let from = 0; from < keys.length; from += maxBatchPairs) {
+        const some = keys.slice(from, from + maxBatchPairs);
         compare(some, await access(client).read(some.map(bytesOf)));
       }
-      const which = sample.isWhole ? `all ${keys.length} keys` : `a part of the keys, ${keys.length},`;
-      return [during, invariant('every record is there', `${which} of ${records} records`, wrong)];
+      const which = sample.isWhole ? `all ${keys.length} keys` : `a sample of ${keys.length} keys`;
+      return [during, invariant('every record is stored', `${which} of ${records} records`, wrong)];
     },
   };
 }
@@ -105,14 +105,17 @@ function accessOf(mode: KeyMode, { prefix }: WorkloadEnvironment): (client: Open
   };
 }
 
-/** Parts of so many pairs, and of about a megabyte. A key that comes again is written once, with its last value. */
-function* parts(pairs: readonly Pair[], most: number): Iterable<Pair[]> {
+/**
+ * Splits pairs into batches of at most `limit` pairs and about 1 MiB. A repeated key is written once, with its last
+ * value.
+ */
+function* parts(pairs: readonly Pair[], limit: number): Iterable<Pair[]> {
   let part = new Map<string, Pair>();
   let bytes = 0;
   for (const pair of pairs) {
     part.set(textOf(pair.key), pair);
     bytes += pair.key.length + pair.value.length;
-    if (part.size < most && bytes < mostBytes) continue;
+    if (part.size < limit && bytes < maxBatchBytes) continue;
     yield [...part.values()];
     part = new Map();
     bytes = 0;

@@ -3,23 +3,23 @@ import type { Value } from '@tikv-client/checkers';
 import { textOf } from '@tikv-client/workloads';
 
 /**
- * What a file says of some of its keys: of all, or of a part that halves whenever it grows too large. Which ones stay depends on the key
- * alone, so a key that comes again counts with its last value.
+ * A sample of a file's records, which is halved whenever it grows too large. Membership depends only on the key, so a
+ * repeated key keeps its last value.
  */
 export class KeySample {
-  readonly #most: number;
+  readonly #maxSize: number;
   readonly #values = new Map<string, Value>();
   #mask = 0;
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(maxSize: number) {
+    this.#maxSize = maxSize;
   }
 
   get size(): number {
     return this.#values.size;
   }
 
-  /** Every key is in it. */
+  /** Whether the sample has every key. */
   get isWhole(): boolean {
     return this.#mask === 0;
   }
@@ -28,7 +28,7 @@ export class KeySample {
     const name = textOf(key);
     if ((hashOf(name) & this.#mask) !== 0) return;
     this.#values.set(name, valueOf(value));
-    if (this.#values.size <= this.#most) return;
+    if (this.#values.size <= this.#maxSize) return;
     this.#mask = this.#mask * 2 + 1;
     for (const kept of this.#values.keys()) if ((hashOf(kept) & this.#mask) !== 0) this.#values.delete(kept);
   }
@@ -37,16 +37,16 @@ export class KeySample {
     return [...this.#values.keys()];
   }
 
-  /** What the file says, where `found` is something else. */
+  /** Describes the mismatch if `found` differs from the file's value. */
   contradicts(key: string, found: Uint8Array | undefined): string | undefined {
     const [wanted = null, got] = [this.#values.get(key), found === undefined ? null : valueOf(found)];
     return wanted === got
       ? undefined
-      : `${JSON.stringify(key)} holds ${JSON.stringify(got)}, and the file says ${JSON.stringify(wanted)}`;
+      : `${JSON.stringify(key)} is ${JSON.stringify(got)}, but the file has ${JSON.stringify(wanted)}`;
   }
 }
 
-/** FNV-1a, then mixed: its low bits decide. */
+/** FNV-1a with a final mix, because the sample uses the low bits. */
 function hashOf(name: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < name.length; at++) hash = Math.imul(hash ^ name.charCodeAt(at), 0x01000193);

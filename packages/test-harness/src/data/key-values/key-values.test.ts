@@ -49,12 +49,12 @@ describe('files of keys and values', () => {
   });
 
   test.each([
-    ['a.jsonl', '{"key":"a","value":"1"}\n{"key":"b" "value":"1"}\n', 'line 2, column 12: this is no JSON: '],
-    ['a.jsonl', '{"key":"b","value":null}', 'line 1, column 20: value must be a text, and is null'],
+    ['a.jsonl', '{"key":"a","value":"1"}\n{"key":"b" "value":"1"}\n', 'line 2, column 12: invalid JSON: '],
+    ['a.jsonl', '{"key":"b","value":null}', 'line 1, column 20: value must be a string, got null'],
     ['a.jsonl', '{"key":"","value":""}', 'line 1, column 8: key must not be empty'],
-    ['a.jsonl', ' {"key":"b"}', 'line 1, column 2: this object has no value'],
-    ['a.jsonl', '[1]', 'line 1, column 1: an object with the texts key and value belongs here'],
-    ['a.jsonl', Buffer.from('{"key":"\u00fc\u00fc\u00ff"}', 'latin1'), 'line 1, column 9: this is no UTF-8'],
+    ['a.jsonl', ' {"key":"b"}', 'line 1, column 2: the object has no "value"'],
+    ['a.jsonl', '[1]', 'line 1, column 1: expected an object with the strings "key" and "value"'],
+    ['a.jsonl', Buffer.from('{"key":"\u00fc\u00fc\u00ff"}', 'latin1'), 'line 1, column 9: invalid UTF-8'],
     ['a.jsonl', '['.repeat(70), 'line 1, column 65: nested more than 64 levels deep'],
     ['a.tsv', 'b\t"say "x""\n"a"\t1', 'line 1, column 1: text follows a closing quote'],
     ['a.csv', 'a,"1\r\n2"\r\nb,1,2', 'line 3, column 1: expected 2 fields, found 3'],
@@ -67,8 +67,8 @@ describe('files of keys and values', () => {
     ['a.csv', Buffer.from('a,1\nb,\u00fc', 'latin1'), 'line 2, column 1: invalid UTF-8'],
     ['a.tsv', 'a\t1\n\u00fcb', 'line 2, column 3: the line ends without a tab'],
     ['a.tsv', '\t1', 'line 1, column 1: the key must not be empty'],
-    ['a.tsv', '\u00fc\t1\t2', 'line 1, column 4: there is a second tab'],
-    ['a.tsv', String.raw`a${'\t'}\\\x`, 'line 1, column 5: a backslash begins'],
+    ['a.tsv', '\u00fc\t1\t2', 'line 1, column 4: unexpected second tab'],
+    ['a.tsv', String.raw`a${'\t'}\\\x`, 'line 1, column 5: a backslash must start'],
   ])('%s: %j is refused: %s', async (file, content, message) => {
     await expect(recordsOf(file, content)).rejects.toThrow(`${file}: ${message}`);
   });

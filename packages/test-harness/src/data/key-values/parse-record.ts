@@ -5,7 +5,10 @@ import type { ParseError } from 'jsonc-parser';
 import { wordsOf } from '../parse-json.js';
 import type { Flaw } from './record-error.js';
 
-/** A line without its end; undefined when it is no record: `{"key": "…", "value": "…"}` in UTF-8; other members are passed over. */
+/**
+ * Parses a UTF-8 line of the form `{"key": "…", "value": "…"}`, ignoring other members. Returns undefined if it is
+ * invalid.
+ */
 export function parseJsonRecord(line: Uint8Array): Pair | undefined {
   const text = textOf(line);
   if (text === undefined) return undefined;
@@ -21,25 +24,25 @@ export function parseJsonRecord(line: Uint8Array): Pair | undefined {
   return { key: Buffer.from(key), value: Buffer.from(value) };
 }
 
-/** Why that failed. */
+/** Explains why `parseJsonRecord` rejected a line. */
 export function flawOfJson(line: Uint8Array): Flaw {
   const text = textOf(line);
-  if (text === undefined) return { at: endOfText(line), problem: 'this is no UTF-8' };
+  if (text === undefined) return { at: endOfText(line), problem: 'invalid UTF-8' };
   const tooDeep = nestingFlaw(text);
   if (tooDeep !== undefined) return tooDeep;
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { disallowComments: true });
   const [error] = errors;
-  if (error !== undefined) return { at: error.offset, problem: `this is no JSON: ${wordsOf(error)}` };
+  if (error !== undefined) return { at: error.offset, problem: `invalid JSON: ${wordsOf(error)}` };
   if (tree?.type !== 'object')
-    return { at: tree?.offset ?? 0, problem: 'an object with the texts key and value belongs here' };
+    return { at: tree?.offset ?? 0, problem: 'expected an object with the strings "key" and "value"' };
   for (const name of ['key', 'value']) {
     const node = findNodeAtLocation(tree, [name]);
-    if (node === undefined) return { at: tree.offset, problem: `this object has no ${name}` };
-    if (node.type !== 'string') return { at: node.offset, problem: `${name} must be a text, and is ${node.type}` };
+    if (node === undefined) return { at: tree.offset, problem: `the object has no "${name}"` };
+    if (node.type !== 'string') return { at: node.offset, problem: `${name} must be a string, got ${node.type}` };
     if (name === 'key' && node.value === '') return { at: node.offset, problem: 'key must not be empty' };
   }
-  return { at: 0, problem: 'this cannot be read' };
+  return { at: 0, problem: 'invalid record' };
 }
 
 /** `JSON.parse` accepts any depth, but the parser that explains errors is recursive. */
@@ -57,7 +60,7 @@ function nestingFlaw(text: string): Flaw | undefined {
 const [tab, backslash] = [0x09, 0x5c];
 const escapes: Readonly<Record<string, number>> = { t: 0x09, n: 0x0a, r: 0x0d, '"': 0x22, '\\': 0x5c };
 
-/** Key, tab, value: bytes as they are, with `\t`, `\n`, `\r`, `\"` and `\\` for what would be misread. */
+/** Parses a key, a tab and a value as raw bytes, with the escapes `\t`, `\r`, `\"`, `\\` and one for a line feed. */
 export function parseTabbedRecord(line: Uint8Array): Pair | undefined {
   const bytes = Buffer.from(line.buffer, line.byteOffset, line.length);
   const middle = bytes.indexOf(tab);
@@ -77,22 +80,22 @@ export function flawOfTabbed(line: Uint8Array): Flaw {
   if (middle === 0) return { at: 0, problem: 'the key must not be empty' };
   const second = bytes.indexOf(tab, middle + 1);
   if (second >= 0)
-    return { at: at(second), problem: String.raw`there is a second tab: inside a value it is written \t` };
+    return { at: at(second), problem: String.raw`unexpected second tab; inside a value, write it as \t` };
   for (const from of [0, middle + 1])
     if (isQuoted(bytes.subarray(from, from === 0 ? middle : bytes.length)))
       return {
         at: at(from),
-        problem: String.raw`quotes around it, as spreadsheets write them: leave them out, or write \" where they belong to it`,
+        problem: String.raw`the field is in spreadsheet-style quotes; remove them, or write \" if they are part of the data`,
       };
   for (let place = bytes.indexOf(backslash); place >= 0; place = bytes.indexOf(backslash, place + 2))
     if (escapes[String.fromCharCode(bytes[place + 1] ?? 0)] === undefined)
-      return { at: at(place), problem: String.raw`a backslash begins \t, \n, \r, \" or \\` };
-  return { at: 0, problem: 'this cannot be read' };
+      return { at: at(place), problem: String.raw`a backslash must start \t, \n, \r, \" or \\` };
+  return { at: 0, problem: 'invalid record' };
 }
 
 const quote = 0x22;
 
-/** Whether a spreadsheet may have put quotes around it: then those inside are doubled, and nobody can tell whose they are. */
+/** Whether a spreadsheet may have quoted the field, which makes its quotes ambiguous. */
 function isQuoted(bytes: Buffer): boolean {
   if (bytes.length < 2 || bytes[0] !== quote || bytes.at(-1) !== quote) return false;
   const inside = bytes.subarray(1, -1);
@@ -122,12 +125,12 @@ function textOf(line: Uint8Array): string | undefined {
   }
 }
 
-/** How many characters are text. */
+/** The number of characters before the first invalid byte. */
 function endOfText(line: Uint8Array): number {
   let [whole, broken] = [0, line.length];
   while (broken - whole > 1) {
     const middle = (whole + broken) >>> 1;
-    // A character that is cut in two is no flaw yet.
+    // A truncated character is not an error here.
     try {
       new TextDecoder('utf-8', { fatal: true }).decode(line.subarray(0, middle), { stream: true });
       whole = middle;

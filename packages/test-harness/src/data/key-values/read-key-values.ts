@@ -8,12 +8,12 @@ import type { RecordReader } from './record-format.js';
 
 const extensions = ['.jsonl', '.ndjson', '.csv', '.tsv'];
 
-/** Whether this name says how to read the file. */
+/** Whether the file's extension is supported. */
 export function hasKnownFormat(file: string): boolean {
   return extensions.includes(extname(file).toLowerCase());
 }
 
-/** Records that came together, and how many bytes of the file they and those before them are. */
+/** A batch of records, and the number of bytes read from the file so far. */
 export interface KeyValueBatch {
   readonly pairs: readonly Pair[];
   readonly readBytes: number;

@@ -1,7 +1,7 @@
-/** A record of a file that cannot be read. */
+/** A record in a key-value file is invalid. */
 export class RecordError extends Error {
   override readonly name = 'RecordError';
-  /** Both from 1; the column in characters. */
+  /** Lines and columns count from 1. Columns count characters. */
   readonly line: number;
   readonly column: number;
 
@@ -12,7 +12,7 @@ export class RecordError extends Error {
   }
 }
 
-/** What is wrong with a line, and at which character from 0. */
+/** A problem in a line, and its 0-based character offset. */
 export interface Flaw {
   readonly at: number;
   readonly problem: string;

@@ -1,28 +1,31 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** A path that was named and cannot be a plugin. */
+/** A path does not exist or contains no Python tests. */
 export class PluginPathError extends Error {
   override readonly name = 'PluginPathError';
 }
 
 export interface PythonFile {
   readonly path: string;
-  /** Found in a folder: it may hold no handler, as shared code does. */
+  /** Whether it was found in a directory. Such a file may be shared code without handlers. */
   readonly found: boolean;
 }
 
 const skipped = new Set(['node_modules', '__pycache__', 'venv', 'site-packages']);
 
-/** Files as they are named, and `test_*.py` of folders and all below them; each once, sorted within a folder. Throws PluginPathError. */
+/**
+ * Returns the named files and every `test_*.py` below the named directories, sorted within each directory and without
+ * duplicates. Throws PluginPathError.
+ */
 export async function findPythonFiles(paths: readonly string[]): Promise<readonly PythonFile[]> {
   const files = new Map<string, PythonFile>();
   for (const path of paths) {
     const entry = await stat(path).catch(() => undefined);
     if (entry === undefined) throw new PluginPathError(`${path} does not exist`);
     const below = entry.isDirectory() ? await testsBelow(path) : undefined;
-    if (below?.length === 0) throw new PluginPathError(`${path} holds no test_*.py`);
-    if (below === undefined && !path.endsWith('.py')) throw new PluginPathError(`${path} is no Python file (*.py)`);
+    if (below?.length === 0) throw new PluginPathError(`${path} contains no test_*.py`);
+    if (below === undefined && !path.endsWith('.py')) throw new PluginPathError(`${path} is not a Python file (*.py)`);
     for (const file of below ?? [path]) {
       const known = files.get(file);
       if (known === undefined || known.found) files.set(file, { path: file, found: below !== undefined });

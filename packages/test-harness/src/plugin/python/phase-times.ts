@@ -1,7 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
 import type { StepResult } from '@tikv-client/sql-test';
 
-/** Which of `connect`, `enter`, `execute` and `exit` took how long. */
+/** Times the phases of a handler: `connect`, `enter`, `execute` and `exit`. */
 export class PhaseTimes {
   readonly #clock: Clock;
   readonly #begin: number;
@@ -21,7 +21,7 @@ export class PhaseTimes {
     this.#phases.push({ title, startedMs: this.#clock.monotonic() - this.#begin });
   }
 
-  /** What happens to the server within a phase. */
+  /** Times a fault within the current phase. */
   async run<T>(title: string, work: () => Promise<T>): Promise<T> {
     const startedMs = this.#clock.monotonic() - this.#begin;
     let outcome: StepResult['outcome'] = 'failed';

@@ -13,11 +13,11 @@ export interface PluginSessionsOptions {
   readonly clock: Clock;
 }
 
-/** Whom sessions are opened for. */
+/** The handler that owns the sessions. */
 export interface SessionsOwner {
-  /** Recordings keep sessions apart by it. */
+  /** The handler's ID, which keeps its sessions apart in recordings. */
   readonly handler: string;
-  /** Where connections go that name no server of their own. */
+  /** The server for connections that do not name one. */
   readonly server: SqlServer | undefined;
   readonly faults: TestFaults;
   readonly steps: Pick<StepLog, 'run'>;
@@ -42,10 +42,10 @@ interface Connect {
 }
 
 const productNames = { tidb: 'TiDB', mysql: 'MySQL', mariadb: 'MariaDB' } as const;
-const longestStatement = 500;
-const mostKept = 2000;
+const maxStatementLength = 500;
+const maxStatements = 2000;
 
-/** The real connections of a plugin, and what was asked on them. */
+/** Manages a plugin's connections and records their statements. */
 export class PluginSessions {
   readonly #options: PluginSessionsOptions;
   readonly #sessions = new Map<number, OpenSession>();
@@ -55,7 +55,7 @@ export class PluginSessions {
   #owner: SessionsOwner | undefined;
   #next = 0;
   #statements: StatementRecord[] = [];
-  /** Those without an answer, and who asked. */
+  /** The statements in flight, with their sessions. */
   readonly #open = new Map<OpenStatement['record'], OpenSession>();
   #leftOut = 0;
   #startedAt: number;
@@ -65,8 +65,8 @@ export class PluginSessions {
     this.#startedAt = options.clock.monotonic();
   }
 
-  /** Answers a request of the bridge. */
-  answer = async (method: string, parameters: unknown): Promise<unknown> => {
+  /** Handles a request from the bridge. */
+  handle = async (method: string, parameters: unknown): Promise<unknown> => {
     if (method === 'connect') return this.#connect(parameters as Connect);
     if (method === 'query') {
       const { connection, statement } = parameters as { readonly connection: number; readonly statement: string };
@@ -87,7 +87,7 @@ export class PluginSessions {
     return null;
   };
 
-  /** Statements are timed from here on, and belong to this handler. */
+  /** Starts recording the statements of a handler. */
   begin(owner: SessionsOwner): void {
     this.#owner = owner;
     this.#startedAt = this.#options.clock.monotonic();
@@ -95,15 +95,15 @@ export class PluginSessions {
     this.#leftOut = 0;
   }
 
-  /** What a mock connection was asked. */
+  /** Records a statement that was sent to a mock connection. */
   note({ name, statement }: { readonly name: string; readonly statement: string }): void {
     const startedMs = this.#options.clock.monotonic() - this.#startedAt;
     this.#keep({ session: name, statement: shorten(statement), startedMs, durationMs: 0, answer: 'asked of a mock' });
   }
 
   /**
-   * Closes what is open, also on the server where a statement still runs, and returns what was asked since `begin`. A statement without an
-   * answer gets none any more, but is told with whom it waits for.
+   * Closes all sessions, killing those with a statement in flight, and returns the statements since `begin`. A
+   * statement in flight is reported with the session that it waits for.
    */
   async end(): Promise<Pick<TestResult, 'statements' | 'statementsLeftOut'>> {
     const sessions = [...this.#sessions.values()];
@@ -112,9 +112,9 @@ export class PluginSessions {
     this.#open.clear();
     const nameOf = (id: number): string | undefined =>
       sessions.find(({ connection }) => connection.serverId === id)?.name;
-    for (const server of new Set(open.map(([, asker]) => asker.server))) {
-      const own = open.flatMap(([record, asker]) =>
-        asker.server === server ? [{ record, serverId: asker.connection.serverId }] : [],
+    for (const server of new Set(open.map(([, session]) => session.server))) {
+      const own = open.flatMap(([record, session]) =>
+        session.server === server ? [{ record, serverId: session.connection.serverId }] : [],
       );
       await noteWaits(own, server, nameOf, this.#options.clock);
     }
@@ -137,20 +137,20 @@ export class PluginSessions {
     await Promise.all(servers.map(async (server) => (await server).close()).map((done) => done.catch(() => undefined)));
   }
 
-  /** The number by which it is taken back. */
+  /** Injects a fault and returns the number with which the plugin heals it. */
   async #fault(name: string): Promise<number> {
     const { faults, steps } = this.#owner!;
     return this.#heals.push(await faults.begin(name, steps)) - 1;
   }
 
   #keep(record: StatementRecord): void {
-    if (this.#statements.length < mostKept) this.#statements.push(record);
+    if (this.#statements.length < maxStatements) this.#statements.push(record);
     else this.#leftOut += 1;
   }
 
   #session(number: number): OpenSession {
     const session = this.#sessions.get(number);
-    if (session === undefined) throw gone();
+    if (session === undefined) throw closedError();
     return session;
   }
 
@@ -159,7 +159,7 @@ export class PluginSessions {
     const address = { name: `${this.#owner?.handler}/${name}`, ...(database === null ? {} : { database }) };
     const connection = await server.connect(address);
     const number = ++this.#next;
-    // Two of one name would share a lane in reports.
+    // Sessions with the same name would share a lane in reports.
     const names = new Set([...this.#sessions.values()].map((session) => session.name));
     this.#sessions.set(number, { name: names.has(name) ? `${name} (${number})` : name, server, address, connection });
     return { connection: number, product: productNames[server.product], version: server.version };
@@ -170,12 +170,12 @@ export class PluginSessions {
     const server = this.#owner?.server;
     if (wanted.host === null && wanted.port === null && wanted.user === null && wanted.password === null) {
       if (server !== undefined) return server;
-      throw new Error('there is no server to connect to: name one with --target mysql://user@host:port/database');
+      throw new Error('no server to connect to: specify one with --target mysql://user@host:port/database');
     }
-    const [, named, behind] = /^(.*?)(?::(\d+))?$/.exec(wanted.host ?? '127.0.0.1') ?? [];
+    const [, named, portInHost] = /^(.*?)(?::(\d+))?$/.exec(wanted.host ?? '127.0.0.1') ?? [];
     const options: SqlServerOptions = {
       host: named,
-      port: behind === undefined ? (wanted.port ?? 4000) : Number(behind),
+      port: portInHost === undefined ? (wanted.port ?? 4000) : Number(portInHost),
       user: wanted.user ?? undefined,
       password: wanted.password ?? undefined,
     };
@@ -213,8 +213,8 @@ export class PluginSessions {
       send: () => session.connection.query(statement),
       onWait: () => void (hasWaited = true),
     });
-    const answered = (outcome: StepOutcome, more: Partial<StatementRecord>): void => {
-      // After the handler's end it is that end which let it go on, or killed it.
+    const complete = (outcome: StepOutcome, more: Partial<StatementRecord>): void => {
+      // A result that arrives after `end` was caused by closing the sessions, so it is not recorded.
       if (!this.#open.delete(record)) return;
       const durationMs = clock.monotonic() - startedAt;
       Object.assign(record, more, describeAnswer(statement, outcome, hasWaited), { durationMs });
@@ -222,25 +222,25 @@ export class PluginSessions {
     try {
       const result = await session.step.result();
       const { columns, rows, affectedRows } = result;
-      answered({ ok: true, result }, columns.length > 0 ? { rows: rows.length } : { affectedRows });
+      complete({ ok: true, result }, columns.length > 0 ? { rows: rows.length } : { affectedRows });
       return { columns, rows: rowsOf(result), affectedRows: columns.length > 0 ? null : affectedRows };
     } catch (error) {
-      const told =
+      const details =
         error instanceof SqlError ? { error: error.serverMessage, errno: error.errno } : { error: String(error) };
-      answered({ ok: false, error }, told);
+      complete({ ok: false, error }, details);
       throw error;
     }
   }
 }
 
 function shorten(statement: string): string {
-  return statement.length > longestStatement ? `${statement.slice(0, longestStatement)}…` : statement;
+  return statement.length > maxStatementLength ? `${statement.slice(0, maxStatementLength)}…` : statement;
 }
 
 function rowsOf({ columns, rows, kinds = {} }: SqlResult): WireValue[][] {
   return rows.map((row) => columns.map((name) => wireValue(row[name] ?? null, kinds[name])));
 }
 
-function gone(): SqlError {
+function closedError(): SqlError {
   return new SqlError({ errno: 2006, sqlState: 'HY000', serverMessage: 'the connection is closed', statement: '' });
 }

@@ -8,12 +8,12 @@ import { NotRecordedError, SqlError } from '@tikv-client/sql-session';
 import { createMessageConnection, ResponseError, StreamMessageReader, StreamMessageWriter } from 'vscode-jsonrpc/node';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
 
-/** There is no interpreter to run plugins with. */
+/** The Python interpreter cannot be started. */
 export class PythonMissingError extends Error {
   override readonly name = 'PythonMissingError';
 }
 
-/** The process of a plugin is gone, and not because it was asked to go. */
+/** A plugin's process exited unexpectedly. */
 export class PythonEndedError extends Error {
   override readonly name = 'PythonEndedError';
 }
@@ -23,19 +23,19 @@ export interface PythonProcessOptions {
   readonly python: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly clock: Clock;
-  /** What the plugin asks of the harness. Rejects with what `errorData` reads. */
-  readonly answer: (method: string, parameters: unknown) => Promise<unknown>;
+  /** Handles a request from the plugin. `errorData` encodes a rejection. */
+  readonly handle: (method: string, parameters: unknown) => Promise<unknown>;
   readonly onPhase: (phase: string) => void;
-  /** A mock connection was asked something. */
-  readonly onStatement: (asked: { readonly name: string; readonly statement: string }) => void;
+  /** Called for each statement that is sent to a mock connection. */
+  readonly onStatement: (sent: { readonly name: string; readonly statement: string }) => void;
 }
 
-/** Of what a plugin prints, the last part is kept. */
+/** The number of characters kept from the end of a plugin's output. */
 const keptOutput = 64 * 1024;
 
 /**
- * One `python3` with the bridge in it. Requests and answers go through a socket of their own, the child's descriptor 3, so a plugin may
- * print, read from its input and start processes as it likes.
+ * A Python process that runs the bridge. JSON-RPC uses a dedicated socket, the child's descriptor 3, so a plugin may
+ * freely print, read its input and start processes.
  */
 export class PythonProcess {
   readonly #child: ChildProcess;
@@ -46,7 +46,7 @@ export class PythonProcess {
   #output = '';
   #closing = false;
 
-  private constructor(child: ChildProcess, { answer, onPhase, onStatement, clock }: PythonProcessOptions) {
+  private constructor(child: ChildProcess, { handle, onPhase, onStatement, clock }: PythonProcessOptions) {
     this.#child = child;
     this.#clock = clock;
     const pipe = child.stdio[3] as Duplex;
@@ -56,7 +56,7 @@ export class PythonProcess {
         this.#output = (this.#output + text).slice(-keptOutput);
       });
     this.#ended = new Promise((_, reject) => {
-      child.once('close', (code, signal) => reject(new PythonEndedError(this.#obituary(code, signal))));
+      child.once('close', (code, signal) => reject(new PythonEndedError(this.#describeExit(code, signal))));
       child.once('exit', () => this.#killGroup());
     });
     this.#ended.catch(() => undefined);
@@ -67,7 +67,7 @@ export class PythonProcess {
     for (const method of ['connect', 'query', 'blocked', 'reconnect', 'close', 'fault', 'heal']) {
       this.#connection.onRequest(method, async (parameters: unknown) => {
         try {
-          return await answer(method, parameters);
+          return await handle(method, parameters);
         } catch (error) {
           throw new ResponseError(1, messageOf(error), errorData(error));
         }
@@ -80,7 +80,7 @@ export class PythonProcess {
   static async start(options: PythonProcessOptions): Promise<PythonProcess> {
     const folder = dirname(createRequire(import.meta.url).resolve('@tikv-client/test-harness/package.json'));
     const child = spawn(options.python, [join(folder, 'python/bridge.py')], {
-      // A group of its own: what the plugin starts ends with it.
+      // A separate process group, so that the plugin's children are killed with it.
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
       env: { ...options.environment, PYTHONUNBUFFERED: '1', PYTHONIOENCODING: 'utf-8' },
@@ -90,7 +90,7 @@ export class PythonProcess {
       child.once('error', (cause) =>
         reject(
           new PythonMissingError(
-            `${options.python} cannot be started (${(cause as NodeJS.ErrnoException).code ?? cause.message}): install Python 3.8 or later, or name its program with --python`,
+            `${options.python} cannot be started (${(cause as NodeJS.ErrnoException).code ?? cause.message}): install Python 3.8 or later, or specify the interpreter with --python`,
             { cause },
           ),
         ),
@@ -99,33 +99,34 @@ export class PythonProcess {
     return new PythonProcess(child, options);
   }
 
-  /** Rejects with PythonEndedError when the process ends before it answers. */
-  async ask<T>(method: string, parameters: unknown): Promise<T> {
+  /** Sends a request to the bridge. Rejects with PythonEndedError if the process exits first. */
+  async request<T>(method: string, parameters: unknown): Promise<T> {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return this.#ended;
     return Promise.race([this.#connection.sendRequest<T>(method, parameters), this.#ended]);
   }
 
   /** What was printed since the last call. */
   async takeOutput(): Promise<string> {
-    // What was written before an answer, or an end, is in the pipes by now. Notifications are taken in one a turn, and a handler has five.
+    // Output written before a response or an exit is already in the pipes. One notification is read per event-loop
+    // iteration, and a handler sends five.
     for (let turn = 0; turn < 8; turn++) await new Promise<void>((resolve) => this.#clock.nextTurn(resolve));
     const output = this.#output;
     this.#output = '';
     return output;
   }
 
-  /** Asks a process that hangs where it is, and ends it. Resolves to Python's own words, if it has any left. */
-  async interrogate(): Promise<string> {
+  /** Makes a hung process print its stack, then kills it. Returns the stack, which may be empty. */
+  async dumpStackAndClose(): Promise<string> {
     const printed = this.#output;
     this.#output = '';
     this.#child.kill('SIGUSR1');
     for (let tries = 0; tries < 50 && !this.#output.includes('most recent call first'); tries++)
       await this.#clock.sleep(10);
     await this.#clock.sleep(10);
-    const said = this.#output;
+    const stack = this.#output;
     this.#output = printed;
     await this.close();
-    return said;
+    return stack;
   }
 
   async close(): Promise<void> {
@@ -139,13 +140,13 @@ export class PythonProcess {
     try {
       if (this.#child.pid !== undefined) process.kill(-this.#child.pid, 'SIGKILL');
     } catch {
-      // It is gone.
+      // It has already exited.
     }
   }
 
-  #obituary(code: number | null, signal: NodeJS.Signals | null): string {
+  #describeExit(code: number | null, signal: NodeJS.Signals | null): string {
     if (this.#closing) return 'python3 was stopped';
-    return signal === null ? `python3 exited with code ${code}` : `python3 was ended by ${signal}`;
+    return signal === null ? `python3 exited with code ${code}` : `python3 was killed by ${signal}`;
   }
 }
 
@@ -155,7 +156,7 @@ function messageOf(error: unknown): string {
 }
 
 function errorData(error: unknown): unknown {
-  // Like a mock connection that nobody told the answer: no refusal of a server, which a plugin may expect.
+  // Treated like a mock connection with no stubbed result, not as a server error that a plugin might expect.
   if (error instanceof NotRecordedError) return { unanswered: true };
   if (error instanceof RangeError) return { wrongCall: true };
   return error instanceof SqlError

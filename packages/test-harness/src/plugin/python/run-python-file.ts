@@ -3,13 +3,14 @@ import type { Clock } from '@tikv-client/runtime';
 import type { SqlServer, SqlServerOptions } from '@tikv-client/sql-session';
 import type { TestFailure, TestResult } from '@tikv-client/sql-test';
 import { describeOpen, TestFaults } from '@tikv-client/sql-test/internal';
-import type { TargetFaults } from '@tikv-client/workloads';
-import { realFaultNames } from '../../target/trouble/real-faults.js';
+import { messageOf } from '../../config/error-text.js';
+import { realFaultNames } from '../../target/faults/real-faults.js';
+import type { FaultInjection } from '../../target/faults/real-faults.js';
 import { PhaseTimes } from './phase-times.js';
 import { PluginSessions } from './plugin-sessions.js';
 import { PythonEndedError, PythonProcess } from './python-process.js';
 
-/** What handlers find in their context. Null where nothing is known. */
+/** The connection settings in a handler's context. Unknown values are null. */
 export interface PluginContext {
   readonly host: string | null;
   readonly port: number | null;
@@ -21,19 +22,19 @@ export interface PluginContext {
 export interface PythonRunOptions {
   /** The interpreter. Default `python3`. */
   readonly python?: string | undefined;
-  /** Handlers get real connections to it; without it mock ones. */
+  /** The server that handlers connect to. Without it, they get mock connections. */
   readonly server?: SqlServer | undefined;
-  /** Whom handlers with faults connect to, and what can happen to it. Without it they are skipped. */
-  readonly trouble?: { readonly server: SqlServer; readonly faults: TargetFaults } | undefined;
-  /** Names a schema for a handler, which is made before it and dropped after it. Default: all work in the one of the context. */
+  /** The route for handlers that declare faults. Without it, they are skipped. */
+  readonly injection?: FaultInjection | undefined;
+  /** Names a temporary schema for each handler. By default, all handlers use the schema of the context. */
   readonly schemaOf?: ((handler: string) => string) | undefined;
-  /** Leaves the schemas of handlers that failed. */
+  /** Keeps the schemas of failed handlers. */
   readonly keepFailedSchemas?: boolean | undefined;
   readonly context: PluginContext;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Longest time of one handler, and of loading the file. */
+  /** The timeout of one handler, and of importing the file. */
   readonly timeoutMs: number;
-  /** Which handlers run; the others are not reported. Default: all. */
+  /** Selects the handlers to run. The others are not reported. By default, all run. */
   readonly selects?: ((handler: string, faults: readonly string[]) => boolean) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -43,13 +44,13 @@ export interface PythonRunDeps {
   readonly openServer: (options: SqlServerOptions) => Promise<SqlServer>;
 }
 
-/** A file that is no plugin: it does not import, or holds no handler. The message is one line and names the file. */
+/** A Python file cannot be imported or defines no handler. The message is one line and names the file. */
 export class PluginLoadError extends Error {
   override readonly name = 'PluginLoadError';
-  /** `empty`: it loads, and there is nothing to run in it. */
-  readonly kind: 'refused' | 'empty';
+  /** `empty` if the file imports but defines no handler. */
+  readonly kind: 'failed' | 'empty';
 
-  constructor(message: string, kind: 'refused' | 'empty' = 'refused', options?: ErrorOptions) {
+  constructor(message: string, kind: 'failed' | 'empty' = 'failed', options?: ErrorOptions) {
     super(message, options);
     this.kind = kind;
   }
@@ -57,17 +58,17 @@ export class PluginLoadError extends Error {
 
 interface FoundHandler {
   readonly name: string;
-  /** Why it does not run. */
+  /** Why it is skipped. */
   readonly skip: string | null;
   /** Why it fails without running, such as a misspelt `execute`. */
   readonly defect: string | null;
-  /** What it does to its server. */
+  /** The faults that it injects. */
   readonly faults: readonly string[];
 }
 
 interface HandlerOutcome {
   readonly state: string | null;
-  /** Where it returned that: `enter`, `execute`, or a state of a workflow. */
+  /** The phase that returned the state: `enter`, `execute`, or a state of a workflow. */
   readonly phase: string | null;
   readonly assertions: number;
   readonly failure: null | {
@@ -81,15 +82,15 @@ interface HandlerOutcome {
   };
 }
 
-/** A process with the file loaded in it. */
+/** A Python process that has imported the file. */
 interface LoadedPlugin {
   readonly process: PythonProcess;
   readonly handlers: readonly FoundHandler[];
 }
 
 /**
- * Runs the handlers of one Python file, in their order, each with connections of its own. A handler that hangs or takes its process down
- * fails alone: the next one gets a new process. Throws PluginLoadError and PythonMissingError.
+ * Runs the handlers of one Python file in order, each with separate connections. If a handler hangs or crashes the
+ * process, only that handler fails, and the next one gets a new process. Throws PluginLoadError or PythonMissingError.
  */
 export async function* runPythonFile(
   file: string,
@@ -107,37 +108,37 @@ export async function* runPythonFile(
       python: options.python ?? 'python3',
       environment: options.environment,
       clock,
-      answer: sessions.answer,
+      handle: sessions.handle,
       onPhase: (phase) => steps.enter(phase),
-      onStatement: (asked) => sessions.note(asked),
+      onStatement: (statement) => sessions.note(statement),
     });
     try {
-      const asked = process.ask<{ readonly handlers?: FoundHandler[]; readonly refused?: string }>('load', {
+      const loading = process.request<{ readonly handlers?: FoundHandler[]; readonly refused?: string }>('load', {
         path: file,
       });
-      const answer = await within(clock, timeoutMs, signal, asked);
-      if (answer === late) {
-        const where = placeIn(file, await process.interrogate());
-        throw new PluginLoadError(`${file} does not load: it still hangs after ${timeoutMs} ms${where}`);
+      const response = await within(clock, timeoutMs, signal, loading);
+      if (response === late) {
+        const where = placeIn(file, await process.dumpStackAndClose());
+        throw new PluginLoadError(`${file} cannot be loaded: the import timed out after ${timeoutMs} ms${where}`);
       }
-      if (answer.refused !== undefined) throw new PluginLoadError(`${file} does not load: ${answer.refused}`);
-      const handlers = answer.handlers ?? [];
+      if (response.refused !== undefined) throw new PluginLoadError(`${file} cannot be loaded: ${response.refused}`);
+      const handlers = response.handlers ?? [];
       const known = realFaultNames(true);
       const unknown = handlers.flatMap(({ faults }) => faults).find((name) => !known.includes(name));
       if (unknown !== undefined)
-        throw new PluginLoadError(`${file}: there is no fault ${unknown}; known: ${known.join(', ')}`);
+        throw new PluginLoadError(`${file}: unknown fault ${unknown}; available: ${known.join(', ')}`);
       return { process, handlers };
     } catch (error) {
       await process.close();
       if (error instanceof PythonEndedError)
-        throw new PluginLoadError(`${file} does not load: ${error.message} while importing it`, 'refused', {
+        throw new PluginLoadError(`${file} cannot be loaded: ${error.message} while importing it`, 'failed', {
           cause: error,
         });
       throw error;
     }
   };
 
-  /** What the handler's end leaves for people to see. */
+  /** The part of a result that running the handler determines. */
   type Ended = Partial<TestResult> & Pick<TestResult, 'outcome'>;
 
   const perform = async (handler: FoundHandler, context: PluginContext, real: boolean): Promise<Ended> => {
@@ -145,17 +146,17 @@ export async function* runPythonFile(
     const { process } = loaded;
     try {
       const parameters = { name: handler.name, context, real };
-      const outcome = await within(clock, timeoutMs, signal, process.ask<HandlerOutcome>('run', parameters));
+      const outcome = await within(clock, timeoutMs, signal, process.request<HandlerOutcome>('run', parameters));
       const output = await process.takeOutput();
       if (outcome !== late) {
         const failure = failureOf(file, outcome);
-        // The state that it ended in is judged, too.
+        // The final state counts as one more assertion.
         return { ...endedBy(failure), assertions: outcome.assertions + (failure === undefined ? 1 : 0), output };
       }
       const phase = steps.phase;
-      const where = placeIn(file, await process.interrogate());
+      const where = placeIn(file, await process.dumpStackAndClose());
       loaded = undefined;
-      const message = `hung in ${phase}${where}, given up after ${timeoutMs} ms`;
+      const message = `timed out in ${phase}${where} after ${timeoutMs} ms`;
       return { ...endedBy({ kind: 'timeout', message, steps: [phase] }), output };
     } catch (error) {
       if (signal?.aborted === true) return { outcome: 'skipped', reason: 'interrupted' };
@@ -171,18 +172,18 @@ export async function* runPythonFile(
     const startedAt = clock.now();
     const begin = clock.monotonic();
     const id = `${file}::${handler.name}`;
-    const faults = new TestFaults(handler.faults, options.trouble?.faults, new SeededRandom(id));
-    const obstacle = options.server === undefined && handler.faults.length > 0 ? onMocks : faults.skipReason;
+    const faults = new TestFaults(handler.faults, options.injection?.faults, new SeededRandom(id));
+    const faultsUnavailable = options.server === undefined && handler.faults.length > 0 ? onMocks : faults.skipReason;
     if (handler.defect !== null)
       return {
         ...resultOf(file, handler),
         ...endedBy({ kind: 'error', message: handler.defect, steps: [] }),
         startedAt,
       };
-    const skip = handler.skip ?? obstacle;
+    const skip = handler.skip ?? faultsUnavailable;
     if (skip !== undefined) return { ...resultOf(file, handler), outcome: 'skipped', reason: skip, startedAt };
     steps = new PhaseTimes(clock);
-    const server = handler.faults.length > 0 ? options.trouble?.server : options.server;
+    const server = handler.faults.length > 0 ? options.injection?.server : options.server;
     sessions.begin({ handler: id, server, faults, steps });
     const schema = server === undefined ? undefined : options.schemaOf?.(handler.name);
     const manage = async (statement: string): Promise<void> => {
@@ -194,10 +195,10 @@ export async function* runPythonFile(
     const database = schema ?? options.context.database;
     let ended = await perform(handler, { ...options.context, database }, server !== undefined);
     const phases = steps.end(ended.outcome === 'failed');
-    // Before connections end: on a network that stands still none would.
+    // Heal first, because connections cannot close on a stalled network.
     const healing = await faults.end().catch((error: unknown) => error);
-    const asked = await sessions.end();
-    const open = describeOpen(asked.statements.filter(({ durationMs }) => durationMs === undefined));
+    const statements = await sessions.end();
+    const open = describeOpen(statements.statements.filter(({ durationMs }) => durationMs === undefined));
     if (ended.failure?.kind === 'timeout' && open !== '')
       ended = { ...ended, ...endedBy({ ...ended.failure, message: `${ended.failure.message}: ${open}` }) };
     const cleanupFailures = healing === undefined ? [] : [`healing faults: ${messageOf(healing)}`];
@@ -207,8 +208,15 @@ export async function* runPythonFile(
       );
     if (cleanupFailures.length > 0) ended = { ...ended, cleanupFailures };
     const times = { startedAt, durationMs: clock.monotonic() - begin };
-    const { output, ...told } = ended;
-    return { ...resultOf(file, handler), steps: phases, ...asked, ...told, ...(output ? { output } : {}), ...times };
+    const { output, ...verdict } = ended;
+    return {
+      ...resultOf(file, handler),
+      steps: phases,
+      ...statements,
+      ...verdict,
+      ...(output ? { output } : {}),
+      ...times,
+    };
   };
 
   try {
@@ -216,7 +224,7 @@ export async function* runPythonFile(
     const { handlers } = loaded;
     if (handlers.length === 0)
       throw new PluginLoadError(
-        `${file} holds no handler: define a class on PyStateHandler, with execute(self, context)`,
+        `${file} defines no handler: add a subclass of PyStateHandler with execute(self, context)`,
         'empty',
       );
     for (const handler of handlers) {
@@ -246,10 +254,6 @@ function resultOf(file: string, { name }: FoundHandler): Omit<TestResult, 'outco
   };
 }
 
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
-
 function endedBy(failure: TestFailure | undefined): Pick<TestResult, 'outcome' | 'reason' | 'failure'> {
   return failure === undefined ? { outcome: 'passed' } : { outcome: 'failed', reason: failure.message, failure };
 }
@@ -259,14 +263,19 @@ function failureOf(file: string, { failure, state, phase: last }: HandlerOutcome
     const { kind, phase, type, message, line, text } = failure;
     const source = line === null ? undefined : { file, line, text: text ?? '' };
     const where = line === null ? '' : ` (line ${line})`;
-    const said = kind === 'exception' ? `${type} in ${phase}: ${message}` : message;
-    return { kind: kind === 'assertion' ? 'assertion' : 'error', message: `${said}${where}`, steps: [phase], source };
+    const summary = kind === 'exception' ? `${type} in ${phase}: ${message}` : message;
+    return {
+      kind: kind === 'assertion' ? 'assertion' : 'error',
+      message: `${summary}${where}`,
+      steps: [phase],
+      source,
+    };
   }
   if (state?.toLowerCase() === 'completed') return undefined;
   const step = last ?? 'execute';
   const message = /^error\b/i.test(state ?? '')
     ? `returned ${state}${step === 'execute' || step === 'enter' ? '' : ` (in ${step})`}`
-    : `ended in ${state === null ? 'no state' : state}, not in Completed`;
+    : `finished in state ${state ?? 'None'}, expected Completed`;
   return { kind: 'assertion', message, steps: [step], expected: 'Completed', actual: state ?? 'None' };
 }
 
@@ -278,25 +287,25 @@ function placeIn(file: string, traceback: string): string {
   return own === undefined ? '' : ` at line ${own[2]}`;
 }
 
-const onMocks = 'mock connections suffer no faults: name a server with --target';
+const onMocks = 'faults need a server: specify one with --target';
 
 const late: unique symbol = Symbol('late');
 
-/** The answer, or `late`. Rejects with the signal's reason. */
+/** Resolves to the promise's value, or to `late` after the timeout. Rejects with the signal's reason. */
 async function within<T>(
   clock: Clock,
   timeoutMs: number,
   signal: AbortSignal | undefined,
-  answer: Promise<T>,
+  promise: Promise<T>,
 ): Promise<T | typeof late> {
   const done = new AbortController();
   const signals = signal === undefined ? done.signal : AbortSignal.any([signal, done.signal]);
   const timeout = clock.sleep(timeoutMs, signals).then((): typeof late => late);
   timeout.catch(() => undefined);
   try {
-    return await Promise.race([answer, timeout]);
+    return await Promise.race([promise, timeout]);
   } finally {
     done.abort();
-    answer.catch(() => undefined);
+    promise.catch(() => undefined);
   }
 }

@@ -2,7 +2,7 @@ import type { SqlResult, SqlValue } from '@tikv-client/sql-session';
 
 type Kind = NonNullable<SqlResult['kinds']>[string];
 
-/** A value as the bridge reads it: what JSON has no form for is an object with one key. */
+/** A SQL value as the bridge receives it. A type that JSON lacks is an object with one key. */
 export type WireValue =
   | null
   | number

@@ -3,7 +3,16 @@ import { scriptJson } from '../render-report.js';
 import type { Timeline } from './timeline.js';
 import { timelineScript, timelineStyle, timelineTemplate } from './timeline-page.js';
 
-/** One HTML page that needs no network: lanes to look at, events to search and to step through. */
+/**
+ * Renders a timeline as one self-contained HTML page, with lanes to zoom and events to search and step through.
+ *
+ * @example
+ * ```ts
+ * const events = [{ lane: 0, atMs: 0, untilMs: 4, kind: 'call', text: 'put a' }] as const;
+ * const sections = [{ title: 'seed 1', outcome: 'passed', lanes: ['client'], events }] as const;
+ * const html = renderTimeline({ title: 'Simulation', verdict: 'OK', ok: true, facts: [], sections });
+ * ```
+ */
 export function renderTimeline(timeline: Timeline): string {
   return new Eta({ autoTrim: false }).renderString(timelineTemplate, {
     timeline,

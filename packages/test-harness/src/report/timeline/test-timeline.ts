@@ -2,17 +2,17 @@ import type { StatementRecord, TestChange, TestResult } from '@tikv-client/sql-t
 import { withoutRunTag } from '@tikv-client/sql-test/internal';
 import type { TestRunResult } from '../../run/tests/run-result.js';
 import { changeLines, comparisonVerdict } from '../comparison.js';
-import { answerOf, placeOf } from '../way-to-failure.js';
+import { answerOf, placeOf } from '../failure-trace.js';
 import { verdictOf } from '../test-summary.js';
 import type { Timeline, TimelineEvent, TimelineKind, TimelineSection } from './timeline.js';
 
-/** A run of tests: a section for each, a lane for its steps and one for every session. */
+/** Builds a section for each test, with one lane for its steps and one for each session. */
 export function testTimeline(run: TestRunResult): Timeline {
   const { passed, failed, skipped } = run.counts;
   const { comparison } = run;
   const changes = new Map(comparison?.changes.map((change) => [change.id, change]));
   const verdict = `${verdictOf(run)}: ${passed} passed, ${failed} failed, ${skipped} skipped`;
-  // What changed is what the reader came for, or else what failed.
+  // Changed tests come first, then failed ones.
   const weight = ({ id, outcome }: TestResult): number => (changes.has(id) ? 2 : Number(outcome === 'failed'));
   const tests = run.tests.toSorted((a, b) => weight(b) - weight(a));
   return {
@@ -21,9 +21,9 @@ export function testTimeline(run: TestRunResult): Timeline {
     ok: comparison === undefined ? run.ok : !comparison.changed,
     facts: [
       ['seed', String(run.seed)],
-      ['began', new Date(run.startedAt).toISOString()],
-      ['took', `${(run.durationMs / 1000).toFixed(1)} s`],
-      ['again', run.replay],
+      ['started', new Date(run.startedAt).toISOString()],
+      ['duration', `${(run.durationMs / 1000).toFixed(1)} s`],
+      ['rerun', run.replay],
       ...(comparison === undefined ? [] : [['compared with', comparison.before] as const]),
     ],
     sections: tests.map((test) => sectionOf(test, changes.get(test.id))),
@@ -64,7 +64,7 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
   const opensAt = changedAt >= 0 || failed === undefined ? changedAt : events.indexOf(calls[failedAt]!);
   const left = test.statementsLeftOut > 0 ? [`${test.statementsLeftOut} more statements are not shown`] : [];
   const changed = change === undefined ? [] : ['changed:', ...changeLines(change, true)];
-  const said = [
+  const paragraphs = [
     changed.join('\n'),
     failure === undefined ? test.reason : failure.stack,
     ...test.notes,
@@ -74,7 +74,7 @@ function sectionOf(test: TestResult, change: TestChange | undefined): TimelineSe
   return {
     title: `${change === undefined ? '' : 'changed: '}${test.id.endsWith(test.title) ? test.id : `${test.id}: ${test.title}`}`,
     outcome: test.outcome,
-    explanation: said.length === 0 ? undefined : said.join('\n\n'),
+    explanation: paragraphs.length === 0 ? undefined : paragraphs.join('\n\n'),
     failure: failure && {
       message: test.reason ?? failure.message,
       place: placeOf(failure),
@@ -117,11 +117,11 @@ function eventOf(one: StatementRecord, all: readonly StatementRecord[], lane: nu
     untilMs,
     kind: kindOf(one, all, untilMs),
     text: one.statement,
-    detail: one.durationMs === undefined ? (one.answer ?? 'never answered') : detail,
+    detail: one.durationMs === undefined ? (one.answer ?? 'no response') : detail,
   };
 }
 
-/** It waited when others asked something and were answered meanwhile. */
+/** A statement counts as waiting if another session's statement started and completed while it ran. */
 function kindOf(one: StatementRecord, all: readonly StatementRecord[], untilMs: number): TimelineKind {
   if (one.error !== undefined || one.durationMs === undefined) return 'error';
   const overtaken = all.some(

@@ -1,4 +1,4 @@
-/** The page around a timeline. Eta escapes what `=` prints; `~` is for the parts this package wrote itself. */
+/** The Eta template of the timeline page. `=` escapes its value. `~` is only for markup from this package. */
 export const timelineTemplate = `<!doctype html>
 <html lang="en">
 <head>
@@ -16,7 +16,7 @@ export const timelineTemplate = `<!doctype html>
 <main>
 <aside id="tests">
 <label>Show <select id="status"></select></label>
-<nav id="list" aria-label="what ran"></nav>
+<nav id="list" aria-label="tests"></nav>
 </aside>
 <section>
 <h2 id="title"></h2>
@@ -24,15 +24,15 @@ export const timelineTemplate = `<!doctype html>
 <ul id="warnings" hidden></ul>
 <pre id="explanation" hidden></pre>
 <form id="tools" role="search">
-<input id="search" type="search" placeholder="search: a statement, a key, a session" aria-label="search events">
-<button type="submit" id="match" title="next event found (Enter)">next found</button>
+<input id="search" type="search" placeholder="Search for a statement, key or session" aria-label="search events">
+<button type="submit" id="match" title="Next match (Enter)">next match</button>
 <output id="found"></output>
 <span class="gap"></span>
-<button type="button" id="previous" title="event before (left arrow)">&#8592; step</button>
-<button type="button" id="next" title="next event (right arrow)">step &#8594;</button>
-<button type="button" id="out" title="see more time">&minus;</button>
-<button type="button" id="in" title="see less time">+</button>
-<button type="button" id="all" title="see everything">all</button>
+<button type="button" id="previous" title="Previous event (left arrow)">&#8592; step</button>
+<button type="button" id="next" title="Next event (right arrow)">step &#8594;</button>
+<button type="button" id="out" title="Zoom out">&minus;</button>
+<button type="button" id="in" title="Zoom in">+</button>
+<button type="button" id="all" title="Show the whole timeline">all</button>
 </form>
 <canvas id="lanes" tabindex="0" role="img" aria-label="events by lane over time"></canvas>
 <p id="selected" aria-live="polite"></p>
@@ -75,13 +75,13 @@ tr.error td, tr.verdict td { color: var(--bad); } small { opacity: .75; }
 @media (max-width: 60rem) { main { flex-direction: column; } aside { width: auto; } nav { max-height: 12rem; } }
 `;
 
-/** Draws the lanes of one section, and the events around the one that is picked. */
+/** Draws the lanes of one section, and lists the events around the selected one. */
 export const timelineScript = `(() => {
   const sections = JSON.parse(document.getElementById('sections').textContent);
   const element = (id) => document.getElementById(id);
   const canvas = element('lanes');
   const colours = { call: '#218bff', wait: '#d4a72c', error: '#cf222e', state: '#8c959f', fault: '#bf3989', verdict: '#cf222e', note: '#2da44e' };
-  const rowHeight = 24, top = 20, mostRows = 300, mostColumns = 8;
+  const rowHeight = 24, top = 20, maxRows = 300, maxColumns = 8;
   let section, picked = 0, hits = [], from = 0, to = 1, left = 80;
 
   const make = (tag, text, className) => {
@@ -91,7 +91,7 @@ export const timelineScript = `(() => {
     return made;
   };
   const endOf = (event) => event.untilMs ?? event.atMs;
-  const lengthOf = () => section.events.reduce((most, event) => Math.max(most, endOf(event)), 0) || 1;
+  const lengthOf = () => section.events.reduce((max, event) => Math.max(max, endOf(event)), 0) || 1;
   const time = (ms) => ms >= 10000 ? (ms / 1000).toFixed(2) + ' s' : ms.toFixed(ms < 100 ? 1 : 0) + ' ms';
   const describe = (event) => section.lanes[event.lane] + ' at ' + time(event.atMs)
     + (event.untilMs === undefined ? '' : ', for ' + time(event.untilMs - event.atMs)) + ': ' + event.text + (event.detail ? ' \\u2192 ' + event.detail : '');
@@ -187,14 +187,14 @@ export const timelineScript = `(() => {
   };
 
   const list = () => {
-    const columns = section.lanes.length <= mostColumns;
+    const columns = section.lanes.length <= maxColumns;
     const head = make('tr');
-    for (const name of columns ? ['time', ...section.lanes] : ['time', 'who', 'what']) head.append(make('th', name));
+    for (const name of columns ? ['time', ...section.lanes] : ['time', 'lane', 'event']) head.append(make('th', name));
     element('events').className = columns ? 'by-lane' : '';
     element('events').tHead.replaceChildren(head);
-    const first = Math.max(0, Math.min(picked - mostRows / 2, section.events.length - mostRows));
+    const first = Math.max(0, Math.min(picked - maxRows / 2, section.events.length - maxRows));
     const found = new Set(hits);
-    element('events').tBodies[0].replaceChildren(...section.events.slice(first, first + mostRows).map((event, place) => {
+    element('events').tBodies[0].replaceChildren(...section.events.slice(first, first + maxRows).map((event, place) => {
       const at = first + place;
       const row = make('tr', undefined, event.kind + (at === picked ? ' picked' : '') + (found.has(at) ? ' hit' : ''));
       row.append(make('td', time(event.atMs)));
@@ -209,7 +209,7 @@ export const timelineScript = `(() => {
 
   const pick = (at, follow = true) => {
     const event = section.events[at];
-    element('selected').textContent = event ? describe(event) : 'nothing happened here';
+    element('selected').textContent = event ? describe(event) : 'No events';
     picked = at;
     if (event && follow && (event.atMs < from || event.atMs > to)) show(event.atMs - (to - from) / 2, to - from);
     else draw();
@@ -290,6 +290,6 @@ export const timelineScript = `(() => {
   };
   element('tests').hidden = sections.length < 2;
   if (sections.length > 0) open(Math.max(0, sections.findIndex(({ outcome }) => outcome === 'failed')));
-  else element('title').textContent = 'nothing ran';
+  else element('title').textContent = 'No tests ran';
 })();
 `;

@@ -1,68 +1,80 @@
-/** What kind of thing happened, for its colour. */
+/** The kind of a timeline event, which determines its colour. */
 export type TimelineKind =
-  /** A call, or a statement, that was answered. */
+  /** A call or statement that completed. */
   | 'call'
-  /** One that took until others had gone on. */
+  /** A call that was blocked while others completed. */
   | 'wait'
-  /** One that was refused, or never answered. */
+  /** A call that failed or never completed. */
   | 'error'
-  /** Something that holds for a while: a step, a leader, a process that runs. */
+  /** A state that lasts for a while, such as a test step, a leadership or a running process. */
   | 'state'
-  /** Something that was made to go wrong. */
+  /** An injected fault. */
   | 'fault'
-  /** A judge objects. */
+  /** A failed check. */
   | 'verdict'
   | 'note';
 
+/** An event in one lane of a timeline. */
 export interface TimelineEvent {
-  /** Place in the section's lanes. */
+  /** The index of its lane in the section's `lanes`. */
   readonly lane: number;
-  /** Since the section began. */
+  /** The start, in milliseconds since the section started. */
   readonly atMs: number;
-  /** Absent for what has no length. */
+  /** The end, on the same scale. Absent for an instantaneous event. */
   readonly untilMs?: number | undefined;
+  /** The kind of event. */
   readonly kind: TimelineKind;
+  /** The label, such as the statement. */
   readonly text: string;
-  /** What came of it. */
+  /** The event's result. */
   readonly detail?: string | undefined;
 }
 
-/** One test, or one run of a simulation. */
+/** The timeline of one test or one simulation run. */
 export interface TimelineSection {
+  /** The name in the list of sections. */
   readonly title: string;
+  /** The outcome, by which the page colours and filters sections. */
   readonly outcome: 'passed' | 'failed' | 'skipped';
-  /** Why, and what a judge says: shown in full. */
+  /** Preformatted text about the outcome, such as a checker's findings. */
   readonly explanation?: string | undefined;
   /** Where and how the test failed. It is shown first. */
   readonly failure?:
     | {
+        /** The failure's message. */
         readonly message: string;
-        /** `FILE:LINE`. */
+        /** The location, as `FILE:LINE`. */
         readonly place?: string | undefined;
         /** The text of that line. */
         readonly source?: string | undefined;
         /** The failed statement, with its session. */
         readonly statement?: string | undefined;
+        /** The expected value. */
         readonly expected?: string | undefined;
+        /** The actual value. */
         readonly actual?: string | undefined;
       }
     | undefined;
   /** Problems that do not affect the outcome. */
   readonly warnings?: readonly string[] | undefined;
-  /** Sessions, clients, stores, members: a row each. */
+  /** The names of the lanes, such as sessions, clients, stores or members. */
   readonly lanes: readonly string[];
-  /** In the order in which they began. */
+  /** The events, ordered by start time. */
   readonly events: readonly TimelineEvent[];
-  /** Place of the event to open at. Default: the first verdict, or the first event. */
+  /** The index of the initially selected event. @default the first failed check, or the first event */
   readonly opensAt?: number | undefined;
 }
 
-/** What happened, lane by lane: a run of tests, or of a simulation. */
+/** The input of `renderTimeline`: the events of a test run or simulation, in lanes. */
 export interface Timeline {
+  /** The page's title. */
   readonly title: string;
+  /** The page's heading. */
   readonly verdict: string;
+  /** Whether the heading is shown as a success. */
   readonly ok: boolean;
-  /** Seed, versions, the command that runs it again. */
+  /** Labelled values for the header, such as the seed and the command that repeats the run. */
   readonly facts: ReadonlyArray<readonly [name: string, value: string]>;
+  /** One section for each test or run. */
   readonly sections: readonly TimelineSection[];
 }

@@ -1,11 +1,14 @@
 import type { TestResult } from '@tikv-client/sql-test';
 
-/** What a scheduler hands to a worker: a test, or a plugin's file with all its handlers. */
+/** The unit of work for a worker: a test, or a Python file with all its handlers. */
 export interface Job {
-  /** For people and for the order: unique in a run. */
+  /** Unique within a run. */
   readonly id: string;
-  /** No other job may run beside it. `partly`: it runs twice, and does what bears no company when it is alone. */
+  /**
+   * Whether the job must run alone. A `partly` exclusive job runs twice: with the others, then alone for its exclusive
+   * part.
+   */
   readonly exclusive: boolean | 'partly';
-  /** `round`: how often it ran before. */
+  /** `round` counts the repetitions from 0. */
   run(signal: AbortSignal, round: number, isAlone: boolean): AsyncIterable<TestResult>;
 }

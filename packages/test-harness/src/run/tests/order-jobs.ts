@@ -1,23 +1,23 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import type { Job } from './job.js';
 
-/** One of several parts of a list. */
+/** One share of the jobs, for `--shard`. */
 export interface Shard {
-  /** From 1. */
+  /** Counted from 1. */
   readonly part: number;
   readonly parts: number;
 }
 
-/** Reads `2/3`. Throws TypeError. */
+/** Parses a shard such as `2/3`. Throws TypeError. */
 export function parseShard(text: string): Shard {
   const [, part, parts] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
   const shard = { part: Number(part), parts: Number(parts) };
   if (!(shard.part >= 1 && shard.part <= shard.parts))
-    throw new TypeError(`must be a part of several, as 2/3, not "${text}"`);
+    throw new TypeError(`must be INDEX/COUNT with INDEX from 1 to COUNT, such as 2/3, got "${text}"`);
   return shard;
 }
 
-/** The jobs of this part, in the order asked for. Parts share out all jobs whatever the order, and each job is in one of them. */
+/** Returns this shard's jobs in the requested order. Each job is in exactly one shard, whatever the order. */
 export function orderJobs<Item extends Pick<Job, 'id'>>(
   jobs: readonly Item[],
   {

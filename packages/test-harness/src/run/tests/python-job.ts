@@ -7,29 +7,29 @@ import type { PythonFile } from '../../plugin/python/find-python-files.js';
 import type { Job } from './job.js';
 
 export interface PythonJobOptions extends Omit<PythonRunOptions, 'signal' | 'server' | 'selects' | 'schemaOf'> {
-  /** What handlers of a file get their connections from, asked for in each round. Absent: mock connections. */
+  /** Returns the server for the file's handlers, once per round. Without it, they get mock connections. */
   readonly openServer?: (() => SqlServer) | undefined;
   readonly selects: (handler: string) => boolean;
-  /** Draws what keeps the schema of a handler apart from those of other runs. */
+  /** Generates the random suffix that keeps a handler's schema apart from those of other runs. */
   readonly runTag: () => string;
 }
 
 /**
- * A file of handlers as a job. One that was found in a folder and holds none is skipped, one that does not load there has failed, and the
- * others run; one that was named is refused.
+ * Wraps a Python file as a job. A file that was found in a directory is skipped if it has no handler, and fails if it
+ * does not load. For a file that the user named, both throw PluginLoadError.
  */
 export function pythonJob({ path, found }: PythonFile, options: PythonJobOptions, deps: PythonRunDeps): Job {
-  // In a schema that somebody named, files would find each other's tables.
+  // In a schema that the user named, concurrent files would see each other's tables.
   const isShared = options.openServer !== undefined && options.context.database !== null;
-  let hurtsServer = false;
+  let injectsFaults = false;
   return {
     id: path,
     exclusive: isShared ? true : 'partly',
     async *run(signal, _round, isAlone) {
-      if (isAlone && !isShared && !hurtsServer) return;
+      if (isAlone && !isShared && !injectsFaults) return;
       const selects: PythonRunOptions['selects'] = (handler, faults) => {
         if (!options.selects(handler)) return false;
-        hurtsServer ||= faults.length > 0;
+        injectsFaults ||= faults.length > 0;
         return isShared || faults.length > 0 === isAlone;
       };
       const server = options.openServer?.();
@@ -38,7 +38,7 @@ export function pythonJob({ path, found }: PythonFile, options: PythonJobOptions
       try {
         yield* runPythonFile(path, { ...options, server, selects, schemaOf, signal }, deps);
       } catch (error) {
-        // While a file is loaded there is nothing to tell of it yet.
+        // A file that is interrupted while loading has no result.
         if (signal.aborted) return;
         if (!(found && error instanceof PluginLoadError)) throw error;
         yield withoutHandlers(path, error, deps.clock);
@@ -60,7 +60,7 @@ function withoutHandlers(path: string, { kind, message }: PluginLoadError, clock
     title: path,
     tags: ['python'],
     ...(kind === 'empty'
-      ? { outcome: 'skipped', reason: 'it holds no handler' }
+      ? { outcome: 'skipped', reason: 'the file defines no handler' }
       : { outcome: 'failed', reason: message, failure: { kind: 'error', message, steps: [] } }),
     assertions: 0,
     steps: [],

@@ -1,28 +1,28 @@
 import type { Outcome, RunComparison, TestResult } from '@tikv-client/sql-test';
 
-/** A run of tests, suites and plugins alike: every report is made from it, and `--json` writes it. */
+/** The result of a test run. `--json` writes it, and every report is built from it. */
 export interface TestRunResult {
   readonly kind: 'tests';
   readonly format: 1;
-  /** Something ran and nothing failed. */
+  /** Whether at least one test passed and none failed. */
   readonly ok: boolean;
-  /** Ended by a signal before all tests were through. */
+  /** Whether a signal stopped the run early. */
   readonly interrupted: boolean;
-  /** What it ran on, with its version; `mock connections` where no server was. */
+  /** The server's address and version, or `mock connections`. */
   readonly server: string;
   readonly seed: number;
-  /** Share of the rows that tests are meant for. Absent where they use none. */
+  /** The fraction of each test's nominal row count. Absent for Python plugins. */
   readonly scale?: number | undefined;
-  /** The command that runs the same again. */
+  /** The command line that repeats the run. */
   readonly replay: string;
-  /** Since the Unix epoch. */
+  /** Milliseconds since the Unix epoch. */
   readonly startedAt: number;
   readonly durationMs: number;
   readonly counts: Readonly<Record<Outcome, number>>;
   readonly assertions: number;
-  /** In the order in which they ended. A test that was repeated is here as often as it ran. */
+  /** In order of completion. A repeated test appears once per round. */
   readonly tests: readonly TestResult[];
-  /** What changed since an earlier run, where it was compared with one. */
+  /** The changes since the baseline, if the run had one. */
   readonly comparison?: RunComparison | undefined;
 }
 

@@ -1,22 +1,22 @@
 import type { Test } from '@tikv-client/sql-test';
 
 export interface TestSelection {
-  /** Names of suites. Undefined: all. */
+  /** Suite names. Undefined selects all. */
   readonly suites?: readonly string[] | undefined;
   readonly tags?: readonly string[] | undefined;
   readonly withoutTags?: readonly string[] | undefined;
-  /** Parts of ids or titles, whatever their case. */
+  /** Substrings of IDs or titles, ignoring case. */
   readonly texts?: readonly string[] | undefined;
   /** Exact ids. */
   readonly ids?: ReadonlySet<string> | undefined;
 }
 
-/** A selection names something that there is not. */
+/** A selection names an unknown suite, tag or test, or matches nothing. */
 export class SelectionError extends Error {
   override readonly name = 'SelectionError';
 }
 
-/** The tests that are meant, in their order. Throws SelectionError for a name that fits none, and when nothing is left. */
+/** Returns the selected tests in their original order. Throws SelectionError. */
 export function selectTests<Named extends Pick<Test, 'id' | 'suite' | 'title' | 'tags'>>(
   all: readonly Named[],
   selection: TestSelection,
@@ -26,35 +26,35 @@ export function selectTests<Named extends Pick<Test, 'id' | 'suite' | 'title' | 
     suite: [...new Set(all.map(({ suite }) => suite))],
     tag: [...new Set(all.flatMap((test) => test.tags))],
   };
-  demandKnown('suite', suites, known.suite);
-  demandKnown('tag', [...(tags ?? []), ...withoutTags], known.tag);
-  const isCalled = (test: Named, text: string): boolean =>
+  assertKnown('suite', suites, known.suite);
+  assertKnown('tag', [...(tags ?? []), ...withoutTags], known.tag);
+  const matches = (test: Named, text: string): boolean =>
     `${test.id} ${test.title}`.toLowerCase().includes(text.toLowerCase());
-  const stranger = texts?.find((text) => !all.some((test) => isCalled(test, text)));
-  if (stranger !== undefined)
-    throw new SelectionError(`no test has "${stranger}" in its id or title; tikv-harness list shows all`);
+  const unknown = texts?.find((text) => !all.some((test) => matches(test, text)));
+  if (unknown !== undefined)
+    throw new SelectionError(`no test has "${unknown}" in its ID or title; "tikv-harness list" shows all tests`);
   const chosen = all.filter(
     (test) =>
       suites?.includes(test.suite) !== false &&
       (tags === undefined || tags.some((tag) => test.tags.includes(tag))) &&
       !withoutTags.some((tag) => test.tags.includes(tag)) &&
-      texts?.some((text) => isCalled(test, text)) !== false &&
+      texts?.some((text) => matches(test, text)) !== false &&
       ids?.has(test.id) !== false,
   );
-  if (chosen.length === 0) throw new SelectionError('no test is left: suites, tags and names shut each other out');
+  if (chosen.length === 0) throw new SelectionError('no test matches this combination of suites, tags and names');
   return chosen;
 }
 
-function demandKnown(what: string, names: readonly string[] = [], known: readonly string[]): void {
-  const stranger = names.find((name) => !known.includes(name));
-  if (stranger !== undefined) throw new SelectionError(`there is no ${what} ${stranger}; known: ${known.join(', ')}`);
+function assertKnown(what: string, names: readonly string[] = [], known: readonly string[]): void {
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new SelectionError(`unknown ${what} ${unknown}; available: ${known.join(', ')}`);
 }
 
-/** Throws SelectionError when two tests have one id. */
-export function demandUnique(tests: readonly Test[]): void {
+/** Throws SelectionError when two tests have the same ID. */
+export function assertUniqueIds(tests: readonly Test[]): void {
   const seen = new Set<string>();
   for (const { id } of tests) {
-    if (seen.has(id)) throw new SelectionError(`two tests have the id ${id}`);
+    if (seen.has(id)) throw new SelectionError(`two tests have the ID ${id}`);
     seen.add(id);
   }
 }

@@ -3,7 +3,7 @@ import { runTest } from '@tikv-client/sql-test';
 import type { RunTestOptions, Test } from '@tikv-client/sql-test';
 import type { Job } from './job.js';
 
-/** A test as a job. In each round it draws anew: the result names the seed. */
+/** Wraps a test as a job. Each round uses the next seed, which the result records. */
 export function testJob(
   test: Test,
   openServer: (test: Test) => SqlServer,

@@ -1,18 +1,19 @@
 import type { Clock } from '@tikv-client/runtime';
 import type { TestResult } from '@tikv-client/sql-test';
 import type { Target, Workload } from '@tikv-client/workloads';
+import { messageOf } from '../../config/error-text.js';
+import { measureWorkload } from '../measure-workload.js';
 import type { DemoOptions } from '../options.js';
 import type { WorkloadResult } from '../result.js';
-import { runWorkload } from '../run-workload.js';
 import { faultsOf } from '../schedule.js';
 import type { Job } from './job.js';
 
-/** `txn-bank`. */
+/** The test ID of a workload, such as `txn-bank`. */
 export function idOfWorkload({ mode, name }: Pick<Workload, 'mode' | 'name'>): string {
   return `${mode}-${name}`;
 }
 
-/** A workload on keys and values as a job: its promises are its assertions. */
+/** Wraps a key-value workload as a job. Each invariant counts as an assertion. */
 export function workloadJob(
   workload: Workload,
   target: Target,
@@ -41,10 +42,10 @@ export function workloadJob(
       try {
         const deps = { clock, target, signal, onProgress: () => undefined };
         const limits = { durationMs, operations };
-        const result = await runWorkload(workload, limits, faultsOf(options), { ...options, seed }, deps);
-        yield { ...common, ...judged(result), durationMs: clock.monotonic() - begin };
+        const result = await measureWorkload(workload, limits, faultsOf(options), { ...options, seed }, deps);
+        yield { ...common, ...toTestResult(result), durationMs: clock.monotonic() - begin };
       } catch (error) {
-        const message = error instanceof Error ? error.message : String(error);
+        const message = messageOf(error);
         const failure = { kind: 'error', message, steps: [] } as const;
         const rest = { assertions: 0, steps: [], notes: [], durationMs: clock.monotonic() - begin };
         yield { ...common, ...rest, outcome: 'failed', reason: message, failure };
@@ -53,7 +54,7 @@ export function workloadJob(
   };
 }
 
-function judged({
+function toTestResult({
   invariants,
   faults,
   operations,
@@ -73,7 +74,7 @@ function judged({
         }),
     assertions: invariants.length - broken.length,
     steps: faults.map(({ what, atMs, untilMs = atMs, error }) => ({
-      title: error === undefined ? what : `${what}: refused, ${error}`,
+      title: error === undefined ? what : `${what}: rejected, ${error}`,
       depth: 0,
       outcome: 'passed',
       startedMs: atMs,

@@ -1,11 +1,11 @@
 import type { EtcdCluster } from '@tikv-client/etcd-raft';
 import type { TargetFault, TargetFaults } from '@tikv-client/workloads';
 
-/** What can go wrong with members in this process, by name. */
+/** The faults of an embedded etcd cluster, by name. */
 const catalogue: Readonly<Record<string, (cluster: EtcdCluster) => TargetFault>> = {
   'kill-leader': (cluster) => ({
     name: 'kill-leader',
-    text: 'the leader dies',
+    text: 'the leader is killed',
     lasts: true,
     async perform() {
       const { name } = cluster.leader ?? cluster.members[0]!;
@@ -15,7 +15,7 @@ const catalogue: Readonly<Record<string, (cluster: EtcdCluster) => TargetFault>>
   }),
   'cut-off-leader': (cluster) => ({
     name: 'cut-off-leader',
-    text: 'a member is cut off from the others',
+    text: 'the leader is partitioned',
     lasts: true,
     async perform() {
       const { name } = cluster.leader ?? cluster.members[0]!;
@@ -25,7 +25,7 @@ const catalogue: Readonly<Record<string, (cluster: EtcdCluster) => TargetFault>>
   }),
   'cut-off-follower': (cluster) => ({
     name: 'cut-off-follower',
-    text: 'a follower is cut off from the others',
+    text: 'a follower is partitioned',
     lasts: true,
     async perform() {
       const { leader, members } = cluster;
@@ -40,7 +40,7 @@ export const etcdFaultNames: readonly string[] = Object.keys(catalogue);
 
 export function etcdFault(name: string, cluster: EtcdCluster): TargetFault {
   const make = catalogue[name];
-  if (make === undefined) throw new RangeError(`there is no fault ${name}; known: ${etcdFaultNames.join(', ')}`);
+  if (make === undefined) throw new RangeError(`unknown fault ${name}; available: ${etcdFaultNames.join(', ')}`);
   return make(cluster);
 }
 

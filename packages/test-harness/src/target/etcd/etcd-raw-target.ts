@@ -8,19 +8,19 @@ import { chunks } from './transaction-limit.js';
 
 const none = new Uint8Array(0);
 
-/** A call that certainly did nothing, as interceptors know it. */
-class Refused extends Error {
+/** Marks, for interceptors, a call that was certainly not applied. */
+class NotAppliedError extends Error {
   readonly sent = false;
 }
 
 export interface EtcdReads {
-  /** Any member answers from what it has, which may be old: etcd promises no linearizable reads then. @default false */
+  /** Whether to use serializable reads, which any member serves locally and which may be stale. @default false */
   readonly serializable?: boolean | undefined;
 }
 
 /**
- * Keys of etcd as the workloads see raw keys. Its client sends no write twice, so every call is one attempt: the interceptors are told of
- * it in the words of TiKV's raw commands. `next` chooses the client of each call.
+ * Adapts etcd to `RawTarget`. The etcd client never resends a write, so each call is one attempt, which interceptors
+ * see as a TiKV raw command. `next` chooses the client for each call.
  */
 export function etcdRawTarget(
   next: () => EtcdClient,
@@ -54,13 +54,13 @@ export function etcdRawTarget(
       const request = { key, value, previousNotExist: expected === undefined, previousValue: expected ?? none };
       const { succeed, previousNotExist, previousValue } = await attempt('RawCompareAndSwap', request, async () => {
         const condition = expected === undefined ? compare.absent(key) : compare.value(key, '=', expected);
-        const answer = await next().txn({
+        const response = await next().txn({
           compare: [condition],
           success: [operation.put(key, value)],
           failure: [operation.range(key)],
         });
-        const found = answer.succeeded ? expected : answer.results[0].kvs[0]?.value;
-        return { succeed: answer.succeeded, previousNotExist: found === undefined, previousValue: found ?? none };
+        const found = response.succeeded ? expected : response.results[0].kvs[0]?.value;
+        return { succeed: response.succeeded, previousNotExist: found === undefined, previousValue: found ?? none };
       });
       return { swapped: succeed === true, found: previousNotExist === true ? undefined : previousValue };
     },
@@ -89,7 +89,7 @@ export function etcdRawTarget(
       return pairs;
     },
     async batchPut(pairs) {
-      // A transaction of etcd writes no key twice: the last value counts, as in TiKV.
+      // An etcd transaction cannot write a key twice. The last value wins, as in TiKV.
       const last = new Map(pairs.map((pair) => [Buffer.from(pair.key).toString('latin1'), pair]));
       for (const some of chunks([...last.values()]))
         await attempt('RawBatchPut', { pairs: some }, async () => {
@@ -124,7 +124,9 @@ function attemptThrough(interceptors: readonly AttemptInterceptor[]): Attempt {
       try {
         return await work();
       } catch (error) {
-        throw codeOf(error) === undeterminedCode ? error : new Refused('nothing was done', { cause: error });
+        throw codeOf(error) === undeterminedCode
+          ? error
+          : new NotAppliedError('the call was not applied', { cause: error });
       }
     };
     for (const interceptor of interceptors.toReversed()) {
@@ -134,7 +136,7 @@ function attemptThrough(interceptors: readonly AttemptInterceptor[]): Attempt {
     try {
       return (await next(call)) as Reply;
     } catch (error) {
-      throw error instanceof Refused ? error.cause : error;
+      throw error instanceof NotAppliedError ? error.cause : error;
     }
   };
 }

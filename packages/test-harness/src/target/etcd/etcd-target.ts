@@ -6,7 +6,7 @@ import type { AttemptInterceptor, OpenedClient, Target } from '@tikv-client/work
 import { randomPrefix } from '@tikv-client/workloads/internal';
 import { etcdFaults } from './etcd-faults.js';
 import type { EtcdReads } from './etcd-raw-target.js';
-import { mostOperations } from './transaction-limit.js';
+import { maxTxnOperations } from './transaction-limit.js';
 
 export interface EtcdTargetDeps<Transport = EtcdClientDeps['transport']> {
   readonly clock?: Clock | undefined;
@@ -16,13 +16,13 @@ export interface EtcdTargetDeps<Transport = EtcdClientDeps['transport']> {
   readonly transport?: Transport | undefined;
 }
 
-/** How a client gets in. */
+/** TLS and login options. */
 type Access = Pick<EtcdClientOptions, 'tls' | 'user' | 'password'>;
 
-/** Longest wait for a first answer. */
+/** The timeout of the first request. */
 const connectMs = 3_000;
 
-/** An etcd, or what speaks like one: one random prefix, no faults, everything deleted at the end. */
+/** Opens a real etcd cluster. The target uses a random prefix, which `close` deletes, and has no faults. */
 export async function openEtcdTarget(
   {
     endpoints,
@@ -42,7 +42,7 @@ export async function openEtcdTarget(
   const connect = await connector(endpoints, reads, deps, { tls, user, password });
   const { etcd, close } = connect(timeoutMs);
   try {
-    // Says now that nobody answers.
+    // Fail early if the cluster is unreachable.
     await etcd.range(prefix, { timeoutMs: Math.min(timeoutMs, connectMs) });
   } catch (error) {
     await close();
@@ -51,7 +51,7 @@ export async function openEtcdTarget(
   return {
     description: `etcd at ${endpoints.join(', ')}, prefix ${Buffer.from(prefix).toString()}`,
     prefix,
-    mostKeys: mostOperations,
+    mostKeys: maxTxnOperations,
     connect: async ({ interceptors, timeoutMs: callMs }) => connect(callMs).open(interceptors),
     async close() {
       try {
@@ -63,14 +63,14 @@ export async function openEtcdTarget(
   };
 }
 
-/** The same network for members and clients. */
+/** Members and clients share one transport. */
 type EmbeddedEtcdDeps = EtcdTargetDeps<EtcdClusterDeps['transport'] & EtcdClientDeps['transport']>;
 
 export interface EmbeddedEtcdOptions extends EtcdReads {
   readonly members: number;
 }
 
-/** Members of `etcd-raft` in this process, which can be hurt. */
+/** Starts an embedded `etcd-raft` cluster as a target with faults. */
 export async function openEmbeddedEtcdTarget(
   { members, ...reads }: EmbeddedEtcdOptions,
   deps: EmbeddedEtcdDeps = {},
@@ -81,21 +81,21 @@ export async function openEmbeddedEtcdTarget(
   return {
     description: `embedded etcd, ${members} members`,
     prefix: Buffer.from('demo/'),
-    mostKeys: mostOperations,
+    mostKeys: maxTxnOperations,
     connect: async ({ interceptors, timeoutMs }) => connect(timeoutMs).open(interceptors),
     faults: etcdFaults(cluster),
     close: () => cluster.close(),
   };
 }
 
-/** Our client, loaded when it is needed. */
+/** Imports the etcd client on demand. */
 async function connector(endpoints: readonly string[], reads: EtcdReads, deps: EtcdTargetDeps, access: Access = {}) {
   const { createEtcdClient } = await import('@tikv-client/etcd-client');
   const { etcdRawTarget } = await import('./etcd-raw-target.js');
   const { etcdTxnTarget } = await import('./etcd-txn-target.js');
   const { clock = systemClock, random = systemRandom } = deps;
   return (timeoutMs: number) => {
-    // A client for each member: who asks another one than the writer did finds out what that one has missed.
+    // One client per member, so that reads reach other members than writes did and reveal stale data.
     const clients = endpoints.map((_, at) =>
       createEtcdClient({ endpoints: [...endpoints.slice(at), ...endpoints.slice(0, at)], timeoutMs, ...access }, deps),
     );

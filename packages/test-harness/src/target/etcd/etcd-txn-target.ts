@@ -1,28 +1,31 @@
+import { Backoffer, backoffKinds } from '@tikv-client/backoff';
 import { compare, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient, KeyValue, RangeResult } from '@tikv-client/etcd-client';
 import type { Clock, Random } from '@tikv-client/runtime';
 import { bytesOf, codeOf, textOf } from '@tikv-client/workloads';
 import type { Pair, SnapshotHandle, TransactionHandle, TxnReads, TxnTarget } from '@tikv-client/workloads';
-import { chunks, mostOperations } from './transaction-limit.js';
+import { chunks, maxTxnOperations } from './transaction-limit.js';
 
-/** A commit that etcd refused: nothing was written. Codes are those of TiKV's client. */
-class CommitRefusedError extends Error {
-  override readonly name = 'CommitRefusedError';
+/** etcd rejected a commit, and nothing was written. The codes are those of the TiKV client. */
+class CommitRejectedError extends Error {
+  override readonly name = 'CommitRejectedError';
   readonly code: 'KEY_WRITE_CONFLICT' | 'KEY_EXISTS';
 
-  constructor(code: CommitRefusedError['code']) {
-    super(code === 'KEY_EXISTS' ? 'a key to insert exists' : 'a key was written since this transaction read it');
+  constructor(code: CommitRejectedError['code']) {
+    super(
+      code === 'KEY_EXISTS' ? 'an inserted key already exists' : 'a key was written since this transaction read it',
+    );
     this.code = code;
   }
 }
 
 const maxAttempts = 50;
-const longestRestMs = 100;
+const conflictBackoff = { ...backoffKinds.txnLockFast, capMs: 100, jitter: 'full' } as const;
 
 /**
- * Transactions over etcd: reads at the revision that was the last one in the beginning, writes in one transaction of etcd, on the condition
- * that no written key has changed since. That is snapshot isolation, with revisions for timestamps. Nobody holds locks: a locking read
- * returns the newest value, and the commit fails when it has changed.
+ * Implements snapshot isolation on etcd, with revisions as timestamps. Reads use the revision at the start. Writes go
+ * into one etcd transaction, on the condition that no written key has changed since. There are no locks: a locking read
+ * returns the latest value, and the commit fails if that has changed.
  */
 export function etcdTxnTarget(
   next: () => EtcdClient,
@@ -37,6 +40,7 @@ export function etcdTxnTarget(
   return {
     begin,
     async runTransaction(_mode, work) {
+      const backoffer = new Backoffer({ maxSleepMs: 0, lockFastMs: 2 }, { clock, random });
       for (let attempt = 1; ; attempt++) {
         const txn = await begin();
         try {
@@ -45,7 +49,7 @@ export function etcdTxnTarget(
           return value;
         } catch (error) {
           if (codeOf(error) !== 'KEY_WRITE_CONFLICT' || attempt === maxAttempts) throw error;
-          await clock.sleep(random.next() * Math.min(longestRestMs, 2 ** attempt));
+          await backoffer.backoff(conflictBackoff, error as Error);
         }
       }
     },
@@ -66,7 +70,7 @@ function readsAt(etcd: EtcdClient, revision: bigint): TxnReads {
   };
 }
 
-/** `revision` 0: now. */
+/** Revision 0 reads the latest values. */
 async function rangesOf(etcd: EtcdClient, keys: readonly Uint8Array[], revision: bigint): Promise<KeyValue[]> {
   const found: KeyValue[] = [];
   for (const some of chunks(keys)) {
@@ -87,7 +91,7 @@ class EtcdTransaction implements TransactionHandle {
   readonly #etcd: EtcdClient;
   readonly #reads: TxnReads;
   readonly #writes = new Map<string, Write>();
-  /** Last revision of keys that were read under a lock, 0 for those that were not there. */
+  /** The mod revision of each key that was read for update, or 0 if it did not exist. */
   readonly #locked = new Map<string, bigint>();
 
   constructor(etcd: EtcdClient, startTs: bigint) {
@@ -109,7 +113,7 @@ class EtcdTransaction implements TransactionHandle {
     const [from, to] = [textOf(start), textOf(end)];
     const own = [...this.#writes.keys()].filter((key) => key >= from && key < to);
     const found = await this.#reads.scan(start, end, limit + own.length);
-    // After the last pair of a full answer there may be more than was read.
+    // A full page may be followed by keys that were not read.
     const last = found.length === limit + own.length ? found.at(-1) : undefined;
     const seen = own.filter((key) => last === undefined || key <= textOf(last.key));
     return this.#merged(found, new Set([...found.map(({ key }) => textOf(key)), ...seen])).slice(0, limit);
@@ -159,23 +163,23 @@ class EtcdTransaction implements TransactionHandle {
       ...[...expected].map(([key, revision]) => compare.modRevision(bytesOf(key), '=', revision)),
       ...inserted.map((key) => compare.absent(key)),
     ];
-    if (Math.max(conditions.length, writes.length) > mostOperations)
-      throw new RangeError(`a transaction of etcd takes ${mostOperations} keys, not ${conditions.length}`);
-    const answer = await this.#etcd.txn({
+    if (Math.max(conditions.length, writes.length) > maxTxnOperations)
+      throw new RangeError(`an etcd transaction can have at most ${maxTxnOperations} keys, got ${conditions.length}`);
+    const response = await this.#etcd.txn({
       compare: conditions,
       success: writes.map(([key, { value }]) =>
         value === undefined ? operation.delete(bytesOf(key)) : operation.put(bytesOf(key), value),
       ),
       failure: inserted.map((key) => operation.range(key, { countOnly: true })),
     });
-    if (answer.succeeded) this.commitTs = answer.revision;
+    if (response.succeeded) this.commitTs = response.revision;
     else {
-      const exists = (answer.results as readonly RangeResult[]).some(({ count }) => count > 0n);
-      throw new CommitRefusedError(exists ? 'KEY_EXISTS' : 'KEY_WRITE_CONFLICT');
+      const exists = (response.results as readonly RangeResult[]).some(({ count }) => count > 0n);
+      throw new CommitRejectedError(exists ? 'KEY_EXISTS' : 'KEY_WRITE_CONFLICT');
     }
   }
 
-  /** What was read of these keys, with the transaction's own writes over it, in order. */
+  /** Overlays the transaction's writes on the pairs that were read, and sorts them. */
   #merged(found: readonly Pair[], keys: ReadonlySet<string>): Pair[] {
     const values = new Map(found.map(({ key, value }) => [textOf(key), value]));
     for (const key of keys) {

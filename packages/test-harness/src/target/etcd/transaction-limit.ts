@@ -1,9 +1,9 @@
-/** Operations in one transaction of etcd, by its defaults. */
-export const mostOperations = 128;
+/** etcd's default limit on the operations in one transaction. */
+export const maxTxnOperations = 128;
 
-/** Parts that fit into one transaction. */
+/** Splits items into chunks that each fit in one transaction. */
 export function chunks<Item>(items: readonly Item[]): Item[][] {
-  return Array.from({ length: Math.ceil(items.length / mostOperations) }, (_, at) =>
-    items.slice(at * mostOperations, (at + 1) * mostOperations),
+  return Array.from({ length: Math.ceil(items.length / maxTxnOperations) }, (_, at) =>
+    items.slice(at * maxTxnOperations, (at + 1) * maxTxnOperations),
   );
 }

@@ -5,16 +5,16 @@ import { txnTargetOf } from './client-txn-target.js';
 import type { CallTiming } from './client-txn-target.js';
 import { wirePrefix } from './wire-key.js';
 
-/** Which cluster, and which part of it. */
+/** The address of a TiKV cluster and the keyspace to use. */
 export interface ClusterAddress {
   readonly pd: readonly string[];
   readonly apiVersion: 1 | 2;
-  /** With API version 2. */
+  /** The keyspace, with API version 2. */
   readonly keyspace: string | undefined;
   readonly tls?: ChannelTls | undefined;
 }
 
-/** Our client on any cluster, loaded when it is needed. */
+/** Connects to a cluster, importing the TiKV client on demand. */
 export async function openClient(
   { pd, apiVersion, keyspace, tls }: ClusterAddress,
   options: {
@@ -26,7 +26,7 @@ export async function openClient(
 ): Promise<OpenedClient> {
   const { createTikvClient } = await import('tikv-client');
   const { interceptors, atomic, timeoutMs } = options;
-  // Left open under version 1, so that stores with TTL are served as well.
+  // With version 1 the client detects the version, so that stores with TTL work too.
   const version = apiVersion === 2 ? { apiVersion: 'v2' as const, keyspace } : {};
   const client = await createTikvClient(
     { pd: [...pd], timeoutMs, raw: { atomic }, tls, ...version },
@@ -41,7 +41,7 @@ export async function openClient(
   };
 }
 
-/** Raw keys by our client as the workloads see them. */
+/** Adapts a TiKV client's raw API to the `RawTarget` that workloads use. */
 export function rawTargetOf({ raw }: Pick<TikvClient, 'raw'>, timing: CallTiming = {}): RawTarget {
   return {
     get: (key) => raw.get(key, timing),

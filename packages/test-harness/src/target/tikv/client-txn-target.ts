@@ -9,14 +9,15 @@ import type {
 } from '@tikv-client/workloads';
 import { pairsOf } from '@tikv-client/workloads/internal';
 
-/** Time of each call. */
+/** The timeout that an adapter passes to each call. */
 export interface CallTiming {
-  /** @default the client's own */
+  /** The deadline of each call, in milliseconds. @default the client's timeout */
   readonly timeoutMs?: number;
 }
 
+/** The options of `txnTargetOf`. */
 export interface TxnTargetOptions extends CallTiming {
-  /** Which replicas snapshots read. @default 'leader' */
+  /** The replicas that snapshots read from. @default 'leader' */
   readonly replicaRead?: 'leader' | 'follower' | 'mixed';
 }
 
@@ -44,19 +45,22 @@ interface ClientTransaction extends ClientReads {
   outcome(timing: CallTiming): Promise<{ readonly kind: string; readonly commitTs?: bigint | undefined }>;
 }
 
-/** The client as far as transactions go: structural, so that tests can do with less. */
+/** The part of `TikvClient` that `txnTargetOf` needs. It is structural, so that tests can pass a fake. */
 export interface TransactionalClient {
+  /** Starts a transaction. */
   begin(options: CallTiming & { readonly mode: TransactionMode }): Promise<ClientTransaction>;
+  /** Runs `work` in a transaction and commits it, retrying after conflicts. */
   runTransaction<T>(
     work: (txn: ClientTransaction) => Promise<T>,
     options: CallTiming & { readonly mode: TransactionMode },
   ): Promise<T>;
+  /** Opens a read-only snapshot. */
   snapshot(
     options: TxnTargetOptions & { readonly timestamp?: bigint },
   ): Promise<ClientReads & { readonly timestamp: bigint }>;
 }
 
-/** Our client as the workloads see it. */
+/** Adapts a TiKV client's transactional API to the `TxnTarget` that workloads use. */
 export function txnTargetOf(client: TransactionalClient, options: TxnTargetOptions = {}): TxnTarget {
   const timing: CallTiming = options.timeoutMs === undefined ? {} : { timeoutMs: options.timeoutMs };
   const readsOf = (from: ClientReads): TxnReads => ({

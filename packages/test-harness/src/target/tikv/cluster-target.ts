@@ -6,11 +6,13 @@ import { persist, randomPrefix } from '@tikv-client/workloads/internal';
 import { openClient } from './client-target.js';
 import type { ClusterAddress } from './client-target.js';
 
-/** A real cluster: one random prefix, in each mode that is used, no faults, everything deleted at the end. */
+/**
+ * Opens a real TiKV cluster. The target uses a random prefix, which `close` deletes in each mode, and has no faults.
+ */
 export async function openClusterTarget(
   address: ClusterAddress & {
     readonly modes: readonly KeyMode[];
-    /** Of connecting, and of each call of the clean-up. */
+    /** The timeout of connecting, and of each call of the clean-up. */
     readonly timeoutMs: number;
   },
   connect: typeof openClient = openClient,
@@ -29,7 +31,7 @@ export async function openClusterTarget(
         const removals: Array<Promise<void>> = [];
         if (modes.includes('raw')) removals.push(removeRaw(confineTo(opened.raw, prefix)));
         if (modes.includes('txn')) removals.push(removeTransactional(confineTxnTo(opened.txn, prefix)));
-        // Each goes on when the other fails.
+        // A failure in one mode does not stop the other.
         for (const removal of await Promise.allSettled(removals)) {
           if (removal.status === 'rejected') throw removal.reason;
         }
@@ -45,10 +47,10 @@ const all = new Uint8Array(0);
 async function removeRaw(mine: RawTarget): Promise<void> {
   await mine.deleteRange(all, all);
   const left = await mine.scan(all, all, 1);
-  if (left.length > 0) throw new Error('keys are left below the prefix after deleting it');
+  if (left.length > 0) throw new Error('keys remain under the prefix after it was deleted');
 }
 
-/** By transactions, so that a cluster in use sees nothing unusual; the scans resolve locks that were left. */
+/** Deletes with ordinary transactions, which are safe on a cluster in use. The scans resolve leftover locks. */
 async function removeTransactional(mine: TxnTarget): Promise<void> {
   const page = 1024;
   for (;;) {

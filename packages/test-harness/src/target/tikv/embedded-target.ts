@@ -11,9 +11,9 @@ export interface EmbeddedTargetOptions {
   readonly regions: number;
 }
 
-/** Where a simulation puts the cluster and its clients. */
+/** The dependencies that a simulation injects into the cluster and its clients. */
 export interface EmbeddedTargetDeps extends Pick<EmbeddedClusterDeps, 'clock' | 'random' | 'seededBugs'> {
-  /** Hears of what the clients meet. */
+  /** The clients' logger. */
   readonly logger?: Logger | undefined;
   /** @default loopback sockets */
   readonly network?: (EmbeddedClusterDeps['listener'] & TikvClientDeps['transport']) | undefined;
@@ -23,13 +23,13 @@ export interface EmbeddedTargetDeps extends Pick<EmbeddedClusterDeps, 'clock' | 
 const defaultKeyspace = 0;
 const pds = 1;
 
-/** RPCs that can get lost, come late or fail, by the mode that uses them. */
+/** The RPCs that faults may drop, delay or fail, by mode. */
 const methods: Readonly<Record<KeyMode, readonly string[]>> = {
   raw: ['RawGet', 'RawPut', 'RawBatchPut', 'RawScan', 'RawCompareAndSwap'],
   txn: ['KvGet', 'KvScan', 'KvPrewrite', 'KvCommit', 'KvPessimisticLock', 'KvResolveLock'],
 };
 
-/** A cluster in this process that can be hurt. */
+/** Starts an embedded TiKV cluster as a target with faults. */
 export async function openEmbeddedTarget(options: EmbeddedTargetOptions, deps?: EmbeddedTargetDeps): Promise<Target> {
   return (await startEmbeddedTarget(options, deps)).target;
 }
@@ -40,7 +40,7 @@ export async function startEmbeddedTarget(
   { network, clock, random, logger, seededBugs }: EmbeddedTargetDeps = {},
 ): Promise<{ readonly cluster: EmbeddedCluster; readonly target: Target }> {
   const { createEmbeddedCluster, tikvFault, tikvFaults } = await import('@tikv-client/embedded-tikv');
-  // Every version stays: outcomes are compared with them in the end, however long a run was.
+  // Garbage collection is off, because the checks compare outcomes with every stored version.
   const cluster = await createEmbeddedCluster(
     { pds, stores, regions, apiVersion, gcLifeTimeMs: Infinity },
     { clock, random, listener: network, seededBugs },
@@ -82,7 +82,7 @@ export async function startEmbeddedTarget(
   return { cluster, target };
 }
 
-/** Splits at these borders and spreads the leaders over the stores. */
+/** Splits regions at these keys and spreads the leaders over the stores. */
 async function spread(cluster: EmbeddedCluster, borders: readonly Uint8Array[]): Promise<void> {
   const { stores } = cluster;
   for (const [at, border] of borders.entries()) {

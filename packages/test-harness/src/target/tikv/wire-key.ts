@@ -1,8 +1,8 @@
 import type { KeyMode } from '@tikv-client/workloads';
 
 /**
- * What a client puts in front of every key in a keyspace: a letter for the mode, and the keyspace's id in three bytes. Nothing without
- * keyspaces.
+ * The prefix of every key in a keyspace: a letter for the mode and the keyspace ID in three bytes. It is empty without
+ * a keyspace.
  */
 export function wirePrefix(mode: KeyMode, keyspaceId: number | undefined): Uint8Array {
   if (keyspaceId === undefined) return new Uint8Array(0);
@@ -10,13 +10,18 @@ export function wirePrefix(mode: KeyMode, keyspaceId: number | undefined): Uint8
   return Uint8Array.of(letter, (keyspaceId >>> 16) & 0xff, (keyspaceId >>> 8) & 0xff, keyspaceId & 0xff);
 }
 
-/** Where PD and the borders of regions see a key: as it is in raw clusters of API version 1, otherwise in the form that keeps versions of a key together. */
+/**
+ * A key as it appears in region boundaries: unchanged for raw keys under API version 1, and otherwise memcomparable.
+ */
 export function borderKey(mode: KeyMode, keyspaceId: number | undefined, key: Uint8Array): Uint8Array {
   if (mode === 'raw' && keyspaceId === undefined) return key;
   return memcomparable(Buffer.concat([wirePrefix(mode, keyspaceId), key]));
 }
 
-/** Groups of eight bytes, padded with zeros, each with 255 less its padding after it: keeps the order, and no key begins another one. */
+/**
+ * Zero-padded groups of eight bytes, each followed by 255 minus its padding. This preserves order, and no key is a
+ * prefix of another.
+ */
 function memcomparable(key: Uint8Array): Uint8Array {
   const groups = Math.floor(key.length / 8) + 1;
   const encoded = new Uint8Array(groups * 9);

@@ -14,7 +14,7 @@ export interface EtcdWorkloadOptions {
   readonly clock: Clock;
   readonly random: SeededRandom;
   readonly signal: AbortSignal;
-  /** Rest of each client between two calls, in milliseconds. */
+  /** Each client's pause between calls, in milliseconds. */
   readonly pauseMs: number;
   /** @default gRPC */
   readonly transport?: EtcdClientDeps['transport'];
@@ -26,8 +26,8 @@ const holders = 4;
 const watchers = 2;
 
 /**
- * Registers that many clients write, a counter that only the holder of a lock raises, and watches of it all. Every register has to be
- * linearizable, every change has to be seen once and in order, and no two may hold the lock at once.
+ * A workload of concurrent registers, a counter protected by a lock, and watches of both. Every register must be
+ * linearizable, every watch must deliver each change once and in order, and the lock must be mutually exclusive.
  */
 export class EtcdWorkload {
   readonly #options: EtcdWorkloadOptions;
@@ -39,17 +39,17 @@ export class EtcdWorkload {
   constructor(options: EtcdWorkloadOptions) {
     const { endpoints, clock, random, transport } = options;
     this.#options = options;
-    // A client each: they fail over on their own.
+    // Each session has a separate client, so that they fail over independently.
     this.#clients = Array.from({ length: sessions + holders }, () => {
       return createEtcdClient({ endpoints, timeoutMs: 5_000 }, { clock, random, transport });
     });
     const time = (): number => clock.monotonic();
-    // Whatever is not undetermined was refused, or never sent.
+    // Any other error means that the call was rejected or never sent.
     const isRejection = (error: unknown): boolean => codeOf(error) !== undeterminedCode;
     this.#registers = new RevisionedRegisters({ time, recorder: new HistoryRecorder({ time }), isRejection });
   }
 
-  /** Begins to watch. */
+  /** Starts the watches. */
   async load(): Promise<void> {
     const { revision } = await this.#clients[0]!.put('begin', 'now');
     for (const client of this.#clients.slice(0, watchers)) {
@@ -62,7 +62,7 @@ export class EtcdWorkload {
     let written = 0;
     const histories = this.#clients.map((_, at) => this.#registers.session(`s${at}`));
     await runWorkers(this.#clients, { ...limits, signal }, { clock, statistics }, (client, at) => {
-      if (at >= sessions) return { kind: 'lock', work: () => this.#counter.raise(client), pauseMs };
+      if (at >= sessions) return { kind: 'lock', work: () => this.#counter.increment(client), pauseMs };
       const call = randomRegisterCall(random, registers, `v${written++}`);
       const work = async (): Promise<void> => {
         await histories[at]!(call, registerCalls(client));
@@ -74,12 +74,12 @@ export class EtcdWorkload {
   async verify(): Promise<Invariant[]> {
     const client = this.#clients.at(-1)!;
     const { revision } = await client.put('end', 'now');
-    const truth = await WatchRecorder.read(client, this.#watches[0]!.from, revision);
+    const history = await WatchRecorder.read(client, this.#watches[0]!.from, revision);
     const seen = await Promise.all(this.#watches.map((watch) => watch.until(revision)));
     return [
-      ...this.#registers.check(truth.filter(({ key }) => registers.includes(key))),
-      checkWatches(truth, seen),
-      await this.#counter.judge(client),
+      ...this.#registers.check(history.filter(({ key }) => registers.includes(key))),
+      checkWatches(history, seen),
+      await this.#counter.check(client),
     ];
   }
 

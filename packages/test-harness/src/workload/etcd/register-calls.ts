@@ -2,7 +2,7 @@ import { compare, operation } from '@tikv-client/etcd-client';
 import type { EtcdClient } from '@tikv-client/etcd-client';
 import type { PerformRegisterCall } from '@tikv-client/workloads';
 
-/** How calls on registers are made to etcd. The client sends no write twice. */
+/** Performs register calls on etcd. The client never resends a write. */
 export function registerCalls(client: EtcdClient): PerformRegisterCall {
   return async ({ kind, key, value }, expected) => {
     switch (kind) {
@@ -19,9 +19,9 @@ export function registerCalls(client: EtcdClient): PerformRegisterCall {
       case 'compareAndSwap': {
         const condition = expected === null ? compare.absent(key) : compare.value(key, '=', expected);
         const steps = { success: [operation.put(key, value)], failure: [operation.range(key)] } as const;
-        const answer = await client.txn({ compare: [condition], ...steps });
-        const found = answer.succeeded ? undefined : (answer.results[0].kvs[0]?.text ?? null);
-        return { revision: Number(answer.revision), changed: answer.succeeded, found };
+        const response = await client.txn({ compare: [condition], ...steps });
+        const found = response.succeeded ? undefined : (response.results[0].kvs[0]?.text ?? null);
+        return { revision: Number(response.revision), changed: response.succeeded, found };
       }
     }
   };

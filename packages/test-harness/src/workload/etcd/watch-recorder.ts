@@ -1,7 +1,7 @@
 import type { EtcdClient, Watch } from '@tikv-client/etcd-client';
 import type { Change } from '@tikv-client/workloads';
 
-/** Everything that one watch of all keys has told. */
+/** Records the events of a watch on all keys. */
 export class WatchRecorder {
   readonly from: bigint;
   readonly #watch: Watch;
@@ -23,12 +23,15 @@ export class WatchRecorder {
     return new WatchRecorder(await client.watch({ prefix: '' }, { from }), from);
   }
 
-  /** The history as the store has it now, up to a revision at which something was written. */
+  /** Reads the stored history up to `revision`, which must be the revision of a write. */
   static async read(client: EtcdClient, from: bigint, revision: bigint): Promise<Change[]> {
     return (await WatchRecorder.open(client, from)).until(revision);
   }
 
-  /** What has been seen up to a revision at which something was written, which is waited for. Ends the watch. */
+  /**
+   * Waits for `revision`, which must be the revision of a write, then closes the watch and returns the changes up to
+   * it.
+   */
   async until(revision: bigint): Promise<Change[]> {
     while (this.#seen < revision && this.#over === undefined) {
       await new Promise<void>((resolve) => {

@@ -1,0 +1,41 @@
+import { Secrets } from '@tikv-client/sql-session/internal';
+import { forTerminal } from '../report/printable.js';
+import type { ParsedCommand } from './command.js';
+import type { CliIo } from './io.js';
+import { openLog } from './open-log.js';
+
+/**
+ * Calls `work` with the I/O of a command. Its output is masked and escaped for a terminal, and it has a log if
+ * `--log-file` is set. The log records the command line and the exit code.
+ */
+export async function withCommandIo(
+  { definition, config, replay, log: settings }: ParsedCommand,
+  processIo: CliIo,
+  work: (io: CliIo) => Promise<number>,
+): Promise<number> {
+  const secrets = new Secrets();
+  // The login's password is added when the target is chosen.
+  for (const [key, { value }] of config.written)
+    if (definition.settings[key]?.secret === true && key !== 'server.password') secrets.add(String(value));
+  const io: CliIo = {
+    ...processIo,
+    print: (line) => processIo.print(forTerminal(line)),
+    printStatus: (line) => processIo.printStatus(forTerminal(line)),
+    secrets,
+  };
+  const { 'log.file': file, 'log.level': level, 'log.size': size } = settings;
+  if (file === undefined) return work(io);
+  const log = await openLog({ file, level, size }, secrets);
+  const { logger } = log;
+  logger.info('begin', { command: replay });
+  try {
+    const exitCode = await work({ ...io, log: logger });
+    logger.info('end', { exitCode });
+    return exitCode;
+  } catch (error) {
+    logger.error('end', { error: String(error) });
+    throw error;
+  } finally {
+    await log.close();
+  }
+}

@@ -1,0 +1,96 @@
+import { systemClock } from '@tikv-client/runtime';
+import type { TestResult } from '@tikv-client/sql-test';
+import { messageOf } from '../../config/error-text.js';
+import { printedLines, statementLines, testLine } from '../../report/test-summary.js';
+import { dispatchJobs } from '../../run/tests/dispatch-jobs.js';
+import type { Job } from '../../run/tests/job.js';
+import { orderJobs } from '../../run/tests/order-jobs.js';
+import { countOutcomes } from '../../run/tests/run-result.js';
+import type { TestRunResult } from '../../run/tests/run-result.js';
+import type { CliIo } from '../io.js';
+import { maskResult } from '../mask-result.js';
+import type { CommandOutcome } from '../outcome.js';
+import type { Outputs } from '../plan/outputs.js';
+import type { TestsPlan } from '../plan/plan.js';
+import { UsageError } from '../usage-error.js';
+import { compareWithBaseline } from './compare-with-baseline.js';
+import { openPythonJobs, openSqlJobs, openWorkloadJobs } from './open-jobs.js';
+import type { OpenedJobs } from './open-jobs.js';
+import { TestProgress } from './test-progress.js';
+
+/** Runs the tests of a plan, and compares them with its baseline if it has one. */
+export async function executeTests(plan: TestsPlan, io: CliIo): Promise<CommandOutcome> {
+  const { workers, repeat, seed, baseline, outputs } = plan;
+  const { signal } = io;
+  const opened = await openJobs(plan.source, io);
+  const progress = new TestProgress(io, systemClock);
+  try {
+    const startedAt = systemClock.now();
+    const start = systemClock.monotonic();
+    const jobOf = new Map<string, Job>();
+    const jobs = opened.jobs.map((job) => observed(job, progress, jobOf, io));
+    const onResult = (test: TestResult): void => {
+      const { id, outcome, reason, durationMs } = test;
+      io.log?.[outcome === 'failed' ? 'error' : 'info']('test', { id, outcome, reason, durationMs });
+      const lines = detailLines(test, outputs);
+      progress.testEnded(test, lines.length > 0);
+      for (const line of lines) io.print(line);
+    };
+    const tests = await dispatchJobs(orderJobs(jobs, plan), { workers, repeat, signal, onResult });
+    if (tests.length === 0 && !signal.aborted) throw new UsageError('no test is selected: check --tests and --shard');
+    const counts = countOutcomes(tests);
+    const { server, scale } = opened;
+    const run: TestRunResult = {
+      kind: 'tests',
+      format: 1,
+      ok: counts.failed === 0 && counts.passed > 0,
+      interrupted: signal.aborted,
+      server,
+      seed,
+      scale,
+      replay: plan.replay,
+      startedAt,
+      durationMs: systemClock.monotonic() - start,
+      counts,
+      assertions: tests.reduce((sum, { assertions }) => sum + assertions, 0),
+      tests,
+      comparison: baseline && (await compareWithBaseline(baseline, { server, tests }, { jobOf, workers, signal })),
+    };
+    return { kind: 'tests', run, findings: await opened.findings?.() };
+  } finally {
+    progress.stop();
+    // A failed clean-up must not cost the results, which are reported after it.
+    await opened.close().catch((error: unknown) => io.printStatus(`warning: ${messageOf(error)}`));
+    opened.save?.();
+  }
+}
+
+function openJobs(source: TestsPlan['source'], io: CliIo): Promise<OpenedJobs> {
+  if (source.kind === 'sql') return openSqlJobs(source, io);
+  return source.kind === 'python' ? openPythonJobs(source, io) : openWorkloadJobs(source, io);
+}
+
+/** Wraps a job so that it shows in the progress, has its results masked, and is found in `jobOf` by their IDs. */
+function observed(job: Job, progress: TestProgress, jobOf: Map<string, Job>, io: CliIo): Job {
+  const wrapped: Job = {
+    ...job,
+    async *run(...args) {
+      progress.jobStarted(job.id);
+      try {
+        for await (const result of job.run(...args)) {
+          jobOf.set(result.id, wrapped);
+          yield maskResult(result, io.secrets);
+        }
+      } finally {
+        progress.jobEnded(job.id);
+      }
+    },
+  };
+  return wrapped;
+}
+
+/** What `--verbose` and `--show-sql` print after each test. */
+function detailLines(test: TestResult, { verbose = false, showSql = false }: Outputs): string[] {
+  if (!verbose && !showSql) return [];
+  return [testLine(test), ...(showSql ? statementLines(test) : []), ...(verbose ? printedLines(test) : [])];
+}

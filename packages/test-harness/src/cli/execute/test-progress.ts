@@ -1,0 +1,96 @@
+import type { Clock, Timer } from '@tikv-client/runtime';
+import type { TestResult } from '@tikv-client/sql-test';
+import { shorten } from '@tikv-client/sql-test/internal';
+import { printable } from '../../report/printable.js';
+import { testLine } from '../../report/test-summary.js';
+
+/** Where progress goes. */
+export interface ProgressOutput {
+  readonly printStatus: (line: string) => void;
+  /** The stream behind `printStatus`. On a terminal, one status line is rewritten in place. */
+  readonly progress?: Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'write'> | undefined;
+}
+
+const terminalIntervalMs = 200;
+/** Elsewhere, the status is printed after this long without another line. */
+const maxSilenceMs = 5000;
+
+/** Shows the progress of a test run: a status line on a terminal, and elsewhere a line per test and during long tests. */
+export class TestProgress {
+  readonly #output: ProgressOutput;
+  readonly #clock: Clock;
+  readonly #start: number;
+  /** When each running job started, by its id. */
+  readonly #running = new Map<string, number>();
+  readonly #listed = new Set<string>();
+  readonly #counts = { passed: 0, failed: 0, skipped: 0 };
+  #timer: Timer | undefined;
+
+  constructor(output: ProgressOutput, clock: Clock) {
+    this.#output = output;
+    this.#clock = clock;
+    this.#start = clock.monotonic();
+    this.#schedule();
+  }
+
+  jobStarted(id: string): void {
+    this.#running.set(id, this.#clock.monotonic());
+  }
+
+  jobEnded(id: string): void {
+    this.#running.delete(id);
+  }
+
+  /** `isPrinted`: the caller prints a line for this test itself, as with `--verbose`. */
+  testEnded(test: TestResult, isPrinted: boolean): void {
+    this.#counts[test.outcome]++;
+    if (this.#isTerminal) {
+      if (isPrinted) this.#clear();
+      return;
+    }
+    // With --repeat, a line for every round would flood the log.
+    if (!isPrinted && this.#listed.has(test.id) && test.outcome !== 'failed') return;
+    this.#listed.add(test.id);
+    if (!isPrinted) this.#output.printStatus(`${this.#elapsed()} ${testLine(test)}`);
+    this.#schedule();
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+    if (this.#isTerminal) this.#clear();
+  }
+
+  get #isTerminal(): boolean {
+    return this.#output.progress?.isTTY === true;
+  }
+
+  #schedule(): void {
+    this.#timer?.cancel();
+    this.#timer = this.#clock.setTimer(this.#isTerminal ? terminalIntervalMs : maxSilenceMs, () => {
+      const { progress, printStatus } = this.#output;
+      if (progress?.isTTY === true) {
+        this.#clear();
+        progress.write(printable(this.#status()).slice(0, Math.max(20, progress.columns - 1)));
+      } else printStatus(this.#status());
+      this.#schedule();
+    });
+  }
+
+  #status(): string {
+    const { passed, failed, skipped } = this.#counts;
+    const running = [...this.#running].map(([id, since]) => `${id} (${this.#secondsSince(since)} s)`).join(', ');
+    return `${this.#elapsed()} ${passed} passed, ${failed} failed, ${skipped} skipped${running === '' ? '' : `; running ${shorten(running, 200)}`}`;
+  }
+
+  #elapsed(): string {
+    return `[${this.#secondsSince(this.#start)} s]`;
+  }
+
+  #secondsSince(time: number): number {
+    return Math.floor((this.#clock.monotonic() - time) / 1000);
+  }
+
+  #clear(): void {
+    this.#output.progress?.write('\r\u001b[2K');
+  }
+}

@@ -1,0 +1,70 @@
+import { Option } from 'commander';
+import type { Settings } from '../../config/setting.js';
+import { logSettings } from '../../config/settings.js';
+import { isModulePath } from '../../plugin/load-module.js';
+
+/**
+ * Loads the positional arguments for which `isFile` holds, and returns them in the order of the command line. The value
+ * of a flag is never loaded, whatever it is called.
+ *
+ * A loaded file may define more flags. So a word that follows an unknown flag is loaded only once no other file is left
+ * that could define that flag.
+ */
+export async function loadPositionals<Loaded extends { readonly settings: Settings }>(
+  args: readonly string[],
+  builtIn: Settings,
+  isFile: (argument: string) => boolean,
+  load: (path: string) => Promise<Loaded>,
+): Promise<readonly Loaded[]> {
+  const loaded = new Map<number, Loaded>();
+  for (;;) {
+    const rows = [builtIn, logSettings, ...[...loaded.values()].map(({ settings }) => settings)].flatMap(
+      Object.values<Settings[string]>,
+    );
+    const waiting = positionals(args, ['-c, --config <file>', ...rows.map(({ flag }) => flag)]).filter(
+      ({ index }) => isFile(args[index]!) && !loaded.has(index),
+    );
+    // Only a module can define the flag in front of it, as in `run --my-switch tests.js`.
+    const next = waiting.find(({ isCertain }) => isCertain) ?? waiting.find(({ index }) => isModulePath(args[index]!));
+    if (next === undefined) return [...loaded].toSorted(([a], [b]) => a - b).map(([, file]) => file);
+    loaded.set(next.index, await load(args[next.index]!));
+  }
+}
+
+interface Positional {
+  readonly index: number;
+  /** False if it follows an unknown flag, whose value it may be. */
+  readonly isCertain: boolean;
+}
+
+function positionals(args: readonly string[], flags: readonly string[]): Positional[] {
+  const options = flags.map((flag) => new Option(flag));
+  const find = (name: string): Option | undefined => options.find(({ long, short }) => name === long || name === short);
+  const found: Positional[] = [];
+  let isCertain = true;
+  for (let index = 0; index < args.length; index++) {
+    const word = args[index]!;
+    if (word === '--')
+      return [...found, ...[...args.keys()].slice(index + 1).map((at) => ({ index: at, isCertain: true }))];
+    if (!/^-./.test(word)) {
+      found.push({ index, isCertain });
+      isCertain = true;
+      continue;
+    }
+    // Short flags may be combined, as in `-vc FILE`. The first one that takes a value takes the rest of the word.
+    const names = word.startsWith('--')
+      ? [word]
+      : word
+          .slice(1)
+          .split('')
+          .map((letter) => `-${letter}`);
+    const withValue = names.findIndex((name) => find(name)?.isBoolean() === false && !find(name)?.negate);
+    isCertain = withValue >= 0 || word.includes('=') || names.every((name) => find(name) !== undefined);
+    if (withValue !== names.length - 1) continue;
+    const { required, variadic } = find(names[withValue]!)!;
+    const isValue = (at: number): boolean => at < args.length && !/^-./.test(args[at]!);
+    if (required || isValue(index + 1)) index++;
+    if (variadic) while (isValue(index + 1)) index++;
+  }
+  return found;
+}

@@ -1,0 +1,54 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { smallestOf } from '../../plugin/load-schedule.js';
+import type { ScheduleModule } from '../../plugin/load-schedule.js';
+import type { Findings } from './plan.js';
+
+/** What `run` prints about schedule files besides their verdicts: the files that it wrote, and how to run them. */
+export function scheduleFindings(
+  schedules: readonly ScheduleModule[],
+  {
+    writesAnswers,
+    interleaves,
+    replay,
+  }: { readonly writesAnswers: boolean; readonly interleaves: boolean; readonly replay: string },
+): Findings {
+  const paths = schedules.map(({ path }) => path);
+  const originals = new Map<string, string>();
+  return {
+    prepare() {
+      if (writesAnswers) for (const path of paths) originals.set(path, readFileSync(path, 'utf8'));
+      // A file from an earlier run would be taken for a result of this one.
+      if (interleaves) for (const path of paths) rmSync(smallestOf(path), { force: true });
+    },
+    describe: () =>
+      describeComparisons(schedules) +
+      describeWritten(originals, replay) +
+      (interleaves ? describeSmallest(paths, replay) : ''),
+  };
+}
+
+/** Whether each paste that received results was reproduced. */
+function describeComparisons(schedules: readonly ScheduleModule[]): string {
+  return schedules
+    .map(({ path, comparison }) => (comparison().length === 0 ? '' : `${path}: ${comparison().join('\n')}\n`))
+    .join('');
+}
+
+function describeWritten(originals: ReadonlyMap<string, string>, replay: string): string {
+  const changed = [...originals].filter(([path, text]) => readFileSync(path, 'utf8') !== text).map(([path]) => path);
+  if (changed.length === 0) return '';
+  return `${changed.join(', ')}: saved this server's results. Correct any that are wrong, then run the test:
+  ${replay.replace(' --write-answers', '')}
+`;
+}
+
+function describeSmallest(paths: readonly string[], replay: string): string {
+  return paths
+    .filter((path) => existsSync(smallestOf(path)))
+    .map((path) => {
+      const command = replay.replace(/ --interleavings[ =]\S+/, '').replace(path, smallestOf(path));
+      const schedule = readFileSync(smallestOf(path), 'utf8').trimEnd().replaceAll(/^/gm, '  ');
+      return `${smallestOf(path)} is the smallest schedule that fails:\n${schedule}\nrerun: ${command}\n`;
+    })
+    .join('\n');
+}

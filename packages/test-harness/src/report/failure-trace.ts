@@ -1,0 +1,47 @@
+import type { StatementRecord, TestFailure, TestResult } from '@tikv-client/sql-test';
+import { shorten } from '@tikv-client/sql-test/internal';
+import { plural } from './headline.js';
+
+/** The number of statements shown for a failed test. */
+const maxStatements = 12;
+const maxResultLength = 120;
+
+/** The last statements of a failed test, in schedule syntax so that they can be repeated: `A: SELECT … => 1 row`. */
+export function statementsBeforeFailure({ statements, statementsLeftOut }: TestResult): string[] {
+  const own = statements.filter(({ session }) => session !== 'schema');
+  const before = own.length - maxStatements;
+  const lines = own
+    .slice(-maxStatements)
+    .map((one) => `${one.session}: ${onOneLine(one.statement)} => ${answerOf(one)}`);
+  if (before <= 0) return lines;
+  return [`(${plural(before + statementsLeftOut, 'earlier statement')} omitted; see --report or --show-sql)`, ...lines];
+}
+
+/** `FILE:LINE` of a failure, as far as it is known. */
+export function placeOf({ source, place }: TestFailure): string | undefined {
+  if (source === undefined) return place;
+  return source.file === undefined ? `line ${source.line}` : `${source.file}:${source.line}`;
+}
+
+/** Where a test failed, with the source line if the result has it. */
+export function sourceLines(failure: TestFailure | undefined): string[] {
+  const place = failure && placeOf(failure);
+  if (place === undefined) return [];
+  return [`at ${place}`, ...(failure?.source === undefined ? [] : [`  ${onOneLine(failure.source.text)}`])];
+}
+
+export function onOneLine(statement: string): string {
+  return statement.replaceAll(/\s+/g, ' ').trim();
+}
+
+/** A statement's result in a few words. */
+export function answerOf({ answer, durationMs, errno, error, rows, affectedRows = 0 }: StatementRecord): string {
+  // Results store this text, and comparisons with earlier releases depend on it.
+  if (answer === 'asked of a mock') return 'mock result';
+  if (answer !== undefined && (error === undefined || errno !== undefined)) return shorten(answer, maxResultLength);
+  if (errno !== undefined) return `error ${errno}`;
+  if (error !== undefined) return 'abandoned';
+  if (durationMs === undefined) return 'no response';
+  if (rows === undefined) return `${affectedRows} changed`;
+  return `${rows} ${rows === 1 ? 'row' : 'rows'}`;
+}
