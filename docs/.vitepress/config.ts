@@ -2,11 +2,14 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitepress';
 import { slugOf } from '../../tools/tidy/src/markdown.js';
 import { readRepository } from '../../tools/tidy/src/repository.js';
+import { searchableApi, writeApiPages } from './api-pages.js';
 import { sidebarOf, writePages } from './pages.js';
 
 const srcDir = fileURLToPath(new URL('generated', import.meta.url));
-const { files } = readRepository(fileURLToPath(new URL('../..', import.meta.url)));
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const { files } = readRepository(root);
 writePages(files, srcDir);
+await writeApiPages(root, srcDir);
 
 export default defineConfig({
   title: 'tikv-client',
@@ -14,17 +17,28 @@ export default defineConfig({
   srcDir,
   head: [['link', { rel: 'icon', href: 'data:,' }]],
   themeConfig: {
-    search: { provider: 'local' },
+    search: {
+      provider: 'local',
+      options: {
+        // The generated API has many more sections than the manual, and would otherwise fill the first results.
+        miniSearch: { searchOptions: { boostDocument: (id: string) => (id.startsWith('/api/') ? 0.3 : 1) } },
+        _render(source, env, markdown) {
+          const html = markdown.render(env.relativePath.startsWith('api/') ? searchableApi(source) : source, env);
+          return env.frontmatter?.['search'] === false ? '' : html;
+        },
+      },
+    },
     outline: [2, 3],
     nav: [
       { text: 'Overview', link: '/overview' },
       { text: 'Manual', link: '/' },
+      { text: 'API', link: '/reference/api' },
       { text: 'Architecture', link: '/ARCHITECTURE' },
     ],
     sidebar: sidebarOf(files),
   },
-  // Mermaid is large, and only pages with a diagram load it.
-  vite: { build: { chunkSizeWarningLimit: 2000 }, optimizeDeps: { include: ['mermaid'] } },
+  // Mermaid and the search index are large, and are loaded only when they are needed.
+  vite: { build: { chunkSizeWarningLimit: 4000 }, optimizeDeps: { include: ['mermaid'] } },
   markdown: {
     // The pages are plain Markdown: `<T>`, `{a}` and `{{ a }}` are text, and anchors are those of a git host.
     html: false,
