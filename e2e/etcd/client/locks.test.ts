@@ -78,7 +78,7 @@ describe('a lock', () => {
     const lock = await run(client.lock('job'));
     await expect(run(etcd.client().lock('job', { timeoutMs: 1_000 }))).rejects.toMatchObject({
       code: 'DEADLINE_EXCEEDED',
-      what: 'lock: others are before this client',
+      what: 'lock: other clients are ahead in the queue',
     });
     await run(etcd.clock.sleep(100));
     expect((await run(client.range({ prefix: 'job/' }))).count).toBe(1n);
@@ -88,7 +88,7 @@ describe('a lock', () => {
   test('that nobody answers for blames nobody else', async () => {
     etcd.cutOff({});
     await expect(run(client.lock('job', { timeoutMs: 1_000 }))).rejects.toMatchObject({
-      what: 'lock: no member has answered',
+      what: 'lock: no member has responded',
     });
     etcd.heal();
   });

@@ -25,16 +25,28 @@ import type { Watch } from './watch/watch.js';
 import { Watches } from './watch/watches.js';
 import type { WatchOptions } from './watch/watches.js';
 
-/** What `createEtcdClient` works with; all default to the system's. */
+/** Dependencies of `createEtcdClient`. All are optional. */
 export interface EtcdClientDeps {
+  /** The transport that opens connections. @default createGrpcTransport() */
   readonly transport?: Transport | undefined;
+  /** The clock for deadlines, backoff and lease renewals. @default systemClock */
   readonly clock?: Clock | undefined;
+  /** The source of randomness. @default systemRandom */
   readonly random?: Random | undefined;
+  /** The logger for failed connections and interrupted watches. @default silentLogger */
   readonly logger?: Logger | undefined;
 }
 
 /**
- * A client of etcd or `etcd-raft`. It connects with its first call. Throws `ConfigError` for a bad option.
+ * Creates a client for etcd or `etcd-raft`. It connects on its first call.
+ * @throws `ConfigError` for an invalid option.
+ * @example
+ * ```ts
+ * const etcd = createEtcdClient({ endpoints: '127.0.0.1:2379' });
+ * await etcd.put('greeting', 'hello');
+ * console.log((await etcd.get('greeting'))?.text); // hello
+ * etcd.close();
+ * ```
  */
 export function createEtcdClient(options: EtcdClientOptions, deps: EtcdClientDeps = {}): EtcdClient {
   checkDeps(deps, depNames);
@@ -42,13 +54,20 @@ export function createEtcdClient(options: EtcdClientOptions, deps: EtcdClientDep
 }
 
 /**
- * Keys, transactions, watches, leases and locks of one cluster. Reads are repeated at other members until the call's time is up;
- * a write that was sent and not answered ends in `UndeterminedError` and is never sent again.
+ * A client for the keys, transactions, watches, leases and locks of one etcd cluster. Create it with
+ * `createEtcdClient`.
+ *
+ * Reads are retried on other members until the deadline. A write that was sent but got no response fails with
+ * `UndeterminedError`, and is never sent again.
  */
 export class EtcdClient implements AsyncDisposable {
+  /** The API for leases. */
   readonly leases: Leases;
+  /** The API for cluster membership. */
   readonly members: Members;
+  /** The API for member status, alarms, defragmentation and backups. */
   readonly maintenance: Maintenance;
+  /** The API for users, roles and permissions. */
   readonly auth: Auth;
   readonly #caller: EtcdCaller;
   readonly #endpoints: Endpoints;
@@ -57,7 +76,7 @@ export class EtcdClient implements AsyncDisposable {
   readonly #watches: Watches;
   readonly #claims: Claims;
 
-  /** Use `createEtcdClient`. */
+  /** Creates a client. Prefer `createEtcdClient`, which also validates `deps`. */
   constructor(options: EtcdClientOptions, deps: EtcdClientDeps) {
     const settings = resolveEtcdClientOptions(options);
     const { clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
@@ -79,7 +98,7 @@ export class EtcdClient implements AsyncDisposable {
     this.#claims = new Claims({ keys: this.#keys, watches: this.#watches, caller, leases, clock, random });
   }
 
-  /** One key; undefined when there is none. */
+  /** Reads one key. Returns `undefined` if it does not exist. */
   async get(
     key: Bytes,
     options?: Pick<RangeOptions, 'revision' | 'serializable'> & CallOptions,
@@ -87,16 +106,17 @@ export class EtcdClient implements AsyncDisposable {
     return (await this.#keys.range(toBytes(key, 'key'), options)).kvs[0];
   }
 
-  /** Keys in one answer, with the revision it was given at. */
+  /** Reads a range of keys in one request. */
   range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<RangeResult> {
     return this.#keys.range(range, options);
   }
 
-  /** All keys of a range, however many, as they were at one revision. */
+  /** Iterates over a range of any size, page by page, at a single revision. */
   scan(range: KeyOrRange, options?: ScanOptions): AsyncIterableIterator<KeyValue> {
     return this.#keys.scan(range, options);
   }
 
+  /** Writes a key. */
   put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<PutResult> {
     return this.#keys.put(key, value, options);
   }
@@ -106,7 +126,16 @@ export class EtcdClient implements AsyncDisposable {
     return this.#keys.delete(range, options);
   }
 
-  /** Conditions and what follows from them, in one step. `compare` makes conditions, `operation` steps. */
+  /**
+   * Runs an atomic transaction. Build its conditions with `compare`, and its operations with `operation`.
+   * @example
+   * ```ts
+   * const { succeeded } = await etcd.txn({
+   *   compare: [compare.absent('owner')],
+   *   success: [operation.put('owner', 'me')],
+   * });
+   * ```
+   */
   txn<const Success extends readonly Operation[] = [], const Failure extends readonly Operation[] = []>(
     txn: Txn<Success, Failure>,
     options?: CallOptions,
@@ -114,39 +143,67 @@ export class EtcdClient implements AsyncDisposable {
     return this.#keys.txn(txn, options);
   }
 
-  /** Forgets what was overwritten or deleted before `revision`. `physical`: resolves only when its space is free. */
+  /**
+   * Discards the versions that were overwritten or deleted before `revision`. With `physical`, it resolves only after
+   * they have been removed from storage.
+   */
   compact(revision: bigint, options?: CallOptions & { readonly physical?: boolean | undefined }): Promise<void> {
     return this.#keys.compact(revision, options);
   }
 
   /**
-   * Every change of a key or range, once and in order, over broken connections and members that die. Resolves once a member
-   * watches: what is written afterwards arrives. Its iteration ends with `EtcdError` of kind `compacted` when the history that it
-   * would need is gone, and of kind `futureRevision` or `clusterChanged` when the cluster was restored from a snapshot.
+   * Watches a key or range. Every change is delivered once and in order, across reconnections and member failures.
+   *
+   * Resolves once the watch is established, so that no later write is missed. Iteration fails with an `EtcdError` of
+   * kind `compacted` if the needed history is gone, and of kind `futureRevision` or `clusterChanged` if the cluster was
+   * restored from a snapshot.
+   * @example
+   * ```ts
+   * for await (const { events } of await etcd.watch({ prefix: 'config/' })) {
+   *   for (const { type, kv } of events) console.log(type, kv.keyText);
+   * }
+   * ```
    */
   watch(range: KeyOrRange, options?: WatchOptions): Promise<Watch> {
     return this.#watches.open(range, options);
   }
 
   /**
-   * Waits until this client alone has the lock; without `timeoutMs` as long as it takes. All keys that begin with `name` and `/` belong
-   * to the lock: one without a lease ends the call with `EtcdError` of kind `keyWithoutLease`.
+   * Acquires a distributed lock. Without `timeoutMs` it waits indefinitely.
+   *
+   * All keys that begin with `name` and `/` belong to the lock. If one of them has no lease, the call fails with an
+   * `EtcdError` of kind `keyWithoutLease`.
+   * @example
+   * ```ts
+   * const lock = await etcd.lock('jobs/nightly');
+   * try {
+   *   await etcd.txn({ compare: [lock.held], success: [operation.put('report', 'done')] });
+   * } finally {
+   *   await lock.unlock();
+   * }
+   * ```
    */
   lock(name: Bytes, options?: ClaimOptions): Promise<Lock> {
     return this.#claims.lock(name, options);
   }
 
-  /** Waits until this client leads; others see `value`. Time and keys are as with `lock`. */
+  /**
+   * Campaigns in an election, and resolves when this client is the leader. Other clients see `value`. Timeouts and keys
+   * work as for `lock`.
+   */
   campaign(name: Bytes, value: Bytes, options?: ClaimOptions): Promise<Leadership> {
     return this.#claims.campaign(name, value, options);
   }
 
-  /** The leader's key, with the value it has proclaimed; undefined while nobody leads. */
+  /** Returns the key and proclaimed value of an election's leader, or `undefined` if there is none. */
   leader(name: Bytes, options?: CallOptions): Promise<KeyValue | undefined> {
     return this.#claims.leader(name, options);
   }
 
-  /** Ends every call, watch and renewal, and closes the connections. Leases run out by themselves. Idempotent. */
+  /**
+   * Cancels all calls, watches and lease renewals, and closes the connections. Leases expire after their TTL.
+   * Idempotent.
+   */
   close(): void {
     this.#hub.close(new ClosedError('etcd client'));
     this.leases.close();
@@ -154,6 +211,7 @@ export class EtcdClient implements AsyncDisposable {
     this.#endpoints.close();
   }
 
+  /** Closes the client, for `await using`. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.close();
   }

@@ -1,10 +1,10 @@
-// What channels and servers are made of, for those that go over another wire: `transport` builds grpc-js and its memory network in.
+// The parts of channels and servers that do not depend on the wire. `transport` uses them for grpc-js and its in-memory network.
 export { explainBreak } from './client/explain-break.js';
 export { systemLookup } from './client/lookup.js';
 export { ReconnectingChannel } from './client/reconnecting-channel.js';
 export type { DialEvents, Dialed, Driver, OnOver, Runnable } from './client/reconnecting-channel.js';
-export { settleChannelOptions, verifiedHost } from './client/settled-channel-options.js';
-export type { SettledChannelOptions } from './client/settled-channel-options.js';
+export { resolveChannelOptions, settleChannelOptions, verifiedHost } from './client/resolve-channel-options.js';
+export type { ResolvedChannelOptions, SettledChannelOptions } from './client/resolve-channel-options.js';
 export { SilenceWatch } from './sockets/silence-watch.js';
 export type { SilenceWatchOptions, Traffic } from './sockets/silence-watch.js';
 export { TlsSource, secure, secureHttpSocket } from './client/tls.js';
@@ -17,4 +17,4 @@ export type { CreateHttp2Front, Http2Front } from './server/port/http2-front.js'
 export { createPortListener } from './server/port/port-server.js';
 export { StreamServing, UnaryServing } from './server/serving.js';
 export type { ServedCall, ServerWire, ServingDeps } from './server/serving.js';
-export type { SettledServerOptions } from './server/settled-server-options.js';
+export type { ResolvedServerOptions, SettledServerOptions } from './server/resolve-server-options.js';

@@ -25,5 +25,5 @@ test('a port that has all the connections it may have turns others away, and say
   for (const socket of served) expect(await answer(socket)).toContain('here');
   for (let others = 0; others < 3; others++) await once(open().resume(), 'close');
   for (const socket of served) expect(await answer(socket)).toContain('here');
-  expect(lines).toEqual([expect.stringContaining('turned away')]);
+  expect(lines).toEqual([expect.stringContaining('connection limit')]);
 });

@@ -9,7 +9,7 @@ import { StatusCode, StatusError } from '../src/index.js';
 import type { Handlers, Status } from '../src/index.js';
 import type { ServerCall } from '../src/server/http2/server-call.js';
 import { ServerSession } from '../src/server/http2/server-session.js';
-import { settleServerOptions } from '../src/server/settled-server-options.js';
+import { resolveServerOptions } from '../src/server/resolve-server-options.js';
 
 const mebibyte = 1024 * 1024;
 
@@ -56,7 +56,7 @@ export class GrpcPair implements CallHost {
       http: undefined,
     };
     const client = { peer: 'test', clientName: undefined, isSecure: false };
-    const options = settleServerOptions({ address: 'e:1', ...limits });
+    const options = resolveServerOptions({ address: 'e:1', ...limits });
     this.#deadlines = new DeadlineWheel({ clock, onExpired: (call: ServerCall) => call.onExpired() });
     const deps = { clock, logger: silentLogger };
     this.server = new ServerSession(methods, client, options, deps, this.#deadlines, {

@@ -74,7 +74,7 @@ test('a call that the server never takes says why', async () => {
   });
   expect(failure).toEqual({
     code: StatusCode.DEADLINE_EXCEEDED,
-    message: 'the deadline passed before the server took the call: it allows no more at a time (open: 1)',
+    message: "the deadline passed while the call waited for the server's limit of concurrent streams (open: 1)",
     unsent: true,
   });
 });
@@ -245,7 +245,7 @@ function compressedMessage(body: Buffer): Buffer {
 test.each([
   ['is read', deflateSync('a'.repeat(1000)), /^a{1000}$/],
   ['is limited by its decompressed size', deflateSync('a'.repeat(1001)), /after decompression larger than max 1000/],
-  ['that is malformed fails its call', Buffer.from('not zlib'), /cannot be unpacked/],
+  ['that is malformed fails its call', Buffer.from('not zlib'), /cannot decompress/],
 ])('a deflate response %s', async (_, body, expected) => {
   let accepted: unknown;
   const respond = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {

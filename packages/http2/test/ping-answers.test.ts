@@ -11,13 +11,13 @@ const [go, java, other] = ['02041010090e0707', '00000000000004d2', '070707070707
 const ping = (payload: string): Buffer => frame(FrameType.PING, 0, 0, Buffer.from(payload, 'hex'));
 
 /** A client by hand, of a server that answers with as many KiB as the request says. It has measured `pings` times before. */
-async function connected(pings = 9) {
+async function connected(pings = 9, options: { deferBdpPingAcks?: boolean } = { deferBdpPingAcks: true }) {
   const unary = { '/x': (request: Uint8Array) => new Uint8Array(request[0]! * 1024) };
   const clock = new SimulatedClock();
   const setTimer = clock.setTimer.bind(clock);
   const server = await createHttp2Listener({ clock: { ...systemClock, setTimer } }).listen(
     { unary },
-    { address: '127.0.0.1:0' },
+    { address: '127.0.0.1:0', ...options },
   );
   const socket = connect(Number(server.address.split(':')[1]), '127.0.0.1');
   let received = Buffer.alloc(0);
@@ -62,6 +62,13 @@ async function connected(pings = 9) {
 function isPing({ type }: SentFrame): boolean {
   return type === FrameType.PING;
 }
+
+test('by default a BDP ping is acknowledged immediately', async () => {
+  const client = await connected(9, {});
+  client.send(ping(go));
+  expect(await client.call(0)).toEqual([go]);
+  await client.close();
+});
 
 test.each([go, java])('a ping that measures (%s) is answered with the data that fills 16 KiB', async (payload) => {
   const client = await connected();

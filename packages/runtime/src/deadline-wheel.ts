@@ -1,16 +1,18 @@
 import type { Clock, Timer } from './clock.js';
 
+/** Options of a `DeadlineWheel`. */
 export interface DeadlineWheelOptions<T> {
+  /** The clock that drives the wheel. */
   readonly clock: Clock;
-  /** Receives each owner whose deadline has passed, once. It may add and remove entries; it must not throw. */
+  /** Called once for each owner whose deadline has passed. It may add and remove entries, and must not throw. */
   readonly onExpired: (owner: T) => void;
-  /** An entry expires at most this late. Milliseconds. @default 10 */
+  /** The maximum delay between a deadline and its expiry, in milliseconds. @default 10 */
   readonly resolutionMs?: number | undefined;
-  /** Entries at one time; at most 1_048_576. @default 1_048_576 */
+  /** The maximum number of entries, at most 1,048,576. @default 1_048_576 */
   readonly maxEntries?: number | undefined;
 }
 
-/** Names an entry of a wheel. A small integer; stale ones are recognised. */
+/** A small integer that identifies an entry of a `DeadlineWheel`. Stale handles are detected. */
 export type DeadlineHandle = number;
 
 const slotCount = 1024;
@@ -22,9 +24,10 @@ const expiring = slotCount;
 const none = -1;
 
 /**
- * Deadlines of many requests on one timer. Adding and removing cost a few array writes and set no timer, unless the new
- * deadline is the earliest so far: removed entries leave the timer where it is, so that under load it fires about once per
- * timeout and not once per request. Slots are a ring of `slotCount` ticks; an entry further away waits in its slot for its round.
+ * A timing wheel that tracks the deadlines of many requests with one timer.
+ *
+ * Adding or removing an entry costs a few array writes. The timer is reset only for a new earliest deadline, so under
+ * load it fires about once per timeout instead of once per request.
  */
 export class DeadlineWheel<T> {
   readonly #clock: Clock;
@@ -57,14 +60,15 @@ export class DeadlineWheel<T> {
     this.#passed = Math.floor(this.#clock.monotonic() / this.#resolutionMs);
   }
 
-  /** Entries that have neither expired nor been removed. */
+  /** The number of entries that have neither expired nor been removed. */
   get size(): number {
     return this.#size;
   }
 
   /**
-   * Watches `deadline` (on `clock.monotonic()`'s scale; one in the past expires at the next tick, `Infinity` never). Throws
-   * `RangeError` when `maxEntries` are inside. Reads no clock.
+   * Adds an entry without reading the clock. `deadline` is on the scale of `clock.monotonic()`. A past deadline expires
+   * at the next tick, and `Infinity` never expires.
+   * @throws `RangeError` if the wheel already has `maxEntries` entries.
    */
   add(deadline: number, owner: T): DeadlineHandle {
     if (this.#closed) throw new Error('the deadline wheel is closed');
@@ -78,7 +82,7 @@ export class DeadlineWheel<T> {
     return ((this.#generations[index] as number) << indexBits) | index;
   }
 
-  /** Forgets an entry; false when it has expired or been removed before. */
+  /** Removes an entry. Returns false if it has already expired or been removed. */
   remove(handle: DeadlineHandle): boolean {
     const index = handle & indexMask;
     if (this.#generations[index] !== handle >>> indexBits || this.#lists[index] === none) return false;
@@ -86,7 +90,7 @@ export class DeadlineWheel<T> {
     return true;
   }
 
-  /** Forgets everything and stops the timer. Idempotent. */
+  /** Removes all entries and stops the timer. Idempotent. */
   close(): void {
     this.#closed = true;
     this.#timer?.cancel();

@@ -1,36 +1,42 @@
 import type { Clock } from './clock.js';
 
-/** Settings that every user call takes, last. */
+/** Options that every public call accepts as its last argument. */
 export interface CallOptions {
-  /** Cancels the call; it then rejects with `signal.reason`, untouched. */
+  /** A signal that cancels the call. The call then rejects with `signal.reason`, unchanged. */
   readonly signal?: AbortSignal | undefined;
-  /** Bounds the whole call: every attempt, every backoff, every connection it opens. Milliseconds, above 0. */
+  /**
+   * The timeout of the whole call in milliseconds, including connecting, every attempt and every backoff. Must be
+   * positive.
+   */
   readonly timeoutMs?: number | undefined;
 }
 
-/** `CallOptions` resolved once, on entry: what is handed down. */
+/** The deadline and signal of a call, resolved once from its `CallOptions` and passed to lower layers. */
 export interface CallLimits {
-  /** Absolute, on `clock.monotonic()`'s scale, in milliseconds. */
+  /** The absolute deadline in milliseconds, on the scale of `clock.monotonic()`. */
   readonly deadline: number;
+  /** The caller's signal, if any. */
   readonly signal: AbortSignal | undefined;
 }
 
-/** Makes the error for a bad argument. Packages above `errors` pass one that makes their typed error. */
+/** A function that creates the error for an invalid argument. It lets a package throw its own error class. */
 export type RefuseArgument = (field: string, limit: string, got: unknown) => Error;
 
-/** The point in time `ms` from now. */
+/** Returns the deadline that is `ms` milliseconds from now. */
 export function deadlineAfter(clock: Pick<Clock, 'monotonic'>, ms: number): number {
   return clock.monotonic() + ms;
 }
 
-/** Milliseconds left until `deadline`, never negative. */
+/** Returns the milliseconds left until `deadline`, or 0 if it has passed. */
 export function remainingMs(clock: Pick<Clock, 'monotonic'>, deadline: number): number {
   return Math.max(0, deadline - clock.monotonic());
 }
 
 /**
- * Turns the options of a user call into its absolute deadline. Throws `signal.reason` when the signal is aborted already and
- * `refuse`'s error (default `RangeError`) when `timeoutMs` is not a number above 0 (`Infinity` is one) or `signal` is no signal.
+ * Converts the options of a call into an absolute deadline and a signal.
+ * @throws `signal.reason` if the signal is already aborted.
+ * @throws The error made by `refuse`, by default a `RangeError`, if `timeoutMs` is not a positive number or `signal` is
+ * not an `AbortSignal`. `Infinity` is a valid timeout.
  */
 export function resolveCall(
   clock: Pick<Clock, 'monotonic'>,

@@ -1,61 +1,66 @@
-/** An open file that grows at its end. */
+/** An open, append-only file. */
 export interface DiskFile {
-  /** Bytes in the file. */
+  /** Returns the size of the file in bytes. */
   size(): Promise<number>;
-  /** Up to `length` bytes from `offset` on; fewer at the end of the file. */
+  /** Reads up to `length` bytes starting at `offset`. Returns fewer at the end of the file. */
   read(offset: number, length: number): Promise<Uint8Array>;
-  /** Adds all of `bytes` at the end. Appends of one file must not overlap in time. */
+  /** Appends all of `bytes`. Wait for one append to complete before starting the next. */
   append(bytes: Uint8Array): Promise<void>;
-  /** Cuts the file to `size` bytes. */
+  /** Truncates the file to `size` bytes. */
   truncate(size: number): Promise<void>;
   /**
-   * Resolves when everything appended or cut so far survives a power failure. After a rejection nobody knows what does, and no
-   * later `sync` makes up for it: the owner reads the file anew.
+   * Makes all earlier appends and truncations durable. After a rejection the durable contents are unknown, and a later
+   * `sync` does not repair that: read the file again.
    */
   sync(): Promise<void>;
-  /** Idempotent. */
+  /** Closes the file. Idempotent. */
   close(): Promise<void>;
 }
 
+/** Options of `Disk.open`. */
 export interface OpenOptions {
   /**
-   * Appends resolve when what they added survives a power failure, and fail as `sync` does. It is one step for the system, where `append` and
-   * `sync` are two. @default false
+   * Whether each append is durable when it resolves. Such an append fails as `sync` does. It takes one system call
+   * where `append` and `sync` take two.
+   * @default false
    */
   readonly durable?: boolean | undefined;
   /**
-   * Keeps up to so many zeros behind the end of a durable file that grows in small steps. Few appends change its length then, and the others
-   * write nothing but their bytes, where file systems write the length too, and often a journal. `size` does not count the zeros and `close`
-   * removes them, but they are part of a file that was not closed. @default 0
+   * The number of zero bytes to preallocate after the end of a durable file that grows in small steps. Most appends
+   * then leave the file's length unchanged, which saves metadata and journal writes. `size` does not count the zeros
+   * and `close` removes them, but they remain in a file that was not closed.
+   * @default 0
    */
   readonly zerosAhead?: number | undefined;
 }
 
-/** Holds a folder for one owner. */
+/** An exclusive lock on a `Disk`. */
 export interface DiskLock {
-  /** Idempotent. */
+  /** Releases the lock. Idempotent. */
   release(): Promise<void>;
 }
 
 /**
- * A folder of files, as a log or an engine needs it. Paths are relative, with `/` between names, and never leave the folder
- * (`RangeError`). Failures are Node's system errors, with their `code` (`ENOENT`, ...).
+ * A directory of files, with the operations that a write-ahead log or a storage engine needs.
+ *
+ * Paths are relative and use `/` as the separator. A path that leaves the directory causes a `RangeError`. Other
+ * failures are Node's system errors, with a `code` such as `ENOENT`.
  */
 export interface Disk {
   /**
-   * Takes the whole folder for the caller, until it is released or its process has ended, however it ends. Rejects with code
-   * `ELOCKED` while another owner has it, in this process or another. It keeps out only those who ask for it too.
+   * Takes an advisory lock on the whole directory, until it is released or the process exits for any reason. Rejects
+   * with code `ELOCKED` while another owner holds it, in this process or another.
    */
   lock(): Promise<DiskLock>;
-  /** Opens a file and creates it when it is not there; its folder has to be. */
+  /** Opens a file, creating it if necessary. Its directory must exist. */
   open(path: string, options?: OpenOptions): Promise<DiskFile>;
-  /** Names in a folder, sorted; `''` is the root. */
+  /** Returns the sorted names in a directory. `''` is the root. */
   list(folder: string): Promise<string[]>;
-  /** Creates a folder and those above it. */
+  /** Creates a directory and its parents. */
   makeFolder(path: string): Promise<void>;
-  /** Moves a file in one step, over one of that name if there is one. Durable after `syncFolder`. */
+  /** Renames a file atomically, replacing any file at `to`. The change is durable after `syncFolder`. */
   rename(from: string, to: string): Promise<void>;
-  /** Removes a file, or a folder with everything inside; nothing happens when it is not there. */
+  /** Removes a file, or a directory with its contents. Does nothing if the path does not exist. */
   remove(path: string): Promise<void>;
   /** Makes creations, renames and removals within a folder durable. */
   syncFolder(path: string): Promise<void>;
@@ -68,7 +73,7 @@ export function pathNames(path: string): string[] {
   if (
     names.some((name) => name === '' || name === '.' || name === '..' || name.includes('\\') || name.includes('\0'))
   ) {
-    throw new RangeError(`path must be relative and must not climb, got ${JSON.stringify(path)}`);
+    throw new RangeError(`path must be relative and stay inside the root directory, got ${JSON.stringify(path)}`);
   }
   return names;
 }

@@ -1,6 +1,6 @@
 /**
- * An async generator that is ended at once: `return` and `throw` call `end` first, and do not wait for the step under way as a
- * generator's own do. `end` has to make that step return.
+ * A wrapper that lets an async generator be stopped while a step is pending. A generator's own `return` and `throw`
+ * wait for that step. These call `end` first, which must make the step return.
  */
 export class EndableIterator<T> implements AsyncIterableIterator<T> {
   readonly #steps: AsyncGenerator<T, void, undefined>;
@@ -11,20 +11,24 @@ export class EndableIterator<T> implements AsyncIterableIterator<T> {
     this.#end = end;
   }
 
+  /** Returns the generator's next result. */
   next(): Promise<IteratorResult<T, void>> {
     return this.#steps.next();
   }
 
+  /** Calls `end`, then finishes the generator. */
   return(): Promise<IteratorResult<T, void>> {
     this.#end();
     return this.#steps.return();
   }
 
+  /** Calls `end`, then throws `error` into the generator. */
   throw(error: unknown): Promise<IteratorResult<T, void>> {
     this.#end();
     return this.#steps.throw(error);
   }
 
+  /** Returns this iterator. */
   [Symbol.asyncIterator](): this {
     return this;
   }

@@ -1,15 +1,18 @@
 import { shareSignal } from './share-signal.js';
 
-/** A signal that follows others, until it is released. */
+/** A combined signal, as returned by `followSignals`. */
 export interface FollowingSignal {
+  /** The signal that aborts when any of the followed signals does. */
   readonly signal: AbortSignal;
-  /** Nothing of it stays behind on what it follows. Idempotent. */
+  /** Removes all listeners from the followed signals. Idempotent. */
   readonly release: () => void;
 }
 
 /**
- * A signal that is aborted with the first of the others, with its reason. Of each `AbortSignal.any` Node keeps an entry on what it
- * follows for as long as that lives: a caller's signal that lasts as long as the process would grow with every call.
+ * Creates a signal that aborts when the first of `others` does, with the same reason.
+ *
+ * Unlike `AbortSignal.any`, it can be released. Node keeps an entry on each source of `AbortSignal.any` for the
+ * source's lifetime, so a long-lived signal would grow with every call.
  */
 export function followSignals(...others: readonly (AbortSignal | undefined)[]): FollowingSignal {
   const controller = new AbortController();

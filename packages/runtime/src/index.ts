@@ -24,5 +24,6 @@ export { SimulatedClock, SimulationStalledError } from './simulated/simulated-cl
 export type { RunOptions, SimulatedClockOptions } from './simulated/simulated-clock.js';
 export { systemClock } from './system/system-clock.js';
 export { createSystemDisk } from './system/system-disk.js';
+export type { SystemDiskOptions } from './system/system-disk.js';
 export { systemRandom } from './system/system-random.js';
 export { runWithin, waitWithin } from './wait.js';

@@ -1,7 +1,7 @@
 /**
- * Makes an answer fit for `JSON.stringify`, the objects inside it too: numbers of 64 bits, which JSON refuses, become texts there.
- * Returns the same objects; nothing else about them changes, and nothing at all about those that say themselves what they are in JSON. For
- * objects of one's own making.
+ * Makes an object and the objects inside it safe for `JSON.stringify`, which then writes their bigints as strings.
+ * Returns the same object. Objects that already have a `toJSON` method are left alone. Use it only on objects that you
+ * created.
  */
 export function jsonReady<T>(value: T): T {
   if (typeof value === 'object' && value !== null && !('toJSON' in value) && !ArrayBuffer.isView(value)) prepare(value);

@@ -2,25 +2,37 @@ import { types } from 'node:util';
 import type { Clock } from './clock.js';
 import type { LogFields, Logger } from './logger.js';
 
-/** Levels in rising order of weight. */
+/** A log level. The levels are listed in order of increasing severity. */
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 
+/** Options of `createLineLogger`. */
 export interface LineLoggerOptions {
-  /** Receives each finished line, with its line feed. A CLI passes the write of its stderr. */
+  /** The function that receives each line, including its line feed. */
   readonly write: (line: string) => void;
-  /** Gives the time of each line. */
+  /** The clock for timestamps. */
   readonly clock: Clock;
-  /** Lines below this level are dropped. @default 'info' */
+  /** The minimum level to log. @default 'info' */
   readonly level?: LogLevel | undefined;
-  /** `json`: one object per line (`time`, `level`, `message`, then the fields); `text`: for people. @default 'json' */
+  /**
+   * The output format. `json` writes one object per line, with `time`, `level`, `message` and the fields. `text` is for
+   * reading in a terminal.
+   * @default 'json'
+   */
   readonly format?: 'json' | 'text' | undefined;
-  /** Fields of every line. */
+  /** Fields to add to every line. */
   readonly fields?: LogFields | undefined;
 }
 
 const weights: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 };
 
-/** A logger that writes one line per message, for CLIs; libraries default to `silentLogger`. */
+/**
+ * Creates a logger that writes one line per message.
+ * @example
+ * ```ts
+ * const logger = createLineLogger({ write: (line) => process.stderr.write(line), clock: systemClock });
+ * logger.info('connected', { address: 'pd-0:2379' });
+ * ```
+ */
 export function createLineLogger(options: LineLoggerOptions): Logger {
   const { write, clock, level = 'info', format = 'json', fields: common } = options;
   const line = format === 'json' ? jsonLine : textLine;

@@ -1,15 +1,22 @@
-/** Structured fields of one log line. Values are printed as they are; secrets and keys are redacted by the caller. */
+/** The structured fields of a log line. Values are printed unchanged, so the caller must redact secrets and keys. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** Where the packages write their log lines. pino's loggers fit once wrapped; `silentLogger` is the default of every library. */
+/**
+ * A destination for log lines. Every library defaults to `silentLogger`. A pino logger needs a wrapper that swaps the
+ * arguments.
+ */
 export interface Logger {
+  /** Logs details that are useful only for debugging. */
   debug(message: string, fields?: LogFields): void;
+  /** Logs a normal event. */
   info(message: string, fields?: LogFields): void;
+  /** Logs a problem that the program can continue after. */
   warn(message: string, fields?: LogFields): void;
+  /** Logs a failure. */
   error(message: string, fields?: LogFields): void;
 }
 
-/** Drops every line. */
+/** A logger that discards every line. */
 export const silentLogger: Logger = Object.freeze({
   debug() {},
   info() {},

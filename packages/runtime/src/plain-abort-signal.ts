@@ -1,16 +1,21 @@
 type Listener = Parameters<AbortSignal['addEventListener']>[1];
 
 /**
- * An `AbortSignal` with its controller, made of a list of listeners and nothing else: Node's pair costs as much as a tenth of a read of a
- * hundred keys. For signals that stay inside: what Node itself wants to follow, as `AbortSignal.any` does, has to be one of its own.
+ * A lightweight `AbortSignal` that is also its own controller.
+ *
+ * It is much cheaper to create than Node's `AbortController`. Use it only internally: Node APIs such as
+ * `AbortSignal.any` require a native signal.
  */
 export class PlainAbortSignal implements AbortSignal {
+  /** Whether `abort` has been called. */
   aborted = false;
+  /** The reason passed to `abort`. */
   reason: unknown = undefined;
+  /** The handler of the `abort` event. */
   onabort: AbortSignal['onabort'] = null;
   readonly #listeners: Listener[] = [];
 
-  /** Tells everybody who listens, once. What a listener throws is thrown after all have been told. */
+  /** Aborts the signal and notifies each listener once. An error from a listener is rethrown after all have run. */
   abort(reason: unknown): void {
     if (this.aborted) return;
     this.aborted = true;
@@ -18,20 +23,23 @@ export class PlainAbortSignal implements AbortSignal {
     this.dispatchEvent(new Event('abort'));
   }
 
+  /** Throws `reason` if the signal is aborted. */
   throwIfAborted(): void {
     if (this.aborted) throw this.reason;
   }
 
-  /** There is one event, which comes once: whatever `type` and `options` say, that is the one listened to. */
+  /** Adds a listener for the `abort` event. The event type and any options are ignored. */
   addEventListener(_type: 'abort', listener: Listener): void {
     if (!this.#listeners.includes(listener)) this.#listeners.push(listener);
   }
 
+  /** Removes a listener. */
   removeEventListener(_type: 'abort', listener: Listener): void {
     const index = this.#listeners.indexOf(listener);
     if (index >= 0) this.#listeners.splice(index, 1);
   }
 
+  /** Calls each listener once and removes it. */
   dispatchEvent(event: Event): boolean {
     // One may remove another that has not been told yet.
     for (let listener = this.#listeners.shift(); listener !== undefined; listener = this.#listeners.shift()) {

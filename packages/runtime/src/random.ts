@@ -1,9 +1,9 @@
-/** A source of randomness. Production uses `systemRandom`, tests and simulations a `SeededRandom`. */
+/** A source of randomness. Use `systemRandom` in production, and a `SeededRandom` in tests and simulations. */
 export interface Random {
-  /** Uniform in [0, 1). */
+  /** Returns a uniformly distributed number in [0, 1). */
   next(): number;
-  /** Uniform integer in [0, bound); `bound` is an integer in [1, 2^32]. */
+  /** Returns a uniformly distributed integer in [0, bound). `bound` must be an integer in [1, 2^32]. */
   below(bound: number): number;
-  /** `length` random bytes. */
+  /** Returns `length` random bytes. */
   bytes(length: number): Uint8Array;
 }

@@ -6,8 +6,8 @@ type WaitingClock = Pick<Clock, 'monotonic' | 'setTimer'>;
 type Limits = Pick<CallLimits, 'deadline'> & { readonly signal?: AbortSignal | undefined };
 
 /**
- * Waits for work no longer than this caller may: rejects with what `late` makes at the deadline, and with `signal.reason` when
- * aborted. The work itself goes on, for others who wait for it; nobody has to hear of its failure then.
+ * Waits for shared work within one caller's limits. Rejects with the result of `late` at the deadline, or with
+ * `signal.reason` when aborted. The work itself continues, and a later failure is not an unhandled rejection.
  */
 export function waitWithin<T>(work: Promise<T>, clock: WaitingClock, limits: Limits, late: () => Error): Promise<T> {
   return new Promise<T>((resolve, reject) => {
@@ -18,8 +18,8 @@ export function waitWithin<T>(work: Promise<T>, clock: WaitingClock, limits: Lim
 }
 
 /**
- * Runs work that knows signals but no deadlines: its signal is aborted at the deadline with what `late` makes, and with the
- * caller's. Resolves and rejects as the work does; it is waited for to the end.
+ * Runs work that accepts a signal but no deadline. Its signal aborts with the caller's, or with the result of `late` at
+ * the deadline. Always waits for the work, and settles as it does.
  */
 export async function runWithin<T>(
   work: (signal: AbortSignal) => Promise<T>,

@@ -8,15 +8,15 @@ import type { Disk } from '../src/index.js';
 const folders: string[] = [];
 const disks: [string, () => Promise<Disk>][] = [
   ['memory', async () => new MemoryDisk()],
-  [
-    'system',
-    async () => {
-      const folder = await mkdtemp(join(tmpdir(), 'disk-'));
-      folders.push(folder);
-      return createSystemDisk(folder);
-    },
-  ],
+  ['system', async () => createSystemDisk(await newFolder())],
+  ['inline-writing system', async () => createSystemDisk(await newFolder(), { inlineWrites: true })],
 ];
+
+async function newFolder(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'disk-'));
+  folders.push(folder);
+  return folder;
+}
 
 afterAll(async () => {
   for (const folder of folders) await rm(folder, { recursive: true, force: true });
@@ -153,7 +153,7 @@ describe.each(disks)('the %s disk', (_name, make) => {
 });
 
 test('who appends to a log without end lets the event loop go round', async () => {
-  const file = await (await disks[1]![1]()).open('log', { durable: true, zerosAhead: 1 << 20 });
+  const file = await (await disks[2]![1]()).open('log', { durable: true, zerosAhead: 1 << 20 });
   let [appends, mostInOneTurn] = [0, 0];
   let left = 200;
   const turn = (): void => {

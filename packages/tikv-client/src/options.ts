@@ -12,7 +12,7 @@ import { resolveStoreRpcOptions } from '@tikv-client/rpc';
 import type { TxnClientOptions } from '@tikv-client/txnkv';
 import { resolveTxnClientOptions } from '@tikv-client/txnkv';
 import type { AddressMap, ChannelOptions, ChannelTls } from '@tikv-client/transport';
-import { resolveAddressMap, settleChannelOptions } from '@tikv-client/transport';
+import { resolveAddressMap, resolveChannelOptions } from '@tikv-client/transport';
 import { expandConnectionUrl } from './connection-url.js';
 
 /** TiKV's API version. `v1` has no TTL, `v1ttl` has TTL but only raw data, and `v2` has both TTL and keyspaces. */
@@ -182,7 +182,7 @@ export function resolveTikvClientOptions(given: TikvClientOptions | string): Res
   checkTls(options.tls);
   if (options.addressMap !== undefined) resolveAddressMap(options.addressMap, 'addressMap');
   refuseInside('channel', section(options, 'channel'), ['tls']);
-  renamed('channel.', '', () => settleChannelOptions(section(options, 'channel')));
+  renamed('channel.', '', () => resolveChannelOptions(section(options, 'channel')));
   refuseInside('pdClient', section(options, 'pdClient'), [
     'endpoints',
     'tls',

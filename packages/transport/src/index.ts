@@ -36,8 +36,8 @@ export type {
   UpgradeHandler,
   UpgradingConnection,
 } from '@tikv-client/http2';
-export { secureHttpSocket, settleChannelOptions } from '@tikv-client/http2/building-blocks';
-export type { SettledChannelOptions } from '@tikv-client/http2/building-blocks';
+export { resolveChannelOptions, secureHttpSocket, settleChannelOptions } from '@tikv-client/http2/building-blocks';
+export type { ResolvedChannelOptions, SettledChannelOptions } from '@tikv-client/http2/building-blocks';
 export { resolveAddressMap } from './client/address-map.js';
 export type { AddressMap, AddressMapper } from './client/address-map.js';
 export { callMethod } from './client/call-method.js';

@@ -273,25 +273,25 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       ],
       [
         'wrong authority',
-        /^the certificate of the server is not trusted: tls\.ca .*: TLS: /,
+        /^the server.s certificate is not trusted: tls\.ca .*: TLS: /,
         (c) => ({ tls: c.server }),
         (c) => ({ tls: { ca: c.client.cert } }),
       ],
       [
         'wrong name',
-        /^the certificate of the server has another name: tls\.serverName .*: TLS: /,
+        /^the server.s certificate is not valid for this host name: .*tls\.serverName: TLS: /,
         (c) => ({ tls: c.server }),
         (c) => ({ tls: { ca: c.ca, serverName: 'other.example' } }),
       ],
       [
         'no client certificate',
-        /^the server demands a client certificate \(tls\.cert and tls\.key\): .*alert/,
+        /^the server requires a client certificate: set tls\.cert and tls\.key: .*alert/,
         (c) => ({ tls: { ...c.server, clientCa: c.ca } }),
         (c) => ({ tls: { ca: c.ca } }),
       ],
       [
         'a client certificate of a stranger',
-        /^closed right after the TLS handshake, as by servers that do not accept the client certificate: /,
+        /^closed right after the TLS handshake: the server may have rejected the client certificate: /,
         (c) => ({ tls: { ...c.server, clientCa: c.client.cert } }),
         (c) => ({ tls: { ca: c.ca, cert: c.server.cert, key: c.server.key } }),
       ],
@@ -353,7 +353,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
 
     test('a server that says it is everywhere is told of as what it is', async () => {
       const { failure } = await callTimed(open('0.0.0.0:1'), 2000);
-      expect(failure?.message).toMatch(/ECONNREFUSED.*have it advertise/);
+      expect(failure?.message).toMatch(/ECONNREFUSED.*configure the server to advertise/);
     });
 
     test('a name that does not resolve', async () => {

@@ -85,7 +85,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('certificates are renewe
     const call = on.client();
     on.files = { ...on.files, cert: '-----BEGIN CERTIFICATE-----\nMII' };
     expect(await call()).toBeUndefined();
-    expect(on.warnings).toEqual(['certificates cannot be read: the last ones are used']);
+    expect(on.warnings).toEqual(['cannot reload the certificates; keeping the previous ones']);
   });
 });
 

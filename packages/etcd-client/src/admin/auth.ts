@@ -6,11 +6,16 @@ import type { KeyOrRange } from '../arguments/key-range.js';
 import { toRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 
-/** What a role may do with a range of keys. */
+/** A role's permission on a key or a range of keys. */
 export interface Permission {
+  /** The kind of access that is granted. */
   readonly type: 'read' | 'write' | 'readWrite';
+  /** The key, or the start of the range. */
   readonly key: Uint8Array;
-  /** As in etcd's requests: empty for one key, a zero byte for everything from `key` on. */
+  /**
+   * The exclusive end of the range, as in etcd's API. Empty means one key, and a zero byte means all keys from `key`
+   * on.
+   */
   readonly rangeEnd: Uint8Array;
 }
 
@@ -24,7 +29,7 @@ const typeNames = ['read', 'write', 'readWrite'] as const;
 const ask = (operation: string) => ({ operation, repeatable: true });
 const change = (operation: string) => ({ operation, repeatable: false });
 
-/** Users, roles and what they may do. */
+/** The API for users, roles and permissions, available as `client.auth`. */
 export class Auth {
   readonly #caller: EtcdCaller;
 
@@ -32,61 +37,73 @@ export class Auth {
     this.#caller = caller;
   }
 
-  /** From now on every call needs a user. There has to be a user `root` with the role `root`. */
+  /** Enables authentication. A user `root` with the role `root` must exist. */
   async enable(options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.AuthEnable, {}, options, ask('auth enable'));
   }
 
+  /** Disables authentication. */
   async disable(options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.AuthDisable, {}, options, ask('auth disable'));
   }
 
+  /** Returns whether authentication is enabled. */
   async enabled(options?: CallOptions): Promise<boolean> {
     return (await this.#caller.call(authMethods.AuthStatus, {}, options, ask('auth status'))).enabled;
   }
 
-  /** Without a password the user can only come with a client certificate of that name. */
+  /** Creates a user. A user without a password can authenticate only with a client certificate of that name. */
   async addUser(name: string, password?: string, options?: CallOptions): Promise<void> {
     const fields = { name, password: password ?? '', options: { noPassword: password === undefined } };
     await this.#caller.call(authMethods.UserAdd, fields, options, change('user add'));
   }
 
+  /** Deletes a user. */
   async deleteUser(name: string, options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.UserDelete, { name }, options, change('user delete'));
   }
 
+  /** Changes a user's password. */
   async changePassword(name: string, password: string, options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.UserChangePassword, { name, password }, options, ask('password change'));
   }
 
+  /** Returns the names of all users. */
   async users(options?: CallOptions): Promise<string[]> {
     return (await this.#caller.call(authMethods.UserList, {}, options, ask('user list'))).users;
   }
 
+  /** Returns the names of a user's roles. */
   async rolesOf(user: string, options?: CallOptions): Promise<string[]> {
     return (await this.#caller.call(authMethods.UserGet, { name: user }, options, ask('user get'))).roles;
   }
 
+  /** Grants a role to a user. */
   async grantRole(user: string, role: string, options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.UserGrantRole, { user, role }, options, change('role grant'));
   }
 
+  /** Revokes a role from a user. */
   async revokeRole(user: string, role: string, options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.UserRevokeRole, { name: user, role }, options, change('role revoke'));
   }
 
+  /** Creates a role without permissions. */
   async addRole(name: string, options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.RoleAdd, { name }, options, change('role add'));
   }
 
+  /** Deletes a role. */
   async deleteRole(role: string, options?: CallOptions): Promise<void> {
     await this.#caller.call(authMethods.RoleDelete, { role }, options, change('role delete'));
   }
 
+  /** Returns the names of all roles. */
   async roles(options?: CallOptions): Promise<string[]> {
     return (await this.#caller.call(authMethods.RoleList, {}, options, ask('role list'))).roles;
   }
 
+  /** Returns a role's permissions. */
   async permissionsOf(role: string, options?: CallOptions): Promise<Permission[]> {
     const { perm } = await this.#caller.call(authMethods.RoleGet, { role }, options, ask('role get'));
     return perm.map(({ permType, key, rangeEnd }) => {
@@ -94,6 +111,7 @@ export class Auth {
     });
   }
 
+  /** Grants a role access to a key or range. */
   async grantPermission(
     role: string,
     type: Permission['type'],
@@ -105,6 +123,7 @@ export class Auth {
     await this.#caller.call(authMethods.RoleGrantPermission, fields, options, ask('permission grant'));
   }
 
+  /** Revokes a role's permission on exactly this key or range. */
   async revokePermission(role: string, range: KeyOrRange, options?: CallOptions): Promise<void> {
     const fields = { role, ...toRange(range, 'range') };
     await this.#caller.call(authMethods.RoleRevokePermission, fields, options, change('permission revoke'));

@@ -9,31 +9,43 @@ import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
 import { checkInt64Like } from './members.js';
 
-/** Calls that concern one member. */
+/** Options of a call that is addressed to one member. */
 export interface MemberOptions extends CallOptions {
-  /** `host:port` of the member; left out: the one that the client talks to. */
+  /** The member's `host:port`. @default the member that the client currently uses */
   readonly endpoint?: string | undefined;
 }
 
+/** The status of one member, as returned by `maintenance.status`. */
 export interface MemberStatus {
+  /** The member's ID. */
   readonly memberId: bigint;
-  /** 0 while it knows of none. */
+  /** The leader's member ID, or 0 if the member knows no leader. */
   readonly leader: bigint;
+  /** The server's version. */
   readonly version: string;
+  /** The member's current revision. */
   readonly revision: bigint;
+  /** The member's current Raft term. */
   readonly raftTerm: bigint;
+  /** The member's Raft commit index. */
   readonly raftIndex: bigint;
+  /** The index of the last Raft entry that the member has applied. */
   readonly raftAppliedIndex: bigint;
-  /** Bytes. */
+  /** The allocated size of the database, in bytes. */
   readonly dbSize: bigint;
+  /** The part of `dbSize` that is in use, in bytes. */
   readonly dbSizeInUse: bigint;
+  /** Whether the member is a learner. */
   readonly isLearner: boolean;
-  /** What is wrong with it, in its words. */
+  /** The alarms and errors that the member reports. */
   readonly errors: readonly string[];
 }
 
+/** An active alarm. */
 export interface Alarm {
+  /** The ID of the member that raised the alarm. */
   readonly memberId: bigint;
+  /** The kind of alarm: the space quota is exceeded, or the data is corrupt. */
   readonly alarm: 'noSpace' | 'corrupt';
 }
 
@@ -43,7 +55,7 @@ const { GET, DEACTIVATE } = etcdserverpb.AlarmRequest_AlarmAction;
 /** Parts of a snapshot that wait for their reader; etcd's have 32 KiB. */
 const partsWaiting = 64;
 
-/** The state of members, and what keeps them well. */
+/** The API for member status, alarms, defragmentation and backups, available as `client.maintenance`. */
 export class Maintenance {
   readonly #caller: EtcdCaller;
   readonly #endpoints: Endpoints;
@@ -53,6 +65,7 @@ export class Maintenance {
     this.#endpoints = endpoints;
   }
 
+  /** Returns the status of one member. It works without a leader. */
   async status(options?: MemberOptions): Promise<MemberStatus> {
     const manner = { operation: 'status', repeatable: true, leaderless: true, ...memberOf(options) };
     const answer = await this.#caller.call(maintenanceMethods.Status, {}, options, manner);
@@ -72,6 +85,7 @@ export class Maintenance {
     });
   }
 
+  /** Returns the cluster's active alarms. */
   async alarms(options?: CallOptions): Promise<Alarm[]> {
     const fields = { action: GET, memberID: 0n, alarm: etcdserverpb.AlarmType.NONE };
     const manner = { operation: 'alarm list', repeatable: true };
@@ -81,19 +95,22 @@ export class Maintenance {
     });
   }
 
-  /** Takes an alarm back: writes are possible again. */
+  /** Clears an alarm, so that writes are accepted again. */
   async disarm({ memberId, alarm }: Alarm, options?: CallOptions): Promise<void> {
     const fields = { action: DEACTIVATE, memberID: memberId, alarm: alarmTypes[alarm] };
     await this.#caller.call(maintenanceMethods.Alarm, fields, options, { operation: 'alarm disarm', repeatable: true });
   }
 
-  /** Gives the space of compacted revisions back to the system. The member does nothing else meanwhile. */
+  /**
+   * Defragments one member, returning the space of compacted revisions to the file system. The member serves no
+   * requests meanwhile.
+   */
   async defragment(options?: MemberOptions): Promise<void> {
     const manner = { operation: 'defragment', repeatable: false, leaderless: true, ...memberOf(options) };
     await this.#caller.call(maintenanceMethods.Defragment, {}, options, manner);
   }
 
-  /** Hash over all keys up to a revision: equal on members that have the same data. */
+  /** Returns one member's hash of all keys up to a revision. Members with the same data return the same hash. */
   async hashKv(options?: MemberOptions & { readonly revision?: bigint | undefined }): Promise<{
     readonly hash: number;
     readonly hashRevision: bigint;
@@ -110,13 +127,13 @@ export class Maintenance {
     return jsonReady({ hash, hashRevision, compactRevision });
   }
 
-  /** Hands leadership to another member. `endpoint` has to be the leader's. */
+  /** Transfers leadership to another member. `endpoint` must be the current leader's. */
   async moveLeader(targetId: bigint, options?: MemberOptions): Promise<void> {
     const manner = { operation: 'move leader', repeatable: false, ...memberOf(options) };
     await this.#caller.call(maintenanceMethods.MoveLeader, { targetID: checkInt64Like(targetId) }, options, manner);
   }
 
-  /** A backup of a member's data, in the format of its server, as it arrives. Leaving the loop ends it. */
+  /** Streams a backup of one member's data, in that server's format. Leaving the loop cancels the transfer. */
   async *snapshot(options?: MemberOptions): AsyncGenerator<Uint8Array, void, undefined> {
     const { endpoint = this.#endpoints.inOrder()[0] as string } = memberOf(options);
     const caller = this.#caller;
@@ -186,7 +203,7 @@ export class Maintenance {
       }
     } finally {
       goOn();
-      call.cancel('nobody reads the snapshot');
+      call.cancel('the snapshot is no longer being read');
     }
   }
 }

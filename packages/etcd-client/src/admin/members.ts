@@ -6,20 +6,23 @@ import type { CallOptions } from '@tikv-client/runtime';
 import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 
+/** A member of the cluster. */
 export interface Member {
+  /** The member's ID. */
   readonly id: bigint;
-  /** Empty before it has started. */
+  /** The member's name, or `''` until it has started. */
   readonly name: string;
+  /** The URLs at which other members reach it. */
   readonly peerUrls: readonly string[];
-  /** Empty before it has started. */
+  /** The URLs at which clients reach it. Empty until it has started. */
   readonly clientUrls: readonly string[];
-  /** It has the data and no vote. */
+  /** Whether the member is a learner, which replicates the data but does not vote. */
   readonly isLearner: boolean;
 }
 
 const change = (operation: string) => ({ operation, repeatable: false });
 
-/** Who is in the cluster. */
+/** The API for cluster membership, available as `client.members`. */
 export class Members {
   readonly #caller: EtcdCaller;
 
@@ -27,13 +30,14 @@ export class Members {
     this.#caller = caller;
   }
 
+  /** Returns all members. The read is linearizable. */
   async list(options?: CallOptions): Promise<Member[]> {
     checkCallOptions(options, []);
     const manner = { operation: 'member list', repeatable: true };
     return membersOf(await this.#caller.call(clusterMethods.MemberList, { linearizable: true }, options, manner));
   }
 
-  /** Announces a member; start it afterwards with `--initial-cluster-state existing`. Resolves to its entry. */
+  /** Adds a member and returns its entry. Start it afterwards with `--initial-cluster-state existing`. */
   async add(
     peerUrls: readonly string[],
     options?: CallOptions & { readonly learner?: boolean | undefined },
@@ -44,17 +48,19 @@ export class Members {
     return memberOf(member as etcdserverpb.Member);
   }
 
+  /** Removes a member and returns the remaining ones. */
   async remove(id: bigint, options?: CallOptions): Promise<Member[]> {
     const fields = { ID: checkInt64Like(id) };
     return membersOf(await this.#caller.call(clusterMethods.MemberRemove, fields, options, change('member remove')));
   }
 
+  /** Changes a member's peer URLs and returns all members. */
   async update(id: bigint, peerUrls: readonly string[], options?: CallOptions): Promise<Member[]> {
     const fields = { ID: checkInt64Like(id), peerURLs: urls(peerUrls) };
     return membersOf(await this.#caller.call(clusterMethods.MemberUpdate, fields, options, change('member update')));
   }
 
-  /** Gives a learner that has caught up a vote. */
+  /** Promotes a learner that has caught up to a voter, and returns all members. */
   async promote(id: bigint, options?: CallOptions): Promise<Member[]> {
     const fields = { ID: checkInt64Like(id) };
     return membersOf(await this.#caller.call(clusterMethods.MemberPromote, fields, options, change('member promote')));

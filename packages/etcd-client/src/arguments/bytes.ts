@@ -2,7 +2,7 @@ import { types } from 'node:util';
 import { copyBytes } from '@tikv-client/codec';
 import { InvalidArgumentError } from '@tikv-client/errors';
 
-/** A key or value: bytes, or text that is taken as UTF-8. */
+/** A key or value. A string is encoded as UTF-8. */
 export type Bytes = Uint8Array | string;
 
 /** A copy of the bytes of an argument; `field` names it in the error. */

@@ -4,9 +4,9 @@ import { checkOptions } from './check-options.js';
 test.each([
   [
     { prefix: true },
-    "options.prefix must be left out: range, scan, watch and delete take { prefix: 'a/' } in place of the key",
+    "options.prefix must be omitted: range, scan, watch and delete take { prefix: 'a/' } in place of the key",
   ],
-  [{ limits: 3 }, 'options.limits must be left out: only limit, revision are known'],
+  [{ limits: 3 }, 'options.limits must be omitted: the known options are limit, revision'],
 ])('%j is refused with the way to say it', (options, message) => {
   expect(() => checkOptions(options, ['limit', 'revision'])).toThrow(message);
 });

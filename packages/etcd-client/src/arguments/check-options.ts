@@ -11,8 +11,8 @@ export function checkOptions(options: unknown, names: readonly string[], field =
   }
   for (const name of Object.keys(options as object)) {
     if (names.includes(name)) continue;
-    const known = name === 'prefix' ? prefixIsRange : `only ${names.join(', ')} are known`;
-    throw new InvalidArgumentError(`${field}.${name}`, `left out: ${known}`);
+    const known = name === 'prefix' ? prefixIsRange : `the known options are ${names.join(', ')}`;
+    throw new InvalidArgumentError(`${field}.${name}`, `omitted: ${known}`);
   }
 }
 

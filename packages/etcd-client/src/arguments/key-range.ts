@@ -4,8 +4,11 @@ import type { Bytes } from './bytes.js';
 import { toBytes } from './bytes.js';
 
 /**
- * One key, or several: those that begin with `prefix` (all keys when it is empty), or those from `start` on and below `end` (to the
- * last key without one).
+ * A key or a range of keys.
+ *
+ * - `{ prefix }` selects the keys with that prefix. An empty prefix selects all keys.
+ * - `{ start, end }` selects the keys from `start`, inclusive, to `end`, exclusive. Without `end` the range is
+ * unbounded.
  */
 export type KeyOrRange =
   | Bytes
@@ -38,7 +41,7 @@ export function toRange(range: unknown, field: string): WireRange {
     const start = toBytes(range.start, `${field}.start`);
     const end = 'end' in range && range.end !== undefined ? toBytes(range.end, `${field}.end`) : zero.slice();
     if (end.length === 0)
-      throw new InvalidArgumentError(`${field}.end`, 'at least 1 byte long, or left out for no end');
+      throw new InvalidArgumentError(`${field}.end`, 'at least 1 byte long, or omitted for an unbounded range');
     return { key: start.length === 0 ? zero.slice() : start, rangeEnd: end };
   }
   throw InvalidArgumentError.of(field, 'a key, { prefix } or { start, end }', `{ ${names} }`);

@@ -175,7 +175,7 @@ export class Attempts<Req, Res> {
       const status: Status =
         isTooSlow && failure?.unsent === true
           ? { code: StatusCode.UNAVAILABLE, message: `no connection within ${waitedMs} ms`, unsent: true }
-          : (failure ?? { code: StatusCode.INTERNAL, message: 'no outcome' });
+          : (failure ?? { code: StatusCode.INTERNAL, message: 'the call returned neither a response nor a status' });
       const verdict = caller.judge(status, endpoint);
       const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
       // A caller in a hurry says nothing of the member.
@@ -192,7 +192,7 @@ export class Attempts<Req, Res> {
     try {
       return { response: method.response.decode(bytes), startedAt };
     } catch (cause) {
-      const message = `malformed answer to ${manner.operation}`;
+      const message = `malformed response to ${manner.operation}`;
       const reason = new EtcdError({ kind: 'malformedAnswer', message, endpoint }, { cause });
       return { verdict: { kind: 'fault', reason } };
     }

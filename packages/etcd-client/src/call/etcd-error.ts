@@ -1,7 +1,7 @@
 import { TikvError } from '@tikv-client/errors';
 import type { TikvErrorOptions } from '@tikv-client/errors';
 
-/** What etcd refuses, by the kinds that a program may want to tell apart. */
+/** The cause of an `EtcdError`, for programs that handle some causes specially. */
 export type EtcdErrorKind =
   | 'compacted'
   | 'futureRevision'
@@ -34,27 +34,34 @@ export type EtcdErrorKind =
   | 'malformedAnswer'
   | 'other';
 
+/** The fields from which an `EtcdError` is constructed. */
 export interface EtcdErrorFields {
+  /** The cause of the error. */
   readonly kind: EtcdErrorKind;
-  /** The server's words, or ours where no server spoke. */
+  /** The server's error message, or the client's if the server sent none. */
   readonly message: string;
-  /** Member that said so, or that could not be asked. */
+  /** The member that returned the error or could not be reached, if any. */
   readonly endpoint?: string | undefined;
-  /** Oldest revision that can still be read; set with `compacted` by watches. */
+  /** The oldest revision that is still available. Watches set it for the kind `compacted`. */
   readonly compactRevision?: bigint | undefined;
 }
 
-/** etcd refused a request, or a lease or lock is gone. Thrown by every call of `EtcdClient`; `kind` says why. */
+/** The error for a request that etcd rejected, or for a lost lease or lock. `kind` identifies the cause. */
 export class EtcdError extends TikvError {
+  /** The values that `code` can have. */
   static readonly codes = ['ETCD'] as const;
   static {
     this.prototype.name = 'EtcdError';
   }
+  /** The error code, which is always `ETCD`. */
   declare readonly code: 'ETCD';
+  /** The cause of the error. */
   readonly kind: EtcdErrorKind;
-  /** The message without the member. */
+  /** The message without the member's address. */
   readonly text: string;
+  /** The member that returned the error or could not be reached, if any. */
   readonly endpoint: string | undefined;
+  /** The oldest revision that is still available. Watches set it for the kind `compacted`. */
   readonly compactRevision: bigint | undefined;
 
   constructor(fields: EtcdErrorFields, options?: TikvErrorOptions) {

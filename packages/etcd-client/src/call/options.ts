@@ -2,28 +2,41 @@ import { ConfigError, describeValue } from '@tikv-client/errors';
 import type { ChannelOptions, ChannelTls } from '@tikv-client/transport';
 import { endpointsOf, parseEndpoint } from '@tikv-client/transport';
 
-/** Settings of `createEtcdClient`. */
+/** Options of `createEtcdClient`. */
 export interface EtcdClientOptions {
-  /** `host:port` or `http(s)://host:port` of members of one cluster: a list, or one text with commas. */
+  /**
+   * The members of one cluster, in an array or a comma-separated string. Each is `host:port`, `http://host:port`,
+   * `https://host:port`, `unix://PATH` or a `URL`. Credentials in an endpoint are rejected.
+   */
   readonly endpoints: string | URL | readonly (string | URL)[];
-  /** Name of the user, on a cluster with authentication. */
+  /** The user name, for a cluster with authentication. */
   readonly user?: string | undefined;
+  /** The password of `user`. */
   readonly password?: string | undefined;
+  /** The TLS options of every connection, such as `{ ca, cert, key, serverName }`. @default plain text */
   readonly tls?: ChannelTls | undefined;
-  /** Time for a call that brings no `timeoutMs` of its own, in milliseconds. @default 10,000 */
+  /**
+   * The default timeout of a call, in milliseconds. It does not limit how long `lock` and `campaign` wait.
+   * @default 10,000
+   */
   readonly timeoutMs?: number | undefined;
   /**
-   * A read whose response has not begun, or has stalled, for this many milliseconds or for half of its remaining time is also sent
-   * to the next member. The first response counts. Writes are never sent twice. @default 2,000
+   * The milliseconds after which a read is hedged. A read whose response has not begun, or has stalled, for this long
+   * or for half of its remaining time is also sent to the next member. The first response is used. Writes are never
+   * sent twice.
+   * @default 2,000
    */
   readonly attemptTimeoutMs?: number | undefined;
   /**
-   * Memory for the events that wait for the consumer of one watch, including the objects that hold them. Further events are requested
-   * again when there is room.
+   * The maximum memory of the buffered events of one watch, including object overhead. Further events are requested
+   * again once the consumer has caught up.
    * @default 8 MiB
    */
   readonly watchBufferBytes?: number | undefined;
-  /** Keepalive and limits of every connection. */
+  /**
+   * The keepalive settings and limits of every connection. etcd rejects pings that are less than 5 s apart.
+   * @default a ping every 6 s, with a 2 s timeout
+   */
   readonly channel?: ChannelOptions | undefined;
 }
 

@@ -22,7 +22,7 @@ import type { ReadPage } from './scan-pages.js';
 import { txnRequest, txnResult } from './txn.js';
 import type { Operation, Txn, TxnResult } from './txn.js';
 
-/** What a scan may be told. */
+/** Options of `EtcdClient.scan`. */
 export type ScanOptions = Pick<RangeOptions, 'revision' | 'serializable' | 'keysOnly' | 'descending'> & CallOptions;
 
 const scanOptionNames = ['revision', 'serializable', 'keysOnly', 'descending'] as const;

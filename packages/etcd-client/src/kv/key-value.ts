@@ -1,17 +1,19 @@
 import { copyBytes } from '@tikv-client/codec';
 import type { mvccpb } from '@tikv-client/etcd-proto';
 
-/** A key with its value and revisions. The bytes are the caller's. */
+/** A key with its value and revisions. The caller owns the bytes. */
 export class KeyValue {
+  /** The key. */
   readonly key: Uint8Array;
+  /** The value. */
   readonly value: Uint8Array;
-  /** Revision at which the key came to be; a key that is deleted and written again gets a new one. */
+  /** The revision at which the key was created. Deleting and rewriting the key resets it. */
   readonly createRevision: bigint;
-  /** Revision of its last write. */
+  /** The revision of the key's last write. */
   readonly modRevision: bigint;
-  /** Writes since it came to be, from 1. */
+  /** The number of writes since the key was created, starting at 1. */
   readonly version: bigint;
-  /** The lease it dies with; 0 for none. */
+  /** The ID of the key's lease, or 0 if it has none. */
   readonly lease: bigint;
 
   constructor(kv: mvccpb.KeyValue) {
@@ -24,17 +26,17 @@ export class KeyValue {
     this.lease = kv.lease;
   }
 
-  /** The key as UTF-8. */
+  /** The key, decoded as UTF-8. */
   get keyText(): string {
     return new TextDecoder().decode(this.key);
   }
 
-  /** The value as UTF-8. */
+  /** The value, decoded as UTF-8. */
   get text(): string {
     return new TextDecoder().decode(this.value);
   }
 
-  /** Texts for bytes and 64-bit numbers, which JSON has not. */
+  /** Returns a form for `JSON.stringify`, with bytes and 64-bit numbers as strings. */
   toJSON(): Record<string, string> {
     const { keyText, text, createRevision, modRevision, version, lease } = this;
     const numbers = { createRevision, modRevision, version, lease };

@@ -7,61 +7,78 @@ import { toRange } from '../arguments/key-range.js';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import type { KeyValue } from './key-value.js';
 
-/** What is read of a range. */
+/** Options of a range read. */
 export interface RangeOptions {
-  /** Most keys in the answer. Its `count` says how many there are in all. */
+  /** The maximum number of keys to return. The result's `count` is the total. */
   readonly limit?: number | undefined;
-  /** Reads what was there at this revision; left out: now. */
+  /** The revision to read at. @default the current revision */
   readonly revision?: bigint | undefined;
-  /** Any member answers from what it has, which may be old; it answers without a leader too. @default false */
+  /**
+   * Whether a member may respond from its local state. The result may be stale, but the read needs no leader.
+   * @default false
+   */
   readonly serializable?: boolean | undefined;
-  /** Values stay behind. */
+  /** Whether to omit the values. */
   readonly keysOnly?: boolean | undefined;
-  /** Only `count` is wanted. */
+  /** Whether to return only `count`. */
   readonly countOnly?: boolean | undefined;
-  /** @default 'key' */
+  /** The field to sort by. @default 'key' */
   readonly sortBy?: keyof typeof sortTargets | undefined;
+  /** Whether to sort in descending order. */
   readonly descending?: boolean | undefined;
-  /** Keys whose last write is older or newer are left out. */
+  /** The lowest `modRevision` of the keys to return. */
   readonly minModRevision?: bigint | undefined;
+  /** The highest `modRevision` of the keys to return. */
   readonly maxModRevision?: bigint | undefined;
+  /** The lowest `createRevision` of the keys to return. */
   readonly minCreateRevision?: bigint | undefined;
+  /** The highest `createRevision` of the keys to return. */
   readonly maxCreateRevision?: bigint | undefined;
 }
 
+/** Options of a put. */
 export interface PutOptions {
-  /** The key is deleted with this lease. */
+  /** The ID of the lease to attach. The key is deleted when the lease expires or is revoked. */
   readonly lease?: bigint | undefined;
-  /** The answer tells what was there before. */
+  /** Whether to return the previous key-value pair. */
   readonly previous?: boolean | undefined;
-  /** Keeps the lease that the key has, and takes no other. */
+  /** Whether to keep the key's current lease. It cannot be combined with `lease`. */
   readonly keepLease?: boolean | undefined;
 }
 
+/** Options of a delete. */
 export interface DeleteOptions {
-  /** The answer tells what was there before. */
+  /** Whether to return the deleted key-value pairs. */
   readonly previous?: boolean | undefined;
 }
 
+/** The result of a range read. */
 export interface RangeResult {
+  /** The keys and their values. */
   readonly kvs: KeyValue[];
-  /** All keys of the range, whatever the limit. */
+  /** The total number of keys in the range, regardless of `limit`. */
   readonly count: bigint;
-  /** There are more than `limit`. */
+  /** Whether `limit` left out some keys. */
   readonly more: boolean;
-  /** The store's revision when it answered: watch from the next one to miss nothing. */
+  /** The store's revision at the time of the read. Watch from the next revision to miss no change. */
   readonly revision: bigint;
 }
 
+/** The result of a put. */
 export interface PutResult {
+  /** The revision of the write. */
   readonly revision: bigint;
+  /** The previous key-value pair, if `previous` was set and the key existed. */
   readonly previous: KeyValue | undefined;
 }
 
+/** The result of a delete. */
 export interface DeleteResult {
+  /** The store's revision after the delete. */
   readonly revision: bigint;
+  /** The number of deleted keys. */
   readonly deleted: bigint;
-  /** Empty unless asked for. */
+  /** The deleted key-value pairs. Empty unless `previous` was set. */
   readonly previous: KeyValue[];
 }
 
@@ -89,7 +106,8 @@ export function rangeRequest(
   field = 'range',
 ): etcdserverpb.RangeRequest {
   const { limit = 0, sortBy, descending = false } = options;
-  if (!Number.isSafeInteger(limit) || limit < 0) throw InvalidArgumentError.of('limit', 'an integer from 0', limit);
+  if (!Number.isSafeInteger(limit) || limit < 0)
+    throw InvalidArgumentError.of('limit', 'a non-negative integer', limit);
   if (sortBy !== undefined && !Object.hasOwn(sortTargets, sortBy)) {
     throw InvalidArgumentError.of('sortBy', `one of ${Object.keys(sortTargets).join(', ')}`, sortBy);
   }

@@ -16,31 +16,37 @@ import {
 import type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, RangeResult } from './operations.js';
 import { deleteResult, putResult, rangeResult, revisionOf } from './results.js';
 
-/** One step of a transaction, made by `operation`; `Result` is what it answers. */
+/** An operation of a transaction, created with `operation`. `Result` is the type of its result. */
 export interface Operation<Result = unknown> {
+  /** The operation as a protobuf message. */
   readonly wire: etcdserverpb.RequestOp;
-  /** It changes something. */
+  /** Whether the operation modifies keys. */
   readonly writes: boolean;
+  /** Converts the operation's protobuf response to its result. */
   read(answer: etcdserverpb.ResponseOp, revision: bigint): Result;
 }
 
 type Operations = readonly Operation[];
 type ResultsOf<Ops extends Operations> = { -readonly [I in keyof Ops]: Ops[I] extends Operation<infer R> ? R : never };
 
-/** All conditions of `compare` hold: the steps of `success` are carried out, otherwise those of `failure`; all at one revision. */
+/** An atomic transaction. All of its operations take effect at one revision. */
 export interface Txn<Success extends Operations = Operations, Failure extends Operations = Operations> {
+  /** The conditions that select the branch. */
   readonly compare?: readonly Condition[] | undefined;
+  /** The operations to run if all conditions hold. */
   readonly success?: Success | undefined;
+  /** The operations to run otherwise. */
   readonly failure?: Failure | undefined;
 }
 
-/** `results` has one entry for each step that was carried out, in order. */
+/** The result of a transaction. `results` has one entry for each operation of the branch that ran, in order. */
 export type TxnResult<Success extends Operations, Failure extends Operations> =
   | { readonly succeeded: true; readonly revision: bigint; readonly results: ResultsOf<Success> }
   | { readonly succeeded: false; readonly revision: bigint; readonly results: ResultsOf<Failure> };
 
-/** Steps of transactions. */
+/** The builders of transaction operations. */
 export const operation = {
+  /** Reads a key or range. */
   range(range: KeyOrRange, options?: RangeOptions): Operation<RangeResult> {
     checkOptions(options, rangeOptionNames);
     return {
@@ -49,6 +55,7 @@ export const operation = {
       read: ({ response }, revision) => rangeResult(part(response, 'responseRange').responseRange, revision),
     };
   },
+  /** Writes a key. */
   put(key: Bytes, value: Bytes, options?: PutOptions): Operation<PutResult> {
     checkOptions(options, putOptionNames);
     return {
@@ -57,6 +64,7 @@ export const operation = {
       read: ({ response }, revision) => putResult(part(response, 'responsePut').responsePut, revision),
     };
   },
+  /** Deletes a key or range. */
   delete(range: KeyOrRange, options?: DeleteOptions): Operation<DeleteResult> {
     checkOptions(options, deleteOptionNames);
     return {
@@ -67,6 +75,7 @@ export const operation = {
       },
     };
   },
+  /** Runs a nested transaction. */
   txn<const Success extends Operations = [], const Failure extends Operations = []>(
     txn: Txn<Success, Failure>,
   ): Operation<TxnResult<Success, Failure>> {
@@ -111,7 +120,7 @@ function listOf<T extends { readonly wire: unknown }>(list: unknown, field: stri
   for (const [i, item] of list.entries()) {
     if (typeof item === 'object' && item !== null && 'wire' in item) continue;
     const maker = field === 'compare' ? 'compare' : 'operation';
-    throw InvalidArgumentError.of(`txn.${field}[${i}]`, `what a function of \`${maker}\` returns`, item);
+    throw InvalidArgumentError.of(`txn.${field}[${i}]`, `a value returned by a function of \`${maker}\``, item);
   }
   return list as readonly T[];
 }
@@ -120,5 +129,5 @@ type Answer = Exclude<etcdserverpb.ResponseOp['response'], undefined>;
 
 function part<Case extends Answer['$case']>(answer: Answer | undefined, $case: Case): Extract<Answer, { $case: Case }> {
   if (answer?.$case === $case) return answer as Extract<Answer, { $case: Case }>;
-  throw new TypeError(`the answer has ${answer?.$case ?? 'nothing'} where ${$case} belongs`);
+  throw new TypeError(`expected ${$case} in the response, got ${answer?.$case ?? 'nothing'}`);
 }

@@ -78,7 +78,7 @@ export class KeepAlive {
     if (this.#leases.size > 0) return;
     const stream = this.#stream;
     this.#stream = undefined;
-    stream?.call.cancel('no lease is left');
+    stream?.call.cancel('no leases are left to renew');
   }
 
   close(): void {
@@ -130,6 +130,6 @@ export class KeepAlive {
     if (stream === undefined) return;
     this.#stream = undefined;
     this.#deps.endpoints.noteFailure(stream.endpoint);
-    stream.call.cancel('a renewal is not answered');
+    stream.call.cancel('a lease renewal timed out');
   }
 }

@@ -3,23 +3,26 @@ import { EtcdError } from '../call/etcd-error.js';
 import type { KeepAlive } from './keep-alive.js';
 
 /**
- * A lease that this client keeps alive until it is revoked. Keys written with its `id` are deleted when it ends: at once by
- * `revoke`, and within its time to live when the process dies.
+ * A lease that this client renews until it is revoked. Its keys are deleted immediately by `revoke`, or within the TTL
+ * if the process dies.
  */
 export interface Lease extends AsyncDisposable {
-  /** To be given as the `lease` of a `put`. */
+  /** The lease ID. Pass it as the `lease` option of `put`. */
   readonly id: bigint;
-  /** Seconds that the server has granted. */
+  /** The TTL that the server granted, in seconds. */
   readonly ttlSeconds: number;
   /**
-   * Aborted, with an `EtcdError` of kind `leaseLost`, as soon as the lease may have ended otherwise than by `revoke`: the server says
-   * so, or nobody has renewed it in time. Pass it to the work that rests on the lease.
+   * A signal that aborts as soon as the lease may have expired or been revoked elsewhere: the server reports it, or no
+   * renewal succeeded in time. Its reason is an `EtcdError` of kind `leaseLost`. Pass it to work that depends on the
+   * lease.
    */
   readonly lost: AbortSignal;
   /**
-   * Ends it and deletes its keys, also when it is `lost` because nobody could renew it: the server may still have it. Does nothing when it
-   * has ended. Nobody renews it from here on: when this fails, the lease is `lost` and its keys go within its time to live, or with the
-   * next call that succeeds. A failure that nobody awaits is no unhandled rejection: `lost` tells it.
+   * Stops renewing the lease, revokes it and deletes its keys. Does nothing if the lease is known to have ended. Call
+   * it also after failed renewals aborted `lost`, because the server may still have the lease.
+   *
+   * If the call fails, `lost` aborts, and the keys are deleted within the TTL or by the next successful call. A failure
+   * that is not awaited is not an unhandled rejection.
    */
   revoke(options?: CallOptions): Promise<void>;
 }
@@ -59,7 +62,7 @@ export class KeptLease implements Lease {
     deps.keepAlive.add(id, (ttl, sentAt, renewedBy) => {
       if (ttl <= 0) this.lose('it has expired or was revoked');
       // A restored backup can have the lease without the keys that were attached later, or with an earlier holder of a lock.
-      else if (renewedBy !== clusterId) this.lose('the cluster has been replaced by another one', { mayLive: true });
+      else if (renewedBy !== clusterId) this.lose('the endpoints now lead to a different cluster', { mayLive: true });
       else this.#extend(ttl, sentAt);
     });
     this.#extend(ttlSeconds, grantedAt);
@@ -109,7 +112,7 @@ export class KeptLease implements Lease {
     this.#end?.cancel();
     const leftMs = sentAt + ttlSeconds * 1000 - clock.monotonic();
     this.#end = clock.setTimer(Math.max(0, leftMs), () =>
-      this.lose('no member has renewed it in time', { mayLive: true }),
+      this.lose('no member renewed it before its TTL expired', { mayLive: true }),
     );
   }
 

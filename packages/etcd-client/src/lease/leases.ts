@@ -11,31 +11,37 @@ import { KeepAlive } from './keep-alive.js';
 import { KeptLease } from './lease.js';
 import type { Lease } from './lease.js';
 
+/** Options of `leases.grant` and `leases.grantExpiring`. */
 export interface GrantOptions extends CallOptions {
-  /** Chooses the id; left out: the server does. */
+  /** The lease ID to request. @default chosen by the server */
   readonly id?: bigint | undefined;
 }
 
-/** A lease that nobody renews. Its keys are deleted when its time to live ends, whether or not this client is still running. */
+/**
+ * A lease that is not renewed. Its keys are deleted when its TTL expires, whether or not this client is still running.
+ */
 export interface ExpiringLease {
-  /** To be given as the `lease` of a `put`. */
+  /** The lease ID. Pass it as the `lease` option of `put`. */
   readonly id: bigint;
-  /** Seconds that the server has granted. */
+  /** The TTL that the server granted, in seconds. */
   readonly ttlSeconds: number;
 }
 
+/** The state of a lease, as returned by `leases.timeToLive`. */
 export interface LeaseInfo {
+  /** The lease ID. */
   readonly id: bigint;
-  /** Seconds that are left; -1 when there is no such lease. */
+  /** The remaining TTL in seconds, or -1 if the lease does not exist. */
   readonly remainingSeconds: number;
+  /** The TTL that the server granted, in seconds. */
   readonly grantedSeconds: number;
-  /** Keys that die with it; empty unless asked for. */
+  /** The keys attached to the lease. Empty unless `keys` was set. */
   readonly keys: Uint8Array[];
 }
 
 const maxTtlSeconds = 9_000_000_000;
 
-/** Leases: keys that live as long as somebody cares. */
+/** The API for leases, available as `client.leases`. A lease deletes its keys when it expires. */
 export class Leases {
   readonly #caller: EtcdCaller;
   readonly #clock: Clock;
@@ -48,7 +54,14 @@ export class Leases {
     this.#keepAlive = new KeepAlive({ caller, endpoints, clock });
   }
 
-  /** A new lease, kept alive until it is revoked, lost, or the client is closed. */
+  /**
+   * Grants a lease, and renews it until it is revoked or lost, or the client is closed.
+   * @example
+   * ```ts
+   * const lease = await etcd.leases.grant(10);
+   * await etcd.put('services/api/1', '10.0.0.1:8080', { lease: lease.id });
+   * ```
+   */
   async grant(ttlSeconds: number, options: GrantOptions = {}): Promise<Lease> {
     const { answer, grantedAt } = await this.#grant(ttlSeconds, options);
     // Nothing would stop the renewals of a lease that is created after close.
@@ -67,7 +80,9 @@ export class Leases {
     return lease;
   }
 
-  /** A new lease that is not renewed, for keys that should expire after `ttlSeconds`. `revoke(id)` ends it earlier. */
+  /**
+   * Grants a lease that is not renewed, for keys that should expire after `ttlSeconds`. `revoke(id)` ends it earlier.
+   */
   async grantExpiring(ttlSeconds: number, options: GrantOptions = {}): Promise<ExpiringLease> {
     const { answer } = await this.#grant(ttlSeconds, options);
     return jsonReady({ id: answer.ID, ttlSeconds: Number(answer.TTL) });
@@ -97,7 +112,7 @@ export class Leases {
     return { answer, grantedAt };
   }
 
-  /** Ends any lease and deletes its keys. One that is gone already is no error. */
+  /** Revokes any lease and deletes its keys. Succeeds also if the lease no longer exists. */
   async revoke(id: bigint, options?: CallOptions): Promise<void> {
     const manner = { operation: 'lease revoke', repeatable: true };
     try {
@@ -107,6 +122,7 @@ export class Leases {
     }
   }
 
+  /** Returns the remaining TTL of a lease and, with `keys`, its keys. */
   async timeToLive(
     id: bigint,
     { keys = false, ...options }: CallOptions & { readonly keys?: boolean } = {},
@@ -122,14 +138,14 @@ export class Leases {
     });
   }
 
-  /** Ids of all leases. */
+  /** Returns the IDs of all leases. */
   async list(options?: CallOptions): Promise<bigint[]> {
     const manner = { operation: 'lease list', repeatable: true };
     const { leases } = await this.#caller.call(leaseMethods.LeaseLeases, {}, options, manner);
     return leases.map(({ ID }) => ID);
   }
 
-  /** Nothing is renewed any more; the leases end within their time to live. */
+  /** Stops all renewals. The leases expire within their TTL. */
   close(): void {
     for (const lease of this.#kept) lease.lose('the client is closed');
     this.#keepAlive.close();

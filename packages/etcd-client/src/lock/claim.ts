@@ -77,7 +77,7 @@ export async function waitForTurn(
   if (own.kvs[0]?.createRevision !== createRevision) {
     throw new EtcdError({
       kind: 'lockLost',
-      message: 'the claim is gone: its lease ended, or somebody deleted its key',
+      message: 'the lock or election key no longer exists: its lease expired or was revoked, or the key was deleted',
     });
   }
 }
@@ -91,7 +91,7 @@ export function checkLeased({ keyText, lease }: KeyValue, prefix: Uint8Array): v
   const line = new TextDecoder().decode(prefix);
   throw new EtcdError({
     kind: 'keyWithoutLease',
-    message: `the key ${keyText} has no lease, so it is no claim and would be waited for without end: delete it, or take a name for the lock or election under which nothing else is stored (this one owns all keys that begin with ${line})`,
+    message: `the key ${keyText} has no lease, so it would block the lock or election forever. Delete the key, or choose a name whose prefix holds no other data (this name owns all keys that begin with ${line})`,
   });
 }
 

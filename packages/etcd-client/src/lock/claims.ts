@@ -52,7 +52,7 @@ export class Claims {
     const proclaim = async (next: Bytes, limits?: CallOptions): Promise<void> => {
       const txn = { compare: [held.held], success: [operation.put(key, next, { lease: lease.id })] };
       const { succeeded } = await this.#deps.keys.txn(txn, limits);
-      if (!succeeded) throw new EtcdError({ kind: 'lockLost', message: 'somebody else leads, or nobody' });
+      if (!succeeded) throw new EtcdError({ kind: 'lockLost', message: 'this client is no longer the leader' });
     };
     return { ...held, proclaim, resign: release, [Symbol.asyncDispose]: () => lease[Symbol.asyncDispose]() };
   }
@@ -75,9 +75,9 @@ export class Claims {
     checkCallOptions(options, ['ttlSeconds']);
     const prefix = prefixOf(name);
     const { ttlSeconds = defaultTtlSeconds, ...call } = options ?? {};
-    let why = 'no member has answered';
+    let why = 'no member has responded';
     const onWait = (): void => {
-      why = 'others are before this client';
+      why = 'other clients are ahead in the queue';
     };
     const late = (): Error => new DeadlineExceededError({ what: `${what}: ${why}` });
     // Who waits in line waits as long as it takes, unless told otherwise.

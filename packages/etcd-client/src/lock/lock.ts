@@ -1,37 +1,46 @@
 import type { CallOptions } from '@tikv-client/runtime';
 import type { Condition } from '../kv/compare.js';
 
-/** Settings of `lock` and `campaign`. */
+/** Options of `lock` and `campaign`. */
 export interface ClaimOptions extends CallOptions {
-  /**
-   * How long others have to wait after this process has died, in whole seconds. @default 10
-   */
+  /** The TTL of the holder's lease in whole seconds, which is how long others wait if this process dies. @default 10 */
   readonly ttlSeconds?: number | undefined;
 }
 
-/** Something that one client has at a time, until it gives it back, dies or is cut off for longer than its time to live. */
+/**
+ * A lock or leadership. One client holds it until that client releases it, dies, or is partitioned for longer than the
+ * TTL.
+ */
 export interface Held extends AsyncDisposable {
-  /** The key that stands for it. */
+  /** The etcd key that represents this holder. */
   readonly key: Uint8Array;
   /**
-   * Fencing token: every later holder has a greater one. Whatever is written elsewhere on the strength of this should carry it, and be
-   * refused there after a greater one was seen.
+   * A fencing token, which is greater for every later holder. Send it with writes to other systems, which should reject
+   * a token lower than one they have seen.
    */
   readonly token: bigint;
-  /** Holds as long as this is the holder: put it into the `compare` of a transaction, and a write that comes too late is not made. */
+  /**
+   * A condition that is true while this client is the holder. Add it to a transaction's `compare` to prevent writes
+   * after the loss.
+   */
   readonly held: Condition;
-  /** Aborted as soon as somebody else may be the holder. */
+  /** A signal that aborts as soon as another client may be the holder. */
   readonly lost: AbortSignal;
 }
 
+/** A held lock, as returned by `EtcdClient.lock`. */
 export interface Lock extends Held {
-  /** Lets the next one in. Idempotent. */
+  /** Releases the lock. Idempotent. */
   unlock(options?: CallOptions): Promise<void>;
 }
 
+/** The leadership of an election, as returned by `EtcdClient.campaign`. */
 export interface Leadership extends Held {
-  /** Changes the value that everybody sees of the leader. Throws `EtcdError` of kind `lockLost` when somebody else leads. */
+  /**
+   * Changes the leader's published value. Throws an `EtcdError` of kind `lockLost` if this client is no longer the
+   * leader.
+   */
   proclaim(value: Uint8Array | string, options?: CallOptions): Promise<void>;
-  /** Lets the next one lead. Idempotent. */
+  /** Gives up the leadership. Idempotent. */
   resign(options?: CallOptions): Promise<void>;
 }

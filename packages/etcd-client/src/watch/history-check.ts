@@ -79,6 +79,6 @@ export class HistoryCheck {
 }
 
 function futureRevision(newest: bigint, next: bigint): EtcdError {
-  const message = `the cluster is at revision ${newest} and knows nothing of revision ${next}, where this watch goes on: it may have been restored from an older snapshot`;
+  const message = `the cluster is at revision ${newest}, behind revision ${next}, where this watch resumes: it may have been restored from an older snapshot`;
   return new EtcdError({ kind: 'futureRevision', message });
 }

@@ -192,9 +192,9 @@ export class WatchHub {
       this.#abandon(stream, `${stream.endpoint} ${why}`);
     };
     stream.patience = clock.setTimer(connectPatienceMs * factor, () => {
-      if (endpoints.channel(stream.endpoint).state !== 'ready') return giveUp('cannot be connected to');
+      if (endpoints.channel(stream.endpoint).state !== 'ready') return giveUp('cannot connect');
       stream.patience = clock.setTimer(answerMs * factor, () => {
-        if (stream.asked.length > 0) giveUp('does not answer');
+        if (stream.asked.length > 0) giveUp('no response');
       });
     });
   }
@@ -205,7 +205,7 @@ export class WatchHub {
     try {
       answer = watchMethods.Watch.response.decode(bytes);
     } catch (error) {
-      return this.#abandon(stream, `malformed answer: ${String(error)}`);
+      return this.#abandon(stream, `malformed response: ${String(error)}`);
     }
     this.#deps.endpoints.noteSuccess(stream.endpoint);
     if (answer.created) return this.#created(stream, answer);
@@ -269,7 +269,7 @@ export class WatchHub {
     const { compactRevision } = answer;
     const cancelReason = answer.cancelReason.replace(goStatus, '');
     if (compactRevision > 0n) {
-      const message = `revision ${watched.position.next} has been compacted, the oldest that is left is ${compactRevision}`;
+      const message = `revision ${watched.position.next} has been compacted; the oldest available revision is ${compactRevision}`;
       return this.#fail(watched, new EtcdError({ kind: 'compacted', message, compactRevision }));
     }
     const { kind } = this.#deps.caller.judge({ code: 2, message: cancelReason }, stream.endpoint);
@@ -312,7 +312,7 @@ export class WatchHub {
     const stream = this.#stream;
     this.#stream = undefined;
     stream?.patience?.cancel();
-    stream?.call.cancel('nothing is watched');
+    stream?.call.cancel('no watches are left');
   }
 
   #fail(watched: Watched, reason: unknown): void {
@@ -331,7 +331,7 @@ export class WatchHub {
 
   #renewToken(stream: OpenStream): void {
     void this.#deps.caller.tokens.renew(stream.token).then(
-      () => this.#abandon(stream, 'the token is too old'),
+      () => this.#abandon(stream, 'the auth token has expired'),
       (error: unknown) => {
         if (stream !== this.#stream) return;
         this.#leave(stream);
@@ -357,7 +357,7 @@ export class WatchHub {
     this.#stream = undefined;
     this.#failures += 1;
     stream.patience?.cancel();
-    stream.call.cancel('goes on elsewhere');
+    stream.call.cancel('the watches are moving to another stream');
     for (const watched of this.#watched) watched.standing = { kind: 'idle' };
   }
 

@@ -3,19 +3,21 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { jsonReady } from '@tikv-client/runtime';
 import { KeyValue, keyValueOf } from '../kv/key-value.js';
 
-/** One change of a key. */
+/** A change of one key. */
 export interface WatchEvent {
+  /** Whether the key was written or deleted. */
   readonly type: 'put' | 'delete';
-  /** As it is now; of a deleted key only the key and the revision of the deletion. */
+  /** The key after the change. For a delete, only the key and the revision of the deletion are set. */
   readonly kv: KeyValue;
-  /** As it was before; set when the watch asks for it, the key existed and that revision is not compacted. */
+  /** The key before the change, if `previous` was set, the key existed and that revision has not been compacted. */
   readonly previous: KeyValue | undefined;
 }
 
-/** Whole revisions: a watch that begins at `revision + 1n` goes on exactly after this batch. */
+/** The events of one or more complete revisions. */
 export interface WatchBatch {
+  /** The revision that the batch is complete up to. A watch from `revision + 1n` resumes exactly after it. */
   readonly revision: bigint;
-  /** In the order in which they happened. Empty for a progress notice: nothing else has happened up to `revision`. */
+  /** The events in order. Empty for a progress notification, which means that nothing else changed up to `revision`. */
   readonly events: readonly WatchEvent[];
 }
 

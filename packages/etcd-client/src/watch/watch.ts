@@ -3,22 +3,27 @@ import { Fifo } from './fifo.js';
 import type { WatchBatch } from './watch-position.js';
 
 /**
- * A watch that is established: everything from its first revision on arrives, once and in order, whatever happens to connections
- * and members. Iterate it, or call `next`. It ends with `return`, `close`, its signal or the client's `close`.
+ * An established watch, as an async iterator of batches. Every change is delivered once and in order, across
+ * reconnections and member failures. It ends with `return`, `close`, its signal or the client's `close`.
  */
 export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposable {
+  /** Waits for the next batch. */
   next(): Promise<IteratorResult<WatchBatch, undefined>>;
+  /** Ends the watch, as leaving a `for await` loop does. */
   return(): Promise<IteratorResult<WatchBatch, undefined>>;
-  /** First revision that has not been handed over yet. */
+  /** The first revision that has not been delivered yet. */
   readonly position: bigint;
   /**
-   * First revision that the consumer has not finished with. It moves past a batch only when the next one is requested, so a watch
-   * `from` here repeats the batch that was being handled when the loop threw or was left.
+   * The first revision that the consumer has not finished with. It moves past a batch only when the next one is
+   * requested, so a watch `from` here repeats the batch that was being handled when the loop threw or was left.
    */
   readonly resumeFrom: bigint;
-  /** The cluster that the revisions belong to, or 0 until a response has named it. Pass it with `from` when you resume. */
+  /**
+   * The ID of the cluster that the revisions belong to, or 0 until a response has named it. Pass it with `from` when
+   * you resume.
+   */
   readonly clusterId: bigint;
-  /** Ends it. Idempotent. */
+  /** Ends the watch. Idempotent. */
   close(): void;
 }
 

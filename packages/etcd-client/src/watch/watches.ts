@@ -9,16 +9,20 @@ import type { EtcdCaller } from '../call/etcd-caller.js';
 import type { WatchHub } from './watch-hub.js';
 import type { Watch } from './watch.js';
 
+/** Options of `EtcdClient.watch`. */
 export interface WatchOptions extends CallOptions {
-  /** First revision of interest, the one after a read (`revision + 1n`) or after the last batch. @default what happens from now on */
+  /**
+   * The first revision to deliver, typically `revision + 1n` of a read or of the last batch.
+   * @default only future changes
+   */
   readonly from?: bigint | undefined;
   /** The `clusterId` of the watch that `from` was saved from. In any other cluster the watch fails. */
   readonly clusterId?: bigint | undefined;
-  /** Events tell what was there before. */
+  /** Whether events include the previous key-value pair. */
   readonly previous?: boolean | undefined;
-  /** Only events of this type. */
+  /** The only type of event to deliver. @default both types */
   readonly only?: 'put' | 'delete' | undefined;
-  /** Batches without events tell every now and then how far the watch is while nothing happens. */
+  /** Whether to deliver periodic empty batches that report the watch's revision while nothing changes. */
   readonly progress?: boolean | undefined;
 }
 

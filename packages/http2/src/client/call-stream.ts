@@ -100,7 +100,7 @@ export class CallStream extends MessageStream {
 
   /** Told apart from the same words of a server: those are about the request, and this call has been carried out. */
   protected onBadMessage(code: StatusCode, text: string): void {
-    this.#end({ code, message: `the answer cannot be taken: ${text}` });
+    this.#end({ code, message: `cannot accept the response: ${text}` });
   }
 
   #end(status: Status): void {
@@ -110,6 +110,8 @@ export class CallStream extends MessageStream {
     // What is still on its way in either direction is of no use.
     if (!this.hasReceivedEnd || !this.hasSentEnd)
       this.#link.connection.reset(this, this.hasReceivedEnd ? ErrorCode.NO_ERROR : ErrorCode.CANCEL);
-    this.#events.onStatus(isCut ? { code: StatusCode.INTERNAL, message: 'the call ended within a message' } : status);
+    this.#events.onStatus(
+      isCut ? { code: StatusCode.INTERNAL, message: 'the response ended in the middle of a message' } : status,
+    );
   }
 }

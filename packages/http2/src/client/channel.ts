@@ -3,104 +3,145 @@ import type { Metadata } from '../protocol/metadata.js';
 import type { TlsLimits } from '../protocol/renewed-tls.js';
 import type { Status } from '../protocol/status.js';
 
-/** Settings of one RPC. */
+/** Options of one RPC. */
 export interface RpcOptions {
   /**
-   * Absolute deadline on the monotonic scale of the transport's clock, in milliseconds. It bounds name resolution, connecting,
-   * TLS and HTTP/2 settings as well as the call. `Infinity` only for streams that live as long as the channel.
+   * The absolute deadline in milliseconds, on the monotonic scale of the transport's clock. It also covers name
+   * resolution, connecting, TLS and the HTTP/2 handshake. Use `Infinity` only for streams that last as long as the
+   * channel.
    */
   readonly deadline: number;
-  /** Ends the call with CANCELLED. */
+  /** A signal that cancels the call with CANCELLED. */
   readonly signal?: AbortSignal | undefined;
-  /** Sent before the first message. */
+  /** The request metadata. */
   readonly metadata?: Metadata | undefined;
   /** Called at most once, before the first message, with the server's initial metadata. */
   readonly onMetadata?: ((metadata: Metadata) => void) | undefined;
 }
 
-/** Receives the outcome of a unary call, once and never before `unary` has returned: exactly one of the two is set. */
+/** The callback of a unary call. Exactly one argument is set. It is called once, and never before `unary` returns. */
 export type UnaryDone = (failure: Status | undefined, response: Uint8Array | undefined) => void;
 
-/** Receives what a streaming call produces. `onEnd` is called exactly once, after the last message; code OK means a clean end. */
+/** The callbacks of a streaming call on the client. */
 export interface StreamHandlers {
-  /** With a promise the next message comes once it is settled, and the server is made to wait before its messages pile up here. */
+  /**
+   * Called for each message. If it returns a promise, the next message waits for it, which applies backpressure to the
+   * server.
+   */
   onMessage(message: Uint8Array): void | Promise<void>;
+  /** Called exactly once, after the last message. The code is OK if the call succeeded. */
   onEnd(status: Status): void;
-  /** The stream can take more after `send` returned false. */
+  /** Called when the stream can accept more messages after `send` returned false. */
   onDrain?(): void;
 }
 
 /** The sending half of an open streaming call. */
 export interface ClientStream {
-  /** Queues one message; false asks the caller to wait for `onDrain` (the message is queued all the same). */
+  /** Queues a message. Returns false if the caller should wait for `onDrain` before sending more. */
   send(message: Uint8Array): boolean;
-  /** No more messages from this side. */
+  /** Half-closes the call: this side sends no more messages. */
   end(): void;
-  /** Ends the call now; `onEnd` follows with CANCELLED unless the call has ended before. */
+  /** Cancels the call. `onEnd` follows with CANCELLED, unless the call has already ended. */
   cancel(reason?: string): void;
 }
 
+/** The connectivity state of a channel, as in gRPC. */
 export type ChannelState = 'idle' | 'connecting' | 'ready' | 'transientFailure' | 'closed';
 
 /**
- * One logical connection to one address. It connects on first use and reconnects by itself until it is closed. The callbacks of a
- * call run in the async context in which that call was started.
+ * A logical connection to one address. It connects on first use, and reconnects automatically until it is closed. A
+ * call's callbacks run in the async context in which the call was started.
  */
 export interface Channel {
+  /** The address that the channel was opened with. */
   readonly address: string;
+  /** The current connectivity state. */
   readonly state: ChannelState;
-  /** Bytes that came over the present connection, pings and the like included; 0 without one. */
+  /** The bytes received on the current connection, including control frames, or 0 without a connection. */
   readonly bytesReceived: number;
-  /** Bytes that this machine has taken to send over the present connection. */
+  /** The bytes of the current connection that the operating system has accepted for sending. */
   readonly bytesSent: number;
-  /** Sends one request and waits for one response. Returns a function that cancels the call; `done` then gets CANCELLED. */
+  /** Starts a unary call. Returns a function that cancels it, in which case `done` receives CANCELLED. */
   unary(path: string, request: Uint8Array, options: RpcOptions, done: UnaryDone): () => void;
-  /** Opens a call of any of the three streaming kinds (the kinds differ only in who sends how many messages). */
+  /** Starts a client-streaming, server-streaming or bidirectional call. */
   stream(path: string, options: RpcOptions, handlers: StreamHandlers): ClientStream;
-  /** Ends all calls with UNAVAILABLE and closes the connection. Idempotent. */
+  /** Fails all calls with UNAVAILABLE and closes the connection. Idempotent. */
   close(): void;
 }
 
-/** `ca`, `cert` and `key` are read for each new connection: an object with getters hands out renewed certificates. */
+/**
+ * The TLS options of a channel. `ca`, `cert` and `key` are read for each new connection, so getters can supply renewed
+ * certificates.
+ */
 export interface ChannelTls extends TlsLimits {
-  /** PEM of the trust anchors: roots, intermediates or the server's own certificate. @default Node's roots */
+  /** The trust anchors in PEM: roots, intermediates or the server's own certificate. @default Node's roots */
   readonly ca?: string | Uint8Array | undefined;
+  /** The client certificate in PEM, for mutual TLS. */
   readonly cert?: string | Uint8Array | undefined;
+  /** The private key of `cert`, in PEM. */
   readonly key?: string | Uint8Array | undefined;
-  /** Name to verify instead of the host of the address. */
+  /** The name to verify instead of the host of the address. */
   readonly serverName?: string | undefined;
-  /** Looks at the certificate of a server that is who it should be; an error refuses it. */
+  /** An additional check of a server certificate that has passed verification. Return an error to reject it. */
   readonly checkServer?: ((certificate: X509Certificate) => Error | undefined) | undefined;
-  /** False: whoever answers is trusted, which keeps only listeners out. @default true */
+  /**
+   * Whether to verify the server's certificate. With false, TLS protects only against passive eavesdropping.
+   * @default true
+   */
   readonly rejectUnauthorized?: boolean | undefined;
 }
 
+/** Options of a channel. */
 export interface ChannelOptions {
-  /** Left out: plain text. */
+  /** The TLS options. Without them, plain text is used. */
   readonly tls?: ChannelTls | undefined;
   /**
    * The `:authority` of every request, as `host` or `host:port`. Its host is also the name that TLS verifies, unless
    * `tls.serverName` is set. @default the address, with `tls.serverName` as its host if that is set
    */
   readonly authority?: string | undefined;
-  /** Bound on one attempt: name resolution, TCP, TLS and HTTP/2 settings together. @default 5000 */
+  /**
+   * The timeout of one connection attempt in milliseconds, from 1 to 600,000. It includes name resolution, TCP, TLS and
+   * the HTTP/2 handshake.
+   * @default 5000
+   */
   readonly connectTimeoutMs?: number | undefined;
-  /** While calls run the server is pinged so often; never without a call. @default 10000 */
+  /**
+   * The interval between keepalive pings in milliseconds, from 100 to 86,400,000. Pings are sent only while calls are
+   * in flight.
+   * @default 10000
+   */
   readonly keepaliveTimeMs?: number | undefined;
-  /** A connection that stays silent for so long after a ping is given up; one on which data still moves is not. @default 3000 */
+  /**
+   * The milliseconds without any traffic after a ping before the connection is closed, from 10 to 600,000.
+   * @default 3000
+   */
   readonly keepaliveTimeoutMs?: number | undefined;
-  /** A connection on which no call has run for so long is closed; the next call makes a new one. @default 1800000 */
+  /**
+   * The milliseconds without a call after which the connection is closed, from 10 to 2³¹ − 1. The next call reconnects.
+   * @default 1800000
+   */
   readonly idleTimeoutMs?: number | undefined;
-  /** Longest message accepted, in bytes. @default 256 MiB */
+  /**
+   * The maximum size of a received message in bytes, from 1 to 2³¹ − 1. Larger messages fail with RESOURCE_EXHAUSTED.
+   * @default 256 MiB
+   */
   readonly maxReceiveBytes?: number | undefined;
-  /** HTTP/2 window per stream and connection, in bytes. @default 16 MiB */
+  /**
+   * The HTTP/2 flow-control window of the connection and of each stream in bytes, from 65,535 to 2³¹ − 1.
+   * @default 16 MiB
+   */
   readonly windowBytes?: number | undefined;
-  /** How messages to the server are packed, which answers in kind; gzip and deflate responses are always accepted. @default not at all */
+  /**
+   * The compression of requests, which can only be `'gzip'`. This project's servers then compress their responses too.
+   * Responses in gzip and deflate are always accepted.
+   * @default none
+   */
   readonly compression?: 'gzip' | undefined;
 }
 
-/** Makes channels. `createGrpcTransport` speaks gRPC over sockets, `MemoryNetwork` delivers inside the process. */
+/** A factory of channels. `createGrpcTransport` uses sockets, and `MemoryNetwork` stays inside the process. */
 export interface Transport {
-  /** A new channel to `host:port`; every call makes a separate connection. */
+  /** Creates a channel to `host:port`. Each channel has a separate connection. */
   open(address: string, options?: ChannelOptions): Channel;
 }

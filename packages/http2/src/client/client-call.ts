@@ -87,7 +87,7 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
     const code = StatusCode.DEADLINE_EXCEEDED;
     if (this.stream === undefined) {
       const open = this.#host?.session.connection.streamCount ?? 0;
-      const message = `the deadline passed before the server took the call: it allows no more at a time (open: ${open})`;
+      const message = `the deadline passed while the call waited for the server's limit of concurrent streams (open: ${open})`;
       this.end({ code, message, unsent: true });
     } else this.end({ code, message: 'the deadline has passed' });
   }
@@ -179,7 +179,10 @@ export class UnaryCall extends ClientCall {
     const response = this.#response;
     if (status.code !== StatusCode.OK) guarded(() => done?.(status, undefined));
     else if (response !== undefined) guarded(() => done?.(undefined, response));
-    else guarded(() => done?.({ ...status, code: StatusCode.INTERNAL, message: 'a reply without a body' }, undefined));
+    else
+      guarded(() =>
+        done?.({ ...status, code: StatusCode.INTERNAL, message: 'the response has no message' }, undefined),
+      );
   }
 }
 

@@ -43,7 +43,7 @@ export interface SessionCall {
 /** More paths than any service has; what makes them up is not kept. */
 const mostHeads = 4096;
 const maxHeaderListBytes = 64 * 1024;
-const noMoreCalls = 'the connection takes no more calls';
+const noMoreCalls = 'the connection accepts no new calls';
 
 /** The client's side of a connection: opens streams as the server allows them, and watches deadlines. No socket. */
 export class ClientSession implements MessageLink {
@@ -81,7 +81,7 @@ export class ClientSession implements MessageLink {
           this.#openWaiting();
         },
         accept: () => {
-          throw new Error('a server opens no streams');
+          throw new Error('a server must not open streams');
         },
         onGoaway: (code, text) => {
           this.#goaway = describeGoaway(code, text) ?? this.#goaway;

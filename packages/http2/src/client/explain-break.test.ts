@@ -6,17 +6,20 @@ const openssl = (text: string) => `the connection broke: error:0A000418:SSL rout
 test.each([
   [
     openssl('tlsv13 alert certificate required'),
-    'the server demands a client certificate (tls.cert and tls.key): the ',
+    'the server requires a client certificate: set tls.cert and tls.key: the ',
   ],
-  [openssl('tlsv1 alert unknown ca'), 'the server does not know who signed the client certificate (tls.cert): the '],
-  [openssl('sslv3 alert handshake failure'), 'the server may demand a client certificate, or another one'],
-  ['TLS: self-signed certificate in certificate chain', 'the certificate of the server is not trusted: tls.ca '],
-  ['TLS: self-signed certificate', 'the certificate of the server is not trusted: tls.ca '],
-  ['TLS: unable to verify the first certificate', 'the certificate of the server is not trusted: tls.ca '],
-  ['TLS: unable to get local issuer certificate', 'the certificate of the server is not trusted: tls.ca '],
+  [
+    openssl('tlsv1 alert unknown ca'),
+    'the server does not trust the CA that issued the client certificate (tls.cert): the ',
+  ],
+  [openssl('sslv3 alert handshake failure'), 'the server may require a client certificate, or a different one'],
+  ['TLS: self-signed certificate in certificate chain', "the server's certificate is not trusted: tls.ca "],
+  ['TLS: self-signed certificate', "the server's certificate is not trusted: tls.ca "],
+  ['TLS: unable to verify the first certificate', "the server's certificate is not trusted: tls.ca "],
+  ['TLS: unable to get local issuer certificate', "the server's certificate is not trusted: tls.ca "],
   [
     "TLS: Hostname/IP does not match certificate's altnames: Host: localhost. is not in the cert's altnames: DNS:pd",
-    'the certificate of the server has another name: tls.serverName sets it: TLS: Hostname',
+    "the server's certificate is not valid for this host name: connect by a name that it lists, or set tls.serverName: TLS: Hostname",
   ],
   ['TLS: read ECONNRESET', 'this port may speak plain text, not TLS: TLS: read ECONNRESET'],
   ['the connection broke: read ECONNRESET', 'the connection broke: read ECONNRESET'],

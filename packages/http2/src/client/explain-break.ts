@@ -3,16 +3,19 @@ const frameHeaderBytes = 9;
 /** What OpenSSL and Node say, and what the user can do about it. */
 const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
   // With TLS 1.3 it comes after the handshake.
-  [/alert certificate required/i, 'the server demands a client certificate (tls.cert and tls.key)'],
+  [/alert certificate required/i, 'the server requires a client certificate: set tls.cert and tls.key'],
   [
     /self[- ]signed certificate|unable to (?:verify the first|get (?:local )?issuer) certificate/i,
-    'the certificate of the server is not trusted: tls.ca must contain the CA that issued it',
+    "the server's certificate is not trusted: tls.ca must contain the CA that issued it",
   ],
-  [/does not match certificate's altnames/i, 'the certificate of the server has another name: tls.serverName sets it'],
-  [/alert unknown ca/i, 'the server does not know who signed the client certificate (tls.cert)'],
+  [
+    /does not match certificate's altnames/i,
+    "the server's certificate is not valid for this host name: connect by a name that it lists, or set tls.serverName",
+  ],
+  [/alert unknown ca/i, 'the server does not trust the CA that issued the client certificate (tls.cert)'],
   [
     /alert (?:bad certificate|handshake failure)/i,
-    'the server may demand a client certificate, or another one (tls.cert and tls.key)',
+    'the server may require a client certificate, or a different one (tls.cert and tls.key)',
   ],
   [
     /wrong version number|packet length too long|before secure TLS connection|during the TLS handshake|^TLS: .*ECONNRESET/i,
@@ -21,13 +24,13 @@ const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
   // Node's servers send no alert then. The words are ours and those of grpc-js.
   [
     /^(?:the connection was closed|Failed to connect)$/,
-    'closed right after the TLS handshake, as by servers that do not accept the client certificate',
+    'closed right after the TLS handshake: the server may have rejected the client certificate',
   ],
 ];
 
 /**
- * Puts what is probably behind it before the reason why a connection broke that has carried no HTTP/2 yet: one end speaks TLS and the
- * other does not, or a certificate is missing. `bytesRead`: all that came from the server.
+ * Prefixes the reason for a failed handshake with its probable cause, such as TLS on only one side or a missing
+ * certificate. `bytesRead` is the total received from the server.
  */
 export function explainBreak(isSecure: boolean, reason: string, bytesRead: number): string {
   const told = reason.trim();

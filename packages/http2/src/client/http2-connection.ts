@@ -13,7 +13,7 @@ import type { Place } from './connect-first.js';
 import { explainBreak } from './explain-break.js';
 import type { Lookup } from './lookup.js';
 import type { DialEvents, Dialed, Runnable } from './reconnecting-channel.js';
-import type { SettledChannelOptions } from './settled-channel-options.js';
+import type { ResolvedChannelOptions } from './resolve-channel-options.js';
 import { SilenceWatch } from '../sockets/silence-watch.js';
 import { secure } from './tls.js';
 import type { TlsTarget } from './tls.js';
@@ -57,7 +57,7 @@ export class Http2Connection implements Dialed, CallHost {
   constructor(
     clock: Clock,
     target: DialTarget,
-    options: SettledChannelOptions,
+    options: ResolvedChannelOptions,
     events: DialEvents<Http2Connection>,
     onGoaway: (reason: string) => void,
   ) {
@@ -80,7 +80,7 @@ export class Http2Connection implements Dialed, CallHost {
       {
         onOutput: () => this.#link?.wake(),
         onReady: () => this.#becomeReady(),
-        onGoing: () => this.#lose('the server takes no calls'),
+        onGoing: () => this.#lose('the server accepts no new calls'),
         onGoaway,
         onError: (reason) => {
           // It hears what was wrong before the socket goes.
@@ -102,7 +102,7 @@ export class Http2Connection implements Dialed, CallHost {
           queued: socket?.writableLength ?? 0,
         };
       },
-      onSilent: (silentMs) => this.#giveUp(`the peer has not said a word for ${Math.round(silentMs)} ms`),
+      onSilent: (silentMs) => this.#giveUp(`no data from the peer for ${Math.round(silentMs)} ms`),
     });
     this.#answerMs = options.keepaliveTimeoutMs;
     const { connectTimeoutMs } = options;
@@ -167,13 +167,13 @@ export class Http2Connection implements Dialed, CallHost {
     if (this.#phase !== 'ready' || this.bytesReceived() !== bytesBefore) return;
     this.#doubts = bytesBefore === this.#bytesAtAnswer ? this.#doubts + 1 : 1;
     if (this.#doubts > mostDoubts) {
-      this.#lose('the peer is silent');
+      this.#lose('the peer is not responding');
       return;
     }
     this.#phase = 'doubted';
     this.#bytesSeen = this.#link?.socket.bytesRead ?? 0;
     this.#progressAt = this.#clock.monotonic();
-    this.#timer = this.#clock.setTimer(this.#answerMs, () => this.#lose('the peer is silent'));
+    this.#timer = this.#clock.setTimer(this.#answerMs, () => this.#lose('the peer is not responding'));
     this.#events.onDoubted(this);
     this.session.connection.ping(() => this.#regain());
   }
@@ -295,5 +295,5 @@ export class Http2Connection implements Dialed, CallHost {
 /** A server that listens everywhere and says so: it answers its own machine alone. */
 function adviceFor(host: string): string {
   if (!/^(?:0\.0\.0\.0|::)$/.test(host)) return '';
-  return ` (${host} means every address of the server itself: have it advertise one that others reach)`;
+  return ` (${host} is a wildcard address: configure the server to advertise an address that clients can reach)`;
 }

@@ -19,24 +19,35 @@ import { systemLookup } from './lookup.js';
 import type { Lookup } from './lookup.js';
 import { ReconnectingChannel } from './reconnecting-channel.js';
 import type { DialEvents, Driver, OnOver, Runnable } from './reconnecting-channel.js';
-import { settleChannelOptions, verifiedHost } from './settled-channel-options.js';
-import type { SettledChannelOptions } from './settled-channel-options.js';
+import { resolveChannelOptions, verifiedHost } from './resolve-channel-options.js';
+import type { ResolvedChannelOptions } from './resolve-channel-options.js';
 import { TlsSource } from './tls.js';
 
+/** Dependencies of `createHttp2Transport`. All are optional. */
 export interface TransportDeps {
-  /** @default systemClock */
+  /** The clock for deadlines and timeouts. @default systemClock */
   readonly clock?: Clock | undefined;
-  /** Told of every connection that fails. @default silentLogger */
+  /** The logger for failed connections. @default silentLogger */
   readonly logger?: Logger | undefined;
-  /** Name resolution. @default the system's, by `node:dns` */
+  /** The function that resolves host names. @default `lookup` of `node:dns` */
   readonly lookup?: Lookup | undefined;
-  /** IP address of this machine that connections are made from. @default what the system chooses */
+  /** The local IP address to connect from. @default chosen by the operating system */
   readonly localAddress?: string | undefined;
 }
 
 /**
- * gRPC channels over sockets. `open` throws a `ConfigError` for options out of bounds and certificates that cannot be read; an
- * address that is neither `host:port` nor `unix:PATH` fails its calls with UNAVAILABLE.
+ * Creates a transport that opens gRPC channels over sockets.
+ *
+ * `open` throws a `ConfigError` for invalid options and unreadable certificates. An address must be `host:port` or
+ * `unix:PATH`. Calls to any other address fail with UNAVAILABLE.
+ * @example
+ * ```ts
+ * const channel = createHttp2Transport().open('127.0.0.1:50051');
+ * channel.unary('/demo.Echo/Say', Uint8Array.of(1), { deadline: performance.now() + 1_000 }, (failure, response) => {
+ *   console.log(failure ?? response);
+ *   channel.close();
+ * });
+ * ```
  */
 export function createHttp2Transport(deps: TransportDeps = {}): Transport {
   checkDeps(deps, { clock: true, logger: true, lookup: true, localAddress: true });
@@ -49,7 +60,7 @@ export function createHttp2Transport(deps: TransportDeps = {}): Transport {
   return {
     open: (address: string, options: ChannelOptions = {}): Channel => {
       const from = { lookup, localAddress };
-      const driver = new Http2Driver(address, settleChannelOptions(options), clock, logger, from);
+      const driver = new Http2Driver(address, resolveChannelOptions(options), clock, logger, from);
       return new ReconnectingChannel(address, clock, logger, driver);
     },
   };
@@ -67,7 +78,7 @@ class Http2Driver implements Driver<Http2Connection> {
   readonly refusal: string | undefined;
   readonly idleTimeoutMs: number;
   readonly #address: string;
-  readonly #options: SettledChannelOptions;
+  readonly #options: ResolvedChannelOptions;
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #tls: TlsSource | undefined;
@@ -75,7 +86,7 @@ class Http2Driver implements Driver<Http2Connection> {
 
   constructor(
     address: string,
-    options: SettledChannelOptions,
+    options: ResolvedChannelOptions,
     clock: Clock,
     logger: Logger,
     from: Pick<DialTarget, 'localAddress' | 'lookup'>,
@@ -83,7 +94,7 @@ class Http2Driver implements Driver<Http2Connection> {
     const path = socketPath(address);
     // Certificates for a socket in the file system are for the machine that it is on.
     const parsed = path === undefined ? parseAddress(address) : { host: 'localhost', port: 0 };
-    this.refusal = parsed === undefined ? `neither host:port nor unix:PATH: ${address}` : undefined;
+    this.refusal = parsed === undefined ? `the address must be host:port or unix:PATH, got ${address}` : undefined;
     this.#address = address;
     this.idleTimeoutMs = options.idleTimeoutMs;
     this.#options = options;
@@ -92,7 +103,7 @@ class Http2Driver implements Driver<Http2Connection> {
     const target = parsed ?? { host: '', port: 0 };
     const { tls, keepaliveTimeMs } = options;
     const onRefused = (error: unknown): void =>
-      logger.warn('certificates cannot be read: the last ones are used', { address, error });
+      logger.warn('cannot reload the certificates; keeping the previous ones', { address, error });
     this.#tls = tls === undefined ? undefined : new TlsSource(tls, verifiedHost(options, target.host), onRefused);
     this.#target = { address: target, path, ...from, pingMs: keepaliveTimeMs };
   }
@@ -123,7 +134,7 @@ class Http2Driver implements Driver<Http2Connection> {
 
   #onGoaway(reason: string): void {
     if (reason !== 'too_many_pings') {
-      this.#logger.debug('the server goes away', { address: this.#address, reason });
+      this.#logger.debug('the server sent GOAWAY', { address: this.#address, reason });
       return;
     }
     const pingMs = Math.min(longestPingMs, Math.max(usualPingMs, this.#target.pingMs * 2));

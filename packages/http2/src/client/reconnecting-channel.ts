@@ -23,7 +23,7 @@ function mistakeInDeadline(deadline: unknown, clock: Clock): string | undefined 
   if (typeof deadline !== 'number' || Number.isNaN(deadline))
     return `deadline must be a number, as in performance.now() + 1000, got ${String(deadline)}`;
   if (deadline - clock.monotonic() < tenYearsMs || Math.abs(deadline - clock.now()) > tenYearsMs) return undefined;
-  return `deadline is on the scale of performance.now() and not of Date.now(), got ${deadline}`;
+  return `deadline must be on the scale of performance.now(), not Date.now(), got ${deadline}`;
 }
 
 function requireOptions(options: unknown): void {
@@ -36,56 +36,67 @@ function requireHandlers(handlers: Partial<StreamHandlers> | undefined): void {
   throw InvalidArgumentError.of('handlers', 'an object with onMessage and onEnd', handlers);
 }
 
-/** An attempt to connect and, once it is ready, the connection. */
+/** A connection attempt and, once it is ready, the connection. */
 export interface Dialed {
+  /** The monotonic time at which the attempt started. */
   readonly startedAt: number;
-  /** It takes new calls. */
+  /** Whether the connection accepts new calls. */
   readonly ready: boolean;
-  /** Calls run on it. */
+  /** Whether calls are in flight on the connection. */
   readonly busy: boolean;
+  /** Returns the bytes received so far. */
   bytesReceived(): number;
+  /** Returns the bytes sent so far. */
   bytesSent(): number;
-  /** When the peer last gave a sign of life while connecting, on the monotonic scale. */
+  /** Returns the monotonic time at which the attempt last made progress. */
   progressAt(): number;
+  /** Records that a call has started on the connection. */
   callStarted(): void;
+  /** Records that a call on the connection has ended. */
   callEnded(): void;
-  /** Ends it at once, whatever runs on it. No event follows. */
+  /** Closes the connection immediately, even with calls in flight. No event follows. */
   abandon(): void;
 }
 
+/** The events that a connection reports to its channel. */
 export interface DialEvents<C> {
-  /** It takes calls, for the first time or again after `onDoubted`. */
+  /** Called when the connection accepts calls, initially or again after `onDoubted`. */
   onReady(connection: C): void;
-  /** The attempt failed; it is over. */
+  /** Called when the attempt has failed. */
   onFailed(connection: C, reason: string): void;
-  /** A connection that was ready takes no more calls. Calls on it may still finish (GOAWAY). */
+  /** Called when a ready connection accepts no more calls. After a GOAWAY, calls in flight may still complete. */
   onLost(connection: C): void;
-  /** A connection that was ready may be dead, and finds out: it is ready again or lost soon. */
+  /** Called when a ready connection may be dead and is being probed. `onReady` or `onLost` follows soon. */
   onDoubted(connection: C): void;
-  /** The peer says that it has not looked at a call that was sent: it may run once more. Only for a call that has not ended. */
+  /**
+   * Called when the peer reports that it did not process a call, which may therefore be retried once. Not called for a
+   * call that has ended.
+   */
   onReturned(call: Runnable<C>, options: RpcOptions): void;
 }
 
-/** A call that waits for a connection or runs on one. */
+/** A call that is waiting for a connection or running on one. */
 export interface Runnable<C> {
-  /** Starts it on a ready connection. May throw for metadata that cannot be sent. */
+  /** Starts the call on a ready connection. May throw for invalid metadata. */
   run(connection: C): void;
-  /** Ends it now with this status. Nothing happens when it has ended. */
+  /** Ends the call with a status. Does nothing if it has already ended. */
   end(status?: Status): void;
 }
 
+/** The callback through which a call tells its channel that it has ended. */
 export type OnOver<C> = (call: Runnable<C>) => void;
 
-/** The part of a channel that knows its wire. */
+/** The wire-specific part of a `ReconnectingChannel`. */
 export interface Driver<C extends Dialed> {
-  /** Why no attempt can succeed; undefined when one may. */
+  /** The reason why no connection attempt can succeed, such as an invalid address, or `undefined`. */
   readonly refusal: string | undefined;
-  /** A connection without calls is closed after so many milliseconds; absent: never. */
+  /** The milliseconds without a call after which a connection is closed. If absent, connections stay open. */
   readonly idleTimeoutMs?: number | undefined;
-  /** Begins an attempt. Events come later, never before it returns. */
+  /** Starts a connection attempt. No event is reported before it returns. */
   dial(events: DialEvents<C>): C;
-  /** Calls tell `onOver` exactly once, right before they tell their owner. */
+  /** Creates a unary call. The call must invoke `onOver` exactly once, right before `done`. */
   unary(path: string, request: Uint8Array, options: RpcOptions, onOver: OnOver<C>, done: UnaryDone): Runnable<C>;
+  /** Creates a streaming call. The call must invoke `onOver` exactly once, right before `handlers.onEnd`. */
   stream(path: string, options: RpcOptions, onOver: OnOver<C>, handlers: StreamHandlers): Runnable<C> & ClientStream;
 }
 
@@ -96,10 +107,13 @@ interface Waiting {
 }
 
 /**
- * A channel connects only while a call waits. A call that waits is failed by an attempt that began after the call arrived, never
- * by an older one: so the first call after a fault has healed gets through, whatever the attempts before it are stuck in.
+ * A `Channel` that connects on demand through a `Driver`.
+ *
+ * It connects only while a call is waiting. Only an attempt that started after a call arrived can fail that call. The
+ * first call after a fault heals therefore succeeds, even if older attempts are stuck.
  */
 export class ReconnectingChannel<C extends Dialed> implements Channel {
+  /** The address that the channel was opened with. */
   readonly address: string;
   readonly #clock: Clock;
   readonly #logger: Logger;
@@ -137,6 +151,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     };
   }
 
+  /** The current connectivity state. */
   get state(): ChannelState {
     if (this.#closed) return 'closed';
     if (this.#ready !== undefined) return 'ready';
@@ -144,14 +159,17 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     return this.#lastFailure === undefined ? 'idle' : 'transientFailure';
   }
 
+  /** The bytes received on the current connection, including control frames, or 0 without a connection. */
   get bytesReceived(): number {
     return (this.#ready ?? this.#doubted)?.bytesReceived() ?? 0;
   }
 
+  /** The bytes of the current connection that the operating system has accepted for sending. */
   get bytesSent(): number {
     return (this.#ready ?? this.#doubted)?.bytesSent() ?? 0;
   }
 
+  /** Starts a unary call. Returns a function that cancels it, in which case `done` receives CANCELLED. */
   unary(path: string, request: Uint8Array, options: RpcOptions, done: UnaryDone): () => void {
     if (!types.isUint8Array(request)) throw InvalidArgumentError.of('request', 'a Uint8Array', request);
     requireOptions(options);
@@ -162,6 +180,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     return () => this.#cancel(call, 'cancelled by the caller');
   }
 
+  /** Starts a client-streaming, server-streaming or bidirectional call. */
   stream(path: string, options: RpcOptions, handlers: StreamHandlers): ClientStream {
     requireOptions(options);
     requireHandlers(handlers);
@@ -171,6 +190,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     return call;
   }
 
+  /** Fails all calls with UNAVAILABLE and closes the connection. Idempotent. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -221,11 +241,15 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     const { refusal } = this.#driver;
     if (refusal !== undefined) return { code: StatusCode.UNAVAILABLE, message: refusal, unsent: true };
     if (options.signal?.aborted === true) {
-      return { code: StatusCode.CANCELLED, message: 'aborted before the start', unsent: true };
+      return { code: StatusCode.CANCELLED, message: 'aborted before the call started', unsent: true };
     }
     if (options.deadline <= this.#clock.monotonic()) {
       if (this.#ready?.ready !== true) return this.#tooLate();
-      return { code: StatusCode.DEADLINE_EXCEEDED, message: 'the deadline had passed before the start', unsent: true };
+      return {
+        code: StatusCode.DEADLINE_EXCEEDED,
+        message: 'the deadline passed before the call started',
+        unsent: true,
+      };
     }
     return undefined;
   }
@@ -339,7 +363,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     this.#retire(this.#doubted);
     this.#doubted = undefined;
     this.#ready = connection;
-    if (this.#lastFailure !== undefined) this.#logger.info('connected again', { address: this.address });
+    if (this.#lastFailure !== undefined) this.#logger.info('reconnected', { address: this.address });
     this.#lastFailure = undefined;
     this.#pumpTimer?.cancel();
     const waiting = [...this.#waiting];

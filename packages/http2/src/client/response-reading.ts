@@ -44,10 +44,10 @@ function endOf(block: HeaderBlock): Pick<Status, 'code' | 'message'> | undefined
   const http = block.get(':status');
   if (http === undefined) return undefined;
   if (http !== '200')
-    return { code: statusOfHttp(Number(http)), message: `the server answered with HTTP status ${http}` };
+    return { code: statusOfHttp(Number(http)), message: `the server responded with HTTP status ${http}` };
   if (isGrpc(block)) return undefined;
   const type = block.get('content-type') ?? 'missing';
-  return { code: StatusCode.UNKNOWN, message: `the answer is no gRPC: its content-type is ${type}` };
+  return { code: StatusCode.UNKNOWN, message: `the response is not gRPC: its content-type is ${type}` };
 }
 
 function isGrpc(block: HeaderBlock): boolean {

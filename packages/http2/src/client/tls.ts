@@ -6,27 +6,36 @@ import { RenewedTls } from '../protocol/renewed-tls.js';
 import { TlsContext, verifyWithOpenSsl } from '../tls/tls-context.js';
 import type { ChannelTls } from './channel.js';
 
+/** The parameters of one client-side TLS handshake. */
 export interface TlsTarget extends Pick<ChannelTls, 'serverName' | 'checkServer' | 'rejectUnauthorized'> {
+  /** The context with the trust anchors and the client certificate. */
   readonly context: SecureContext;
-  /** Verifies the server's chain. @default OpenSSL's verdict alone */
+  /** The verifier of the server's chain. @default only OpenSSL's verification */
   readonly verifier?: Pick<TlsContext, 'verifyPeer'> | undefined;
+  /** The host to verify, unless `serverName` is set. */
   readonly host: string;
 }
 
-/** What the connections of one channel are secured with. Certificates may be renewed; connections that are up stay. */
+/**
+ * The TLS configuration of one channel. New connections pick up renewed certificates, and existing ones are not
+ * affected.
+ */
 export class TlsSource {
   readonly #tls: ChannelTls;
   readonly #host: string;
   readonly #context: RenewedTls<TlsContext>;
 
-  /** Throws a `ConfigError` for what OpenSSL cannot read; `onRefused` hears of that later on. */
+  /**
+   * Loads the certificates, and throws a `ConfigError` if OpenSSL cannot read them. `onRefused` receives such errors on
+   * later reloads.
+   */
   constructor(tls: ChannelTls, host: string, onRefused: (error: unknown) => void) {
     this.#tls = tls;
     this.#host = host;
     this.#context = new RenewedTls(tls, 'ca', (options) => new TlsContext(options), onRefused);
   }
 
-  /** For the next connection. */
+  /** Returns the parameters for the next connection. */
   target(): TlsTarget {
     const { serverName, checkServer, rejectUnauthorized } = this.#tls;
     const verifier = this.#context.current();

@@ -10,39 +10,48 @@ import { readSettings, writeSettings } from './settings.js';
 import type { Stream } from './stream.js';
 import { Streams, largestStreamId } from './streams.js';
 
+/** Options of a `Connection`. */
 export interface ConnectionOptions {
+  /** Whether this is the server's side of the connection. */
   readonly isServer: boolean;
-  /** The connection's window, and the most that a stream's grows to. Bytes. */
+  /** The connection's flow-control window, and the maximum window of a stream, in bytes. */
   readonly windowBytes: number;
-  /** What unfinished messages of all streams may take. Bytes. */
+  /** The maximum memory for incomplete messages across all streams, in bytes. */
   readonly keptBytes: number;
-  /** Streams that the peer may have open. */
+  /** The maximum number of streams that the peer may have open. */
   readonly maxConcurrentStreams: number;
-  /** Header fields of one block, as RFC 7541 counts them. Bytes. */
+  /** The maximum size of a header list in bytes, as RFC 7541 counts it. */
   readonly maxHeaderListBytes: number;
-  /** The id of the first stream; ids do not come back, so tests begin near their end. @default 1 */
+  /** The ID of the first stream. Tests set it high to exhaust the IDs. @default 1 */
   readonly firstStreamId?: number | undefined;
-  /** Milliseconds on any one scale, as `receive` gets them. */
+  /** The current time in milliseconds, on the scale that `receive` uses. */
   readonly now: number;
 }
 
+/** The callbacks of a `Connection`. */
 export interface ConnectionEvents {
-  /** There is something to send: `sender.take` is wanted soon. Called once until it is taken. */
+  /** Called when there are bytes to send. It is not called again until `sender.take` has collected them. */
   onOutput(): void;
   /**
-   * The answer to a ping that only measures the connection waits for data to leave with: `answerOwedPing` is wanted in a second or so.
-   * @default all pings are answered at once
+   * Called when the ack of a BDP ping has been deferred. Call `answerOwedPing` within about a second. Without this
+   * callback, all pings are acknowledged immediately.
    */
   onPingOwed?(): void;
-  /** The peer's SETTINGS have come. The first ones say that the connection stands, later ones may allow more streams. */
+  /**
+   * Called for each SETTINGS frame of the peer. The first completes the handshake, and later ones may allow more
+   * streams.
+   */
   onSettings(): void;
-  /** The peer opens a stream. Servers only. */
+  /** Creates the object for a stream that the peer opens. Called only on servers. */
   accept(): Stream;
-  /** The peer takes no new streams. Those that it has not looked at are told right after. */
+  /** Called when the peer sends GOAWAY. The streams that it has not processed are reset right afterwards. */
   onGoaway(code: number, text: string): void;
-  /** The connection is over for an error of the peer's; what is left to take tells it. Streams are told right after. */
+  /**
+   * Called when a protocol error of the peer ends the connection. The pending output contains the GOAWAY. All streams
+   * are reset right afterwards.
+   */
   onError(error: ConnectionError): void;
-  /** A stream is gone from the connection, however it ended. */
+  /** Called when a stream has closed, for any reason. */
   onStreamOver(stream: Stream): void;
 }
 
@@ -58,10 +67,11 @@ const shortBytes = 256;
 const rapidMs = 100;
 
 /**
- * One side of an HTTP/2 connection (RFC 9113): bytes in, calls to streams out, and bytes to send from `sender`. It knows no socket
- * and no clock, and waits for nothing.
+ * One side of an HTTP/2 connection (RFC 9113), as a synchronous state machine without sockets or timers. Pass incoming
+ * bytes to `receive`, and collect outgoing bytes from `sender`.
  */
 export class Connection extends FrameReader {
+  /** The sending side of the connection. */
   readonly sender: Sender;
   readonly #isServer: boolean;
   readonly #events: ConnectionEvents;
@@ -120,27 +130,33 @@ export class Connection extends FrameReader {
     this.#windows.begin();
   }
 
-  /** Streams that are open. */
+  /** The number of open streams. */
   get streamCount(): number {
     return this.#streams.size;
   }
 
-  /** Bytes that came from the peer so far. */
+  /** The number of bytes received so far. */
   get bytesReceived(): number {
     return this.#bytesReceived;
   }
 
-  /** No more streams: one side goes away, or this one has no ids left. Streams that are open go on. */
+  /**
+   * Whether the connection accepts no new streams, after a GOAWAY or because the IDs are exhausted. Open streams
+   * continue.
+   */
   get isGoing(): boolean {
     return this.#isGoing || this.stopped || !this.#streams.hasIds;
   }
 
-  /** One more stream may be opened now. */
+  /** Whether another stream may be opened now. */
   get hasRoom(): boolean {
     return this.#streams.size < this.#peerStreams && !this.isGoing;
   }
 
-  /** Takes what has come, in any pieces. `now` is in milliseconds. Throws only what streams throw. */
+  /**
+   * Processes incoming bytes, which may be split anywhere. `now` is in milliseconds. Throws only errors from stream
+   * callbacks.
+   */
   receive(chunk: Buffer, now: number): void {
     if (this.stopped) return;
     this.#now = now;
@@ -155,49 +171,54 @@ export class Connection extends FrameReader {
     }
   }
 
-  /** Opens a stream of this side. Only while `hasRoom`; its headers are to follow at once. */
+  /** Opens a local stream. `hasRoom` must be true, and the stream's headers must be sent immediately afterwards. */
   open(stream: Stream): void {
     this.#streams.open(stream, this.#now);
   }
 
-  /** Ends a stream now, in both directions, without another word to it. `code` is an `ErrorCode`. */
+  /** Resets a stream with an `ErrorCode`. The stream receives no further callbacks. */
   reset(stream: Stream, code: number): void {
     this.#streams.reset(stream, code);
   }
 
-  /** The stream keeps `change` more bytes of an unfinished message, or fewer. False: there is no room for them, so it must go. */
+  /**
+   * Accounts for `change` more, or fewer, buffered bytes of an incomplete message. Returns false if that exceeds
+   * `keptBytes`, in which case the stream must be reset.
+   */
   keep(stream: Stream, change: number): boolean {
     return this.#windows.keep(stream, change);
   }
 
-  /** Whoever takes the stream's data needs time: the peer may send what it has window for, and no more until `release`. */
+  /** Applies backpressure: the stream's receive window is not replenished until `release`. */
   hold(stream: Stream): void {
     this.#windows.hold(stream);
   }
 
+  /** Resumes replenishing the stream's receive window after `hold`. */
   release(stream: Stream): void {
     this.#windows.release(stream);
   }
 
-  /** A whole message has come: its frames were not for nothing. */
+  /** Credits the peer for a complete message, in the budget that limits control and empty frames. */
   earn(): void {
     this.#frames.earn(4);
   }
 
+  /** Sends a PING, and calls `onAnswer` when it is acknowledged. */
   ping(onAnswer: () => void): void {
     this.#pings.push(onAnswer);
     const at = this.sender.frame(FrameType.PING, 0, 0, 8);
     this.sender.bytes.fill(0, at, at + 8);
   }
 
-  /** Sends the answer that `onPingOwed` has told of, unless it has left by now. */
+  /** Sends the deferred ping ack that `onPingOwed` announced, unless it has already been sent. */
   answerOwedPing(): void {
     if (!this.stopped) this.sender.answerOwedPing();
   }
 
   /**
-   * Tells the client to open no more streams. Those that it opened before it heard of that are served; then a second GOAWAY draws
-   * the line (RFC 9113, section 6.8), and `onDrained` is called.
+   * Starts a graceful shutdown with two GOAWAY frames (RFC 9113, section 6.8). Streams that the client opened before it
+   * saw the first are served. `onDrained` is called after the second.
    */
   drain(onDrained: () => void): void {
     if (this.#isGoing || this.stopped) return;
@@ -210,7 +231,7 @@ export class Connection extends FrameReader {
     });
   }
 
-  /** Nothing comes or goes any more: all streams end. */
+  /** Stops the connection immediately and resets all streams. */
   abandon(reason: string): void {
     this.stopped = true;
     this.#streams.abandon(reason);
@@ -229,7 +250,7 @@ export class Connection extends FrameReader {
   #readPreface(chunk: Buffer): number {
     let at = 0;
     while (at < chunk.length && this.#prefaceSeen < preface.length) {
-      if (chunk[at] !== preface[this.#prefaceSeen]) throw protocolError('no HTTP/2 preface');
+      if (chunk[at] !== preface[this.#prefaceSeen]) throw protocolError('missing HTTP/2 preface');
       at += 1;
       this.#prefaceSeen += 1;
     }
@@ -251,7 +272,7 @@ export class Connection extends FrameReader {
   }
 
   #spendFrame(): void {
-    if (!this.#frames.spend(this.#now)) throw calmDown('too many frames that bring nothing');
+    if (!this.#frames.spend(this.#now)) throw calmDown('too many control or empty frames');
   }
 
   #checkOrder(type: number, streamId: number): void {
@@ -262,6 +283,7 @@ export class Connection extends FrameReader {
     if (!this.#hasSettings && type !== FrameType.SETTINGS) throw protocolError('the first frame is not SETTINGS');
   }
 
+  /** Handles the next piece of an unpadded DATA frame. `left` bytes of the frame are still to come. */
   protected onData(flags: number, streamId: number, bytes: Buffer, start: number, end: number, left: number): void {
     if (this.#headers.streamId !== 0 || !this.#hasSettings) this.#checkOrder(FrameType.DATA, streamId);
     const isEnd = left === 0 && (flags & FrameFlag.END_STREAM) !== 0;
@@ -279,11 +301,12 @@ export class Connection extends FrameReader {
 
   #onBody(streamId: number, bytes: Buffer, start: number, end: number, counted: number, isEnd: boolean): void {
     if (!this.#windows.receive(counted)) {
-      throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, 'more data than the connection has window for');
+      throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, "DATA exceeds the connection's flow-control window");
     }
     this.#streams.onData(streamId, bytes, start, end, counted, isEnd);
   }
 
+  /** Handles a complete frame, whose payload is `bytes` from `start` to `end`. */
   protected onFrame(type: number, flags: number, streamId: number, bytes: Buffer, start: number, end: number): void {
     if (this.#headers.streamId !== 0 || !this.#hasSettings) this.#checkOrder(type, streamId);
     switch (type) {
@@ -299,7 +322,8 @@ export class Connection extends FrameReader {
         break;
       case FrameType.PRIORITY:
         checkLength(end - start === 5, 'PRIORITY');
-        if (streamId === 0 || readUint31(bytes, start) === streamId) throw protocolError('PRIORITY of nothing');
+        if (streamId === 0 || readUint31(bytes, start) === streamId)
+          throw protocolError('PRIORITY for stream 0, or for a stream that depends on itself');
         this.#spendFrame();
         break;
       case FrameType.RST_STREAM:
@@ -312,7 +336,7 @@ export class Connection extends FrameReader {
         else this.#onSettings(bytes, start, end);
         break;
       case FrameType.PUSH_PROMISE:
-        throw protocolError('PUSH_PROMISE, which nobody allowed');
+        throw protocolError('PUSH_PROMISE received, but push is disabled');
       case FrameType.PING:
         checkConnection(streamId, 'PING');
         checkLength(end - start === 8, 'PING');
@@ -346,7 +370,7 @@ export class Connection extends FrameReader {
   }
 
   #onAcknowledged(length: number): void {
-    checkLength(length === 0, 'an acknowledgement of SETTINGS');
+    checkLength(length === 0, 'SETTINGS acknowledgement');
     if (this.#isAcknowledged) this.#spendFrame();
     else this.#windows.acknowledged(this.#streams.all());
     this.#isAcknowledged = true;
@@ -362,7 +386,7 @@ export class Connection extends FrameReader {
     this.sender.frame(FrameType.SETTINGS, FrameFlag.ACK, 0, 0);
     if (settings.streamWindowBytes !== undefined) {
       const isLegal = this.sender.resizeStreamWindows(settings.streamWindowBytes, this.#streams.all());
-      if (!isLegal) throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, 'a window larger than 2^31 - 1');
+      if (!isLegal) throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, 'flow-control window exceeds 2^31 - 1');
     }
     this.#hasSettings = true;
     this.#events.onSettings();
@@ -398,18 +422,18 @@ export class Connection extends FrameReader {
       this.#streams.onWindowUpdate(streamId, increment);
       return;
     }
-    if (increment === 0) throw protocolError('a window update of nothing');
+    if (increment === 0) throw protocolError('WINDOW_UPDATE with an increment of 0');
     if (this.sender.widen(increment)) return;
-    throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, 'a window larger than 2^31 - 1');
+    throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, 'flow-control window exceeds 2^31 - 1');
   }
 }
 
 function checkLength(isRight: boolean, what: string): void {
-  if (!isRight) throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, `${what} of a wrong length`);
+  if (!isRight) throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, `${what} has an invalid length`);
 }
 
 function checkConnection(streamId: number, what: string): void {
-  if (streamId !== 0) throw protocolError(`${what} of a stream`);
+  if (streamId !== 0) throw protocolError(`${what} must be on stream 0`);
 }
 
 function protocolError(message: string): ConnectionError {

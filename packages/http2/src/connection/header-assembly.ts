@@ -8,7 +8,7 @@ const headerTableBytes = 4096;
 
 /** Puts header blocks together from HEADERS and CONTINUATION, and decodes them in their order. */
 export class HeaderAssembly {
-  readonly #mostBytes: number;
+  readonly #maxBytes: number;
   readonly #decoder: HpackDecoder;
   readonly #onBlock: (streamId: number, block: HeaderBlock, isEnd: boolean) => void;
   #streamId = 0;
@@ -22,7 +22,7 @@ export class HeaderAssembly {
     maxFrameBytes: number,
     onBlock: (streamId: number, block: HeaderBlock, isEnd: boolean) => void,
   ) {
-    this.#mostBytes = maxListBytes + maxFrameBytes;
+    this.#maxBytes = maxListBytes + maxFrameBytes;
     this.#decoder = new HpackDecoder(headerTableBytes, maxListBytes);
     this.#onBlock = onBlock;
   }
@@ -33,14 +33,15 @@ export class HeaderAssembly {
   }
 
   onHeaders(flags: number, streamId: number, bytes: Buffer, start: number, end: number): void {
-    if (streamId === 0) throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, 'HEADERS without a stream');
+    if (streamId === 0) throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, 'HEADERS on stream 0');
     const isPadded = (flags & FrameFlag.PADDED) !== 0;
     const to = isPadded ? withoutPadding(bytes, start, end) : end;
     let from = isPadded ? start + 1 : start;
     if ((flags & FrameFlag.PRIORITY) !== 0) {
-      if (to - from < 5) throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, 'HEADERS too short for their priority');
+      if (to - from < 5)
+        throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, 'HEADERS too short for the priority fields');
       if (readUint31(bytes, from) === streamId) {
-        throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, 'a stream that depends on itself');
+        throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, 'a stream depends on itself');
       }
       from += 5;
     }
@@ -57,10 +58,11 @@ export class HeaderAssembly {
 
   onContinuation(flags: number, bytes: Buffer, start: number, end: number): void {
     const streamId = this.#streamId;
-    if (streamId === 0) throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, 'CONTINUATION of nothing');
+    if (streamId === 0)
+      throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, 'CONTINUATION without a preceding HEADERS frame');
     this.#bytes += end - start;
-    if (this.#bytes > this.#mostBytes) {
-      throw new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, `a header block of more than ${this.#mostBytes} bytes`);
+    if (this.#bytes > this.#maxBytes) {
+      throw new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, `header block exceeds ${this.#maxBytes} bytes`);
     }
     this.#parts.push(Buffer.from(bytes.subarray(start, end)));
     if ((flags & FrameFlag.END_HEADERS) === 0) return;

@@ -1,5 +1,5 @@
 const firstBytes = 8 * 1024;
-const mostBytes = 64 * 1024;
+const maxBytes = 64 * 1024;
 
 /** Bytes to send. What is written here in one turn of the event loop leaves together. */
 export class Output {
@@ -19,7 +19,7 @@ export class Output {
   reserve(length: number): number {
     if (this.#end + length > this.bytes.length) {
       this.#seal();
-      this.bytes = Buffer.allocUnsafeSlow(Math.max(length, Math.min(mostBytes, this.bytes.length * 2)));
+      this.bytes = Buffer.allocUnsafeSlow(Math.max(length, Math.min(maxBytes, this.bytes.length * 2)));
       this.#start = 0;
       this.#end = 0;
     }

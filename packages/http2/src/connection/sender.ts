@@ -2,7 +2,7 @@ import { ConnectionError, ErrorCode } from '../frames/connection-error.js';
 import { FrameFlag, FrameType, frameHeaderBytes, writeFrameHeader, writeUint32 } from '../frames/frame.js';
 import { HpackEncoder } from '../hpack/hpack-encoder.js';
 import type { HeaderPair, HeaderTemplate } from '../hpack/hpack-encoder.js';
-import { MeasuringPings } from './measuring-pings.js';
+import { DeferredBdpAcks } from './deferred-bdp-acks.js';
 import { Output } from './output.js';
 import type { Stream, StreamEnd } from './stream.js';
 
@@ -23,12 +23,15 @@ export interface SenderEvents {
   onSentEnd(stream: Stream): void;
 }
 
-/** The sending side of a connection: frames, the peer's windows, and streams that take turns when those are short. */
+/**
+ * The sending side of a connection. It writes frames, tracks the peer's flow-control windows, and schedules streams
+ * round-robin when those are exhausted.
+ */
 export class Sender {
   readonly #events: SenderEvents;
   readonly #output = new Output();
   readonly #encoder = new HpackEncoder();
-  readonly #pings = new MeasuringPings();
+  readonly #pings = new DeferredBdpAcks();
   #window = defaultWindow;
   #streamWindow = defaultWindow;
   #maxFrameBytes = defaultFrameBytes;
@@ -48,29 +51,30 @@ export class Sender {
     this.#events = events;
   }
 
-  /** Where `frame` gives room. */
+  /** The output buffer, into which the offset returned by `frame` points. */
   get bytes(): Buffer {
     return this.#output.bytes;
   }
 
-  /** Bytes that wait in streams for the peer or the socket. */
+  /** The bytes queued in streams, waiting for a flow-control window or the socket. */
   get queuedBytes(): number {
     return this.#queuedBytes;
   }
 
-  /** DATA frames sent since this was last asked. */
+  /** Returns the number of DATA frames sent since the previous call. */
   takeDataFrames(): number {
     const frames = this.#dataFrames;
     this.#dataFrames = 0;
     return frames;
   }
 
+  /** Initializes the send window of a new stream. */
   openStream(stream: Stream): void {
     this.#newestId = stream.id;
     stream.sendWindow = this.#streamWindow;
   }
 
-  /** A control frame; returns where its payload goes in `bytes`. */
+  /** Writes a frame header and reserves its payload. Returns the payload's offset in `bytes`. */
   frame(type: number, flags: number, streamId: number, length: number): number {
     const at = this.#output.reserve(frameHeaderBytes + length);
     writeFrameHeader(this.#output.bytes, at, length, type, flags, streamId);
@@ -81,12 +85,14 @@ export class Sender {
     return at + frameHeaderBytes;
   }
 
-  /** Takes on the answer to the ping whose payload begins at `start`, if it may wait. False: it has to be answered now. */
+  /**
+   * Defers the ack of a BDP ping whose payload begins at `start`. Returns false if the ping must be acknowledged now.
+   */
   owePing(bytes: Buffer, start: number): boolean {
-    return this.#pings.owe(bytes, start);
+    return this.#pings.defer(bytes, start);
   }
 
-  /** Sends the answer that was left to `owePing`, unless it has gone with data. */
+  /** Sends the ack that `owePing` deferred, unless it has already been sent with data. */
   answerOwedPing(): void {
     const payload = this.#pings.take();
     if (payload === undefined) return;
@@ -95,17 +101,19 @@ export class Sender {
     writeUint32(this.#output.bytes, at + 4, payload[1]);
   }
 
-  /** A control frame whose payload is one 32-bit number. */
+  /** Writes a control frame whose payload is one 32-bit number. */
   numberFrame(type: number, streamId: number, value: number): void {
     const at = this.frame(type, 0, streamId, 4);
     writeUint32(this.#output.bytes, at, value);
   }
 
+  /** Writes bytes without framing, such as the connection preface. */
   raw(bytes: Buffer): void {
     const at = this.#output.reserve(bytes.length);
     bytes.copy(this.#output.bytes, at);
   }
 
+  /** Writes a header block, as HEADERS and any CONTINUATION frames. */
   headers(stream: Stream, template: HeaderTemplate, extra: readonly HeaderPair[] | undefined, isEnd: boolean): void {
     const length = this.#encoder.encode(template, extra);
     const block = this.#encoder.bytes;
@@ -131,8 +139,8 @@ export class Sender {
   }
 
   /**
-   * Sends a short body, after the bytes of `head`, in one frame now. False when it has to be queued: it is long, others wait before
-   * it, or windows or the socket are full.
+   * Writes `head` and a short `body` as one DATA frame. Returns false if the data must be queued instead: it is long,
+   * the stream already has a queue, or a window or the socket is full.
    */
   data(stream: Stream, head: Buffer, body: Uint8Array, isEnd: boolean): boolean {
     const length = head.length + body.length;
@@ -147,7 +155,7 @@ export class Sender {
     return true;
   }
 
-  /** Queues data, not empty, that does not change any more. `onSent` may be called before this returns. */
+  /** Queues non-empty data, which must not be modified afterwards. `onSent` may be called before this returns. */
   queue(stream: Stream, bytes: Buffer, onSent: () => void): void {
     this.#queuedBytes += bytes.length;
     if (stream.queue === undefined) stream.queue = [{ bytes, onSent }];
@@ -156,7 +164,7 @@ export class Sender {
     this.#pump();
   }
 
-  /** Ends this side of the stream after what is queued. */
+  /** Ends this side of the stream after its queued data. */
   finish(stream: Stream, end: StreamEnd): void {
     if (stream.queue !== undefined) stream.end = end;
     else if (end === 'plain') {
@@ -165,7 +173,7 @@ export class Sender {
     } else this.headers(stream, end.template, end.extra, true);
   }
 
-  /** Forgets what the stream still has to send. */
+  /** Discards the stream's queued data. */
   drop(stream: Stream): void {
     if (stream.queue === undefined) return;
     for (const { bytes } of stream.queue.slice(stream.queueStart)) this.#queuedBytes -= bytes.length;
@@ -175,16 +183,17 @@ export class Sender {
     stream.queueOffset = 0;
   }
 
-  /** The peer's SETTINGS_HEADER_TABLE_SIZE. */
+  /** Applies the peer's SETTINGS_HEADER_TABLE_SIZE. */
   limitHeaderTable(bytes: number): void {
     this.#encoder.limitTable(bytes);
   }
 
+  /** Applies the peer's SETTINGS_MAX_FRAME_SIZE. */
   limitFrames(bytes: number): void {
     this.#maxFrameBytes = bytes;
   }
 
-  /** The peer's SETTINGS_INITIAL_WINDOW_SIZE, which counts for open streams as well. False when one gets too large. */
+  /** Applies the peer's SETTINGS_INITIAL_WINDOW_SIZE, also to open streams. Returns false if a window overflows. */
   resizeStreamWindows(bytes: number, streams: readonly Stream[]): boolean {
     const change = bytes - this.#streamWindow;
     this.#streamWindow = bytes;
@@ -193,13 +202,14 @@ export class Sender {
     return isLegal;
   }
 
-  /** False when the window would be larger than the protocol allows. */
+  /** Increases the connection's send window. Returns false if it overflows. */
   widen(bytes: number): boolean {
     this.#window += bytes;
     this.#pump();
     return this.#window <= largestWindow;
   }
 
+  /** Increases a stream's send window. Returns false if it overflows. */
   widenStream(stream: Stream, bytes: number): boolean {
     stream.sendWindow += bytes;
     if (stream.queue !== undefined && stream.sendWindow > 0) {
@@ -209,29 +219,30 @@ export class Sender {
     return stream.sendWindow <= largestWindow;
   }
 
-  /** Whether anything of a stream of this side has been taken. */
+  /** Returns whether any frame of a local stream has been collected by `take`. */
   hasLeft(stream: Stream): boolean {
     return stream.id <= this.#takenId;
   }
 
+  /** Returns the pending output, to be written to the socket. */
   take(): Buffer[] {
     this.#isAsked = false;
     this.#takenId = this.#newestId;
     return this.#output.take();
   }
 
-  /** Forgets what nobody has taken. */
+  /** Discards the pending output. */
   discard(): void {
     this.#output.take();
   }
 
-  /** What was taken is with the socket. `isBlocked`: not all of it has left yet, and it has enough for now. */
+  /** Reports that the collected output was passed to the socket. `isBlocked` is true if the socket's buffer is full. */
   taken(isBlocked: boolean): void {
     this.#isBlocked = isBlocked;
     if (!isBlocked) this.#pump();
   }
 
-  /** All that was taken has left: its memory may be used again. */
+  /** Reports that all collected output has been written, so that its memory can be reused. */
   reuse(): void {
     this.#output.reuse();
   }
@@ -284,7 +295,8 @@ export class Sender {
 
   #sendNext(stream: Stream, queue: QueuedDataList): void {
     const first = queue[stream.queueStart];
-    if (first === undefined) throw new ConnectionError(ErrorCode.INTERNAL_ERROR, 'a queue without data');
+    if (first === undefined)
+      throw new ConnectionError(ErrorCode.INTERNAL_ERROR, "a stream's send queue is unexpectedly empty");
     const start = stream.queueOffset;
     const end = Math.min(first.bytes.length, start + Math.min(this.#maxFrameBytes, stream.sendWindow, this.#window));
     const isSent = end === first.bytes.length;

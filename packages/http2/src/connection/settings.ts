@@ -43,7 +43,7 @@ export function writeSettings(own: OwnSettings): Buffer {
 
 /** Throws `ConnectionError` for values that the protocol forbids. */
 export function readSettings(bytes: Buffer, start: number, end: number, isFromServer: boolean): PeerSettings {
-  if ((end - start) % 6 !== 0) throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, 'SETTINGS of a wrong length');
+  if ((end - start) % 6 !== 0) throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, 'SETTINGS has an invalid length');
   const settings: PeerSettings = {};
   for (let at = start; at < end; at += 6) {
     const name = bytes.readUInt16BE(at);
@@ -54,19 +54,19 @@ export function readSettings(bytes: Buffer, start: number, end: number, isFromSe
         break;
       case Setting.ENABLE_PUSH:
         if (value > (isFromServer ? 0 : 1))
-          throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, `ENABLE_PUSH is ${value}`);
+          throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, `invalid SETTINGS_ENABLE_PUSH: ${value}`);
         break;
       case Setting.MAX_CONCURRENT_STREAMS:
         settings.maxConcurrentStreams = value;
         break;
       case Setting.INITIAL_WINDOW_SIZE:
         if (value > 2 ** 31 - 1)
-          throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, `INITIAL_WINDOW_SIZE is ${value}`);
+          throw new ConnectionError(ErrorCode.FLOW_CONTROL_ERROR, `invalid SETTINGS_INITIAL_WINDOW_SIZE: ${value}`);
         settings.streamWindowBytes = value;
         break;
       case Setting.MAX_FRAME_SIZE:
         if (value < 16_384 || value > 2 ** 24 - 1) {
-          throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, `MAX_FRAME_SIZE is ${value}`);
+          throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, `invalid SETTINGS_MAX_FRAME_SIZE: ${value}`);
         }
         settings.maxFrameBytes = value;
         break;

@@ -1,58 +1,65 @@
 import type { HeaderBlock } from '../hpack/header-block.js';
 import type { HeaderPair, HeaderTemplate } from '../hpack/hpack-encoder.js';
 
-/** Data that waits for the peer's windows or for the socket. */
+/** Data that is waiting for a flow-control window or the socket. */
 export interface QueuedData {
+  /** The data to send. */
   readonly bytes: Buffer;
-  /** The last of it has been handed to the socket's side. */
+  /** Called when the last byte has been written to the output. */
   readonly onSent: () => void;
 }
 
-/** How the sending half of a stream ends once its data is out. */
+/** The way a stream's sending half ends after its data: with an empty DATA frame, or with trailers. */
 export type StreamEnd =
   | 'plain'
   | { readonly template: HeaderTemplate; readonly extra: readonly HeaderPair[] | undefined };
 
-/** One stream of a connection. The layer above extends it with what it does with headers and data; the fields are the connection's. */
+/** One stream of a `Connection`. Subclasses handle its headers and data. Only the connection may modify its fields. */
 export abstract class Stream {
-  /** 0 until the stream is open. */
+  /** The stream ID, or 0 until the stream is opened. */
   id = 0;
-  /** Between `open` and the end of both halves, or a reset. */
+  /** Whether the stream has been opened and is neither reset nor closed in both directions. */
   isOpen = false;
-  /** This side has sent its end. */
+  /** Whether this side has sent END_STREAM. */
   hasSentEnd = false;
+  /** Whether the peer's headers have arrived. */
   hasReceivedHead = false;
+  /** Whether the peer has sent END_STREAM. */
   hasReceivedEnd = false;
+  /** The bytes that this side may still send. */
   sendWindow = 0;
+  /** The bytes that the peer may still send. */
   receiveWindow = 0;
-  /** What `receiveWindow` is brought back to; it grows while the stream brings much. */
+  /** The size to which `receiveWindow` is replenished. It grows on busy streams. */
   receiveTarget = 0;
-  /** Whoever takes the data needs time: the window is not renewed meanwhile. */
+  /** Whether backpressure is applied, so that the receive window is not replenished. */
   isHeld = false;
-  /** Bytes of the body still to come; -1 when no content-length was given. */
+  /** The body bytes still expected, or -1 without a content-length. */
   bodyLeft = -1;
-  /** Bytes of an unfinished message that the layer above keeps. */
+  /** The buffered bytes of an incomplete message. */
   keptBytes = 0;
+  /** The time at which the stream was opened, in milliseconds. */
   openedAt = 0;
+  /** The data waiting to be sent, if any. */
   queue: QueuedData[] | undefined;
-  /** Index of the first entry of `queue` that is not out yet. `shift` would copy a long queue for every message. */
+  /** The index of the first unsent entry of `queue`. An index avoids `shift`, which would copy a long queue. */
   queueStart = 0;
-  /** Bytes of that entry that are out. */
+  /** The bytes of that entry that have been sent. */
   queueOffset = 0;
-  /** Set once `finish` was called with data still in the queue. */
+  /** The pending end of the stream, if `finish` was called while data was queued. */
   end: StreamEnd | undefined;
-  /** It stands in the line of streams that can send. */
+  /** Whether the stream is in the sender's round-robin queue. */
   isInLine = false;
 
-  /** A head, or trailers when `isEnd` and there was a head. */
+  /** Handles the headers, or the trailers if `isEnd` is true and headers arrived earlier. */
   abstract onHeaders(block: HeaderBlock, isEnd: boolean): void;
 
-  /** Body bytes from `start` to `end`: a view, valid during the call. */
+  /** Handles body bytes from `start` to `end`. The view is valid only during the call. */
   abstract onData(bytes: Buffer, start: number, end: number, isEnd: boolean): void;
 
   /**
-   * The stream is over before its time: reset by the peer, or for an error of the peer's. `code` is an `ErrorCode`; undefined when
-   * the whole connection is gone.
+   * Handles a reset by the peer or because of the peer's error. `code` is an `ErrorCode`, or `undefined` if the whole
+   * connection is lost.
    */
   abstract onReset(code: number | undefined, reason: string): void;
 }

@@ -119,7 +119,7 @@ export class Streams {
   onReset(streamId: number, code: number): void {
     const stream = this.#table.get(streamId);
     if (stream === undefined) {
-      this.#refuseIdle(streamId, 'a reset');
+      this.#refuseIdle(streamId, 'RST_STREAM');
       return;
     }
     this.remove(stream);
@@ -128,10 +128,10 @@ export class Streams {
 
   onWindowUpdate(streamId: number, increment: number): void {
     const stream = this.#table.get(streamId);
-    if (stream === undefined) this.#refuseIdle(streamId, 'a window update');
-    else if (increment === 0) this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'a window update of nothing');
+    if (stream === undefined) this.#refuseIdle(streamId, 'WINDOW_UPDATE');
+    else if (increment === 0) this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'WINDOW_UPDATE with an increment of 0');
     else if (!this.#sender.widenStream(stream, increment)) {
-      this.#break(stream, ErrorCode.FLOW_CONTROL_ERROR, 'a window larger than 2^31 - 1');
+      this.#break(stream, ErrorCode.FLOW_CONTROL_ERROR, 'flow-control window exceeds 2^31 - 1');
     }
   }
 
@@ -145,7 +145,7 @@ export class Streams {
     for (const stream of this.#table.all()) {
       if (stream.id <= lastId || !stream.isOpen) continue;
       this.remove(stream);
-      stream.onReset(ErrorCode.REFUSED_STREAM, 'the peer goes away and has not looked at it');
+      stream.onReset(ErrorCode.REFUSED_STREAM, 'the peer sent GOAWAY before processing the stream');
     }
   }
 
@@ -184,7 +184,7 @@ export class Streams {
   #refuseIdle(streamId: number, what: string): void {
     const isPeers = (streamId % 2 === 1) === this.#options.isServer;
     const isIdle = streamId === 0 || (isPeers ? streamId > this.#lastPeerId : streamId >= this.#nextId);
-    if (isIdle) throw protocolError(`${what} for stream ${streamId}, which nobody opened`);
+    if (isIdle) throw protocolError(`${what} for idle stream ${streamId}`);
   }
 
   #onReceivedEnd(stream: Stream): void {
@@ -192,15 +192,15 @@ export class Streams {
   }
 
   #receive(stream: Stream, bytes: number, counted: number, isEnd: boolean): readonly [number, string] | undefined {
-    if (stream.hasReceivedEnd) return [ErrorCode.STREAM_CLOSED, 'data after the end'];
-    if (!stream.hasReceivedHead) return [ErrorCode.PROTOCOL_ERROR, 'data before the head'];
+    if (stream.hasReceivedEnd) return [ErrorCode.STREAM_CLOSED, 'DATA after END_STREAM'];
+    if (!stream.hasReceivedHead) return [ErrorCode.PROTOCOL_ERROR, 'DATA before HEADERS'];
     if (!this.#windows.receiveOn(stream, counted)) {
-      return [ErrorCode.FLOW_CONTROL_ERROR, 'more data than the stream has window for'];
+      return [ErrorCode.FLOW_CONTROL_ERROR, "DATA exceeds the stream's flow-control window"];
     }
     if (stream.bodyLeft < 0) return undefined;
     stream.bodyLeft -= bytes;
     const fits = isEnd ? stream.bodyLeft === 0 : stream.bodyLeft >= 0;
-    return fits ? undefined : [ErrorCode.PROTOCOL_ERROR, 'a body of another length than content-length says'];
+    return fits ? undefined : [ErrorCode.PROTOCOL_ERROR, 'the body length does not match content-length'];
   }
 
   #onLateData(streamId: number): void {
@@ -214,7 +214,7 @@ export class Streams {
     if (streamId % 2 === 0) throw protocolError('a client opened a stream with an even id');
     if (streamId <= this.#lastPeerId) {
       if (this.#remembered.has(streamId)) return;
-      throw new ConnectionError(ErrorCode.STREAM_CLOSED, 'headers on a stream that is over');
+      throw new ConnectionError(ErrorCode.STREAM_CLOSED, 'HEADERS on a closed stream');
     }
     this.#lastPeerId = streamId;
     if (streamId > this.refusedAbove) return;
@@ -233,14 +233,14 @@ export class Streams {
   }
 
   #onBlock(stream: Stream, block: HeaderBlock, isEnd: boolean): void {
-    if (stream.hasReceivedEnd) this.#break(stream, ErrorCode.STREAM_CLOSED, 'headers after the end');
+    if (stream.hasReceivedEnd) this.#break(stream, ErrorCode.STREAM_CLOSED, 'HEADERS after END_STREAM');
     else if (stream.hasReceivedHead) {
       const isTrailers = isEnd && block.isWellFormed && block.pseudo === 0;
       if (isTrailers) this.#deliver(stream, block, isEnd);
       else this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'malformed trailers');
-    } else if (!isResponse(block)) this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'a malformed head');
+    } else if (!isResponse(block)) this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'malformed headers');
     else if (!isInformational(block)) this.#onHead(stream, block, isEnd);
-    else if (isEnd) this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'an informational answer that ends the stream');
+    else if (isEnd) this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'an informational response with END_STREAM');
   }
 
   #onHead(stream: Stream, block: HeaderBlock, isEnd: boolean): void {
@@ -252,7 +252,7 @@ export class Streams {
   #deliver(stream: Stream, block: HeaderBlock, isEnd: boolean): void {
     stream.hasReceivedEnd = isEnd;
     if (isEnd && stream.bodyLeft > 0) {
-      this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'a body shorter than content-length says');
+      this.#break(stream, ErrorCode.PROTOCOL_ERROR, 'the body is shorter than content-length');
       return;
     }
     stream.onHeaders(block, isEnd);

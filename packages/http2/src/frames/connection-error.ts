@@ -1,4 +1,4 @@
-/** Error codes of RST_STREAM and GOAWAY (RFC 9113, section 7). */
+/** The error codes of RST_STREAM and GOAWAY (RFC 9113, section 7). */
 export const ErrorCode = {
   NO_ERROR: 0,
   PROTOCOL_ERROR: 1,
@@ -16,9 +16,11 @@ export const ErrorCode = {
   HTTP_1_1_REQUIRED: 13,
 } as const;
 
-/** The peer broke the protocol, or asks for more than it may: the connection ends with GOAWAY and this code. */
+/** An HTTP/2 connection error: the peer violated the protocol or exceeded a limit. */
 export class ConnectionError extends Error {
+  /** The name of the error class. */
   override readonly name = 'ConnectionError';
+  /** The `ErrorCode` to send in GOAWAY. */
   readonly code: number;
 
   constructor(code: number, message: string) {

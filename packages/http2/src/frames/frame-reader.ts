@@ -5,8 +5,8 @@ import { FrameFlag, FrameType, frameHeaderBytes, readUint24, readUint31 } from '
 const httpInText = 0x48_54_54;
 
 /**
- * Cuts a byte stream into frames, however it comes in chunks. DATA is handed on piece by piece as it arrives, so that a frame is
- * never held; other frames (and DATA with padding) come whole. Handed-on bytes are views, valid during the call.
+ * A parser that splits a byte stream into HTTP/2 frames. DATA is passed on in pieces as it arrives, without buffering.
+ * Other frames, and padded DATA, are passed whole. The bytes are views that are valid only during the callback.
  */
 export abstract class FrameReader {
   readonly #maxFrameBytes: number;
@@ -17,14 +17,14 @@ export abstract class FrameReader {
   #dataLeft = 0;
   #dataStream = 0;
   #dataFlags = 0;
-  /** Set when nothing more is to be read, in the middle of a chunk as well. */
+  /** Whether parsing has stopped. Setting it takes effect even in the middle of a chunk. */
   protected stopped = false;
 
   constructor(maxFrameBytes: number) {
     this.#maxFrameBytes = maxFrameBytes;
   }
 
-  /** A whole frame; its payload is `bytes` from `start` to `end`. */
+  /** Handles a complete frame, whose payload is `bytes` from `start` to `end`. */
   protected abstract onFrame(
     type: number,
     flags: number,
@@ -34,7 +34,7 @@ export abstract class FrameReader {
     end: number,
   ): void;
 
-  /** The next piece of a DATA frame without padding; `left` bytes of the frame are still to come. */
+  /** Handles the next piece of an unpadded DATA frame. `left` bytes of the frame are still to come. */
   protected abstract onData(
     flags: number,
     streamId: number,
@@ -44,7 +44,10 @@ export abstract class FrameReader {
     left: number,
   ): void;
 
-  /** Throws `ConnectionError` for a frame longer than allowed, and whatever the callbacks throw. */
+  /**
+   * Parses a chunk from offset `from`. Throws `ConnectionError` for an oversized frame, and any error from the
+   * callbacks.
+   */
   protected readFrames(chunk: Buffer, from: number): void {
     const size = chunk.length;
     let at = from;
@@ -86,7 +89,7 @@ export abstract class FrameReader {
       throw new ConnectionError(ErrorCode.PROTOCOL_ERROR, 'the peer speaks HTTP/1, and gRPC needs HTTP/2');
     throw new ConnectionError(
       ErrorCode.FRAME_SIZE_ERROR,
-      `a frame of ${length} bytes, the limit is ${this.#maxFrameBytes}`,
+      `frame of ${length} bytes exceeds the limit of ${this.#maxFrameBytes}`,
     );
   }
 

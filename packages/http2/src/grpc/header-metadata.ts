@@ -26,12 +26,14 @@ export function fieldsOfMetadata(metadata: Metadata): HeaderPair[] {
   if (!Array.isArray(metadata as unknown)) throw new Error('metadata: must be an array of [name, value] pairs');
   return metadata.map(([given, value]): HeaderPair => {
     const name = given.toLowerCase();
-    if (!/^[0-9a-z_.-]+$/.test(name)) throw new Error(`metadata: ${JSON.stringify(given)} is no name`);
-    if (ownNames.has(name)) throw new Error(`metadata: ${name} belongs to the protocol`);
+    if (!/^[0-9a-z_.-]+$/.test(name)) throw new Error(`metadata: ${JSON.stringify(given)} is not a valid name`);
+    if (ownNames.has(name)) throw new Error(`metadata: ${name} is reserved by the protocol`);
     if (name.endsWith('-bin')) return [name, base64(value)];
     // Peers drop a field whose value begins or ends with a space, which HTTP/2 forbids and gRPC lets everybody strip.
     if (typeof value === 'string' && /^[ -~]*$/.test(value)) return [name, value.trim()];
-    throw new Error(`metadata: the value of ${name} must be printable ASCII; names for bytes end in -bin`);
+    throw new Error(
+      `metadata: the value of ${name} must be printable ASCII; use a name ending in -bin for binary values`,
+    );
   });
 }
 

@@ -11,8 +11,8 @@ export interface Supply {
 type Taker = (message: Uint8Array) => void | Promise<void>;
 
 /**
- * Hands a stream's messages to whoever takes them, in order. While the promise that was given for one is open, the next ones wait, and
- * so does the peer.
+ * A queue that delivers a stream's messages in order. While the consumer's promise for one message is pending, later
+ * messages wait and backpressure is applied to the peer.
  */
 export class Inbox {
   readonly #take: Taker;
@@ -21,13 +21,14 @@ export class Inbox {
   #waiting: (Uint8Array | (() => void))[] = [];
   #isBusy = false;
 
-  /** `take` throws nothing. */
+  /** Creates an inbox for the consumer `take`, which must not throw. */
   constructor(take: Taker, supply: Supply, onRejected: (error: unknown) => void = throwLater) {
     this.#take = take;
     this.#onRejected = onRejected;
     this.#supply = supply;
   }
 
+  /** Delivers a message, or queues it if the consumer is busy. */
   deliver(message: Uint8Array): void {
     if (this.#isBusy) {
       this.#waiting.push(message);
@@ -40,13 +41,13 @@ export class Inbox {
     this.#await(taking);
   }
 
-  /** Runs the step once all messages so far have been taken. */
+  /** Runs `step` once all earlier messages have been consumed. */
   after(step: () => void): void {
     if (this.#isBusy) this.#waiting.push(step);
     else step();
   }
 
-  /** Forgets what waits. */
+  /** Discards everything that is queued. */
   clear(): void {
     this.#waiting = [];
   }

@@ -125,7 +125,7 @@ export abstract class MessageStream extends Stream {
     const flag = prefix[prefixAt] as number;
     const length = readUint32(prefix, prefixAt + 1);
     if (flag > 1 || length > link.maxReceiveBytes) {
-      if (flag > 1) this.onBadMessage(StatusCode.INTERNAL, `a message with the flags ${flag}`);
+      if (flag > 1) this.onBadMessage(StatusCode.INTERNAL, `invalid message flags: ${flag}`);
       else this.onBadMessage(StatusCode.RESOURCE_EXHAUSTED, tooLong(length, link));
       return end;
     }
@@ -168,7 +168,7 @@ export abstract class MessageStream extends Stream {
     }
     const decompress = decompressors.get(this.encoding);
     if (decompress === undefined) {
-      this.onBadMessage(StatusCode.INTERNAL, 'a packed message, and no encoding that is known');
+      this.onBadMessage(StatusCode.INTERNAL, 'a message is compressed, but grpc-encoding is missing or unsupported');
       return;
     }
     let unpacked: Buffer;
@@ -178,7 +178,7 @@ export abstract class MessageStream extends Stream {
       const isTooLong = error instanceof RangeError;
       const code = isTooLong ? StatusCode.RESOURCE_EXHAUSTED : StatusCode.INTERNAL;
       const unpackedTooLong = `grpc: received message after decompression larger than max ${link.maxReceiveBytes}`;
-      this.onBadMessage(code, isTooLong ? unpackedTooLong : 'a packed message that cannot be unpacked');
+      this.onBadMessage(code, isTooLong ? unpackedTooLong : 'cannot decompress a message');
       return;
     }
     this.onMessage(unpacked);

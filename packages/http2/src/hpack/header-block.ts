@@ -1,18 +1,19 @@
 import { FieldRole } from './header-field.js';
 import type { HeaderField } from './header-field.js';
 
-/** A decoded header block. The same object may stand for many equal blocks of a connection. */
+/** A decoded header block. Identical blocks on one connection may share one object. */
 export class HeaderBlock {
-  /** Without any when the block is too large. */
+  /** The fields in order. Empty if the block is too large. */
   readonly fields: readonly HeaderField[];
-  /** The pseudo-header fields that are there, as a mask of `FieldRole`. */
+  /** The pseudo-header fields that are present, as a bit mask of their roles. */
   readonly pseudo: number;
+  /** Whether the block is valid according to RFC 9113. */
   readonly isWellFormed: boolean;
-  /** Its fields are larger than this side accepts, and were dropped. */
+  /** Whether the fields exceeded the size limit and were dropped. */
   readonly isTooLarge: boolean;
-  /** In bytes, of the body; -1 when the block does not say. */
+  /** The value of content-length, or -1 if it is absent. */
   readonly contentLength: number;
-  /** For the layer above, to keep what it has made of the fields. */
+  /** A slot in which the application can cache its interpretation of the fields. */
   reading: unknown = undefined;
 
   constructor(fields: readonly HeaderField[], isTooLarge: boolean) {
@@ -38,7 +39,7 @@ export class HeaderBlock {
     this.isWellFormed = isWellFormed;
   }
 
-  /** The first value of that name. */
+  /** Returns the value of the first field with that name. */
   get(name: string): string | undefined {
     return this.fields.find((field) => field.name === name)?.value;
   }

@@ -30,12 +30,15 @@ const roles: ReadonlyMap<string, number> = new Map<string, number>([
   ['upgrade', FieldRole.connection],
 ]);
 
-/** A field of a header block. Texts are latin1, one character an octet. */
+/** A field of a header block. Its strings are Latin-1, with one character per octet. */
 export class HeaderField {
+  /** The field's name. */
   readonly name: string;
+  /** The field's value. */
   readonly value: string;
+  /** The field's role as a bit, which identifies pseudo-headers and other special fields. */
   readonly role: number;
-  /** Whether RFC 9113 allows it, sections 8.2 and 8.3. */
+  /** Whether the field is valid according to RFC 9113, sections 8.2 and 8.3. */
   readonly isWellFormed: boolean;
   readonly #isNameWellFormed: boolean;
 
@@ -48,7 +51,7 @@ export class HeaderField {
     this.isWellFormed = this.#isNameWellFormed && isValue(value) && suits(this.role, value);
   }
 
-  /** What the field counts for, in a table and in a list (RFC 7541, section 4.1). */
+  /** The field's size in a header table or list (RFC 7541, section 4.1). */
   get size(): number {
     return this.name.length + this.value.length + 32;
   }

@@ -57,10 +57,7 @@ export class HpackDecoder {
       const field = this.#field(bytes, first);
       size += field.size;
       if (size > this.#maxListBytes * bombFactor) {
-        throw new ConnectionError(
-          ErrorCode.ENHANCE_YOUR_CALM,
-          `more than ${this.#maxListBytes} bytes of header fields`,
-        );
+        throw new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, `header list exceeds ${this.#maxListBytes} bytes`);
       }
       // The rest is still read: the table has to be right for the next block.
       if (size <= this.#maxListBytes) fields.push(field);
@@ -81,7 +78,8 @@ export class HpackDecoder {
 
   #fieldAt(index: number): HeaderField {
     const field = index <= knownFields.length ? knownFields[index - 1] : this.#table.at(index - knownFields.length - 1);
-    if (field === undefined) throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, `no header field ${index}`);
+    if (field === undefined)
+      throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, `invalid header table index ${index}`);
     return field;
   }
 
@@ -89,7 +87,7 @@ export class HpackDecoder {
     if (!isAllowed || capacity > this.#tableBytes) {
       throw new ConnectionError(
         ErrorCode.COMPRESSION_ERROR,
-        `a header table of ${capacity} bytes, out of place or too large`,
+        `header table size update to ${capacity} bytes is misplaced or too large`,
       );
     }
     this.#table.resize(capacity);
@@ -116,10 +114,10 @@ export class HpackDecoder {
       value += (byte & 0x7f) << shift;
       if (byte < 0x80) return value;
     }
-    throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'an integer too large for a header');
+    throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'HPACK integer is too large');
   }
 }
 
 function truncated(): ConnectionError {
-  return new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'a header block that ends within a field');
+  return new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'header block ends in the middle of a field');
 }

@@ -3,6 +3,7 @@ import { HeaderField } from './header-field.js';
 import { huffmanLength, writeHuffman } from './huffman.js';
 import { staticFields } from './static-table.js';
 
+/** A header name and its value. */
 export type HeaderPair = readonly [name: string, value: string];
 
 /** Index by name, and by value below it; the first of a name counts for the name alone. */
@@ -21,12 +22,13 @@ const largestTable = 4096;
 /** A full table changes at most once in so many blocks: each change makes every cached block stale. */
 const blocksPerChange = 1024;
 
-/** Fields that are sent again and again over one connection, with the bytes that they took last. */
+/** A set of header fields that one connection sends repeatedly, with their cached HPACK encoding. */
 export class HeaderTemplate {
+  /** The fields to send. */
   readonly fields: readonly HeaderPair[];
-  /** The encoder's. */
+  /** The cached encoding, maintained by the encoder. */
   bytes: Buffer | undefined;
-  /** The encoder's: the version of its table that `bytes` belong to. */
+  /** The version of the encoder's dynamic table for which `bytes` is valid. */
   version = -1;
 
   constructor(fields: readonly HeaderPair[]) {

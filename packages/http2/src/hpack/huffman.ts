@@ -95,14 +95,16 @@ export function decodeHuffman(bytes: Buffer, start: number, end: number): string
   for (let at = start; at < end; at++) {
     const byte = bytes[at] as number;
     const high = steps[(state << 4) | (byte >>> 4)] as number;
-    if (high === dead) throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'an end of string within a header');
+    if (high === dead)
+      throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'Huffman-coded string contains the EOS symbol');
     if ((high & 256) !== 0) text[length++] = high;
     const low = steps[((high >>> 10) << 4) | (byte & 15)] as number;
-    if (low === dead) throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'an end of string within a header');
+    if (low === dead)
+      throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'Huffman-coded string contains the EOS symbol');
     if ((low & 256) !== 0) text[length++] = low;
     state = low >>> 10;
   }
-  if (!padded.has(state)) throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'Huffman padding that is none');
+  if (!padded.has(state)) throw new ConnectionError(ErrorCode.COMPRESSION_ERROR, 'invalid Huffman padding');
   return text.toString('latin1', 0, length);
 }
 

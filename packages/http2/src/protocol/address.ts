@@ -1,10 +1,12 @@
-/** A parsed `host:port`; IPv6 hosts are without their brackets here. */
+/** A parsed `host:port` address. */
 export interface HostPort {
+  /** The host name or IP address. An IPv6 address has no brackets. */
   readonly host: string;
+  /** The port, from 0 to 65535. */
   readonly port: number;
 }
 
-/** Splits `host:port` or `[ipv6]:port`. Undefined when it is neither or the port is not in [0, 65535]. */
+/** Parses `host:port` or `[ipv6]:port`. Returns `undefined` for any other form, or a port above 65535. */
 export function parseAddress(address: string): HostPort | undefined {
   const match = /^(?:\[([0-9a-fA-F:.%\w]+)\]|([^\s:/[\]]+)):(\d{1,5})$/.exec(address);
   if (match === null) return undefined;
@@ -14,7 +16,7 @@ export function parseAddress(address: string): HostPort | undefined {
   return { host, port };
 }
 
-/** The reverse of `parseAddress`. */
+/** Formats a host and port as an address, putting an IPv6 host in brackets. */
 export function formatAddress(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

@@ -1,4 +1,7 @@
-/** Bytes that may wait in one direction of a stream before `send` answers false; below half of it `onDrain` is called. */
+/**
+ * The number of queued bytes in one direction of a stream at which `send` returns false. `onDrain` is called below half
+ * of it.
+ */
 export const highWaterBytes = 256 * 1024;
 
 /** What a queued message counts for against `highWaterBytes`: its bytes, and the queue entry and callback it holds. */

@@ -1,4 +1,4 @@
-/** Ordered pairs of lower-case names and values; names that end in `-bin` carry bytes. */
+/** gRPC metadata, as ordered pairs of a lower-case name and a value. Names that end in `-bin` have binary values. */
 export type Metadata = ReadonlyArray<readonly [name: string, value: string | Uint8Array]>;
 
 /** Metadata as pairs, or as a plain object. In an object, an array repeats its name and `undefined` omits it. */

@@ -13,7 +13,7 @@ export function pemOf(field: string, value: unknown): string | Buffer {
   if (!text.includes('-----BEGIN ')) {
     throw new ConfigError(
       field,
-      'must be PEM text, which has a line -----BEGIN …-----; `openssl x509 -inform der` converts others',
+      'must be PEM text, with a -----BEGIN …----- line; convert a DER file with `openssl x509 -inform der`',
     );
   }
   return bytes ?? (value as string);

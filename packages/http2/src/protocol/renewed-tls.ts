@@ -3,13 +3,13 @@ import type { SecureContextOptions } from 'node:tls';
 import { ConfigError } from '@tikv-client/errors';
 import { pemOf } from './pem.js';
 
-/** Which TLS is spoken. */
+/** Restrictions on TLS versions and cipher suites. */
 export interface TlsLimits {
-  /** @default 'TLSv1.2' */
+  /** The oldest TLS version to accept: `'TLSv1.2'` or `'TLSv1.3'`. @default 'TLSv1.2' */
   readonly minVersion?: 'TLSv1.2' | 'TLSv1.3' | undefined;
-  /** @default 'TLSv1.3' */
+  /** The newest TLS version to use: `'TLSv1.2'` or `'TLSv1.3'`. @default 'TLSv1.3' */
   readonly maxVersion?: 'TLSv1.2' | 'TLSv1.3' | undefined;
-  /** Names as OpenSSL has them, separated by colons. @default Node's */
+  /** The allowed cipher suites, as OpenSSL names separated by colons. @default Node's list */
   readonly ciphers?: string | undefined;
 }
 

@@ -3,14 +3,17 @@ import type { MetadataInit } from './metadata.js';
 import { StatusCode } from './status.js';
 import type { Status } from './status.js';
 
-/** Thrown (or returned through `ServerStream.end`) by a handler to end its call with a status. */
+/** An error that carries a gRPC status. A handler throws one to fail its call with that status. */
 export interface StatusFailure extends Error {
+  /** The gRPC status of the call. */
   readonly status: Status;
 }
 
-/** A handler throws it to end its call with a status other than OK. */
+/** An error with a gRPC status other than OK. A handler throws one to fail its call with that status. */
 export class StatusError extends Error implements StatusFailure {
+  /** The name of the error class. */
   override readonly name = 'StatusError';
+  /** The gRPC status of the call. */
   readonly status: Status;
 
   constructor(code: StatusCode, message: string, metadata?: MetadataInit) {
@@ -19,7 +22,7 @@ export class StatusError extends Error implements StatusFailure {
   }
 }
 
-/** The error for a call that ended with this status; it keeps whether anything was sent. */
+/** Creates the error for a call that failed with `status`, preserving `unsent`. */
 export function errorOfStatus(status: Status): StatusError {
   const error = new StatusError(status.code, status.message, status.metadata);
   return status.unsent === true ? Object.assign(error, { status }) : error;

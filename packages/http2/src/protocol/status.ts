@@ -1,6 +1,6 @@
 import type { Metadata } from './metadata.js';
 
-/** gRPC status codes (grpc.github.io, "Status codes and their use in gRPC"). */
+/** The gRPC status codes, by name. */
 export const StatusCode = {
   OK: 0,
   CANCELLED: 1,
@@ -20,19 +20,25 @@ export const StatusCode = {
   DATA_LOSS: 15,
   UNAUTHENTICATED: 16,
 } as const;
+/** A gRPC status code. */
 export type StatusCode = (typeof StatusCode)[keyof typeof StatusCode];
 
-/** How a call ended. */
+/** The final status of a gRPC call. */
 export interface Status {
+  /** The status code. */
   readonly code: StatusCode;
+  /** The error message. It is usually empty for OK. */
   readonly message: string;
-  /** Trailing metadata, when there is any. */
+  /** The trailing metadata, if any. */
   readonly metadata?: Metadata | undefined;
-  /** True: nothing of the call has left this process (no connection came about), so a resend cannot apply it twice. Absent: unknown. */
+  /**
+   * Set if no part of the call left this process, so that a retry cannot apply it twice. If absent, the server may have
+   * received the call.
+   */
   readonly unsent?: true | undefined;
 }
 
-/** The status code for a number from the wire; UNKNOWN for one that gRPC does not define. */
+/** Converts a number from the wire to a status code. Numbers that gRPC does not define become UNKNOWN. */
 export function statusCodeOf(value: number): StatusCode {
   return Number.isInteger(value) && value >= 0 && value <= 16 ? (value as StatusCode) : StatusCode.UNKNOWN;
 }
@@ -40,8 +46,8 @@ export function statusCodeOf(value: number): StatusCode {
 const names = new Map<number, string>(Object.entries(StatusCode).map(([name, code]) => [code, name]));
 
 /**
- * A status that is not OK in words. What this process has found by itself, because no connection came about, does not look like a
- * server's answer.
+ * Formats a failed status for an error message. A local failure to connect has no code prefix, so that it does not look
+ * like a server's response.
  */
 export function describeStatus({ code, message, unsent }: Status): string {
   return code === StatusCode.UNAVAILABLE && unsent === true ? message : `${statusName(code)}: ${message}`;

@@ -7,7 +7,10 @@ export function clientNameOf(socket: Socket): string | undefined {
   return socket instanceof TLSSocket && socket.authorized ? commonName(socket.getPeerCertificate()) : undefined;
 }
 
-/** The common name (CN) of whom a certificate is for, empty if it has none. Of several the last one counts, as for Go's programs. */
+/**
+ * Returns the common name (CN) of a certificate's subject, or `''` if it has none. Of several, the last one is used, as
+ * in Go.
+ */
 export function commonName({ subject }: PeerCertificate): string {
   const name = subject.CN as string | readonly string[] | undefined;
   return (typeof name === 'string' ? name : name?.at(-1)) ?? '';

@@ -5,113 +5,152 @@ import type { Metadata, MetadataInit } from '../protocol/metadata.js';
 import type { TlsLimits } from '../protocol/renewed-tls.js';
 import type { Status } from '../protocol/status.js';
 
-/** What a handler knows of its call, whatever front serves it. */
+/** The context of a gRPC call, as passed to its handler. */
 export interface ServerCall {
+  /** The full method path, such as `/tikvpb.Tikv/RawGet`. */
   readonly path: string;
+  /** The request metadata. */
   readonly metadata: Metadata;
-  /** The caller's address, `memory` for the in-memory network. */
+  /** The client's address, or `memory` on the in-memory network. */
   readonly peer: string;
-  /** Common name in the caller's certificate, empty if that has none. Undefined unless the port has verified a certificate. */
+  /**
+   * The common name (CN) of the client's certificate, or `''` if it has none. It is `undefined` unless the server
+   * verified a certificate.
+   */
   readonly clientName?: string | undefined;
-  /** Absolute deadline on the monotonic scale of the server's clock; `Infinity` without one. */
+  /** The absolute deadline on the monotonic scale of the server's clock, or `Infinity` if the call has none. */
   readonly deadline: number;
-  /** Aborted when the caller cancels, the deadline passes, the connection breaks or the server is closed. */
+  /** A signal that aborts when the client cancels, the deadline passes, the connection breaks or the server closes. */
   readonly signal: AbortSignal;
-  /** Sends initial metadata; only the first time and only before the first message. */
+  /** Sends the initial metadata. Does nothing after the first call or the first message. */
   sendMetadata(metadata: MetadataInit): void;
-  /** Metadata that goes out with the final status. A status with metadata of its own wins. */
+  /** Sets the trailing metadata. Metadata in the final status takes precedence. */
   setTrailers(metadata: MetadataInit): void;
 }
 
-/** The server's side of a streaming call, push style: cheap enough for BatchCommands. */
+/** The sending half of a streaming call on the server. */
 export interface ServerStream {
-  /** Queues one message; false asks to wait for `onDrain`. Does nothing after the call ended. */
+  /**
+   * Queues a message. Returns false if the handler should wait for `onDrain` before sending more. Does nothing after
+   * the call has ended.
+   */
   send(message: Uint8Array): boolean;
-  /** Ends the call; no status means OK. */
+  /** Ends the call with a status, by default OK. */
   end(status?: Status): void;
 }
 
-/** What the handler of a streaming call does with the caller's messages. */
+/** The callbacks of a streaming call on the server. */
 export interface ServerStreamHandlers {
   /**
-   * With a promise the next message comes once it is settled, and the caller is made to wait before its messages pile up here. Throwing
-   * and rejecting end the call.
+   * Called for each message. If it returns a promise, the next message waits for it, which applies backpressure to the
+   * client. Throwing or rejecting fails the call.
    */
   onMessage(message: Uint8Array): void | Promise<void>;
-  /** The caller will send no more. */
+  /** Called when the client has finished sending. */
   onHalfClose?(): void;
-  /** The call is over, however it ended. */
+  /** Called when the call has ended, for any reason. */
   onClose?(): void;
+  /** Called when the stream can accept more messages after `send` returned false. */
   onDrain?(): void;
 }
 
+/** The handler of a unary method. It returns the encoded response, or throws a `StatusError`. */
 export type UnaryHandler = (request: Uint8Array, call: ServerCall) => Uint8Array | Promise<Uint8Array>;
+/** The handler of a streaming method. It is called when a call starts, and returns that call's callbacks. */
 export type StreamHandler = (stream: ServerStream, call: ServerCall) => ServerStreamHandlers;
 
-/** Handlers of one port by full gRPC path (`/tikvpb.Tikv/RawGet`). What is not here is answered UNIMPLEMENTED. */
+/**
+ * The handlers of one server. gRPC handlers are keyed by full path, such as `/tikvpb.Tikv/RawGet`. Calls to other paths
+ * fail with UNIMPLEMENTED.
+ */
 export interface Handlers {
+  /** The handlers of unary methods. */
   readonly unary?: Readonly<Record<string, UnaryHandler>> | undefined;
-  /** Server-streaming, client-streaming and bidirectional calls alike. */
+  /** The handlers of client-streaming, server-streaming and bidirectional methods. */
   readonly stream?: Readonly<Record<string, StreamHandler>> | undefined;
-  /** HTTP/1.1 on the same port. Absent: 404 for every path. */
+  /** The handler of plain HTTP requests on the same port. Without it, every path returns 404. */
   readonly http?: HttpHandler | undefined;
-  /** HTTP/1.1 requests for another protocol, such as WebSocket. Absent: `http` answers them, as if they had not asked for it. */
+  /**
+   * The handler of HTTP/1.1 upgrade requests, such as WebSocket. Without it, `http` serves them as ordinary requests.
+   */
   readonly upgrade?: UpgradeHandler | undefined;
 }
 
-/** A request before its body. */
+/** An HTTP request without its body. */
 export interface HttpRequestHead {
+  /** The HTTP method, such as `GET`. */
   readonly method: string;
-  /** Path and query as sent. */
+  /** The path and query string, as sent. */
   readonly url: string;
+  /** The request headers, by lower-case name. */
   readonly headers: Readonly<Record<string, string | undefined>>;
-  /** As in `ServerCall`. */
+  /**
+   * The common name (CN) of the client's certificate, or `''` if it has none. It is `undefined` unless the server
+   * verified a certificate.
+   */
   readonly clientName?: string | undefined;
-  /** It came over TLS. */
+  /** Whether the request arrived over TLS. */
   readonly isSecure?: boolean | undefined;
 }
 
+/** An HTTP request with its complete body. */
 export interface HttpRequest extends HttpRequestHead {
+  /** The request body. */
   readonly body: Uint8Array;
+  /** A signal that aborts when the client disconnects. */
   readonly signal: AbortSignal;
 }
 
+/** The response of an `HttpHandler`. */
 export interface HttpResponse {
+  /** The HTTP status code. */
   readonly status: number;
+  /** The response headers. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
+  /** The response body. An async iterable is streamed. */
   readonly body?: Uint8Array | string | AsyncIterable<Uint8Array> | undefined;
 }
 
+/** The handler of plain HTTP requests. */
 export type HttpHandler = (request: HttpRequest) => HttpResponse | Promise<HttpResponse>;
 
-/** A connection whose client waits for the answer to its `Upgrade`: what Node gives to listeners of that event. */
+/** A connection that is waiting for the response to its `Upgrade` request, as in Node's `upgrade` event. */
 export interface UpgradingConnection {
+  /** The upgrade request. */
   readonly request: IncomingMessage;
+  /** The connection's socket. */
   readonly socket: Socket;
-  /** What the client has sent behind its request. */
+  /** The bytes that the client has already sent after the request. */
   readonly head: Buffer;
 }
 
 /**
- * Says who takes over the connection of a request that has an `Upgrade` header: that function answers and closes it; the server does so
- * only when it is closed itself, or the function fails. Undefined: the request goes to `http`.
+ * The handler of requests with an `Upgrade` header. It returns a function that takes over the connection, or
+ * `undefined` to pass the request to `http`. That function must respond and close the socket. The server closes the
+ * socket only if the function fails or the server itself closes.
  */
 export type UpgradeHandler = (
   head: HttpRequestHead,
 ) => ((connection: UpgradingConnection) => void | Promise<void>) | undefined;
 
-/** A connection that did not get as far as to say something. */
+/** A connection that was rejected before it could send a request. */
 export interface RejectedConnection {
-  /** `host:port` of the client. */
+  /** The client's `host:port`. */
   readonly peer: string;
-  /** That the client has asked for, empty without one. */
+  /** The server name (SNI) that the client requested, or `''`. */
   readonly hostName: string;
+  /** The reason for the rejection. */
   readonly error: unknown;
 }
 
-/** `cert`, `key` and `clientCa` are read for each new connection: an object with getters hands out renewed certificates. */
+/**
+ * The TLS options of a server. `cert`, `key` and `clientCa` are read for each new connection, so getters can supply
+ * renewed certificates.
+ */
 export interface ServerTls extends TlsLimits {
+  /** The server's certificate chain, in PEM. */
   readonly cert: string | Uint8Array;
+  /** The private key of `cert`, in PEM. */
   readonly key: string | Uint8Array;
   /** PEM of the trust anchors for client certificates: roots or intermediates. If set, clients need a certificate. */
   readonly clientCa?: string | Uint8Array | undefined;
@@ -121,64 +160,100 @@ export interface ServerTls extends TlsLimits {
    */
   readonly checkClient?: ((chain: readonly X509Certificate[], address: string) => Promise<void>) | undefined;
   /**
-   * Hears of connections that are turned away and why, instead of the log. Clients that hang up before anything is said are not told of.
+   * Called with the `peer`, `hostName` and `error` of each rejected connection. Clients that disconnect without sending
+   * anything are not reported.
+   * @default a rate-limited log line
    */
   readonly onRejected?: ((rejected: RejectedConnection) => void) | undefined;
-  /** Connections in plain text are served at the same port. @default false */
+  /** Whether the port also serves plain-text connections. @default false */
   readonly alsoPlain?: boolean | undefined;
 }
 
+/** Options of a server. */
 export interface ServerOptions {
-  /** `host:port`, where port 0 lets the system choose, or `unix:PATH` for a socket in the file system. */
+  /** The address to listen on: `host:port`, where port 0 picks a free port, or `unix:PATH`. */
   readonly address: string;
+  /** The TLS options. Without them, plain text is used. */
   readonly tls?: ServerTls | undefined;
-  /** Longest message accepted, in bytes. @default 256 MiB */
+  /**
+   * The maximum size of a received message in bytes, from 1 to 2³¹ − 1. Larger messages fail with RESOURCE_EXHAUSTED.
+   * @default 256 MiB
+   */
   readonly maxReceiveBytes?: number | undefined;
-  /** Longest HTTP/1.1 body accepted, in bytes. @default 16 MiB */
+  /**
+   * The maximum size of an HTTP request body in bytes, from 0 to 2³¹ − 1. Larger bodies get status 413.
+   * @default 16 MiB
+   */
   readonly maxHttpBodyBytes?: number | undefined;
-  /** Connections that have not said what they speak (first bytes, TLS, HTTP/2 settings, HTTP/1.1 head) by then are dropped. @default 10000 */
+  /**
+   * The milliseconds that a new connection has for its first bytes, TLS, and HTTP/2 settings or HTTP/1.1 headers, from
+   * 10 to 600,000.
+   * @default 10000
+   */
   readonly handshakeTimeoutMs?: number | undefined;
   /**
-   * Interval of HTTP/2 pings and time for their answers: what finds clients that vanished without a word, and sessions that Node
-   * keeps open without reading after a peer broke the protocol. @default 10000
+   * The interval between keepalive pings in milliseconds, from 10 to 86,400,000. Pings detect clients that vanished,
+   * and sessions that Node keeps open without reading after a protocol error.
+   * @default 10000
    */
   readonly keepaliveTimeMs?: number | undefined;
-  /** @default 10000 */
+  /**
+   * The milliseconds to wait after a keepalive ping before disconnecting the client, from 10 to 600,000.
+   * @default 10000
+   */
   readonly keepaliveTimeoutMs?: number | undefined;
-  /** Connections at a time; further ones are closed at once. @default as many as the system gives */
+  /** The maximum number of open connections. Further ones are closed immediately. @default no limit */
   readonly maxConnections?: number | undefined;
-  /** Others that say the same may listen at the port too, and the system shares out its connections. Before Node 23.1 nobody may. @default false */
+  /**
+   * Whether to share the port with other listeners that set this option (`SO_REUSEPORT`). Needs Node 23.1.
+   * @default false
+   */
   readonly reusePort?: boolean | undefined;
-  /** Calls that one connection may have open. @default 10000 */
+  /** The maximum number of concurrent calls per connection, from 1 to 2³¹ − 1. @default 10000 */
   readonly maxConcurrentStreams?: number | undefined;
-  /** HTTP/2 window per stream and connection, in bytes. @default 16 MiB */
+  /**
+   * The HTTP/2 flow-control window of the connection and of each stream in bytes, from 65,535 to 2³¹ − 1.
+   * @default 16 MiB
+   */
   readonly windowBytes?: number | undefined;
   /**
-   * Connections for gRPC are taken, and hear nothing before this is settled: their clients turn to other servers, and no call fails.
-   * HTTP/1.1 is served at once. @default gRPC is, too
+   * Whether to defer acks of the BDP (bandwidth-delay product) pings of grpc-go and grpc-java until 16 KiB have been
+   * sent or one second has passed. This saves one wake-up per call for a client that makes small sequential calls.
+   * Other pings are always acknowledged immediately. It has no effect with grpc-js or the in-memory network.
+   * @default false
+   */
+  readonly deferBdpPingAcks?: boolean | undefined;
+  /**
+   * A promise that delays serving gRPC until it settles. Until then, gRPC connections are accepted but get no response,
+   * so clients fail over without a failed call. HTTP/1.1 is served immediately.
+   * @default no delay
    */
   readonly grpcFrom?: Promise<void> | undefined;
 }
 
+/** A running server. */
 export interface Server {
   /** The bound `host:port`, or `unix:PATH`. */
   readonly address: string;
-  /** Stops accepting, lets running calls finish for `graceMs`, then breaks them. Idempotent. */
+  /** Stops accepting connections, waits up to `graceMs` for calls in flight, then aborts them. Idempotent. */
   close(options?: CloseOptions): Promise<void>;
 }
 
+/** Options of `Server.close`. */
 export interface CloseOptions {
-  /** @default 0 */
+  /** The milliseconds to wait for calls in flight. @default 0 */
   readonly graceMs?: number | undefined;
   /**
-   * Connections are refused as at any closed port, and nobody else is given the port by chance until `close` is called once more
-   * without this, or the process ends: for a server that comes back where it was. One that listens there again may do so before.
+   * Whether to keep the port reserved, for a server that will restart on it. Connections are refused, but the system
+   * does not hand the port to another program. The reservation lasts until `close` is called without this option or the
+   * process exits. A server can listen on the port again meanwhile.
    * @default false
    */
   readonly keepAddress?: boolean | undefined;
 }
 
-/** Serves handlers on an address. `createGrpcListener` binds a socket, `MemoryNetwork` a name inside the process. */
+/** A factory of servers. `createGrpcListener` binds sockets, and `MemoryNetwork` stays inside the process. */
 export interface Listener {
+  /** Starts a server, and resolves once it is listening. */
   listen(handlers: Handlers, options: ServerOptions): Promise<Server>;
 }

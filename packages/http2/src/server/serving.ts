@@ -12,47 +12,66 @@ import { statusOfThrown } from '../protocol/status-error.js';
 import { StatusCode } from '../protocol/status.js';
 import type { Status } from '../protocol/status.js';
 
-/** What a front gives a call to answer through. After `sendStatus` or a cancellation nothing more is sent. */
+/** The wire-specific side of a served call. Nothing is sent after `sendStatus` or a cancellation. */
 export interface ServerWire {
+  /** The client's address. */
   readonly peer: string;
+  /** The common name of the client's verified certificate, if any. */
   readonly clientName?: string | undefined;
-  /** On the monotonic scale of the clock. */
+  /** The absolute deadline on the monotonic scale of the server's clock, or `Infinity` if the call has none. */
   readonly deadline: number;
-  /** As the caller sent it; asked for only when a handler wants it. */
+  /** Returns the request metadata. It is called only if a handler reads the metadata. */
   metadata(): Metadata;
+  /** Sends the initial metadata. */
   sendMetadata(metadata: Metadata): void;
+  /** Sends a message, and calls `written` when it has left the send queue. */
   sendMessage(message: Uint8Array, written: () => void): void;
+  /** Sends the final status. */
   sendStatus(status: Status): void;
-  /** The handler of a unary call has come to its end, maybe long after its call. */
+  /** Called when a unary handler has finished, which can be long after its call ended. */
   onHandled?(): void;
-  /** The handler of a streaming call takes its time with a message, maybe beyond the end of its call. */
+  /** Called when a streaming handler is busy with a message, possibly beyond the end of its call. */
   hold?(): void;
+  /** Called when the handler is no longer busy, after `hold`. */
   release?(): void;
 }
 
+/** Dependencies of served calls. */
 export interface ServingDeps {
+  /** The clock that deadlines refer to. */
   readonly clock: Clock;
+  /** The logger for failed handlers. */
   readonly logger: Logger;
 }
 
-/** A call as its front drives it, whichever front that is. */
+/** A served call, as driven by an HTTP/2 front or the in-memory network. */
 export interface ServedCall {
+  /** Receives a request message. */
   onMessage(message: Uint8Array): void;
+  /** Signals that the client has finished sending. */
   onHalfClose(): void;
-  /** The call is over from outside: cancelled, broken, or past its deadline. */
+  /** Signals that the call was cancelled, lost its connection or passed its deadline. */
   onCancel(): void;
 }
 
-/** What the two kinds of call share: identity, metadata, the signal and a single end. */
+/**
+ * The base of unary and streaming calls on a server. It holds the metadata and the signal, and ends the call exactly
+ * once.
+ */
 abstract class Serving implements ServerCall {
+  /** The full method path, such as `/tikvpb.Tikv/RawGet`. */
   readonly path: string;
   readonly #wire: ServerWire;
   readonly #deps: ServingDeps;
   readonly #signal = new CallSignal();
   #trailers: MetadataInit | undefined;
   #metadataSent = false;
+  /** Whether the call has ended. */
   protected ended = false;
-  /** Handlers run in it, so that what one call stores in an `AsyncLocalStorage` does not reach others on its connection. */
+  /**
+   * The async context of the handlers. It keeps one call's `AsyncLocalStorage` values from other calls on the
+   * connection.
+   */
   protected readonly context: AsyncResource = new AsyncResource('GrpcServerCall');
 
   constructor(path: string, wire: ServerWire, deps: ServingDeps) {
@@ -61,45 +80,55 @@ abstract class Serving implements ServerCall {
     this.#deps = deps;
   }
 
+  /** The request metadata. */
   get metadata(): Metadata {
     return this.#wire.metadata();
   }
 
+  /** The client's address. */
   get peer(): string {
     return this.#wire.peer;
   }
 
+  /** The common name of the client's verified certificate, if any. */
   get clientName(): string | undefined {
     return this.#wire.clientName;
   }
 
+  /** The absolute deadline on the monotonic scale of the server's clock, or `Infinity` if the call has none. */
   get deadline(): number {
     return this.#wire.deadline;
   }
 
+  /** A signal that aborts when the client cancels, the deadline passes, the connection breaks or the server closes. */
   get signal(): AbortSignal {
     return this.#signal.signal;
   }
 
+  /** Sends the initial metadata. Does nothing after the first call or the first message. */
   sendMetadata(metadata: MetadataInit): void {
     if (this.ended || this.#metadataSent) return;
     this.#metadataSent = true;
     this.#wire.sendMetadata(toMetadata(metadata));
   }
 
+  /** Sets the trailing metadata. Metadata in the final status takes precedence. */
   setTrailers(metadata: MetadataInit): void {
     this.#trailers = metadata;
   }
 
+  /** Sends a response message. */
   protected transmit(message: Uint8Array, written: () => void): void {
     this.#metadataSent = true;
     this.#wire.sendMessage(message, written);
   }
 
+  /** Reports to the wire that the handler has finished. */
   protected handled(): void {
     this.#wire.onHandled?.();
   }
 
+  /** Ends the call with a status and the trailers, unless it has already ended. */
   protected finish(status: Status): void {
     if (this.ended) return;
     this.ended = true;
@@ -107,6 +136,7 @@ abstract class Serving implements ServerCall {
     this.#wire.sendStatus(metadata === undefined ? status : { ...status, metadata: toMetadata(metadata) });
   }
 
+  /** Ends the call with the status for a thrown error, and logs unexpected errors. */
   protected fail(thrown: unknown): void {
     const status = statusOfThrown(thrown);
     if (status.code === StatusCode.UNKNOWN)
@@ -114,12 +144,13 @@ abstract class Serving implements ServerCall {
     this.finish(status);
   }
 
+  /** Ends the call without sending a status, and aborts its signal. */
   protected breakOff(): void {
     if (this.ended) return;
     this.ended = true;
     const late = this.#wire.deadline <= this.#deps.clock.monotonic() + 1;
     if (late) this.#signal.abort(StatusCode.DEADLINE_EXCEEDED, 'the deadline has passed');
-    else this.#signal.abort(StatusCode.CANCELLED, 'the caller has gone');
+    else this.#signal.abort(StatusCode.CANCELLED, 'the caller cancelled the call or disconnected');
   }
 }
 
@@ -132,6 +163,7 @@ function notBytes(path: string, answer: unknown): TypeError {
   return new TypeError(`the handler of ${path} must return a Uint8Array, got ${describeValue(answer)}`);
 }
 
+/** A unary call on a server. */
 export class UnaryServing extends Serving implements ServedCall {
   readonly #handler: UnaryHandler;
   #request: Uint8Array | undefined;
@@ -141,14 +173,16 @@ export class UnaryServing extends Serving implements ServedCall {
     this.#handler = handler;
   }
 
+  /** Receives a request message. */
   onMessage(message: Uint8Array): void {
     if (this.#request === undefined) this.#request = message;
     else this.finish({ code: StatusCode.INTERNAL, message: `${this.path} takes one request message` });
   }
 
+  /** Runs the handler, now that the request is complete. */
   onHalfClose(): void {
     if (this.ended || this.#request === undefined) {
-      this.finish({ code: StatusCode.INTERNAL, message: `${this.path} came without a request message` });
+      this.finish({ code: StatusCode.INTERNAL, message: `${this.path} was called without a request message` });
       this.handled();
       return;
     }
@@ -178,6 +212,7 @@ export class UnaryServing extends Serving implements ServedCall {
     this.handled();
   }
 
+  /** Signals that the call was cancelled, lost its connection or passed its deadline. */
   onCancel(): void {
     this.breakOff();
   }
@@ -190,6 +225,7 @@ export class UnaryServing extends Serving implements ServedCall {
   }
 }
 
+/** A streaming call on a server. */
 export class StreamServing extends Serving implements ServerStream, ServedCall {
   readonly #inbox: Inbox;
   #handlers: ServerStreamHandlers | undefined;
@@ -206,7 +242,7 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
     );
   }
 
-  /** Runs the handler; what it throws ends the call. */
+  /** Runs the handler. If it throws, the call fails. */
   open(handler: StreamHandler): void {
     this.#guard(() => {
       const handlers: Partial<ServerStreamHandlers> | undefined = handler(this, this);
@@ -222,21 +258,28 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
     if (this.ended) this.#close();
   }
 
+  /** Receives a request message. */
   onMessage(message: Uint8Array): void {
     if (!this.ended) this.#inbox.deliver(message);
   }
 
+  /** Signals that the client has finished sending. */
   onHalfClose(): void {
     this.#inbox.after(() => {
       if (!this.ended) this.#guard(() => this.#handlers?.onHalfClose?.());
     });
   }
 
+  /** Signals that the call was cancelled, lost its connection or passed its deadline. */
   onCancel(): void {
     this.breakOff();
     this.#close();
   }
 
+  /**
+   * Queues a message. Returns false if the handler should wait for `onDrain` before sending more. Does nothing after
+   * the call has ended.
+   */
   send(message: Uint8Array): boolean {
     if (this.ended) return true;
     if (!types.isUint8Array(message)) {
@@ -250,11 +293,13 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
     return false;
   }
 
+  /** Ends the call with a status, by default OK. */
   end(status?: Status): void {
     this.finish(status ?? ok);
     if (this.#handlers !== undefined) this.#close();
   }
 
+  /** Ends the call with the status for a thrown error, and logs unexpected errors. */
   protected override fail(thrown: unknown): void {
     super.fail(thrown);
     if (this.#handlers !== undefined) this.#close();

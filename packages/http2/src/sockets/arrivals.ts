@@ -1,8 +1,8 @@
 import type { Clock } from '@tikv-client/runtime';
 import { throwLater } from '../protocol/throw-later.js';
 
-/** Longest time that those who are there wait for those who come, in milliseconds. */
-const patienceMs = 200;
+/** The longest time that existing connections wait while new ones are accepted, in milliseconds. */
+const maxDeferMs = 200;
 
 /**
  * Node takes one new connection in each turn of the event loop. Where a turn serves a hundred calls, the last of two hundred clients that
@@ -39,7 +39,7 @@ export class Arrivals {
 
   #look(): void {
     this.#clock.nextTurn(() => {
-      if (this.#hasMore && this.#clock.monotonic() - this.#since < patienceMs) {
+      if (this.#hasMore && this.#clock.monotonic() - this.#since < maxDeferMs) {
         this.#hasMore = false;
         this.#look();
         return;

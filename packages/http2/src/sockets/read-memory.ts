@@ -1,7 +1,7 @@
 import type { OnReadOpts } from 'node:net';
 
 /** As much as Node itself reads at once. */
-const mostBytes = 64 * 1024;
+const maxBytes = 64 * 1024;
 
 /**
  * Memory that a socket reads into again and again. Otherwise Node makes new memory, an array and an event of each read, which is a
@@ -13,7 +13,7 @@ export class ReadMemory {
   readonly options: OnReadOpts;
 
   constructor() {
-    const buffer = Buffer.allocUnsafeSlow(mostBytes);
+    const buffer = Buffer.allocUnsafeSlow(maxBytes);
     this.options = {
       buffer,
       callback: (length) => {

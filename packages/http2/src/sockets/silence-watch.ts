@@ -1,29 +1,37 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
 
-/** What has gone over a socket, in bytes. */
+/** The byte counters of a socket. */
 export interface Traffic {
+  /** The bytes received. */
   readonly read: number;
+  /** The bytes passed to the socket for sending. */
   readonly written: number;
-  /** Of `written`, what the system has not taken yet. */
+  /** The part of `written` that the operating system has not accepted yet. */
   readonly queued: number;
 }
 
+/** Options of a `SilenceWatch`. */
 export interface SilenceWatchOptions {
+  /** The clock that drives the checks. */
   readonly clock: Pick<Clock, 'monotonic' | 'setTimer' | 'nextTurn'>;
-  /** While calls run the peer is pinged so often; at once when the connection was idle for that long. Milliseconds. */
+  /**
+   * The interval between pings while calls are in flight, in milliseconds. After an idle period that long, the first
+   * ping is immediate.
+   */
   readonly pingMs: number;
-  /** Time for the answer, in milliseconds. */
+  /** The time to wait for a ping ack, in milliseconds. */
   readonly answerMs: number;
+  /** Returns the socket's current counters. */
   readonly traffic: () => Traffic;
-  /** Sends a ping and calls back at its answer. Absent: somebody else pings. */
+  /** Sends a ping and calls back when it is acknowledged. Omit it if another component sends the pings. */
   readonly ping?: ((onAnswer: () => void) => void) | undefined;
-  /** Called at most once. */
+  /** Called at most once, when the peer is considered dead. */
   readonly onSilent: (silentMs: number) => void;
 }
 
 /**
- * Finds out that a peer has gone without a word while calls run: pings are answered, so something must come. A transfer that goes
- * on is a word too, however long the answer to a ping is stuck behind it; grpc-js itself gives such a connection up.
+ * A keepalive monitor that detects a dead peer while calls are in flight. Any transfer in progress counts as a sign of
+ * life, even if a ping ack is stuck behind it. grpc-js alone would close such a connection.
  */
 export class SilenceWatch {
   readonly #options: SilenceWatchOptions;
@@ -41,7 +49,7 @@ export class SilenceWatch {
     this.#idleSince = options.clock.monotonic();
   }
 
-  /** The first call begins. */
+  /** Starts monitoring. Call it when the first call starts. */
   begin(): void {
     const { clock, pingMs, answerMs, traffic } = this.#options;
     const now = clock.monotonic();
@@ -55,12 +63,13 @@ export class SilenceWatch {
     if (this.#timer === undefined) this.#arm();
   }
 
-  /** The last call is over. */
+  /** Pauses monitoring. Call it when the last call ends. */
   end(): void {
     this.#busy = false;
     this.#idleSince = this.#options.clock.monotonic();
   }
 
+  /** Stops monitoring permanently. */
   close(): void {
     this.#over = true;
     this.#timer?.cancel();

@@ -4,19 +4,21 @@ import type { Random } from '../random.js';
 import { FolderTree } from './folder-tree.js';
 import type { MemoryFile } from './memory-file.js';
 
-/** What a disk is asked to do, as its faults see it. */
+/** The name of a disk operation, as passed to `MemoryDiskOptions.before`. */
 export type DiskStep = 'lock' | 'open' | 'list' | 'makeFolder' | 'rename' | 'remove' | 'syncFolder' | FileStep;
 type FileStep = 'size' | 'read' | 'append' | 'truncate' | 'sync';
 
+/** Options of a `MemoryDisk`. */
 export interface MemoryDiskOptions {
   /**
-   * Asked before each step. What it throws is the step's failure, and the step waits for its promise: that is how long it takes.
-   * Of an append that fails half is in the file, as on a full disk. `bytes` is what the step reads, appends or leaves.
+   * A hook that runs before each operation, to inject faults. If it throws, the operation fails. If it returns a
+   * promise, the operation waits for it. A failed append leaves half of its data in the file, as on a full disk.
+   * `bytes` is the size that the operation reads, appends or truncates to.
    */
   readonly before?: ((step: DiskStep, path: string, bytes: number) => void | Promise<void>) | undefined;
 }
 
-/** A disk in memory, which lives as long as the object and fails and crashes as it is told. */
+/** An in-memory `Disk` that can simulate failures, crashes and corruption. */
 export class MemoryDisk implements Disk {
   readonly #options: MemoryDiskOptions;
   #tree = new FolderTree();
@@ -28,10 +30,13 @@ export class MemoryDisk implements Disk {
   }
 
   /**
-   * The process dies with its machine. Returns the disk that the next process finds: what was synced is on it, and of the rest any
-   * part. Appended bytes may be missing, cut off, or zeros from some point on; a cut may be undone; names that were created, moved
-   * or removed may be as before, the later ones first. Without `random` the process alone dies, and all that was written is there.
-   * This disk and its files fail from now on, with code `EIO`; its lock is gone.
+   * Simulates a crash, and returns the disk that the next process would find.
+   *
+   * With `random` it is a power failure. Synced data survives, and any part of the rest may be lost: appended bytes may
+   * be missing, cut short or zeroed from some point on, a truncation may be undone, and creations, renames and removals
+   * may be undone, latest first. Without `random` only the process dies, and everything written survives.
+   *
+   * Afterwards this disk and its files fail with code `EIO`, and its lock is released.
    */
   crash(random?: Random): MemoryDisk {
     this.#crashed = true;
@@ -41,8 +46,7 @@ export class MemoryDisk implements Disk {
   }
 
   /**
-   * The medium decays: one bit, somewhere in one of the files, is another one from now on, and nobody is told. Returns where, or undefined
-   * when there is nothing on the disk.
+   * Silently flips one random bit in one of the files. Returns its location, or `undefined` if the disk has no data.
    */
   rot(random: Random): { readonly path: string; readonly offset: number } | undefined {
     const files = this.#tree.files().filter(({ file }) => file.size > 0);
@@ -53,9 +57,10 @@ export class MemoryDisk implements Disk {
     return { path: struck.path, offset };
   }
 
+  /** Takes the disk's lock. See {@link Disk.lock}. */
   async lock(): Promise<DiskLock> {
     await this.#step('lock', '');
-    if (this.#locked) throw systemError('ELOCKED', 'the disk is in use by another owner');
+    if (this.#locked) throw systemError('ELOCKED', 'the disk is locked by another owner');
     this.#locked = true;
     let held = true;
     const release = async () => {
@@ -65,6 +70,7 @@ export class MemoryDisk implements Disk {
     return { release };
   }
 
+  /** Opens a file, creating it if necessary. Its directory must exist. */
   async open(path: string, { durable = false, zerosAhead = 0 }: OpenOptions = {}): Promise<DiskFile> {
     const names = pathNames(path);
     await this.#step('open', path);
@@ -73,30 +79,35 @@ export class MemoryDisk implements Disk {
     return new MemoryDiskFile(file, durable, (step, bytes) => this.#step(step, path, bytes));
   }
 
+  /** Returns the sorted names in a directory. `''` is the root. */
   async list(path: string): Promise<string[]> {
     const names = pathNames(path);
     await this.#step('list', path);
     return this.#tree.names(names, path);
   }
 
+  /** Creates a directory and its parents. */
   async makeFolder(path: string): Promise<void> {
     const names = pathNames(path);
     await this.#step('makeFolder', path);
     this.#tree.makeFolder(names, path);
   }
 
+  /** Renames a file atomically, replacing any file at `to`. */
   async rename(from: string, to: string): Promise<void> {
     const [source, target] = [pathNames(from), pathNames(to)];
     await this.#step('rename', from);
     this.#tree.rename(source, target, from, to);
   }
 
+  /** Removes a file, or a directory with its contents, if it exists. */
   async remove(path: string): Promise<void> {
     const names = pathNames(path);
     await this.#step('remove', path);
     this.#tree.remove(names, path);
   }
 
+  /** Makes creations, renames and removals within a directory survive `crash`. */
   async syncFolder(path: string): Promise<void> {
     const names = pathNames(path);
     await this.#step('syncFolder', path);
@@ -169,7 +180,7 @@ class MemoryDiskFile implements DiskFile {
   }
 
   async #begin(step: FileStep, bytes?: number): Promise<void> {
-    if (this.#closed) throw systemError('EBADF', 'a closed file');
+    if (this.#closed) throw systemError('EBADF', 'the file is closed');
     await this.#step(step, bytes);
   }
 }

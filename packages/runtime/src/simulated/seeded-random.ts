@@ -2,11 +2,16 @@ import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus'
 import type { Random } from '../random.js';
 
 /**
- * Randomness from a seed (xoroshiro128+). `fork` derives a stream from the seed and a name alone, never from what was drawn
- * before: an actor that draws once more does not disturb the others.
+ * A reproducible `Random`, based on xoroshiro128+.
+ *
+ * `fork` derives a stream from only the seed and a name, so one actor's extra use of randomness does not affect the
+ * others.
  */
 export class SeededRandom implements Random {
-  /** The seed, with the names of the forks that lead here: what replays this stream. */
+  /**
+   * The seed, followed by the names of the forks that lead to this stream. Pass it to the constructor to replay the
+   * stream.
+   */
   readonly seed: string;
   readonly #generator: ReturnType<typeof xoroshiro128plusFromState>;
 
@@ -15,12 +20,17 @@ export class SeededRandom implements Random {
     this.#generator = xoroshiro128plusFromState(stateOf(this.seed));
   }
 
+  /** Returns a uniformly distributed number in [0, 1). */
   next(): number {
     const high = this.#generator.next() >>> 5;
     const low = this.#generator.next() >>> 6;
     return (high * 2 ** 26 + low) / 2 ** 53;
   }
 
+  /**
+   * Returns a uniformly distributed integer in [0, bound). Throws `RangeError` unless `bound` is an integer in [1,
+   * 2^32].
+   */
   below(bound: number): number {
     if (!(Number.isInteger(bound) && bound >= 1 && bound <= 2 ** 32)) {
       throw new RangeError(`below: bound must be an integer in [1, 2^32], got ${bound}`);
@@ -32,6 +42,7 @@ export class SeededRandom implements Random {
     return drawn % bound;
   }
 
+  /** Returns `length` pseudo-random bytes. */
   bytes(length: number): Uint8Array {
     const bytes = new Uint8Array(length);
     for (let at = 0; at < length; at += 4) {
@@ -41,7 +52,7 @@ export class SeededRandom implements Random {
     return bytes;
   }
 
-  /** An independent stream, the same for the same seed and name. */
+  /** Returns an independent stream that depends only on the seed and `name`. */
   fork(name: string): SeededRandom {
     return new SeededRandom(`${this.seed}/${name}`);
   }

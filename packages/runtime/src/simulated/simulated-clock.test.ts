@@ -186,7 +186,7 @@ describe('the simulated clock', () => {
   test('two runs at once, and endless advances, are refused', async () => {
     const clock = new SimulatedClock();
     const first = clock.advance(1);
-    expect(() => clock.advance(1)).toThrow(/running already/);
+    expect(() => clock.advance(1)).toThrow(/already running/);
     await first;
     expect(() => clock.advance(Infinity)).toThrow(RangeError);
     expect(() => clock.advance(-1)).toThrow(RangeError);

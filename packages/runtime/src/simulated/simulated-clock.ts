@@ -4,22 +4,25 @@ import { afterMicrotasks } from '../system/loop-turn.js';
 import { EventHeap } from './event-heap.js';
 import type { HeapEvent } from './event-heap.js';
 
+/** Options of a `SimulatedClock`. */
 export interface SimulatedClockOptions {
-  /** Wall time at the start, ms since the epoch. @default 1_700_000_000_000 */
+  /** The initial wall-clock time, in milliseconds since the Unix epoch. @default 1_700_000_000_000 */
   readonly startMs?: number | undefined;
-  /** Events at one instant after which time counts as stuck, and the run fails. @default 1_000_000 */
+  /** The number of events without time advancing after which a run fails. @default 1_000_000 */
   readonly maxEventsPerInstant?: number | undefined;
 }
 
+/** Options of `SimulatedClock.runUntil`. */
 export interface RunOptions {
-  /** Simulated milliseconds after which the run fails. @default 3_600_000 */
+  /** The simulated time after which the run fails, in milliseconds. @default 3_600_000 */
   readonly limitMs?: number | undefined;
 }
 
-/** Thrown by the runs of a `SimulatedClock` that cannot end well: out of events, out of time, or stuck at one instant. */
+/** The error of a `SimulatedClock` run that is out of events, exceeds its time limit, or is stuck at one instant. */
 export class SimulationStalledError extends Error {
+  /** The name of the error class. */
   override readonly name = 'SimulationStalledError';
-  /** Simulated monotonic time of the failure, ms. */
+  /** The simulated monotonic time of the failure, in milliseconds. */
   readonly atMs: number;
 
   constructor(message: string, atMs: number) {
@@ -36,9 +39,17 @@ interface SimulatedEvent extends HeapEvent {
 }
 
 /**
- * Time that moves only when told to. Events run one by one in order of (time, order of creation); after each of them all
- * microtasks run before the next. Callbacks of `nextTurn` run before any timer, at the same instant. With everything else
- * injected as well, two runs from one seed are equal, event by event.
+ * A `Clock` whose time advances only on request.
+ *
+ * Events run one at a time, ordered by time and then by creation. All microtasks run between two events. `nextTurn`
+ * callbacks run before any timer of the same instant. If everything else is injected too, two runs with the same seed
+ * are identical.
+ * @example
+ * ```ts
+ * const clock = new SimulatedClock();
+ * const work = clock.sleep(60_000).then(() => 'done');
+ * await clock.runUntil(work); // 'done', without waiting a minute
+ * ```
  */
 export class SimulatedClock implements Clock {
   readonly #startMs: number;
@@ -58,14 +69,17 @@ export class SimulatedClock implements Clock {
     this.#maxEventsPerInstant = options.maxEventsPerInstant ?? 1_000_000;
   }
 
+  /** Returns the simulated wall-clock time in milliseconds since the Unix epoch. */
   now(): number {
     return this.#startMs + Math.floor(this.#time) + this.#wallOffsetMs;
   }
 
+  /** Returns the simulated milliseconds since the clock was created. */
   monotonic(): number {
     return this.#time;
   }
 
+  /** Calls `fn` once, after `ms` simulated milliseconds. */
   setTimer(ms: number, fn: () => void): Timer {
     const time = this.#time + (ms > 0 ? ms : 0);
     const event: SimulatedEvent = { time, sequence: this.#sequence++, slot: -1, fn };
@@ -74,35 +88,37 @@ export class SimulatedClock implements Clock {
     return { cancel: () => void this.#timers.remove(event), unref() {} };
   }
 
+  /** Resolves after `ms` simulated milliseconds, or rejects with `signal.reason` when `signal` is aborted. */
   sleep(ms: number, signal?: AbortSignal): Promise<void> {
     return sleepOn(this, ms, signal);
   }
 
+  /** Calls `fn` as a separate event, before time advances. */
   nextTurn(fn: () => void): void {
     this.#turns.push(fn);
   }
 
-  /** Timers that are set and have not fired. */
+  /** The number of timers that have neither fired nor been cancelled. */
   get pendingTimers(): number {
     return this.#timers.size;
   }
 
-  /** Monotonic time of the earliest timer; undefined without one. */
+  /** The monotonic time of the earliest timer, or `undefined` if there is none. */
   get nextTimerAt(): number | undefined {
     return this.#timers.peek()?.time;
   }
 
-  /** Events run so far: a cheap fingerprint to compare two runs by. */
+  /** The number of events run so far. It is a cheap fingerprint for comparing two runs. */
   get eventCount(): number {
     return this.#events;
   }
 
-  /** Moves the wall clock alone, as an operator or NTP would; monotonic time and timers do not notice. */
+  /** Steps the wall clock by `ms`, as an operator or NTP would. Monotonic time and timers are not affected. */
   stepWall(ms: number): void {
     this.#wallOffsetMs += ms;
   }
 
-  /** Runs everything that is due within the next `ms` milliseconds and leaves the clock exactly there. */
+  /** Advances time by exactly `ms` milliseconds, running every event that becomes due. */
   advance(ms: number): Promise<void> {
     if (!(ms >= 0 && ms < Infinity)) throw new RangeError(`advance: ms must be finite and not negative, got ${ms}`);
     const end = this.#time + ms;
@@ -114,8 +130,9 @@ export class SimulatedClock implements Clock {
   }
 
   /**
-   * Runs events until the predicate holds (asked after every event) or the promise is settled; the result is the promise's.
-   * Fails with `SimulationStalledError` when nothing is left to run or `limitMs` have passed.
+   * Runs events until a predicate is true or a promise settles, and returns the promise's result. A predicate is
+   * checked after every event.
+   * @throws `SimulationStalledError` if no events are left or `limitMs` has passed.
    */
   async runUntil<T>(condition: (() => boolean) | PromiseLike<T>, options: RunOptions = {}): Promise<T | undefined> {
     const limitMs = options.limitMs ?? 3_600_000;
@@ -134,7 +151,7 @@ export class SimulatedClock implements Clock {
     return awaited?.value;
   }
 
-  /** Runs what is due at this very instant, and nothing later. */
+  /** Runs the events that are due now, without advancing time. */
   settle(): Promise<void> {
     return this.advance(0);
   }
@@ -180,7 +197,7 @@ export class SimulatedClock implements Clock {
 
   /** Calls `step` with all microtasks in between until it returns true or throws. */
   #run(step: () => boolean): Promise<void> {
-    if (this.#running) throw new Error('the simulated clock is running already: await the run before');
+    if (this.#running) throw new Error('the simulated clock is already running: await the previous run first');
     this.#running = true;
     return new Promise((resolve, reject) => {
       let over = false;

@@ -3,40 +3,53 @@ import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { systemError } from '../disk.js';
 import type { DiskFile } from '../disk.js';
-import { WaitsForDisk } from './waits-for-disk.js';
+import { InlineWritePolicy } from './inline-write-policy.js';
 
-/** Longer appends cost little more for changing the length, and as much again for zeros in front of them. */
+/** Only appends up to this fraction of the preallocation trigger it. For larger ones it would double the I/O. */
 const smallAppend = 1 / 8;
-/** Longer writes take longer than the disk's answer alone. */
-const shortWrite = 16 * 1024;
-/** The event loop makes no more writes itself without a turn in between. */
+/** The largest inline write. The duration of larger writes depends on their size, not only on the disk's latency. */
+const maxInlineBytes = 16 * 1024;
+/** The number of consecutive inline writes after which the event loop gets a full iteration. */
 const writesPerTurn = 8;
 
-/** A file with zeros behind its end, which its next appends replace. Each append is durable when it resolves. */
+export interface PaddedFileOptions {
+  /** The `open` flag that makes each write durable, if the platform has one. */
+  readonly durableFlag: number | undefined;
+  /** Bytes to preallocate at a time. */
+  readonly zerosAhead: number;
+  /** See `SystemDiskOptions.inlineWrites`. */
+  readonly inlineWrites: boolean;
+}
+
+/**
+ * A file with preallocated zeros after its end, which later appends overwrite. Each append is durable when it resolves.
+ */
 export class PaddedFile implements DiskFile {
   readonly #handle: FileHandle;
   readonly #syncsAppends: boolean;
-  readonly #waits = new WaitsForDisk();
-  #ownWrites = 0;
+  /** Undefined if inline writes are off. */
+  readonly #inlinePolicy: InlineWritePolicy | undefined;
+  #inlineWrites = 0;
   #zerosAhead: number;
   #size: number;
-  /** With the zeros. */
+  /** The length on disk, including the preallocated zeros. */
   #length: number;
   #closed: Promise<void> | undefined;
 
-  private constructor(handle: FileHandle, size: number, syncsAppends: boolean, zerosAhead: number) {
+  private constructor(handle: FileHandle, size: number, options: PaddedFileOptions) {
     this.#handle = handle;
     this.#size = size;
     this.#length = size;
-    this.#syncsAppends = syncsAppends;
-    this.#zerosAhead = zerosAhead;
+    this.#syncsAppends = options.durableFlag === undefined;
+    this.#zerosAhead = options.zerosAhead;
+    this.#inlinePolicy = options.inlineWrites ? new InlineWritePolicy() : undefined;
   }
 
-  /** `durableFlag`: makes each write durable by itself, where the system has such a flag. */
-  static async open(path: string, durableFlag: number | undefined, zerosAhead: number): Promise<PaddedFile> {
-    const handle = await open(path, constants.O_RDWR | constants.O_CREAT | (durableFlag ?? 0));
+  /** Opens or creates the file. */
+  static async open(path: string, options: PaddedFileOptions): Promise<PaddedFile> {
+    const handle = await open(path, constants.O_RDWR | constants.O_CREAT | (options.durableFlag ?? 0));
     try {
-      return new PaddedFile(handle, (await handle.stat()).size, durableFlag === undefined, zerosAhead);
+      return new PaddedFile(handle, (await handle.stat()).size, options);
     } catch (error) {
       await handle.close();
       throw error;
@@ -44,12 +57,12 @@ export class PaddedFile implements DiskFile {
   }
 
   async size(): Promise<number> {
-    this.#refuseClosed();
+    this.#assertOpen();
     return this.#size;
   }
 
   async read(offset: number, length: number): Promise<Uint8Array> {
-    this.#refuseClosed();
+    this.#assertOpen();
     const bytes = new Uint8Array(Math.max(Math.min(length, this.#size - offset), 0));
     for (let filled = 0; filled < bytes.length;) {
       const { bytesRead } = await this.#handle.read(bytes, filled, bytes.length - filled, offset + filled);
@@ -60,7 +73,7 @@ export class PaddedFile implements DiskFile {
   }
 
   async append(bytes: Uint8Array): Promise<void> {
-    this.#refuseClosed();
+    this.#assertOpen();
     const end = this.#size + bytes.length;
     if (end > this.#length && bytes.length <= smallAppend * this.#zerosAhead) await this.#writeZeros();
     await this.#write(bytes, this.#size);
@@ -94,12 +107,12 @@ export class PaddedFile implements DiskFile {
 
   async #writeZeros(): Promise<void> {
     const from = this.#length;
-    // Whatever part of them gets there.
+    // Counted before the write, so that `close` also removes the zeros of a partial write.
     this.#length += this.#zerosAhead;
     try {
       await this.#write(new Uint8Array(this.#zerosAhead), from);
     } catch {
-      // A disk that is nearly full may still have room for what is appended. If it has none, the append says so.
+      // A nearly full disk may still have space for the append itself. If not, the append reports the error.
       this.#zerosAhead = 0;
     }
   }
@@ -107,29 +120,30 @@ export class PaddedFile implements DiskFile {
   async #write(bytes: Uint8Array, position: number): Promise<void> {
     for (let start = 0; start < bytes.length;) {
       const length = bytes.length - start;
-      const waits = length <= shortWrite && this.#waits.mayWait(performance.now());
-      if (waits) await new Promise<void>(this.#afterSending);
-      const begunAt = performance.now();
-      start += waits
+      const policy = length <= maxInlineBytes ? this.#inlinePolicy : undefined;
+      const isInline = policy?.allowsInlineWrite(performance.now()) === true;
+      if (isInline) await new Promise<void>(this.#afterSending);
+      const startedAt = performance.now();
+      start += isInline
         ? writeSync(this.#handle.fd, bytes, start, length, position + start)
-        : await this.#writeByThread(bytes, start, position + start);
+        : await this.#writeOnThreadPool(bytes, start, position + start);
       const now = performance.now();
-      if (length <= shortWrite) this.#waits.took(now - begunAt, now);
+      policy?.recordWrite(now - startedAt, now);
     }
   }
 
   /**
-   * What is being sent goes first: sockets write in the tick after the promises that are settled now. A whole turn of the event loop costs
-   * more, and is needed only so that who appends without end does not keep all else waiting.
+   * Lets pending socket writes go first: sockets flush in the tick after the current microtasks. A full event-loop
+   * iteration costs more, and is needed only so that continuous appends do not starve other work.
    */
   readonly #afterSending = (then: () => void): void => {
-    this.#ownWrites += 1;
-    if (this.#ownWrites % writesPerTurn === 0) setImmediate(then);
+    this.#inlineWrites += 1;
+    if (this.#inlineWrites % writesPerTurn === 0) setImmediate(then);
     else process.nextTick(then);
   };
 
-  /** The handle's own `write` takes a tenth of what a small append costs. */
-  #writeByThread(bytes: Uint8Array, start: number, position: number): Promise<number> {
+  /** Uses `fs.write`, because the overhead of `FileHandle.write` is a tenth of the cost of a small append. */
+  #writeOnThreadPool(bytes: Uint8Array, start: number, position: number): Promise<number> {
     return new Promise((resolve, reject) => {
       write(this.#handle.fd, bytes, start, bytes.length - start, position, (error, written) => {
         if (error === null) resolve(written);
@@ -138,7 +152,7 @@ export class PaddedFile implements DiskFile {
     });
   }
 
-  #refuseClosed(): void {
-    if (this.#closed !== undefined) throw systemError('EBADF', 'a closed file');
+  #assertOpen(): void {
+    if (this.#closed !== undefined) throw systemError('EBADF', 'the file is closed');
   }
 }

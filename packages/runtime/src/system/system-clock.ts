@@ -5,7 +5,7 @@ import { sleepOn } from '../sleep.js';
 /** The longest delay that Node's timers take; a longer one would fire at once. */
 const maxDelayMs = 2 ** 31 - 1;
 
-/** The clock of the machine. */
+/** The `Clock` of the real system. */
 export const systemClock: Clock = Object.freeze({
   now: () => Date.now(),
   monotonic: () => performance.now(),

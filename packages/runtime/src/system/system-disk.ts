@@ -7,17 +7,37 @@ import type { Disk, DiskFile } from '../disk.js';
 import { PaddedFile } from './padded-file.js';
 import { isLockName, lockFolder } from './folder-lock.js';
 
-/** Elsewhere than on Linux there is no such flag, or it leaves bytes in the cache of the drive. */
+/** On other platforms than Linux the flag is missing, or leaves data in the drive's cache. */
 const durableFlag = process.platform === 'linux' ? constants.O_DSYNC : undefined;
 const growingFlags = constants.O_RDWR | constants.O_CREAT | constants.O_APPEND;
 
-/** The folder `root` of the machine's file system; it has to be there. */
-export function createSystemDisk(root: string): Disk {
+/** Options of `createSystemDisk`. */
+export interface SystemDiskOptions {
+  /**
+   * Whether appends of up to 16 KiB to a preallocated file (`OpenOptions.zerosAhead`) may run synchronously on the event
+   * loop while recent writes were fast. This saves a round trip through the thread pool for each append. If the disk
+   * stalls during such a write, the whole process is blocked until the write completes.
+   * @default false
+   */
+  readonly inlineWrites?: boolean | undefined;
+}
+
+/**
+ * Creates a `Disk` on the directory `root` of the real file system. The directory must exist.
+ * @example
+ * ```ts
+ * const disk = createSystemDisk('/var/lib/app');
+ * const file = await disk.open('log', { durable: true });
+ * await file.append(new TextEncoder().encode('entry'));
+ * await file.close();
+ * ```
+ */
+export function createSystemDisk(root: string, { inlineWrites = false }: SystemDiskOptions = {}): Disk {
   const at = (path: string) => join(root, ...pathNames(path));
   return {
     lock: () => lockFolder(root),
     open: async (path, { durable = false, zerosAhead = 0 } = {}) => {
-      if (durable && zerosAhead > 0) return PaddedFile.open(at(path), durableFlag, zerosAhead);
+      if (durable && zerosAhead > 0) return PaddedFile.open(at(path), { durableFlag, zerosAhead, inlineWrites });
       const isOneStep = durable && durableFlag !== undefined;
       const handle = await open(at(path), isOneStep ? growingFlags | durableFlag : growingFlags);
       return new SystemFile(handle, durable && !isOneStep);

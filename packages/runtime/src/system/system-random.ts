@@ -1,7 +1,10 @@
 import { randomFillSync } from 'node:crypto';
 import type { Random } from '../random.js';
 
-/** The randomness of the machine: fast draws for jitter and choice, cryptographic bytes for ids and tokens. */
+/**
+ * The `Random` of the real system. `next` and `below` are fast and not suitable for secrets. `bytes` is
+ * cryptographically secure.
+ */
 export const systemRandom: Random = Object.freeze({
   next: () => Math.random(),
   below: (bound: number) => Math.floor(Math.random() * bound),

@@ -4,8 +4,10 @@ import type { Channel, RpcOptions } from '@tikv-client/http2';
 import { errorOfStatus } from '@tikv-client/http2/building-blocks';
 
 /**
- * One unary call with its messages encoded and decoded. Rejects with a `StatusError` (whose `status.unsent` says that nothing has
- * left the process), with a `WireError` for an answer that cannot be decoded, and with `signal.reason` when aborted.
+ * Makes a unary call, encoding the request and decoding the response.
+ * @throws `StatusError` if the call fails. `status.unsent` is true if nothing left this process.
+ * @throws `WireError` if the response cannot be decoded.
+ * @throws `signal.reason` if the call is aborted.
  */
 export function callMethod<Req, Res>(
   channel: Channel,
@@ -16,7 +18,10 @@ export function callMethod<Req, Res>(
   return new Promise((resolve, reject) => {
     channel.unary(path, request.encode(message), options, (failure, bytes) => {
       if (bytes === undefined) {
-        const status = failure ?? { code: StatusCode.INTERNAL, message: 'no outcome' };
+        const status = failure ?? {
+          code: StatusCode.INTERNAL,
+          message: 'the call returned neither a response nor a status',
+        };
         const aborted = status.code === StatusCode.CANCELLED && options.signal?.aborted === true;
         reject(aborted ? options.signal?.reason : errorOfStatus(status));
         return;

@@ -3,11 +3,15 @@ import { StatusCode, describeStatus } from '@tikv-client/http2';
 import type { Channel, ChannelOptions, ChannelState, Status, Transport } from '@tikv-client/http2';
 import { hedgedRound } from './hedged-round.js';
 
+/** Options of `Endpoints`. */
 export interface EndpointsOptions {
+  /** The transport that opens the channels. */
   readonly transport: Transport;
+  /** The clock that times hedged requests. */
   readonly clock: Pick<Clock, 'setTimer'>;
-  /** `host:port` of those that the user named. They are never forgotten. */
+  /** The `host:port` addresses that the user configured. They are never removed. */
   readonly configured: readonly string[];
+  /** Options for every channel. */
   readonly channel?: ChannelOptions | undefined;
 }
 
@@ -29,8 +33,10 @@ const hedgeMs = 200;
 const replaceChannelAfter = 2;
 
 /**
- * The members of one service, a channel to each of them, who answered last, and who leads as far as anybody has said. A caller asks
- * `leader`, or the first of `inOrder()`, and tells how it went.
+ * The members of a replicated service, with a channel to each, their recent failures and the presumed leader.
+ *
+ * Send a request to `leader` or to the first address of `inOrder()`, then report the result with `noteSuccess`,
+ * `noteUnable` or `noteFailure`.
  */
 export class Endpoints {
   readonly #options: EndpointsOptions;
@@ -45,28 +51,32 @@ export class Endpoints {
     for (const address of options.configured) this.#endpoint(address).isMember = true;
   }
 
+  /** The addresses of all known members. */
   get addresses(): string[] {
     return this.#members().map(({ address }) => address);
   }
 
-  /** Where the leader is to be asked; undefined while none is known. */
+  /** The address at which to reach the leader, or `undefined` if no leader is known. */
   get leader(): string | undefined {
     return this.#leader[this.#leaderTurn % Math.max(1, this.#leader.length)];
   }
 
-  /** The same channel each time, unless it had to be replaced. One to an address that is no member's is for calls that name it. */
+  /**
+   * Returns the channel to an address, opening it on first use. Repeated failures replace the channel. An address that
+   * is not a member's is used only by calls that name it.
+   */
   channel(address: string): Channel {
     const endpoint = this.#endpoint(address);
     endpoint.channel ??= this.#options.transport.open(address, this.#options.channel);
     return endpoint.channel;
   }
 
-  /** The state of the channel to an address, without opening one. */
+  /** Returns the state of the channel to an address, without opening one. */
   stateOf(address: string): ChannelState {
     return this.#endpoints.get(address)?.channel?.state ?? 'idle';
   }
 
-  /** Those that answered last come first, the leader before the others. */
+  /** Returns the members' addresses, ordered by fewest consecutive failures. The leader comes first among equals. */
   inOrder(): string[] {
     const { leader } = this;
     const rank = ({ address, failures }: Endpoint): number => failures * 2 + (address === leader ? 0 : 1);
@@ -76,8 +86,10 @@ export class Endpoints {
   }
 
   /**
-   * Asks one after the other, the best first and the next one beside it when it is silent for 200 ms. The first answer that is
-   * final ends the round; without one the first answer of all counts. `ask` resolves to undefined for no answer and never rejects.
+   * Sends a hedged request: to the best member first, and also to the next one after each 200 ms without a response.
+   *
+   * Resolves with the first response for which `isFinal` is true, or else with the first response of all. `ask` must
+   * not reject, and resolves with `undefined` if the member did not respond.
    */
   firstAnswer<Answer>(
     ask: (address: string) => Promise<Answer | undefined>,
@@ -86,7 +98,7 @@ export class Endpoints {
     return hedgedRound(this.inOrder(), { clock: this.#options.clock, hedgeMs, ask, isFinal });
   }
 
-  /** Somebody answered there, whatever it was. */
+  /** Records that the member responded, whatever the response was. */
   noteSuccess(address: string): void {
     const endpoint = this.#endpoints.get(address);
     if (endpoint === undefined) return;
@@ -94,7 +106,10 @@ export class Endpoints {
     endpoint.obstacle = undefined;
   }
 
-  /** Somebody answered there who cannot help for now: others are asked first, and the calls under way there go on. */
+  /**
+   * Records that the member responded but cannot serve requests for now. Other members are then preferred. Calls in
+   * flight continue.
+   */
   noteUnable(address: string): void {
     const endpoint = this.#endpoints.get(address);
     if (endpoint === undefined || this.#closed) return;
@@ -103,8 +118,8 @@ export class Endpoints {
   }
 
   /**
-   * Nobody answered there. `channel`: where that was met. Of one that has been replaced meanwhile it is no news: its calls ended with it,
-   * and would have the new one replaced as well.
+   * Records that the member did not respond. Pass the `channel` of the failed call: failures on a channel that has
+   * already been replaced are ignored, so that they do not replace the new one too.
    */
   noteFailure(address: string, channel?: Channel): void {
     const endpoint = this.#endpoints.get(address);
@@ -117,11 +132,11 @@ export class Endpoints {
   }
 
   /**
-   * What a failed call there has met, in words. A call that ran out of time before it was sent says nothing of the endpoint: then
-   * what went before is told instead.
+   * Describes why a call to the address failed. For a call that timed out before it was sent, returns the previous
+   * failure instead.
    */
   reasonOf(address: string, status: Status | undefined): string {
-    const message = status === undefined ? 'an empty answer' : describeStatus(status);
+    const message = status === undefined ? 'empty response' : describeStatus(status);
     const endpoint = this.#endpoints.get(address);
     if (endpoint === undefined) return message;
     if (status?.code !== StatusCode.DEADLINE_EXCEEDED || status.unsent !== true) endpoint.obstacle = message;
@@ -130,8 +145,8 @@ export class Endpoints {
   }
 
   /**
-   * Takes a hint: the addresses of the leader by its own account, none while nobody leads. One of them that is in use stays so.
-   * What the user configured goes first: it is known to be reachable from here.
+   * Records the leader's advertised addresses, or none if there is no leader. The address in use is kept if it is among
+   * them. Otherwise configured addresses are preferred, because they are known to be reachable.
    */
   learnLeader(addresses: readonly string[]): void {
     const { leader } = this;
@@ -141,11 +156,15 @@ export class Endpoints {
     this.#leaderTurn = 0;
   }
 
+  /** Returns whether the address is one of the leader's. */
   isLeader(address: string): boolean {
     return this.#leader.includes(address);
   }
 
-  /** The members by their own account. Channels to others are closed, the configured ones excepted. */
+  /**
+   * Replaces the member list with the advertised addresses, plus the configured ones. Channels to other addresses are
+   * closed.
+   */
   learnMembers(addresses: readonly string[]): void {
     const known = new Set([...this.#options.configured, ...addresses]);
     for (const address of known) this.#endpoint(address).isMember = true;

@@ -14,11 +14,13 @@ import type { Logger } from '@tikv-client/runtime';
 import type { AddressMapper } from './address-map.js';
 import type { MinimalChannel, MinimalTransport } from './minimal-transport.js';
 
+/** Options of a `MappedTransport`. */
 export interface MappedTransportOptions {
-  /** Undefined: no address is mapped. */
+  /** The function that maps addresses, or `undefined` to map none. */
   readonly mapper: AddressMapper | undefined;
   /** Whether the address came from the cluster and not from the user. Errors suggest mapping it until it has been reached. */
   readonly isAdvertised: (address: string) => boolean;
+  /** The logger that receives a debug line for each mapped address. */
   readonly logger: Logger;
 }
 
@@ -53,20 +55,28 @@ export class MappedTransport implements Transport {
     this.#options = options;
   }
 
-  /** While the mapper fails for this address, calls on the channel fail with UNAVAILABLE and the mapper's message. */
+  /**
+   * Opens a channel to the mapped address. While the mapper fails for it, calls fail with UNAVAILABLE and the mapper's
+   * message.
+   */
   open(address: string, options?: ChannelOptions): Channel {
     const route = this.#route(address);
     return new MappedChannel(route, (current) => this.#connect(route, options, current));
   }
 
-  /** The mapped addresses that have been opened, by advertised address. Absent without a mapper. */
+  /**
+   * Returns the mappings of the addresses opened so far, keyed by advertised address. The field is absent without a
+   * mapper.
+   */
   snapshot(): { readonly mappedAddresses?: Record<string, string> } {
     if (this.#options.mapper === undefined) return {};
     const pairs = Array.from(this.#routes, ([address, { target }]) => [address, target] as const);
     return { mappedAddresses: Object.fromEntries(pairs.filter(([address, target]) => address !== target)) };
   }
 
-  /** Appends to the message of a connection failure where the address is mapped to, or that it may need mapping. */
+  /**
+   * Adds a hint to the message of a connection failure: where the address is mapped to, or that it may need mapping.
+   */
   explain(address: string, message: string): string {
     const route = this.#routes.get(address);
     return route === undefined ? message : explained(message, route);

@@ -1,19 +1,19 @@
 import type { Random } from '@tikv-client/runtime';
 
-/** Takes a fault back. Idempotent. */
+/** A function that heals an injected fault. Idempotent. */
 export type UndoFault = () => void | Promise<void>;
 
 /**
- * One row of a system's catalogue of faults. Whoever makes systems fail (a simulation, a harness, an admin API, a test) takes name,
- * draw, deed and wording from here, so that a new fault is one new row. `Details` is plain data: it goes into plans and reports.
+ * A kind of fault that can be injected into a system. Simulations, the harness, admin APIs and tests share one
+ * catalogue of these. `Details` must be plain data, because it is stored in plans and reports.
  */
 export interface FaultKind<System, Limits, Details> {
-  /** What it is called everywhere, as `stop-store`. */
+  /** The fault's name, such as `stop-store`. */
   readonly name: string;
-  /** Chooses what it strikes and how hard. `limits` say how large the system is. */
+  /** Picks random parameters, such as the target and the severity. `limits` describes the size of the system. */
   draw(random: Random, limits: Limits): Details;
-  /** Makes it happen; resolves to what takes it back, once it has begun. */
+  /** Injects the fault. Resolves, once it is in effect, with the function that heals it. */
   perform(system: System, details: Details): Promise<UndoFault>;
-  /** In words, for progress and reports: `store 2 stops`. */
+  /** Describes the fault for progress output and reports, such as `store 2 stops`. */
   describe(details: Details): string;
 }

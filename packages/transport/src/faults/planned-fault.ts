@@ -1,16 +1,18 @@
 import type { FaultKind, UndoFault } from './fault-kind.js';
 
-/** A fault whose details are chosen: what plans hold. */
+/** A fault with its parameters chosen, ready to be injected. */
 export interface PlannedFault<System> {
+  /** The name of the fault's kind. */
   readonly name: string;
-  /** Plain data, for plans that are written down. */
+  /** The fault's parameters, as plain data that can be saved. */
   readonly details: object;
-  /** The fault in words. */
+  /** A description of the fault. */
   readonly text: string;
+  /** Injects the fault, and resolves with the function that heals it. */
   perform(system: System): Promise<UndoFault>;
 }
 
-/** Whoever performs it no longer needs to know what details this kind has. */
+/** Binds a kind of fault to its parameters, so that it can be injected without knowing their type. */
 export function planFault<System, Limits, Details extends object>(
   kind: FaultKind<System, Limits, Details>,
   details: Details,

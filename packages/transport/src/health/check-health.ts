@@ -8,8 +8,9 @@ import type { ServingStatus } from './health-statuses.js';
 const check = method('unary', healthPaths.check, HealthCheckRequest, HealthCheckResponse);
 
 /**
- * Asks a server for the health of one service (the empty name: of the server). Rejects with a `StatusError` (NOT_FOUND for a
- * service it does not know, UNIMPLEMENTED for a server without the health service) and with `signal.reason` when aborted.
+ * Queries the health of a service with `grpc.health.v1`. The empty name means the whole server.
+ * @throws `StatusError` with NOT_FOUND for an unknown service, or UNIMPLEMENTED if the server has no health service.
+ * @throws `signal.reason` if the call is aborted.
  */
 export async function checkHealth(channel: Channel, service: string, options: RpcOptions): Promise<ServingStatus> {
   return (await callMethod(channel, check, { service }, options)).status;

@@ -4,15 +4,18 @@ import { HealthCheckRequest, HealthCheckResponse, HealthListResponse } from '../
 import { ServingStatus } from './health-statuses.js';
 import type { HealthSource } from './health-statuses.js';
 
+/** The gRPC paths of the methods of `grpc.health.v1.Health`. */
 export const healthPaths = {
   check: '/grpc.health.v1.Health/Check',
   list: '/grpc.health.v1.Health/List',
   watch: '/grpc.health.v1.Health/Watch',
 } as const;
 
-/** The handlers of `grpc.health.v1.Health`; spread them into those of a port. */
+/** Creates the handlers of `grpc.health.v1.Health`. Spread them into a server's `Handlers`. */
 export function healthHandlers(source: HealthSource): {
+  /** The handlers of `Check` and `List`. */
   readonly unary: NonNullable<Handlers['unary']>;
+  /** The handler of `Watch`. */
   readonly stream: NonNullable<Handlers['stream']>;
 } {
   const check: UnaryHandler = (bytes) => {

@@ -1,11 +1,12 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
 
 /**
- * What happens to one packet: delivered after `delayMs` (0: in the next turn), never delivered because the connection breaks here
- * for both sides, or held, with all that follow it in the same direction, until `MemoryNetwork.wake`.
+ * The fate of one packet in a `MemoryNetwork`.
  *
- * With `bytesPerSecond` the packet first takes the time to transmit it, after the earlier packets of its connection.
- * Connections do not share that bandwidth.
+ * - `{ delayMs }` delivers it after that delay, where 0 means the next event-loop iteration. With `bytesPerSecond`, its
+ * transmission time is added, after that of the connection's earlier packets. Connections do not share bandwidth.
+ * - `'drop-connection'` breaks the connection for both sides.
+ * - `'stall'` holds it, and all later packets in that direction, until `MemoryNetwork.wake`.
  */
 export type LinkVerdict =
   | { readonly delayMs: number; readonly bytesPerSecond?: number | undefined }
@@ -13,8 +14,9 @@ export type LinkVerdict =
   | 'stall';
 
 /**
- * Asked once for every packet when it is sent (and again on `wake` for one that was held). `from` and `to` are host names of
- * clients and addresses of servers; connecting, closing and GOAWAY are packets of 0 bytes.
+ * A function that decides the latency and faults of a `MemoryNetwork`. It is called when a packet is sent, and again on
+ * `wake` for a stalled one. `from` and `to` are client host names and server addresses. Connecting, closing and GOAWAY
+ * are packets of 0 bytes.
  */
 export type LinkPolicy = (from: string, to: string, bytes: number) => LinkVerdict;
 

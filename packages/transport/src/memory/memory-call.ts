@@ -56,7 +56,7 @@ abstract class MemoryClientCall implements Runnable<MemoryConnection>, ClientHal
       this.received(message);
       return;
     }
-    const text = `the answer cannot be taken: grpc: received message larger than max (${message.byteLength} vs. ${limit})`;
+    const text = `cannot accept the response: grpc: received message larger than max (${message.byteLength} vs. ${limit})`;
     this.end({ code: StatusCode.RESOURCE_EXHAUSTED, message: text });
   }
 
@@ -127,7 +127,7 @@ export class MemoryUnaryCall extends MemoryClientCall {
   protected told(status: Status): void {
     if (status.code !== StatusCode.OK) this.#done(status, undefined);
     else if (this.#response !== undefined) this.#done(undefined, this.#response);
-    else this.#done({ ...status, code: StatusCode.INTERNAL, message: 'a reply without a body' }, undefined);
+    else this.#done({ ...status, code: StatusCode.INTERNAL, message: 'the response has no message' }, undefined);
   }
 }
 

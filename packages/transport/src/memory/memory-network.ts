@@ -15,7 +15,7 @@ import type {
   Transport,
   UnaryDone,
 } from '@tikv-client/http2';
-import { ReconnectingChannel, settleChannelOptions } from '@tikv-client/http2/building-blocks';
+import { ReconnectingChannel, resolveChannelOptions } from '@tikv-client/http2/building-blocks';
 import type { DialEvents, Driver, OnOver } from '@tikv-client/http2/building-blocks';
 import type { LinkPolicy } from './link.js';
 import { MemoryStreamCall, MemoryUnaryCall } from './memory-call.js';
@@ -23,19 +23,32 @@ import { MemoryConnection } from './memory-connection.js';
 import type { Dialing } from './memory-connection.js';
 import { MemoryServer } from './memory-server.js';
 
+/** Dependencies of a `MemoryNetwork`. */
 export interface MemoryNetworkDeps {
+  /** The clock that times deliveries and deadlines. */
   readonly clock: Clock;
-  /** @default silentLogger */
+  /** The logger for failed connections and handlers. @default silentLogger */
   readonly logger?: Logger | undefined;
-  /** Latency and faults, packet by packet. @default every packet arrives in the next turn */
+  /**
+   * The policy that decides each packet's latency and faults.
+   * @default every packet arrives in the next event-loop iteration
+   */
   readonly link?: LinkPolicy | undefined;
 }
 
 const nextTurn = { delayMs: 0 };
 
 /**
- * Servers and clients of one process on names such as `store-1:20160`. Bytes are copied across; deadlines, cancellation, metadata,
- * size limits, draining and reconnecting are those of the gRPC transport. On a simulated clock a run is repeated event by event.
+ * An in-process network of gRPC servers and clients, with addresses such as `store-1:20160`.
+ *
+ * Messages are copied. Deadlines, cancellation, metadata, size limits, draining and reconnecting behave as over
+ * sockets. On a simulated clock, runs are deterministic.
+ * @example
+ * ```ts
+ * const network = new MemoryNetwork({ clock: systemClock });
+ * const server = await network.listen({ unary: { '/demo.Echo/Say': (request) => request } }, { address: 'echo:1' });
+ * const channel = network.open(server.address);
+ * ```
  */
 export class MemoryNetwork implements Transport, Listener {
   readonly #clock: Clock;
@@ -51,17 +64,17 @@ export class MemoryNetwork implements Transport, Listener {
     this.#policy = deps.link ?? (() => nextTurn);
   }
 
-  /** A channel from the host `client`. */
+  /** Opens a channel from the host named `client`. */
   open(address: string, options: ChannelOptions = {}): Channel {
     return this.#open('client', address, options);
   }
 
-  /** The network as the host `name` sees it: what it opens is `from` that name to the link policy. */
+  /** Returns a transport whose channels originate from the host `name`, as seen by the link policy. */
   from(name: string): Transport {
     return { open: (address, options = {}) => this.#open(name, address, options) };
   }
 
-  /** Port 0 becomes a free one. Rejects with a `TikvError` of code CONFIG when the name is taken. */
+  /** Starts a server. Port 0 picks a free port. Rejects with a `TikvError` of code CONFIG if the address is in use. */
   async listen(handlers: Handlers, options: ServerOptions): Promise<Server> {
     const address = options.address.endsWith(':0')
       ? `${options.address.slice(0, -1)}${this.#nextPort++}`
@@ -73,7 +86,10 @@ export class MemoryNetwork implements Transport, Listener {
     return server;
   }
 
-  /** One HTTP request to a server's HTTP handler, past the link policy; undefined when nothing listens there. */
+  /**
+   * Sends a request directly to a server's HTTP handler, bypassing the link policy. Resolves with `undefined` if
+   * nothing listens at the address.
+   */
   async http(
     address: string,
     request: Partial<HttpRequest> & { readonly url: string },
@@ -87,7 +103,7 @@ export class MemoryNetwork implements Transport, Listener {
     });
   }
 
-  /** Asks the link policy again about every packet it stalled: call it after healing a link. */
+  /** Runs the link policy again for every stalled packet. Call it after healing a link. */
   wake(): void {
     for (const connection of Array.from(this.#connections)) {
       connection.toServer.wake();
@@ -95,7 +111,7 @@ export class MemoryNetwork implements Transport, Listener {
     }
   }
 
-  /** Breaks every connection between the two hosts, both ways, as a reset would. Servers are named by their address. */
+  /** Resets every connection between two hosts, in both directions. Name a server by its address. */
   breakConnections(a: string, b: string): void {
     for (const connection of Array.from(this.#connections)) {
       const { from, to } = connection.dialing;
@@ -104,7 +120,7 @@ export class MemoryNetwork implements Transport, Listener {
   }
 
   #open(from: string, to: string, options: ChannelOptions): Channel {
-    const settled = settleChannelOptions(options);
+    const settled = resolveChannelOptions(options);
     const dialing: Dialing = {
       clock: this.#clock,
       policy: this.#policy,

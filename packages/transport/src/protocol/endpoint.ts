@@ -1,6 +1,6 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
 
-/** The endpoints of an option: a list, a `URL`, or one text with commas between them. */
+/** Converts an `endpoints` option to a list. The option may be an array, a `URL` or a comma-separated string. */
 export function endpointsOf(option: unknown): readonly unknown[] {
   if (Array.isArray(option)) return option;
   if (option instanceof URL) return [option];
@@ -11,8 +11,9 @@ export function endpointsOf(option: unknown): readonly unknown[] {
 }
 
 /**
- * `host:port` of an endpoint as users and servers write it: `pd-0:2379`, `http://pd-0:2379`, `https://[::1]:2379/`; `unix:PATH` of a
- * socket in the file system: `unix:///run/etcd.sock`. Throws `ConfigError` that names the endpoint.
+ * Converts an endpoint to an address. `pd-0:2379`, `http://pd-0:2379` and `https://[::1]:2379/` become `host:port`, and
+ * `unix:///run/etcd.sock` becomes `unix:PATH`.
+ * @throws `ConfigError` that names `field` if the endpoint is invalid.
  */
 export function parseEndpoint(given: unknown, field: string): string {
   const endpoint = given instanceof URL ? withPort(given) : given;
@@ -37,7 +38,7 @@ function withPort({ href, protocol, host, port }: URL): string {
   return href.replace(`${host}/`, `${host}:${protocol === 'https:' ? 443 : 80}/`);
 }
 
-/** The address of an endpoint that a server reports for a member; undefined when it makes no sense. */
+/** Converts an endpoint that a server advertises to an address. Returns `undefined` if it is invalid. */
 export function addressOf(endpoint: string): string | undefined {
   const path = /^unixs?:(?:\/\/)?(.+)$/s.exec(endpoint)?.[1];
   if (path !== undefined) return `unix:${path}`;

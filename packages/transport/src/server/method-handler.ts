@@ -2,7 +2,7 @@ import type { Codec, Method } from '@tikv-client/wire';
 import { StatusCode, StatusError } from '@tikv-client/http2';
 import type { ServerCall, UnaryHandler } from '@tikv-client/http2';
 
-/** The handler of a unary method whose messages are decoded before it and encoded after it. */
+/** Creates a unary handler that decodes the request, calls `run` and encodes its result. */
 export function methodHandler<Req, Res>(
   { request, response }: Pick<Method<Req, Res>, 'request' | 'response'>,
   run: (request: Req, call: ServerCall) => Res | Promise<Res>,
@@ -14,7 +14,7 @@ export function methodHandler<Req, Res>(
   };
 }
 
-/** Decodes a request; one that cannot be decoded ends its call with INTERNAL, as gRPC servers do. */
+/** Decodes a request. Throws a `StatusError` with code INTERNAL if it is malformed, as gRPC servers do. */
 export function decodeRequest<Req>(codec: Pick<Codec<Req>, 'decode'>, bytes: Uint8Array): Req {
   try {
     return codec.decode(bytes);

@@ -10,25 +10,36 @@ import type { FrontDeps, Http2Front } from '../port/http2-front.js';
 import { createPortListener } from '../port/port-server.js';
 import type { PortListenerDeps } from '../port/port-server.js';
 import type { Handlers, Listener } from '../server.js';
-import type { SettledServerOptions } from '../settled-server-options.js';
+import type { ResolvedServerOptions } from '../resolve-server-options.js';
 import type { Methods } from './request-reading.js';
 import type { ServerCall } from './server-call.js';
 import { ServerSession } from './server-session.js';
 
 /**
- * gRPC (HTTP/2) and HTTP/1.1 on one port. Plain connections are told apart by their first bytes; under TLS by ALPN, where http/1.1
- * wins if it is offered. `listen` rejects with a `ConfigError` for bad options and with Node's error when the address cannot be bound.
+ * Creates a listener that serves gRPC and HTTP/1.1 on one port.
+ *
+ * The protocol is detected from a connection's first bytes, or from ALPN under TLS, where http/1.1 wins if it is
+ * offered. `listen` rejects with a `ConfigError` for invalid options, and with Node's error if the address cannot be
+ * bound.
+ * @example
+ * ```ts
+ * const server = await createHttp2Listener().listen(
+ *   { unary: { '/demo.Echo/Say': (request) => request } },
+ *   { address: '127.0.0.1:0' },
+ * );
+ * await server.close();
+ * ```
  */
 export function createHttp2Listener(deps: PortListenerDeps = {}): Listener {
   return createPortListener((handlers, options, servingDeps) => new Front(handlers, options, servingDeps), deps);
 }
 
-/** So long the answer to a ping that only measures may wait for data to its client, in milliseconds. */
+/** The longest delay of a deferred BDP ping ack, in milliseconds. */
 const owedPingMs = 1_000;
 
 class Front implements Http2Front {
   readonly #methods: Methods;
-  readonly #options: SettledServerOptions;
+  readonly #options: ResolvedServerOptions;
   readonly #deps: FrontDeps;
   readonly #deadlines: DeadlineWheel<ServerCall>;
   readonly #served = new Set<ServedSocket>();
@@ -36,7 +47,7 @@ class Front implements Http2Front {
   #owing = new Set<ServedSocket>();
   #owingTimer: Timer | undefined;
 
-  constructor(handlers: Handlers, options: SettledServerOptions, deps: FrontDeps) {
+  constructor(handlers: Handlers, options: ResolvedServerOptions, deps: FrontDeps) {
     this.#methods = {
       unary: new Map(Object.entries(handlers.unary ?? {})),
       stream: new Map(Object.entries(handlers.stream ?? {})),
@@ -93,7 +104,7 @@ class ServedSocket {
 
   constructor(
     socket: Socket,
-    options: SettledServerOptions,
+    options: ResolvedServerOptions,
     { clock, logger, arrivals }: FrontDeps,
     open: (peer: string, events: Events) => ServerSession,
     onPingOwed: () => void,
@@ -112,7 +123,7 @@ class ServedSocket {
       onPingOwed,
       onReady: () => this.#handshake.cancel(),
       onError: (reason) => {
-        logger.warn('an HTTP/2 client was disconnected', { peer, reason });
+        logger.warn('disconnected an HTTP/2 client', { peer, reason });
         this.#link.end();
       },
       onCallOver: () => this.#endIfDone(),
@@ -129,7 +140,7 @@ class ServedSocket {
         queued: socket.writableLength,
       }),
       onSilent: (silentMs) => {
-        logger.info('a silent HTTP/2 client was disconnected', { peer, silentMs: Math.round(silentMs) });
+        logger.info('disconnected an unresponsive HTTP/2 client', { peer, silentMs: Math.round(silentMs) });
         socket.destroy();
       },
     });
@@ -140,7 +151,7 @@ class ServedSocket {
       () => {
         this.#handshake.cancel();
         this.#silence.close();
-        connection.abandon('the client has gone');
+        connection.abandon('the client disconnected');
       },
     );
   }

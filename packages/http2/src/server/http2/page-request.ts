@@ -62,7 +62,7 @@ export class PageRequest {
   end(): void {
     if (this.#isAnswered) return;
     if (this.#host.isFull) {
-      this.#refuse(503, 'too many requests of this connection are at work\n');
+      this.#refuse(503, 'too many requests in progress on this connection\n');
       return;
     }
     this.#isAnswered = true;
@@ -81,7 +81,7 @@ export class PageRequest {
   }
 
   cancel(): void {
-    this.#gone.abort(new Error('the client has gone'));
+    this.#gone.abort(new Error('the client disconnected'));
     this.#onSent?.();
   }
 
@@ -141,7 +141,7 @@ export class PageRequest {
     this.#isAnswered = true;
     this.#body = [];
     this.#send({ status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: text }).catch(
-      (error: unknown) => this.#host.deps.logger.warn('a refusal was not sent', { error }),
+      (error: unknown) => this.#host.deps.logger.warn('failed to send an error response', { error }),
     );
   }
 }

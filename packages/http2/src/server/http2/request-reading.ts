@@ -39,9 +39,10 @@ export class RequestReading {
     else if (!/^application\/grpc(?:$|[;+])/.test(block.get('content-type') ?? '')) this.httpStatus = 415;
     else if (this.unary === undefined && this.stream === undefined) {
       this.refusal = refuse(StatusCode.UNIMPLEMENTED, `The server does not implement the method ${this.path}`);
-    } else if (timeoutMs === undefined) this.refusal = refuse(StatusCode.INTERNAL, `grpc-timeout is ${timeout ?? ''}`);
+    } else if (timeoutMs === undefined)
+      this.refusal = refuse(StatusCode.INTERNAL, `malformed grpc-timeout: ${timeout ?? ''}`);
     else if (!isAcceptedEncoding(this.encoding)) {
-      this.refusal = refuse(StatusCode.UNIMPLEMENTED, `messages packed with ${this.encoding ?? ''} are not understood`);
+      this.refusal = refuse(StatusCode.UNIMPLEMENTED, `unsupported grpc-encoding: ${this.encoding ?? ''}`);
     }
   }
 

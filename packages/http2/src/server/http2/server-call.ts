@@ -178,7 +178,7 @@ export class ServerCall extends MessageStream implements ServerWire {
     if (this.#httpStatus !== undefined) this.#refuseHttp(this.#httpStatus);
     this.#page?.end();
     if (this.#served === undefined) return;
-    if (this.isWithinMessage) this.onBadMessage(StatusCode.INTERNAL, 'the request ended within a message');
+    if (this.isWithinMessage) this.onBadMessage(StatusCode.INTERNAL, 'the request ended in the middle of a message');
     else if (this.#served instanceof UnaryServing) this.#session.handle(this);
     else this.#served.onHalfClose();
   }
@@ -214,7 +214,7 @@ export class ServerCall extends MessageStream implements ServerWire {
     try {
       return fieldsOfMetadata(metadata);
     } catch (error) {
-      this.#session.deps.logger.warn('trailing metadata was left out', { error });
+      this.#session.deps.logger.warn('dropped invalid trailing metadata', { error });
       return [];
     }
   }

@@ -4,7 +4,7 @@ import { ErrorCode } from '../../frames/connection-error.js';
 import { keptBytesFor } from '../../grpc/message-stream.js';
 import { HeaderTemplate } from '../../hpack/hpack-encoder.js';
 import type { ServingDeps } from '../serving.js';
-import type { SettledServerOptions } from '../settled-server-options.js';
+import type { ResolvedServerOptions } from '../resolve-server-options.js';
 import type { Methods } from './request-reading.js';
 import { ServerCall } from './server-call.js';
 import type { AnswerHeads, ServerCallHost } from './server-call.js';
@@ -67,7 +67,7 @@ export class ServerSession implements ServerCallHost {
   constructor(
     methods: Methods,
     { peer, clientName, isSecure }: Client,
-    options: SettledServerOptions,
+    options: ResolvedServerOptions,
     deps: ServingDeps,
     deadlines: DeadlineWheel<ServerCall>,
     events: ServerSessionEvents,
@@ -92,11 +92,12 @@ export class ServerSession implements ServerCallHost {
       },
       {
         onOutput: () => events.onOutput(),
-        onPingOwed: () => events.onPingOwed(),
+        ...(options.deferBdpPingAcks === true && { onPingOwed: () => events.onPingOwed() }),
         onSettings: () => events.onReady(),
         accept: () => new ServerCall(this),
         onGoaway: (code, reason) => {
-          if (code !== ErrorCode.NO_ERROR) deps.logger.warn('an HTTP/2 client gives up', { peer, code, reason });
+          if (code !== ErrorCode.NO_ERROR)
+            deps.logger.warn('an HTTP/2 client sent GOAWAY with an error', { peer, code, reason });
         },
         onError: (error) => events.onError(error.message),
         onStreamOver: (stream) => {

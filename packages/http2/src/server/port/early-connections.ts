@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 
 /** Before a client hears of a larger window it can send a quarter of that. */
-const mostBytes = 256 * 1024;
+const maxBytes = 256 * 1024;
 
 /**
  * Connections that hear nothing before gRPC is served. They are read nevertheless: that tells of clients which have given up, whose
@@ -17,7 +17,7 @@ export class EarlyConnections {
     const onData = (chunk: Buffer): void => {
       chunks.push(chunk);
       bytes += chunk.length;
-      if (bytes > mostBytes) socket.destroy();
+      if (bytes > maxBytes) socket.destroy();
     };
     const giveUp = (): void => void socket.destroy();
     const forget = (): void => void this.#waiting.delete(socket);

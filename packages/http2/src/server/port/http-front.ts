@@ -78,7 +78,7 @@ async function serve(
 ): Promise<void> {
   const gone = new AbortController();
   response.once('close', () => {
-    if (!response.writableFinished) gone.abort(new Error('the client has gone'));
+    if (!response.writableFinished) gone.abort(new Error('the client disconnected'));
   });
   if (handler === undefined) {
     message.resume();

@@ -2,15 +2,15 @@ import type { Socket } from 'node:net';
 import type { Arrivals } from '../../sockets/arrivals.js';
 import type { Handlers } from '../server.js';
 import type { ServingDeps } from '../serving.js';
-import type { SettledServerOptions } from '../settled-server-options.js';
+import type { ResolvedServerOptions } from '../resolve-server-options.js';
 
-/** gRPC for the connections of a port that speak HTTP/2. */
+/** The gRPC implementation that serves the HTTP/2 connections of a port. */
 export interface Http2Front {
-  /** Takes a connection over; its first bytes may have been put back into it. */
+  /** Takes over a connection. Its first bytes may have been pushed back with `unshift`. */
   inject(socket: Socket): void;
-  /** No new calls: sends GOAWAY on every connection; each closes by itself after its last call. */
+  /** Sends GOAWAY on every connection. Each one closes after its last call. */
   drain(): void;
-  /** Every socket is gone. */
+  /** Releases resources after all sockets have been closed. */
   close(): void;
 }
 
@@ -19,4 +19,5 @@ export interface FrontDeps extends ServingDeps {
   readonly arrivals: Arrivals;
 }
 
-export type CreateHttp2Front = (handlers: Handlers, options: SettledServerOptions, deps: FrontDeps) => Http2Front;
+/** A factory of the `Http2Front` for one server. */
+export type CreateHttp2Front = (handlers: Handlers, options: ResolvedServerOptions, deps: FrontDeps) => Http2Front;

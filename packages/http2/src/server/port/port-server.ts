@@ -16,20 +16,20 @@ import { detectProtocol } from './protocol-switch.js';
 import { peerOf } from '../peer-of.js';
 import { removeStaleSocket } from './stale-socket.js';
 import type { CreateHttp2Front, Http2Front } from './http2-front.js';
-import { settleServerOptions } from '../settled-server-options.js';
-import type { SettledServerOptions } from '../settled-server-options.js';
+import { resolveServerOptions } from '../resolve-server-options.js';
+import type { ResolvedServerOptions } from '../resolve-server-options.js';
 
+/** Dependencies of a listener. All are optional. */
 export interface PortListenerDeps {
-  /** @default systemClock */
+  /** The clock for deadlines and timeouts. @default systemClock */
   readonly clock?: Clock | undefined;
-  /** @default silentLogger */
+  /** The logger for failed connections and handlers. @default silentLogger */
   readonly logger?: Logger | undefined;
 }
 
 /**
- * gRPC (HTTP/2) and HTTP/1.1 on one port. Plain connections are told apart by their first bytes; under TLS by ALPN, where
- * http/1.1 wins if it is offered, and by first bytes without ALPN. `listen` rejects with a `ConfigError` for bad
- * options and with Node's error when the address cannot be bound.
+ * Creates a listener like `createHttp2Listener`, with a custom HTTP/2 implementation. The listener handles sockets,
+ * TLS, protocol detection and HTTP/1.1, and passes HTTP/2 connections to the result of `createFront`.
  */
 export function createPortListener(createFront: CreateHttp2Front, deps: PortListenerDeps = {}): Listener {
   checkDeps(deps, { clock: true, logger: true });
@@ -39,7 +39,7 @@ export function createPortListener(createFront: CreateHttp2Front, deps: PortList
   return {
     listen: async (handlers: Handlers, options: ServerOptions): Promise<Server> => {
       checkHandlers(handlers);
-      const server = new PortServer(createFront, handlers, settleServerOptions(options), clock, logger);
+      const server = new PortServer(createFront, handlers, resolveServerOptions(options), clock, logger);
       await server.listen();
       return server;
     },
@@ -66,7 +66,7 @@ function checkHandlers(handlers: Handlers): void {
 const fullEveryMs = 60_000;
 
 class PortServer implements Server {
-  readonly #options: SettledServerOptions;
+  readonly #options: ResolvedServerOptions;
   readonly #clock: Clock;
   readonly #sockets = new Set<Socket>();
   /** What listens. */
@@ -89,7 +89,7 @@ class PortServer implements Server {
   constructor(
     createFront: CreateHttp2Front,
     handlers: Handlers,
-    options: SettledServerOptions,
+    options: ResolvedServerOptions,
     clock: Clock,
     logger: Logger,
   ) {
@@ -235,7 +235,7 @@ class PortServer implements Server {
     if (now - this.#toldFullAt < fullEveryMs) return;
     this.#toldFullAt = now;
     const { maxConnections } = this.#options;
-    this.#logger.warn('connections are turned away: the port has all that it may have', { maxConnections });
+    this.#logger.warn('rejecting connections: the port has reached its connection limit', { maxConnections });
   }
 
   #track(socket: Socket): void {

@@ -40,7 +40,7 @@ export class TlsPort {
       tls,
       'clientCa',
       (options) => new TlsContext({ ...options, secureOptions, honorCipherOrder: true, sessionIdContext: 'grpc' }),
-      (error) => deps.logger.warn('certificates cannot be read: the last ones are used', { error }),
+      (error) => deps.logger.warn('cannot reload the certificates; keeping the previous ones', { error }),
     );
   }
 

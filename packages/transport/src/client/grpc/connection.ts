@@ -3,7 +3,13 @@ import type { Socket } from 'node:net';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { HostPort, Lookup, Metadata } from '@tikv-client/http2';
 import { SilenceWatch, explainBreak } from '@tikv-client/http2/building-blocks';
-import type { DialEvents, Dialed, SettledChannelOptions, TlsTarget, Traffic } from '@tikv-client/http2/building-blocks';
+import type {
+  DialEvents,
+  Dialed,
+  ResolvedChannelOptions,
+  TlsTarget,
+  Traffic,
+} from '@tikv-client/http2/building-blocks';
 import type { DialObserver } from './channel-credentials.js';
 import type { CallListener, GrpcCall, GrpcChannel } from './grpc-channel.js';
 
@@ -14,7 +20,7 @@ import type { CallListener, GrpcCall, GrpcChannel } from './grpc-channel.js';
 export class Connection implements Dialed {
   readonly startedAt: number;
   readonly #clock: Clock;
-  readonly #options: SettledChannelOptions;
+  readonly #options: ResolvedChannelOptions;
   readonly #events: DialEvents<Connection>;
   readonly #abort = new AbortController();
   #timer: Timer | undefined;
@@ -33,7 +39,7 @@ export class Connection implements Dialed {
   readonly #silence: SilenceWatch;
   #givenUp: string | undefined;
 
-  constructor(clock: Clock, logger: Logger, options: SettledChannelOptions, events: DialEvents<Connection>) {
+  constructor(clock: Clock, logger: Logger, options: ResolvedChannelOptions, events: DialEvents<Connection>) {
     this.#clock = clock;
     this.#logger = logger;
     this.#options = options;
@@ -43,7 +49,7 @@ export class Connection implements Dialed {
       pingMs: options.keepaliveTimeMs,
       answerMs: options.keepaliveTimeoutMs,
       traffic: () => this.#traffic(),
-      onSilent: (silentMs) => this.#giveUp(`the peer has not said a word for ${Math.round(silentMs)} ms`),
+      onSilent: (silentMs) => this.#giveUp(`no data from the peer for ${Math.round(silentMs)} ms`),
     });
     this.startedAt = clock.monotonic();
     this.#progressAt = this.startedAt;
@@ -59,7 +65,7 @@ export class Connection implements Dialed {
 
   /** A new call, which grpc-js ends by itself at the deadline. Only while ready. */
   createCall(path: string, deadline: number): GrpcCall {
-    if (this.#channel === undefined) throw new Error('a call on a connection that is not ready');
+    if (this.#channel === undefined) throw new Error('cannot start a call on a connection that is not ready');
     const left = deadline - this.#clock.monotonic();
     const wall = left === Infinity ? Infinity : this.#clock.now() + left;
     return this.#channel.createCall(path, wall);
@@ -72,7 +78,7 @@ export class Connection implements Dialed {
   start(target: HostPort, tls: TlsTarget | undefined, lookup: Lookup): void {
     // A server that listens everywhere and says so: it answers its own machine alone.
     if (/^(?:0\.0\.0\.0|::)$/.test(target.host)) {
-      this.#advice = `${target.host} means every address of the server itself: have it advertise one that others reach`;
+      this.#advice = `${target.host} is a wildcard address: configure the server to advertise an address that clients can reach`;
     }
     const { connectTimeoutMs } = this.#options;
     this.#timer = this.#clock.setTimer(connectTimeoutMs, () =>

@@ -65,7 +65,7 @@ export class UnaryCall implements Runnable<Connection> {
     this.#onOver(this);
     if (status.code !== StatusCode.OK) done(status, undefined);
     else if (this.#response === undefined)
-      done({ ...status, code: StatusCode.INTERNAL, message: 'a reply without a body' }, undefined);
+      done({ ...status, code: StatusCode.INTERNAL, message: 'the response has no message' }, undefined);
     else done(undefined, this.#response);
   }
 }

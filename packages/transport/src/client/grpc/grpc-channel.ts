@@ -4,7 +4,7 @@ import type { ChannelOptions as GrpcChannelOptions } from '@grpc/grpc-js';
 import type { Logger } from '@tikv-client/runtime';
 import { formatAddress } from '@tikv-client/http2';
 import type { HostPort, Metadata } from '@tikv-client/http2';
-import type { SettledChannelOptions, TlsTarget } from '@tikv-client/http2/building-blocks';
+import type { ResolvedChannelOptions, TlsTarget } from '@tikv-client/http2/building-blocks';
 import { toGrpcMetadata } from '../../protocol/to-grpc-metadata.js';
 import { DialCredentials } from './channel-credentials.js';
 import type { DialObserver } from './channel-credentials.js';
@@ -20,7 +20,7 @@ export interface GrpcChannelSetup {
   readonly target: HostPort;
   readonly addresses: readonly DialAddress[];
   readonly tls: TlsTarget | undefined;
-  readonly options: SettledChannelOptions;
+  readonly options: ResolvedChannelOptions;
   readonly observer: DialObserver;
   readonly logger: Logger;
 }
@@ -72,7 +72,7 @@ export class GrpcChannel {
   }
 }
 
-function grpcOptions(options: SettledChannelOptions, authority: string): GrpcChannelOptions {
+function grpcOptions(options: ResolvedChannelOptions, authority: string): GrpcChannelOptions {
   return {
     'grpc.default_authority': authority,
     // Connections of two channels are never shared, and nothing is read from the environment.

@@ -2,7 +2,7 @@ import type { Clock, Logger } from '@tikv-client/runtime';
 import { parseAddress } from '@tikv-client/http2';
 import type { ClientStream, HostPort, Lookup, RpcOptions, StreamHandlers, UnaryDone } from '@tikv-client/http2';
 import { TlsSource, verifiedHost } from '@tikv-client/http2/building-blocks';
-import type { DialEvents, Driver, OnOver, Runnable, SettledChannelOptions } from '@tikv-client/http2/building-blocks';
+import type { DialEvents, Driver, OnOver, Runnable, ResolvedChannelOptions } from '@tikv-client/http2/building-blocks';
 import { Connection } from './connection.js';
 import { StreamCall, UnaryCall } from './grpc-call.js';
 
@@ -12,12 +12,12 @@ export class GrpcDriver implements Driver<Connection> {
   readonly idleTimeoutMs: number;
   readonly #target: HostPort;
   readonly #tls: TlsSource | undefined;
-  readonly #options: SettledChannelOptions;
+  readonly #options: ResolvedChannelOptions;
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #lookup: Lookup;
 
-  constructor(address: string, options: SettledChannelOptions, clock: Clock, logger: Logger, lookup: Lookup) {
+  constructor(address: string, options: ResolvedChannelOptions, clock: Clock, logger: Logger, lookup: Lookup) {
     const target = parseAddress(address);
     this.refusal = target === undefined ? `not a host:port address: ${address}` : undefined;
     this.#target = target ?? { host: '', port: 0 };
@@ -28,7 +28,7 @@ export class GrpcDriver implements Driver<Connection> {
     this.#lookup = lookup;
     const { tls } = options;
     const onRefused = (error: unknown): void =>
-      logger.warn('certificates cannot be read: the last ones are used', { address, error });
+      logger.warn('cannot reload the certificates; keeping the previous ones', { address, error });
     if (tls !== undefined) this.#tls = new TlsSource(tls, verifiedHost(options, this.#target.host), onRefused);
   }
 

@@ -2,11 +2,11 @@ import { EventEmitter } from 'node:events';
 import type { ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import type { Handlers } from '@tikv-client/http2';
-import type { Http2Front, ServingDeps, SettledServerOptions } from '@tikv-client/http2/building-blocks';
+import type { Http2Front, ServingDeps, ResolvedServerOptions } from '@tikv-client/http2/building-blocks';
 import { createDispatcher, registerPaths } from './dispatch.js';
 
 /** gRPC by grpc-js for the connections that speak HTTP/2. */
-export function createGrpcJsFront(handlers: Handlers, options: SettledServerOptions, deps: ServingDeps): Http2Front {
+export function createGrpcJsFront(handlers: Handlers, options: ResolvedServerOptions, deps: ServingDeps): Http2Front {
   const server = new GrpcServer({
     interceptors: [createDispatcher(handlers, deps)],
     'grpc.enable_channelz': 0,
@@ -52,7 +52,7 @@ function guardStreams(http2Server: EventEmitter, { logger }: ServingDeps): void 
 }
 
 /** A peer that sent the preface owes its SETTINGS soon; then the connection's window is widened as the streams' are. */
-function watchSession(session: ServerHttp2Session, options: SettledServerOptions, { clock }: ServingDeps): void {
+function watchSession(session: ServerHttp2Session, options: ResolvedServerOptions, { clock }: ServingDeps): void {
   const timer = clock.setTimer(options.handshakeTimeoutMs, () => session.destroy());
   session.once('close', () => timer.cancel());
   session.once('remoteSettings', () => {
@@ -65,7 +65,7 @@ function watchSession(session: ServerHttp2Session, options: SettledServerOptions
  * grpc-js 1.14 has no option for a server's flow-control window and leaves the default of 64 KiB, which caps an upload at one
  * window per round trip. Where its insides look different from what is expected here, the default stays.
  */
-function widenStreamWindows(server: GrpcServer, options: SettledServerOptions): void {
+function widenStreamWindows(server: GrpcServer, options: ResolvedServerOptions): void {
   const common: unknown = Reflect.get(server, 'commonServerOptions');
   if (typeof common !== 'object' || common === null) return;
   const settings = { maxConcurrentStreams: options.maxConcurrentStreams, initialWindowSize: options.windowBytes };

@@ -1,4 +1,4 @@
-/** What JSON can hold, and 64-bit numbers as bigints, which are written as digits. `undefined` members are left out. */
+/** A value that `writeJson` accepts. Bigints are written as numbers, and `undefined` members are omitted. */
 export type JsonValue =
   | string
   | number
@@ -10,7 +10,10 @@ export type JsonValue =
 
 const htmlUnsafe = /[<>&\u2028\u2029]/g;
 
-/** Writes a value as Go's encoder does, whose output PD's and etcd's clients know; `indent`: spaces per level, 0 for none. */
+/**
+ * Serializes a value as Go's JSON encoder does, which is what clients of PD and etcd expect. `indent` is the number of
+ * spaces per level, or 0 for compact output.
+ */
 export function writeJson(value: JsonValue, indent: number): string {
   return write(value, indent, '');
 }
@@ -65,7 +68,10 @@ function enclose(
   return `${open}\n${inner}${items.join(`,\n${inner}`)}\n${margin}${close}`;
 }
 
-/** A body that is a JSON object; undefined when it is anything else. Numbers beyond 2^53 lose digits: clients send those as strings. */
+/**
+ * Parses a body as a JSON object. Returns `undefined` for anything else. Numbers above 2^53 lose precision, so clients
+ * must send them as strings.
+ */
 export function parseJsonObject(body: Uint8Array): Readonly<Record<string, unknown>> | undefined {
   try {
     const value: unknown = JSON.parse(Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString());

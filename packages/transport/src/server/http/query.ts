@@ -1,4 +1,4 @@
-/** The query of a request, with values as bytes too: keys in it are percent-encoded bytes of any kind. */
+/** A parsed query string. Values are also available as bytes, because keys can be arbitrary percent-encoded bytes. */
 export class HttpQuery {
   readonly #items: readonly (readonly [name: string, value: Uint8Array])[];
 
@@ -12,25 +12,28 @@ export class HttpQuery {
     });
   }
 
+  /** Returns whether the parameter is present. */
   has(name: string): boolean {
     return this.#items.some((item) => item[0] === name);
   }
 
-  /** The first value, empty without one. */
+  /** Returns the parameter's first value as bytes, or an empty array if it is absent. */
   bytes(name: string): Uint8Array {
     return this.#items.find((item) => item[0] === name)?.[1] ?? new Uint8Array(0);
   }
 
+  /** Returns the parameter's first value as UTF-8 text, or `''` if it is absent. */
   text(name: string): string {
     return Buffer.from(this.bytes(name)).toString();
   }
 
+  /** Returns all values of the parameter as UTF-8 text. */
   all(name: string): string[] {
     return this.#items.filter((item) => item[0] === name).map((item) => Buffer.from(item[1]).toString());
   }
 }
 
-/** Percent-decoding to bytes, `+` as a space; what is not an escape stands for itself. */
+/** Decodes percent-encoded text to bytes. `+` becomes a space, and invalid escapes are kept as they are. */
 export function percentDecode(text: string): Uint8Array {
   const source = Buffer.from(text.replaceAll('+', ' '));
   const out = Buffer.alloc(source.length);

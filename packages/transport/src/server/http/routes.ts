@@ -1,16 +1,18 @@
-/** A row of a route table; `{name}` stands for one part of the path that is not empty. What else a row holds is its owner's business. */
+/** The part of a route that `matchRoute` needs. A route may have any other fields. */
 export interface RoutePath {
-  /** As `/v3/members/{id}`. */
+  /** The path pattern, such as `/v3/members/{id}`. `{name}` matches one non-empty segment. */
   readonly path: string;
 }
 
+/** The result of `matchRoute`. */
 export interface RouteMatch<Route extends RoutePath> {
+  /** The route that matched. */
   readonly route: Route;
-  /** Values of the `{name}` parts, still percent-encoded. */
+  /** The values of the `{name}` segments, still percent-encoded. */
   readonly params: Readonly<Record<string, string>>;
 }
 
-/** The first row whose path fits; parts of a path are compared as they were sent. */
+/** Returns the first route that matches a path, or `undefined`. Segments are compared without decoding. */
 export function matchRoute<Route extends RoutePath>(
   routes: readonly Route[],
   path: string,

@@ -3,17 +3,30 @@ import { hostOfAuthority } from '../protocol/address.js';
 import { within } from '../protocol/option-bounds.js';
 import type { ChannelOptions } from './channel.js';
 
-export interface SettledChannelOptions {
+/** {@link ChannelOptions} after validation, with defaults filled in. */
+export interface ResolvedChannelOptions {
+  /** The TLS options, or `undefined` for plain text. */
   readonly tls: ChannelOptions['tls'];
+  /** The `:authority` of every request, if it was set. */
   readonly authority?: string | undefined;
+  /** The timeout of one connection attempt, in milliseconds. */
   readonly connectTimeoutMs: number;
+  /** The interval between keepalive pings, in milliseconds. */
   readonly keepaliveTimeMs: number;
+  /** The time to wait after a keepalive ping, in milliseconds. */
   readonly keepaliveTimeoutMs: number;
+  /** The time without a call after which the connection is closed, in milliseconds. */
   readonly idleTimeoutMs: number;
+  /** The maximum size of a received message, in bytes. */
   readonly maxReceiveBytes: number;
+  /** The HTTP/2 flow-control window, in bytes. */
   readonly windowBytes: number;
+  /** The compression of requests, if any. */
   readonly compression: 'gzip' | undefined;
 }
+
+/** @deprecated Use {@link ResolvedChannelOptions}. */
+export type SettledChannelOptions = ResolvedChannelOptions;
 
 const mebibyte = 1024 * 1024;
 
@@ -40,13 +53,15 @@ const tlsNames = new Set([
   'ciphers',
 ]);
 
-/** Fills in the defaults. What is unknown or out of bounds is a `ConfigError` that names it. */
-export function settleChannelOptions(options: ChannelOptions): SettledChannelOptions {
-  refuseUnknown(options, names, '');
-  if (options.tls !== undefined) refuseUnknown(options.tls, tlsNames, 'tls.');
+/**
+ * Validates channel options and fills in the defaults. Throws a `ConfigError` that names an unknown or invalid option.
+ */
+export function resolveChannelOptions(options: ChannelOptions): ResolvedChannelOptions {
+  rejectUnknown(options, names, '');
+  if (options.tls !== undefined) rejectUnknown(options.tls, tlsNames, 'tls.');
   const { authority, compression } = options;
   if (compression !== undefined && compression !== 'gzip') {
-    throw new ConfigError('compression', `must be 'gzip' or left out, got ${describeValue(compression)}`);
+    throw new ConfigError('compression', `must be 'gzip' or omitted, got ${describeValue(compression)}`);
   }
   if (authority !== undefined && (typeof authority !== 'string' || hostOfAuthority(authority) === undefined)) {
     throw new ConfigError('authority', `must be host or host:port, got ${describeValue(authority)}`);
@@ -64,12 +79,17 @@ export function settleChannelOptions(options: ChannelOptions): SettledChannelOpt
   };
 }
 
-/** The host that the server's certificate must name unless `tls.serverName` is set. */
-export function verifiedHost({ authority }: SettledChannelOptions, dialedHost: string): string {
+/** @deprecated Use {@link resolveChannelOptions}. */
+export function settleChannelOptions(options: ChannelOptions): ResolvedChannelOptions {
+  return resolveChannelOptions(options);
+}
+
+/** Returns the host that the server's certificate must name, unless `tls.serverName` is set. */
+export function verifiedHost({ authority }: ResolvedChannelOptions, dialedHost: string): string {
   return (authority === undefined ? undefined : hostOfAuthority(authority)) ?? dialedHost;
 }
 
-function refuseUnknown(options: object, known: ReadonlySet<string>, prefix: string): void {
+function rejectUnknown(options: object, known: ReadonlySet<string>, prefix: string): void {
   if (typeof options !== 'object' || options === null)
     throw new ConfigError(prefix.replace(/\.$/, '') || 'channel', 'must be an object');
   for (const name of Object.keys(options)) {

@@ -4,21 +4,38 @@ import type { HostPort } from '../protocol/address.js';
 import type { ServerOptions, ServerTls } from './server.js';
 import { within } from '../protocol/option-bounds.js';
 
-export interface SettledServerOptions {
-  /** Of a port, or the path of a socket in the file system. */
+/** {@link ServerOptions} after validation, with defaults filled in. */
+export interface ResolvedServerOptions {
+  /** The host and port, or the path of a Unix socket. */
   readonly address: HostPort | string;
+  /** The TLS options, or `undefined` for plain text. */
   readonly tls: ServerTls | undefined;
+  /** The maximum size of a received message, in bytes. */
   readonly maxReceiveBytes: number;
+  /** The maximum size of an HTTP request body, in bytes. */
   readonly maxHttpBodyBytes: number;
+  /** The timeout of a new connection's handshake, in milliseconds. */
   readonly handshakeTimeoutMs: number;
+  /** The interval between keepalive pings, in milliseconds. */
   readonly keepaliveTimeMs: number;
+  /** The time to wait after a keepalive ping, in milliseconds. */
   readonly keepaliveTimeoutMs: number;
+  /** The maximum number of open connections. */
   readonly maxConnections: number;
+  /** Whether the port may be shared with other listeners. */
   readonly reusePort: boolean;
+  /** The maximum number of concurrent calls per connection. */
   readonly maxConcurrentStreams: number;
+  /** The HTTP/2 flow-control window, in bytes. */
   readonly windowBytes: number;
+  /** See {@link ServerOptions.deferBdpPingAcks}. */
+  readonly deferBdpPingAcks?: boolean | undefined;
+  /** The promise that delays serving gRPC, if any. It never rejects. */
   readonly grpcFrom: Promise<void> | undefined;
 }
+
+/** @deprecated Use {@link ResolvedServerOptions}. */
+export type SettledServerOptions = ResolvedServerOptions;
 
 const mebibyte = 1024 * 1024;
 
@@ -34,11 +51,12 @@ const known = {
   reusePort: true,
   maxConcurrentStreams: true,
   windowBytes: true,
+  deferBdpPingAcks: true,
   grpcFrom: true,
 } satisfies Record<keyof ServerOptions, true>;
 
 /** Fills in the defaults. What is unknown or out of bounds is a `ConfigError` that names it. */
-export function settleServerOptions(options: ServerOptions): SettledServerOptions {
+export function resolveServerOptions(options: ServerOptions): ResolvedServerOptions {
   const given: unknown = options;
   if (typeof given !== 'object' || given === null) {
     throw new ConfigError('options', `must be an object with an address, got ${describeValue(given)}`);
@@ -61,7 +79,8 @@ export function settleServerOptions(options: ServerOptions): SettledServerOption
     reusePort: options.reusePort ?? false,
     maxConcurrentStreams: within('maxConcurrentStreams', options.maxConcurrentStreams ?? 10_000, 1, 2 ** 31 - 1),
     windowBytes: within('windowBytes', options.windowBytes ?? 16 * mebibyte, 65_535, 2 ** 31 - 1),
-    // Its failure is the business of whoever gave it.
+    deferBdpPingAcks: options.deferBdpPingAcks ?? false,
+    // The caller handles a rejection.
     grpcFrom: options.grpcFrom?.catch(() => undefined),
   };
 }
