@@ -4,7 +4,7 @@ import { MemoryNetwork } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { CorruptionCheck, hashHandlers } from '../src/member/corruption-check.js';
 import { decodeCommand } from '../src/store/command.js';
-import { nobody, StoreDriver } from './store-driver.js';
+import { anonymous, StoreDriver } from './store-driver.js';
 
 const never = { atStart: false, everyMs: 0, compactionsEveryMs: 0 };
 
@@ -37,7 +37,7 @@ async function threeMembers() {
   };
   const put = (at: number, value: string) => {
     const request = { key: Buffer.from('a'), value: Buffer.from(value), lease: 0n, prevKv: false };
-    return drivers[at]!.apply('put', { ...request, ignoreValue: false, ignoreLease: false }, nobody);
+    return drivers[at]!.apply('put', { ...request, ignoreValue: false, ignoreLease: false }, anonymous);
   };
   const alarms = () => drivers[0]!.store.state.alarms.list().map(({ memberID }) => memberID);
   return { alarms, checkOf, clock, drivers, put };

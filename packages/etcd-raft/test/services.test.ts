@@ -10,7 +10,7 @@ import {
 } from '@tikv-client/etcd-proto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { everyEngine, needEngine } from './engines.js';
-import { nobody } from '../src/store/auth/auth-table.js';
+import { anonymous } from '../src/store/auth/auth-table.js';
 import type { Caller } from '../src/store/auth/auth-table.js';
 import { encodeCommand } from '../src/store/command.js';
 import { ServedStore } from './served-store.js';
@@ -140,7 +140,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     served = await ServedStore.start({ quotaBytes: 40_960 }, engine);
     const putElsewhere = (size: number): Promise<unknown> => {
       const request = etcdserverpb.PutRequest.fromPartial({ key: bytes('a'), value: new Uint8Array(size) });
-      const data = encodeCommand({ kind: 'put', request, caller: nobody });
+      const data = encodeCommand({ kind: 'put', request, caller: anonymous });
       return served.clock.runUntil(served.replicator.propose(data));
     };
     await putElsewhere(5_000);

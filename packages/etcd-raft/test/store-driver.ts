@@ -9,7 +9,7 @@ import { EtcdStore } from '../src/store/etcd-store.js';
 import type { StoreResult } from '../src/store/etcd-store.js';
 import { engineFamilies } from '../src/store/store-space.js';
 
-export const nobody: Caller = { user: '', authRevision: 0 };
+export const anonymous: Caller = { user: '', authRevision: 0 };
 
 export function newEngine(): ReturnType<typeof createMemoryEngine> {
   return createMemoryEngine({ families: engineFamilies, packValues: true });
@@ -42,7 +42,7 @@ export class StoreDriver {
   async apply<Kind extends CommandKind>(
     kind: Kind,
     request: Command<Kind>['request'],
-    caller = nobody,
+    caller = anonymous,
   ): Promise<StoreResult> {
     const [result] = await this.applyAll([{ kind, request, caller } as Command]);
     return result!;

@@ -3,7 +3,7 @@ import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
 import type { Command } from '../src/store/command.js';
 import { AsyncEngine } from './async-engine.js';
-import { newEngine, nobody, StoreDriver } from './store-driver.js';
+import { newEngine, anonymous, StoreDriver } from './store-driver.js';
 
 /** Writes so many batches, and then ends as in a crash. */
 class EndingEngine extends AsyncEngine {
@@ -27,7 +27,7 @@ const everything = rpc.RangeRequest.fromPartial({ key: Uint8Array.of(0), rangeEn
 const puts = Array.from({ length: 12_000 }, (_, place) => ({
   request: { $case: 'requestPut' as const, requestPut: put(`k${place}`) },
 }));
-const large: Command = { kind: 'txn', request: rpc.TxnRequest.fromPartial({ success: puts }), caller: nobody };
+const large: Command = { kind: 'txn', request: rpc.TxnRequest.fromPartial({ success: puts }), caller: anonymous };
 /** The lease and the first key are one batch each. */
 const beforeIt = 2;
 const granted = { ID: 7n, TTL: 60n };

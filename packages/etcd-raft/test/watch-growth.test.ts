@@ -5,7 +5,7 @@ import type { KeyRange } from '../src/store/mvcc/key-range.js';
 import { WatchHub } from '../src/store/watch/watch-hub.js';
 import type { WatchTarget } from '../src/store/watch/watcher.js';
 import { ServedStore } from './served-store.js';
-import { nobody, StoreDriver } from './store-driver.js';
+import { anonymous, StoreDriver } from './store-driver.js';
 
 const quiet: WatchTarget = {
   isBlocked: false,
@@ -19,7 +19,7 @@ const quiet: WatchTarget = {
 async function openHub(puts: number) {
   const driver = await StoreDriver.open();
   const request = rpc.PutRequest.fromPartial({ key: Buffer.from('k') });
-  await driver.applyAll(Array.from({ length: puts }, () => ({ kind: 'put', request, caller: nobody })));
+  await driver.applyAll(Array.from({ length: puts }, () => ({ kind: 'put', request, caller: anonymous })));
   const { store } = driver;
   const failed = (error: unknown): never => expect.unreachable(String(error));
   const hub = new WatchHub(

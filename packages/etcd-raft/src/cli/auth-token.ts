@@ -50,7 +50,7 @@ export async function authTokens(written: string, clock: Clock): Promise<SignedT
   for (const part of parts) {
     const [name = '', value, ...more] = part.split('=');
     if (value === undefined || more.length > 0) throw invalid(`${JSON.stringify(part)} is not NAME=VALUE`);
-    if (options.has(name)) throw invalid(`${name} is there twice`);
+    if (options.has(name)) throw invalid(`${name} is given twice`);
     options.set(name, value);
   }
   if (kind === 'simple') return undefined;
@@ -61,9 +61,9 @@ export async function authTokens(written: string, clock: Clock): Promise<SignedT
   const ttlMs = ttl === '' ? defaultTtlMs : durationMs(ttl);
   if (!Object.hasOwn(keyTypes, method)) {
     const problem = method === '' ? 'is missing' : `${JSON.stringify(method)} is unknown`;
-    throw invalid(`sign-method ${problem}, it is one of ${Object.keys(keyTypes).join(', ')}`);
+    throw invalid(`sign-method ${problem}; use one of ${Object.keys(keyTypes).join(', ')}`);
   }
-  if (ttlMs === undefined) throw invalid(`ttl ${JSON.stringify(ttl)} is no duration like 5m or 1h30m`);
+  if (ttlMs === undefined) throw invalid(`ttl ${JSON.stringify(ttl)} is not a duration such as 5m or 1h30m`);
   const privateKey = await read('priv-key', options.get('priv-key'));
   const publicKey = await read('pub-key', options.get('pub-key'));
   const keys = keysOf(method, privateKey, publicKey);
@@ -156,8 +156,8 @@ function parsed(method: string, kind: 'private' | 'public', { source, bytes }: K
     key = kind === 'private' ? createPrivateKey(bytes) : createPublicKey(bytes);
   } catch (cause) {
     const [, found] = /-----BEGIN ([A-Z0-9 ]+)-----/.exec(bytes.toString('latin1')) ?? [];
-    const holds = found === undefined ? 'no PEM' : `a PEM "${found}"`;
-    throw invalid(`${source} holds ${holds}, and no ${kind} key that can be read`, cause);
+    const holds = found === undefined ? 'no PEM block' : `a PEM "${found}"`;
+    throw invalid(`${source} contains ${holds}, but no readable ${kind} key`, cause);
   }
   const type = keyTypes[method]!;
   if (key.asymmetricKeyType !== type) {
@@ -167,7 +167,7 @@ function parsed(method: string, kind: 'private' | 'public', { source, bytes }: K
   const { namedCurve } = key.asymmetricKeyDetails ?? {};
   if (curve !== undefined && namedCurve !== curve.node) {
     const found = Object.values(curves).find(({ node }) => node === namedCurve)?.name ?? namedCurve;
-    throw invalid(`sign-method ${method} needs a key on the curve ${curve.name}, ${source} is on ${found}`);
+    throw invalid(`sign-method ${method} needs a key on the curve ${curve.name}, but ${source} is on ${found}`);
   }
   return key;
 }

@@ -81,8 +81,8 @@ test.each([
 
 test.each([
   ['client-transport-security: on', [], 'a single value for the section client-transport-security'],
-  ['pre-vote: ""', [], 'an empty text for pre-vote'],
-  ['initial-cluster-token: ""', [], 'an empty text for initial-cluster-token'],
+  ['pre-vote: ""', [], 'an empty string for pre-vote'],
+  ['initial-cluster-token: ""', [], 'an empty string for initial-cluster-token'],
   ['initial-cluster-token: 0123', ['--initial-cluster-token=123'], 'quote it'],
   ['name: no', ['--name=no'], 'quote it'],
   ['Force-New-Cluster: true', [], 'ignored unless it is in lower case'],

@@ -1,6 +1,6 @@
 import { checkNesting, decodeText, normalizeSpaces, readBytes, TextFileError } from '@tikv-client/text-file';
 import { isSection, parseConfigYaml, Unquoted } from './config-yaml.js';
-import type { FlagKind } from './flags.js';
+import type { FlagKind } from './flag.js';
 import { FlagError, kindOf } from './parse-flags.js';
 
 /** A configuration file as command-line arguments. */
@@ -112,9 +112,9 @@ export function flagsOfFile(text: string, keys: KeySet = 'all keys'): FileFlags 
     const kind = kindOf(name);
     if (value === '') {
       if (emptyMatters.has(name) || (kind !== undefined && unquotedKinds.has(kind)))
-        warn(`has an empty text for ${name}: the default is used, which etcd would not do`);
+        warn(`has an empty string for ${name}: the default is used, unlike in etcd`);
     } else if (kind === undefined) warn(`has an unknown key: ${name}`);
-    else if (isSection(value)) throw new FlagError(`configuration file: ${name} has to be a single value`);
+    else if (isSection(value)) throw new FlagError(`configuration file: ${name} must be a single value`);
     else {
       const written = asFlag(value, kind);
       if (kind === 'text' && value instanceof Unquoted && isAmbiguous(value))

@@ -42,7 +42,7 @@ export function parseConfigYaml(text: string): Readonly<Record<string, unknown>>
     throw new FlagError(`configuration file: ${error instanceof Error ? error.message : String(error)}`);
   }
   if (written === null || written === undefined) return undefined;
-  if (!isSection(written)) throw new FlagError('configuration file: "name: value" lines are wanted');
+  if (!isSection(written)) throw new FlagError('configuration file: expected a mapping of "name: value" lines');
   return written;
 }
 

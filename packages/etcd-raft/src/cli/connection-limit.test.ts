@@ -16,7 +16,7 @@ test('clients leave a member the descriptors that it needs itself', async () => 
   expect(await limitWith('Max open files            1024                 4096                 files')).toBe(874);
   expect(await limitWith('Max open files            unlimited            unlimited            files')).toBeUndefined();
   await expect(limitWith('Max open files            150                  150                  files')).rejects.toThrow(
-    '150 file descriptors are too few',
+    '150 file descriptors is too low',
   );
   expect(await connectionLimit(join(folder, 'none'))).toBeUndefined();
 });

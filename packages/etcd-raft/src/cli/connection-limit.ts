@@ -13,5 +13,5 @@ export async function connectionLimit(limits = '/proc/self/limits'): Promise<num
   const descriptors = Number(/^Max open files +(\d+)/m.exec(told)?.[1]);
   if (Number.isNaN(descriptors)) return undefined;
   if (descriptors > own) return descriptors - own;
-  throw new Error(`${descriptors} file descriptors are too few: a member needs more than ${own} (ulimit -n)`);
+  throw new Error(`the limit of ${descriptors} file descriptors is too low: raise it above ${own} with ulimit -n`);
 }

@@ -2,7 +2,7 @@ import { StorageError } from '@tikv-client/raft-node';
 
 /** What to do with a data directory of etcd itself. */
 const wayFromEtcd =
-  'take them over into an empty one with `etcd-raft snapshot restore ETCD_DIR/member/snap/db --skip-hash-check --data-dir DIR`';
+  'import the data into an empty directory with `etcd-raft snapshot restore ETCD_DIR/member/snap/db --skip-hash-check --data-dir DIR`';
 
 /** What is wrong with a data directory, and the way out where it is one of etcd. */
 export function directoryProblem(error: unknown): string {

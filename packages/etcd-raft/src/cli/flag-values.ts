@@ -1,5 +1,5 @@
 import { gatesProblem } from './feature-gates.js';
-import type { FlagKind } from './flags.js';
+import type { FlagKind } from './flag.js';
 import { urlsProblem } from './url-problem.js';
 
 /** A flag's value in canonical form, with a remark where etcd would read it differently; or etcd's text for why it is invalid. */

@@ -1,159 +1,321 @@
-/** How the value of a flag is written. `duration` is Go's: `1h30m`, `100ms`. */
-export type FlagKind =
-  | 'text'
-  | 'boolean'
-  | 'integer'
-  | 'signed integer'
-  | 'duration'
-  | 'features'
-  | 'urls'
-  | 'cluster state'
-  | 'discovery fallback';
+import { boolean, duration, integer, text, urls } from './flag.js';
+import type { Flag } from './flag.js';
 
-export interface Flag {
-  readonly kind: FlagKind;
-  /** As it would be written. */
-  readonly default: string;
-  readonly help: string;
-}
-
-const text = (help: string, byDefault = ''): Flag => ({ kind: 'text', default: byDefault, help });
-const integer = (help: string, byDefault: number): Flag => ({ kind: 'integer', default: String(byDefault), help });
-const boolean = (help: string, byDefault = false): Flag => ({ kind: 'boolean', default: String(byDefault), help });
-const urls = (help: string, byDefault = ''): Flag => ({ kind: 'urls', default: byDefault, help });
-const duration = (help: string, byDefault: string): Flag => ({ kind: 'duration', default: byDefault, help });
-
-/** The flags that do something, with etcd's names and defaults. */
-export const flags = {
-  'config-file': text('YAML with the names of these flags as keys; no other flag and no variable counts then.'),
-  name: text('Name of this member.', 'default'),
-  'data-dir': text('Where the member keeps its data. Default: NAME.etcd'),
-  'wal-dir': text('Folder for the log, on a disk of its own. Default: in data-dir'),
-  engine: text('Where the keys are: "memory", or "rocksdb" for more than memory holds.', 'memory'),
-  'listen-client-urls': urls('Where clients are served, separated by commas.', 'http://localhost:2379'),
-  'advertise-client-urls': urls('Where clients are told to find this member.', 'http://localhost:2379'),
-  'listen-client-http-urls': urls('Where clients are served too, but over HTTP alone.'),
-  'listen-metrics-urls': urls('Where /health and /metrics are served too, and nothing else.'),
-  'listen-kv-urls': urls('Where keys are pages: PUT, GET and DELETE /KEY.'),
-  'listen-peer-urls': urls('Where other members are served.', 'http://localhost:2380'),
-  'initial-advertise-peer-urls': urls('Where other members are told to find this one.', 'http://localhost:2380'),
-  'set-member-localaddr': boolean('Connect to other members from the address in initial-advertise-peer-urls.'),
-  'initial-cluster': text('All members: NAME=URL, separated by commas. Default: this member alone'),
-  'initial-cluster-state': {
-    kind: 'cluster state',
-    default: 'new',
-    help: '"new", or "existing" for a member that was added to a running cluster.',
+const member = {
+  'config-file': text(
+    'FILE',
+    'Read the configuration from a YAML file whose keys are flag names. All other flags and environment variables are then ignored.',
+  ),
+  name: text('NAME', 'Name of this member.', 'default'),
+  'data-dir': text('DIR', 'Data directory. Default: NAME.etcd, where NAME is the value of --name'),
+  'feature-gates': {
+    kind: 'features',
+    placeholder: 'GATE=BOOL,...',
+    default: '',
+    help: 'Feature gates. LeaseCheckpoint=true saves the remaining TTL of leases every 5 minutes. InitialCorruptCheck, CompactHashCheck and SetMemberLocalAddr act like the corresponding flags. The other gates of etcd are accepted and have no effect.',
   },
-  'initial-cluster-token': text('Tells clusters apart that have the same URLs.', 'etcd-cluster'),
-  'discovery-endpoints': text('Members of another etcd, through which those of a new cluster find each other.'),
-  'discovery-token': text('What the new cluster is called there: its size is at /_etcd/registry/TOKEN/_config/size.'),
-  'discovery-user': text('User of that etcd: NAME or NAME:PASSWORD.'),
-  'discovery-password': text('Its password.'),
-  'discovery-cacert': text('Authorities of that etcd, as PEM: for https URLs.'),
-  'discovery-cert': text('Certificate to show to it.'),
-  'discovery-key': text('Its key.'),
-  'discovery-insecure-transport': boolean('Endpoints without http:// or https:// are for plain text.', true),
-  'discovery-insecure-skip-tls-verify': boolean('Trust whoever answers there.'),
-  'discovery-dial-timeout': duration('For one attempt to connect to it.', '2s'),
-  'discovery-request-timeout': duration('For one request to it.', '5s'),
-  'discovery-keepalive-time': duration('How often it is asked whether it is there while a request runs.', '2s'),
-  'discovery-keepalive-timeout': duration('After how long without an answer to that the connection is given up.', '6s'),
-  'discovery-fallback': {
-    kind: 'discovery fallback',
-    default: 'exit',
-    help: 'Only "exit": a member that does not find the others ends.',
-  },
-  'discovery-srv': text('Domain whose DNS records (SRV) name the members of a new cluster.'),
-  'discovery-srv-name': text('What these records have behind _etcd-server- and _etcd-server-ssl-.'),
-  'snapshot-count': integer('Entries after which the state is written to disk and the log cut.', 10_000),
-  'snapshot-catchup-entries': integer('Entries before a snapshot that are kept for slow members.', 5_000),
-  'snapshot-catchup-bytes': integer(
-    'Bytes of the log that stay in memory for a member while it gets a snapshot. If more is written meanwhile it needs another one.',
-    256 * 1024 * 1024,
+} satisfies Record<string, Flag>;
+
+const storage = {
+  engine: text('ENGINE', 'Storage engine: "memory", or "rocksdb" for data that does not fit in memory.', 'memory'),
+  'wal-dir': text(
+    'DIR',
+    'Directory for the write-ahead log (WAL), such as one on a dedicated disk. Default: inside the data directory',
   ),
   'quota-backend-bytes': {
     kind: 'signed integer',
+    placeholder: 'BYTES',
     default: '0',
-    help: 'Size of the data after which writes are refused. 0: 2 GiB, negative: no limit',
+    help: 'Data size above which writes are rejected. 0 means 2 GiB, and a negative value means no limit.',
   },
-  'max-txn-ops': integer('Operations in one transaction.', 128),
-  'max-request-bytes': integer('Size of one request.', 1_572_864),
-  'socket-reuse-port': boolean('Another process with this flag may listen at the same ports. From Node 23.1 on.'),
-  'max-concurrent-streams': integer('Calls that one connection may have open.', 4_294_967_295),
-  'max-learners': integer('Learners that the cluster may have.', 1),
-  'auto-compaction-mode': text('"periodic" or "revision".', 'periodic'),
-  'auto-compaction-retention': text('History to keep: a time (a plain number is hours), or revisions. 0: all', '0'),
-  'heartbeat-interval': integer('How often a leader says that it is there, in milliseconds.', 100),
-  'election-timeout': integer('After how long without a leader there is an election, in milliseconds.', 1_000),
+  'snapshot-count': integer(
+    'N',
+    'Number of applied entries after which the member takes a snapshot and truncates its Raft log.',
+    10_000,
+  ),
+  'snapshot-catchup-entries': integer(
+    'N',
+    'Number of Raft entries that are kept before a snapshot, so that slow followers can catch up from the log.',
+    5_000,
+  ),
+  'snapshot-catchup-bytes': integer(
+    'BYTES',
+    'Size of the Raft log that is kept in memory for a follower while it receives a snapshot. If more is written meanwhile, the follower needs another snapshot.',
+    268_435_456,
+  ),
+  'auto-compaction-mode': text(
+    'MODE',
+    'How --auto-compaction-retention is interpreted: "periodic" for a duration, or "revision" for a number of revisions.',
+    'periodic',
+  ),
+  'auto-compaction-retention': text(
+    'AMOUNT',
+    'Key history that automatic compaction keeps: a duration, where a plain number means hours, or a number of revisions. 0 keeps everything.',
+    '0',
+  ),
+  'unsafe-no-fsync': boolean('Skip disk syncs. A power failure then loses acknowledged writes.'),
+} satisfies Record<string, Flag>;
+
+const clientTraffic = {
+  'listen-client-urls': urls('URLs on which to serve clients.', 'http://localhost:2379'),
+  'advertise-client-urls': urls(
+    'Client URLs of this member, as published in the member list. Required if --listen-client-urls is set.',
+    'http://localhost:2379',
+  ),
+  'listen-client-http-urls': urls('Additional client URLs that serve HTTP but not gRPC.'),
+  'listen-metrics-urls': urls('Additional URLs that serve only health checks and /metrics.'),
+  'listen-kv-urls': urls('URLs on which to serve the HTTP key-value API (PUT, GET and DELETE /KEY).'),
+  'enable-grpc-gateway': boolean('Serve the JSON gateway under /v3/.', true),
+  cors: {
+    kind: 'urls',
+    placeholder: 'ORIGIN,...',
+    default: '*',
+    help: 'Origins that may make cross-origin HTTP requests. * allows all.',
+  },
+  'host-whitelist': text('HOST,...', 'Host header values that are accepted on HTTP without TLS. * allows all.', '*'),
+  'socket-reuse-port': boolean(
+    'Share the listening ports with other processes that set this flag (SO_REUSEPORT). Needs Linux and Node 23.1 or newer.',
+  ),
+  'grpc-keepalive-interval': duration('Interval between keepalive pings to clients. 0 means once a day.', '10s'),
+  'grpc-keepalive-timeout': duration(
+    'Time to wait after a keepalive ping before disconnecting the client. 0 means 10 minutes.',
+    '10s',
+  ),
+  'watch-progress-notify-interval': duration(
+    'Interval between progress notifications on idle watches that request them.',
+    '10m',
+  ),
+  'max-txn-ops': integer('N', 'Maximum number of operations in a transaction.', 128),
+  'max-request-bytes': integer('BYTES', 'Maximum size of a request.', 1_572_864),
+  'max-concurrent-streams': integer('N', 'Maximum number of concurrent calls on one client connection.', 4_294_967_295),
+} satisfies Record<string, Flag>;
+
+const clustering = {
+  'listen-peer-urls': urls('URLs on which to serve other members.', 'http://localhost:2380'),
+  'initial-advertise-peer-urls': urls('URLs at which other members reach this one.', 'http://localhost:2380'),
+  'set-member-localaddr': boolean('Connect to other members from the IP address in --initial-advertise-peer-urls.'),
+  'initial-cluster': text(
+    'NAME=URL,...',
+    'Names and peer URLs of all members at the first start. Default: only this member',
+  ),
+  'initial-cluster-state': {
+    kind: 'cluster state',
+    placeholder: 'STATE',
+    default: 'new',
+    help: '"new" to bootstrap a cluster, or "existing" for a member that was added to a running cluster.',
+  },
+  'initial-cluster-token': text(
+    'TOKEN',
+    'Token that distinguishes this cluster from others with the same peer URLs.',
+    'etcd-cluster',
+  ),
+  'force-new-cluster': boolean('Keep the data, remove all other members, and continue as a one-member cluster.'),
+  'strict-reconfig-check': boolean('Reject membership changes that could lose the quorum.', true),
+  'max-learners': integer('N', 'Maximum number of learners in the cluster.', 1),
+  'heartbeat-interval': integer('MS', 'Interval between the heartbeats of a leader, in milliseconds.', 100),
+  'election-timeout': integer(
+    'MS',
+    'Time without a heartbeat after which a follower starts an election, in milliseconds. It must be at least 5 heartbeat intervals.',
+    1_000,
+  ),
   'initial-election-tick-advance': boolean(
-    'A member that has just started and reaches others need not wait for a whole election-timeout.',
+    'Shorten the first election timeout after a start, if other members are reachable.',
     true,
   ),
-  'auth-token': text('"simple", or signed tokens: "jwt,sign-method=RS256,priv-key=FILE,ttl=5m".', 'simple'),
-  'auth-token-ttl': integer('Seconds after which an unused token ends.', 300),
-  'bcrypt-cost': integer('Cost of hashing passwords, as a power of two.', 10),
-  metrics: text('"basic", or "extensive" to tell how long the calls of each method take.', 'basic'),
-  'warning-unary-request-duration': duration('Calls that take longer have a line in the log.', '300ms'),
-  'warning-apply-duration': duration('Writes that take longer to apply have a line in the log.', '100ms'),
-  'log-level': text('debug, info, warn, error, panic or fatal.', 'info'),
-  'log-format': text('"json" or "console".', 'json'),
-  'log-outputs': text('"default", "stderr", "stdout", "systemd/journal" or files, separated by commas.', 'default'),
-  'enable-log-rotation': boolean('The file among log-outputs makes room for a new one when it is full.'),
+  'pre-vote': boolean('Use the pre-vote phase of Raft, so that a rejoining member does not disrupt the leader.', true),
+} satisfies Record<string, Flag>;
+
+const discovery = {
+  'discovery-endpoints': text(
+    'URL,...',
+    'Endpoints of the discovery service: another etcd, through which the members of a new cluster find each other.',
+  ),
+  'discovery-token': text(
+    'TOKEN',
+    'Name of the new cluster in the discovery service. The key /_etcd/registry/TOKEN/_config/size must hold the number of members.',
+  ),
+  'discovery-user': text('NAME[:PASSWORD]', 'User for the discovery service.'),
+  'discovery-password': text('PASSWORD', 'Password of --discovery-user.'),
+  'discovery-cacert': text('FILE', 'CA certificates that verify the discovery service (PEM).'),
+  'discovery-cert': text('FILE', 'Client certificate for the discovery service (PEM).'),
+  'discovery-key': text('FILE', 'Private key of --discovery-cert (PEM).'),
+  'discovery-insecure-transport': boolean('Use plain text for discovery endpoints that have no scheme.', true),
+  'discovery-insecure-skip-tls-verify': boolean('Do not verify the certificate of the discovery service.'),
+  'discovery-dial-timeout': duration('Timeout of one attempt to connect to the discovery service.', '2s'),
+  'discovery-request-timeout': duration('Timeout of one request to the discovery service.', '5s'),
+  'discovery-keepalive-time': duration(
+    'Interval between keepalive pings to the discovery service during a request.',
+    '2s',
+  ),
+  'discovery-keepalive-timeout': duration(
+    'Time to wait after a keepalive ping before disconnecting from the discovery service.',
+    '6s',
+  ),
+  'discovery-fallback': {
+    kind: 'discovery fallback',
+    placeholder: 'ACTION',
+    default: 'exit',
+    help: 'Action if discovery fails. Only "exit" is supported.',
+  },
+  'discovery-srv': text('DOMAIN', 'Domain whose DNS SRV records list the members of a new cluster.'),
+  'discovery-srv-name': text(
+    'SUFFIX',
+    'Suffix of the SRV service names for --discovery-srv: _etcd-server-SUFFIX and _etcd-server-ssl-SUFFIX.',
+  ),
+} satisfies Record<string, Flag>;
+
+const clientTls = {
+  'cert-file': text('FILE', 'Server certificate for https client URLs (PEM).'),
+  'key-file': text('FILE', 'Private key of --cert-file (PEM).'),
+  'auto-tls': boolean(
+    'Generate a self-signed certificate for the client URLs if --cert-file is not set. It encrypts traffic but proves no identity.',
+  ),
+  'trusted-ca-file': text(
+    'FILE',
+    'CA certificates that verify clients (PEM). If set, clients must present a certificate.',
+  ),
+  'client-cert-auth': boolean(
+    'Require client certificates, and authenticate a client without a token as the user in its common name (CN).',
+  ),
+  'client-crl-file': text('FILE', 'Revocation list for client certificates (DER or PEM).'),
+  'client-cert-allowed-hostname': text(
+    'HOST,...',
+    'Accept only client certificates that are valid for one of these hosts.',
+  ),
+} satisfies Record<string, Flag>;
+
+const peerTls = {
+  'peer-cert-file': text('FILE', 'Certificate for https connections between members (PEM).'),
+  'peer-key-file': text('FILE', 'Private key of --peer-cert-file (PEM).'),
+  'peer-client-cert-file': text(
+    'FILE',
+    'Separate certificate for outgoing connections to other members (PEM). Default: that of --peer-cert-file',
+  ),
+  'peer-client-key-file': text('FILE', 'Private key of --peer-client-cert-file (PEM).'),
+  'peer-auto-tls': boolean(
+    'Generate a self-signed certificate for the peer URLs if --peer-cert-file is not set. It encrypts traffic but proves no identity.',
+  ),
+  'peer-trusted-ca-file': text(
+    'FILE',
+    'CA certificates that verify other members (PEM). If set, members must present a certificate.',
+  ),
+  'peer-client-cert-auth': boolean('Require a certificate from members that connect to this one.'),
+  'peer-crl-file': text('FILE', 'Revocation list for the certificates of members (DER or PEM).'),
+  'peer-cert-allowed-cn': text('NAME,...', 'Accept only member certificates with one of these common names (CN).'),
+  'peer-cert-allowed-hostname': text(
+    'HOST,...',
+    'Accept only member certificates that are valid for one of these hosts.',
+  ),
+  'peer-skip-client-san-verification': boolean(
+    'Accept a member that connects from an address that its certificate does not list.',
+  ),
+} satisfies Record<string, Flag>;
+
+const allTls = {
+  'tls-min-version': text('VERSION', 'Oldest TLS version to accept: TLS1.2 or TLS1.3.', 'TLS1.2'),
+  'tls-max-version': text('VERSION', 'Newest TLS version to use: TLS1.2 or TLS1.3. Default: no limit'),
+  'cipher-suites': text('NAME,...', 'Allowed TLS 1.2 cipher suites, by their names in Go.'),
+  'self-signed-cert-validity': integer(
+    'YEARS',
+    'Validity of the certificates that --auto-tls and --peer-auto-tls generate.',
+    1,
+  ),
+} satisfies Record<string, Flag>;
+
+const authentication = {
+  'auth-token': text(
+    'TYPE',
+    'Type of auth tokens: "simple", or JWTs such as "jwt,sign-method=RS256,priv-key=FILE,ttl=5m".',
+    'simple',
+  ),
+  'auth-token-ttl': integer('SECONDS', 'Time after which an unused simple token expires.', 300),
+  'bcrypt-cost': integer('N', 'Cost of password hashing, from 4 to 31. Each step doubles the time.', 10),
+} satisfies Record<string, Flag>;
+
+const corruptionChecks = {
+  'initial-corrupt-check': boolean('Compare the data with that of the other members before serving clients.'),
+  'corrupt-check-time': duration(
+    'Interval at which the leader compares the data of all members. 0 disables the check.',
+    '0s',
+  ),
+  'compact-hash-check-enabled': boolean('Let the leader compare the hashes that members compute at each compaction.'),
+  'compact-hash-check-time': duration('Interval between the comparisons of --compact-hash-check-enabled.', '1m'),
+} satisfies Record<string, Flag>;
+
+const logsAndMetrics = {
+  metrics: text(
+    'LEVEL',
+    'Detail of /metrics: "basic", or "extensive" to add a latency histogram for each gRPC method.',
+    'basic',
+  ),
+  'log-level': text('LEVEL', 'Minimum level to log: debug, info, warn, error, panic or fatal.', 'info'),
+  'log-format': text('FORMAT', 'Log format: "json" or "console".', 'json'),
+  'log-outputs': text(
+    'TARGET,...',
+    'Log destinations: "default", "stderr", "stdout", "systemd/journal" or file paths.',
+    'default',
+  ),
+  logger: text('NAME', 'Logger implementation. Only "zap" is supported.', 'zap'),
+  'enable-log-rotation': boolean('Rotate the log file named in --log-outputs, as set by --log-rotation-config-json.'),
   'log-rotation-config-json': text(
-    'When that is: maxsize in MiB. What stays of old files: maxage in days, maxbackups; 0: all.',
+    'JSON',
+    'Log rotation settings. maxsize is the size of one file in MiB. maxage (days) and maxbackups limit the old files, and 0 keeps them all.',
     '{"maxsize": 100, "maxage": 0, "maxbackups": 0, "localtime": false, "compress": false}',
   ),
-  'strict-reconfig-check': boolean('Refuse changes of members that could stop the cluster.', true),
-  'force-new-cluster': boolean('Go on as the only member, with the data that is there.'),
-  'initial-corrupt-check': boolean('Compare the data with that of the other members before clients are served.'),
-  'corrupt-check-time': duration('How often the leader compares the data of all members. 0: never', '0s'),
-  'compact-hash-check-enabled': boolean('The leader compares what compactions have left.'),
-  'compact-hash-check-time': duration('How often it does.', '1m'),
-  'watch-progress-notify-interval': duration('How often idle watches are told the revision.', '10m'),
-  'cert-file': text('Certificate of the ports for clients, as PEM: for https URLs.'),
-  'key-file': text('Its key.'),
-  'trusted-ca-file': text('Authorities of clients, who then have to show a certificate.'),
-  'auto-tls': boolean('Without a certificate the ports for clients make their own.'),
-  'client-cert-auth': boolean('Clients have to show a certificate, and are the user whom it names.'),
-  'peer-cert-file': text('Certificate for talking to other members, as PEM: for https URLs.'),
-  'peer-key-file': text('Its key.'),
-  'peer-trusted-ca-file': text('Authorities of other members.'),
-  'peer-client-cert-auth': boolean('Other members have to show a certificate.'),
-  'peer-client-cert-file': text('Certificate for connections to other members, if that is another one.'),
-  'peer-client-key-file': text('Its key.'),
-  'peer-auto-tls': boolean('Without a certificate the ports for members make their own, which nobody can verify.'),
-  'self-signed-cert-validity': integer('Years that certificates last which members make themselves.', 1),
-  'client-crl-file': text('Revoked certificates of clients, as DER or PEM.'),
-  'peer-crl-file': text('Revoked certificates of members.'),
-  'client-cert-allowed-hostname': text('Hosts one of which the certificate of a client has to be for.'),
-  'peer-cert-allowed-cn': text('Names (CN) one of which the certificate of a member has to have.'),
-  'peer-cert-allowed-hostname': text('Hosts one of which the certificate of a member has to be for.'),
-  'peer-skip-client-san-verification': boolean('Members may come from elsewhere than their certificates say.'),
-  'cipher-suites': text("Cipher suites of TLS 1.2, by Go's names."),
-  'tls-min-version': text('TLS1.2 or TLS1.3.', 'TLS1.2'),
-  'tls-max-version': text('TLS1.2 or TLS1.3.'),
-  'pre-vote': boolean('Members ask whether they could win before they stand for election.', true),
-  'batch-appends': boolean(
-    'In a burst of writes this member may get them some milliseconds late while nobody reads or watches here.',
-    true,
+  'warning-unary-request-duration': duration('Log a warning for each unary call that takes longer than this.', '300ms'),
+  'warning-apply-duration': duration('Log a warning for each write that takes longer than this to apply.', '100ms'),
+} satisfies Record<string, Flag>;
+
+const cpuTuning = {
+  'inline-wal-writes': boolean(
+    'Write small WAL appends on the event loop while the disk is fast, instead of on a worker thread. This saves CPU for each sequential write. If the disk stalls during such a write, heartbeats and health checks stall too.',
   ),
-  'enable-grpc-gateway': boolean('Serve the JSON gateway under /v3/.', true),
-  cors: urls('Origins of pages that may ask over HTTP, separated by commas. *: all', '*'),
-  'host-whitelist': text('Names under which the member may be asked over HTTP without TLS. *: all', '*'),
-  'grpc-keepalive-interval': duration('How often clients are asked whether they are there. 0: once a day', '10s'),
-  'grpc-keepalive-timeout': duration('Clients that do not answer for so long are disconnected. 0: 10 minutes', '10s'),
-  'feature-gates': {
-    kind: 'features',
-    default: '',
-    help: 'LeaseCheckpoint=true notes every 5 minutes what is left of leases, InitialCorruptCheck, CompactHashCheck and SetMemberLocalAddr are flags too. Other features of etcd are taken without effect.',
-  },
-  logger: text('Only "zap".', 'zap'),
-  'unsafe-no-fsync': boolean('Do not wait for the disk. A power failure loses confirmed writes.'),
-} as const satisfies Record<string, Flag>;
+  'defer-bdp-ping-acks': boolean(
+    'Delay acks of the bandwidth-delay product (BDP) pings of Go and Java clients until 16 KiB have been sent or one second has passed. This saves one wake-up for each sequential call.',
+  ),
+} satisfies Record<string, Flag>;
+
+const deprecated = {
+  'batch-appends': boolean('Has no effect. Followers always receive entries immediately.', true),
+} satisfies Record<string, Flag>;
+
+/** The sections of `--help`, by title. */
+export const flagGroups: Readonly<Record<string, Readonly<Record<string, Flag>>>> = {
+  Member: member,
+  Storage: storage,
+  'Client traffic': clientTraffic,
+  Clustering: clustering,
+  Discovery: discovery,
+  'Client TLS': clientTls,
+  'Peer TLS': peerTls,
+  'TLS on all ports': allTls,
+  Authentication: authentication,
+  'Corruption checks': corruptionChecks,
+  'Logs and metrics': logsAndMetrics,
+  'CPU tuning': cpuTuning,
+  Deprecated: deprecated,
+};
+
+/** The server's flags. Those that etcd has too keep its names. */
+export const flags = {
+  ...member,
+  ...storage,
+  ...clientTraffic,
+  ...clustering,
+  ...discovery,
+  ...clientTls,
+  ...peerTls,
+  ...allTls,
+  ...authentication,
+  ...corruptionChecks,
+  ...logsAndMetrics,
+  ...cpuTuning,
+  ...deprecated,
+} as const;
 
 export type FlagName = keyof typeof flags;
 
-/** Flags of etcd that are taken and change nothing here: each gives a line of warning. Whether they stand alone matters for reading them. */
+/** Flags of etcd that are accepted with a warning and have no effect. The parser must know which are booleans. */
 export const idleFlags: Readonly<Record<string, Pick<Flag, 'kind'>>> = Object.fromEntries([
   ...[
     'enable-pprof enable-v2',

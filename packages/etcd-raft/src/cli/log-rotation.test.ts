@@ -80,10 +80,10 @@ test('a file that cannot get another name goes on', async () => {
 });
 
 test.each([
-  ['{"maxsize": true}', 'invalid log rotation config: maxsize is a whole number, got true'],
-  ['{"maxage": -1}', 'invalid log rotation config: maxage is a whole number, got -1'],
-  ['{"compress": 1}', 'invalid log rotation config: compress is true or false, got 1'],
-  ['[]', 'invalid log rotation config: an object is wanted'],
+  ['{"maxsize": true}', 'invalid log rotation config: maxsize must be an integer, got true'],
+  ['{"maxage": -1}', 'invalid log rotation config: maxage must be an integer, got -1'],
+  ['{"compress": 1}', 'invalid log rotation config: compress must be true or false, got 1'],
+  ['[]', 'invalid log rotation config: expected a JSON object'],
   ['{"maxsize": 1', 'improperly formatted log rotation config: '],
 ])('%s is refused', (config, message) => {
   expect(() => logRotationOf(config)).toThrow(message);

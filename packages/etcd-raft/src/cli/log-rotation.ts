@@ -32,7 +32,7 @@ export function logRotationOf(json: string): LogRotation {
     throw new FlagError(`improperly formatted log rotation config: ${(error as Error).message}`);
   }
   if (typeof written !== 'object' || written === null || Array.isArray(written)) {
-    throw new FlagError('invalid log rotation config: an object is wanted');
+    throw new FlagError('invalid log rotation config: expected a JSON object');
   }
   const given = new Map(Object.entries(written).map(([name, value]) => [name.toLowerCase(), value as unknown]));
   const settled = Object.entries(defaults).map(([name, usual]) => [
@@ -45,8 +45,8 @@ export function logRotationOf(json: string): LogRotation {
 function settle(name: string, value: unknown, usual: unknown): unknown {
   const isNumber = typeof usual === 'number';
   if (isNumber ? Number.isSafeInteger(value) && Number(value) >= 0 : typeof value === 'boolean') return value;
-  const wanted = isNumber ? 'a whole number' : 'true or false';
-  throw new FlagError(`invalid log rotation config: ${name} is ${wanted}, got ${JSON.stringify(value)}`);
+  const wanted = isNumber ? 'an integer' : 'true or false';
+  throw new FlagError(`invalid log rotation config: ${name} must be ${wanted}, got ${JSON.stringify(value)}`);
 }
 
 /** A log file that is renamed when it is full: `etcd.log` becomes `etcd-2026-12-24T07-55-00.000.log`. */

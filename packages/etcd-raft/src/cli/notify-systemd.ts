@@ -14,5 +14,5 @@ export async function notifySystemd(
   await promisify(execFile)('systemd-notify', ['--ready'], { env: environment });
   return isRoot
     ? 'successfully notified init daemon'
-    : 'notified init daemon; it hears that if the unit has NotifyAccess=all, since it is not run by root';
+    : 'notified init daemon; the unit needs NotifyAccess=all to receive this, because the server does not run as root';
 }

@@ -4,6 +4,7 @@ import { featureGates } from './feature-gates.js';
 import { flags, idleFlags } from './flags.js';
 import { durationMs, FlagError, parseFlags } from './parse-flags.js';
 import { serverConfig } from './server-config.js';
+import { usage } from './usage.js';
 
 const read = (args: readonly string[], environment: Record<string, string> = {}) => parseFlags(args, environment);
 
@@ -51,8 +52,8 @@ describe('flags', () => {
     ]);
     expect(values['watch-progress-notify-interval']).toBe('5s');
     expect(warnings).toEqual([
-      '--experimental-enable-distributed-tracing is accepted and has no effect here',
-      '--max-wals is accepted and has no effect here',
+      '--experimental-enable-distributed-tracing is accepted for compatibility and has no effect',
+      '--max-wals is accepted for compatibility and has no effect',
     ]);
   });
 
@@ -75,9 +76,10 @@ describe('flags', () => {
 
   const readManual = (page: string) => readFile(new URL(`../../../../docs/${page}`, import.meta.url), 'utf8');
 
-  test('every flag is in the manual', async () => {
-    const listed = (await readManual('reference/etcd-raft-cli.md')) + (await readManual('etcd-server/tls.md'));
-    expect(Object.keys(flags).filter((name) => !listed.includes(`\`--${name}\``))).toEqual([]);
+  test('every flag is in --help', () => {
+    const listed = usage().split(/\s+/);
+    const names = [...Object.keys(flags), ...Object.keys(idleFlags)];
+    expect(names.filter((name) => !listed.includes(`--${name}`))).toEqual([]);
   });
 
   test('every flag without effect is in the manual, with the reason', async () => {
@@ -111,9 +113,16 @@ describe('flags', () => {
 describe('configuration', () => {
   const configure = (...args: string[]) => serverConfig(read(args));
 
-  test('a member takes batches unless it is told not to', () => {
-    const members = [configure(), configure('--batch-appends=false')].map(({ member }) => member);
-    expect(members.map(({ node }) => node?.batchAppends)).toEqual([true, false]);
+  test('--batch-appends is accepted with a warning and changes nothing', () => {
+    const { member, warnings } = configure('--batch-appends=false');
+    expect(member).toEqual(configure().member);
+    expect(warnings).toEqual(['--batch-appends is deprecated and has no effect']);
+  });
+
+  test('inline WAL writes and deferred BDP ping acks are off unless their flags are set', () => {
+    expect(configure()).toMatchObject({ inlineWalWrites: false, deferBdpPingAcks: false });
+    expect(configure('--inline-wal-writes')).toMatchObject({ inlineWalWrites: true, deferBdpPingAcks: false });
+    expect(configure('--defer-bdp-ping-acks')).toMatchObject({ inlineWalWrites: false, deferBdpPingAcks: true });
   });
 
   test('without flags it is a member of its own at the ports of etcd', () => {

@@ -1,6 +1,7 @@
 import { readValue } from './flag-values.js';
+import type { FlagKind } from './flag.js';
 import { flags, idleFlags, retiredFlags } from './flags.js';
-import type { FlagKind, FlagName } from './flags.js';
+import type { FlagName } from './flags.js';
 
 export { durationMs, isTrue } from './flag-values.js';
 
@@ -48,7 +49,7 @@ export function parseFlags(
     const read = readValue(text, kind);
     if ('problem' in read) return read.problem;
     if (read.remark !== undefined) warnings.push(`${written}=${text}: ${read.remark}`);
-    if (!isFlag(name)) warnings.push(`${written} is accepted and has no effect here`);
+    if (!isFlag(name)) warnings.push(`${written} is accepted for compatibility and has no effect`);
     else into.set(name, kind === 'features' && into.has(name) ? `${into.get(name)},${read.value}` : read.value);
     return undefined;
   };

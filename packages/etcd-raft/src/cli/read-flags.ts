@@ -26,7 +26,7 @@ export async function readFlags({
   ].filter((name) => name !== '--config-file' && name !== 'ETCD_CONFIG_FILE');
   if (ignored.length === 0 && commandLine.warnings.length === 0) return flags;
   const names = ignored.length === 0 ? '' : ` (${ignored.join(', ')})`;
-  return withWarning(flags, `only ${file} counts: other flags and variables are ignored${names}`);
+  return withWarning(flags, `using only ${file}: other flags and environment variables are ignored${names}`);
 }
 
 /**

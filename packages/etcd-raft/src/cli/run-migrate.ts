@@ -1,30 +1,14 @@
 import { systemClock } from '@tikv-client/runtime';
-import { createGrpcTransport, parseEndpoint } from '@tikv-client/transport';
-import type { Channel, ChannelOptions } from '@tikv-client/transport';
+import type { Channel } from '@tikv-client/transport';
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { EtcdEnd } from '../migrate/etcd-end.js';
 import { migrate } from '../migrate/migrate.js';
+import { openChannel } from './client-channel.js';
 import type { CommandProcess } from './command-process.js';
+import { migrateUsage, migrateUsageLine } from './migrate-usage.js';
 import { parseLogin, readPasswordList } from './password-list.js';
-
-const usage = `Usage:
-  etcd-raft migrate --from URL,... [--to URL,...]
-  etcd-raft migrate --to URL,... [--from URL,...]
-
-Takes keys, leases, roles and users from one etcd or etcd-raft to another, by etcd's API. Run it again to go on after it was broken off,
-or to take over what has changed.
-
-  --from, --to                 Members, as http://HOST:PORT or https://HOST:PORT. Default: 127.0.0.1:2379
-  --from-user, --to-user       NAME:PASSWORD, where authentication is on
-  --passwords FILE             NAME:PASSWORD, a line each, for users that are made: no API tells passwords
-  --delete                     Remove keys that only the new place has
-  --cacert, --cert, --key      Files for the members that are given as https://. All others are reached in plain text.
-
-Exit code: 0 when the new place has the same keys, and all leases, roles and users of the old one. 1 when it has not: it has keys of its own
-and --delete was not given, the old place was written to all the time, or something failed. 2 for a command line that cannot be read.
-`;
+import { clientTlsFlags, withFlagNames } from './tls-hints.js';
 
 const text = { type: 'string' } as const;
 
@@ -48,19 +32,21 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
       },
     }).values;
   } catch (error) {
-    io.writeError(`Error: ${(error as Error).message}\n${usage}`);
+    io.writeError(`Error: ${(error as Error).message}\n${migrateUsageLine}`);
     return 2;
   }
   if (given.help === true) {
-    io.writeOut(usage);
+    io.writeOut(migrateUsage);
     return 0;
   }
   if (given.from === given.to) {
-    io.writeError(usage);
+    const problem = given.from === undefined ? 'set --from, --to or both' : '--from and --to must differ';
+    io.writeError(`Error: ${problem}\n${migrateUsageLine}`);
     return 2;
   }
   const stopping = new AbortController();
-  void io.stopped.then(() => stopping.abort(new Error('stopped; run it again to go on')));
+  void io.stopped.then(() => stopping.abort(new Error('interrupted; run the command again to resume')));
+  const printError = (line: string): void => io.writeError(`${withFlagNames(line, clientTlsFlags)}\n`);
   const channels: Channel[] = [];
   try {
     const passwords =
@@ -69,26 +55,21 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
         : readPasswordList(given.passwords, (message) => io.writeError(`Warning: ${message}\n`));
     const login = parseLogin(given['from-user']);
     if (login !== undefined && !passwords.has(login.name)) passwords.set(login.name, login.password);
-    const tls = {
-      ca: given.cacert === undefined ? undefined : await readFile(given.cacert),
-      cert: given.cert === undefined ? undefined : await readFile(given.cert),
-      key: given.key === undefined ? undefined : await readFile(given.key),
-    };
-    const endOf = (urls: string | undefined, field: string, user: string | undefined): EtcdEnd => {
+    const endOf = async (urls: string | undefined, flag: string, user: string | undefined): Promise<EtcdEnd> => {
       const name = urls ?? 'http://127.0.0.1:2379';
-      const own = name.split(',').map((url) => open(url, field, tls));
+      const own = await Promise.all(name.split(',').map((url) => openChannel(url, flag, given)));
       channels.push(...own);
       return new EtcdEnd({
         name,
         channels: own,
         clock: systemClock,
         signal: stopping.signal,
-        tell: (line) => io.writeError(`${line}\n`),
+        tell: printError,
         user: parseLogin(user),
       });
     };
-    const from = endOf(given.from, 'from', given['from-user']);
-    const to = endOf(given.to, 'to', given['to-user']);
+    const from = await endOf(given.from, 'from', given['from-user']);
+    const to = await endOf(given.to, 'to', given['to-user']);
     const isEqual = await migrate(from, to, {
       passwords,
       makePassword: () => randomBytes(24).toString('base64'),
@@ -98,13 +79,9 @@ export async function runMigrate(io: CommandProcess): Promise<number> {
     });
     return isEqual ? 0 : 1;
   } catch (error) {
-    io.writeError(`Error: ${error instanceof Error ? error.message : String(error)}\n`);
+    printError(`Error: ${error instanceof Error ? error.message : String(error)}`);
     return 1;
   } finally {
     for (const channel of channels) channel.close();
   }
-}
-
-function open(url: string, field: string, tls: ChannelOptions['tls']): Channel {
-  return createGrpcTransport().open(parseEndpoint(url, field), /^(?:https|unixs):/.test(url) ? { tls } : {});
 }

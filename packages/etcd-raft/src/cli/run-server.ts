@@ -33,6 +33,7 @@ import type { SecurePorts } from './tls/secure-ports.js';
 import type { Ways } from './tls/secure-ways.js';
 import { createServerLog, serverLogLevel } from './server-log.js';
 import type { ServerLogger } from './server-log.js';
+import { discoveryTlsFlags, loggerWithFlagNames, peerTlsFlags, withFlagNames } from './tls-hints.js';
 import { usage, usageLine } from './usage.js';
 
 /** Runs one member until the process is asked to stop. Resolves with the exit code. */
@@ -66,7 +67,7 @@ export async function runServer(io: CommandProcess, resolver: Resolver = systemR
 
 async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess, resolver: Resolver): Promise<number> {
   const { authToken, dataDir, discovery, engine, keepalive, localAddress, member: options, settings, walDir } = config;
-  const { clientTls, peerTls, reusePort } = config;
+  const { clientTls, deferBdpPingAcks, inlineWalWrites, peerTls, reusePort } = config;
   const { name } = options.initialCluster;
   log.info('starting an etcd server', { 'etcd-version': etcdVersion, ...settings, 'data-dir': dataDir });
   const stopping = new AbortController();
@@ -93,20 +94,29 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
     const clients = await ways(clientTls, 'client');
     const maxConnections = await connectionLimit();
     const signedTokens = authToken === 'simple' ? undefined : await tokensOf(authToken);
-    const logDisk = measuredDisk(createSystemDisk(walDir ?? dataDir), systemClock, metrics);
+    const walDisk = createSystemDisk(walDir ?? dataDir, { inlineWrites: inlineWalWrites });
+    const logDisk = measuredDisk(walDisk, systemClock, metrics);
     member = await EtcdMember.open(options, {
-      ...deps,
+      clock: systemClock,
+      logger: loggerWithFlagNames(log, peerTlsFlags),
       ...(walDir === undefined ? { disk: logDisk } : { disk: createSystemDisk(dataDir), logDisk }),
       engine: measuredEngine(await openEngine(engine, join(dataDir, 'engine')), systemClock, metrics),
       metrics,
       random: systemRandom,
       signedTokens,
       addressOf: (host) => resolver.address(host),
-      discover: discovery && discoverBy(discovery, { ...deps, resolver, signal: stopping.signal }),
+      discover:
+        discovery &&
+        discoverBy(discovery, {
+          clock: systemClock,
+          logger: loggerWithFlagNames(log, discoveryTlsFlags),
+          resolver,
+          signal: stopping.signal,
+        }),
       peers,
       clients: {
         listen: (handlers, settings) =>
-          clients.listener.listen(handlers, { ...settings, ...keepalive, maxConnections }),
+          clients.listener.listen(handlers, { ...settings, ...keepalive, deferBdpPingAcks, maxConnections }),
       },
     });
   } catch (error) {
@@ -115,7 +125,7 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
       log.warn('failed to bootstrap; discovery token was already used', { error: error.message });
       log.warn('do not reuse discovery token; generate a new one to bootstrap a cluster');
     }
-    log.fatal('failed to start the etcd server', { error: messageOf(error) });
+    log.fatal('failed to start the etcd server', { error: withFlagNames(messageOf(error), peerTlsFlags) });
     return 1;
   }
   const { clusterId, memberId } = member.node.status;

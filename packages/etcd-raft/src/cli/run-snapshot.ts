@@ -1,11 +1,12 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
-import { callMethod, createGrpcTransport, parseEndpoint, StatusCode } from '@tikv-client/transport';
+import { callMethod, StatusCode } from '@tikv-client/transport';
 import type { Channel } from '@tikv-client/transport';
-import { open, readFile, rename, rm } from 'node:fs/promises';
+import { open, rename, rm } from 'node:fs/promises';
 import { bumpRevision } from '../store/bump-revision.js';
 import { EtcdStore } from '../store/etcd-store.js';
+import { openChannel } from './client-channel.js';
 import type { CommandProcess } from './command-process.js';
 import { makeDataFolder } from './data-folder.js';
 import { directoryProblem } from './data-of-etcd.js';
@@ -14,22 +15,11 @@ import { initialClusterOf } from './initial-cluster-flags.js';
 import { UsageError } from './parse-flags.js';
 import { openSnapshotFile } from './snapshot-file.js';
 import { snapshotFlags } from './snapshot-flags.js';
-import type { SnapshotFlags, SnapshotOptions } from './snapshot-flags.js';
+import type { SnapshotFlags } from './snapshot-flags.js';
 import { writtenStatus } from './snapshot-status.js';
+import { snapshotUsage, snapshotUsageLine } from './snapshot-usage.js';
+import { clientTlsFlags, withFlagNames } from './tls-hints.js';
 import { walDirOf } from './wal-dir.js';
-
-const usage = `Usage:
-  etcd-raft snapshot save FILE [--endpoints URL] [--user NAME:PASSWORD]
-      [--cacert FILE] [--cert FILE --key FILE], for TLS
-  etcd-raft snapshot restore FILE [--data-dir DIR] [--wal-dir DIR] [--name NAME]
-      [--initial-cluster NAME=URL,...]
-      [--initial-cluster-token TOKEN] [--initial-advertise-peer-urls URL,...]
-      [--bump-revision NUMBER --mark-compacted], for clients that know the later state
-  etcd-raft snapshot status FILE [-w | --write-out simple|json|table|fields]
-
-FILE may be a snapshot of etcd. With --skip-hash-check it may also be member/snap/db
-in the data directory of an etcd that has been stopped.
-`;
 
 const loginMs = 10_000;
 
@@ -37,29 +27,29 @@ const loginMs = 10_000;
 export async function runSnapshot(io: CommandProcess): Promise<number> {
   const [, action = '', ...rest] = io.args;
   if ([action, ...rest].some((argument) => /^--?(h|help)$/.test(argument))) {
-    io.writeOut(usage);
+    io.writeOut(snapshotUsage);
     return 0;
   }
   const run = actions.get(action);
   let flags: SnapshotFlags;
   try {
-    if (run === undefined) throw new UsageError(`save, restore or status is wanted, got ${JSON.stringify(action)}`);
+    if (run === undefined) throw new UsageError(`expected save, restore or status, got ${JSON.stringify(action)}`);
     flags = snapshotFlags(rest);
   } catch (error) {
-    io.writeError(`Error: ${(error as Error).message}\n${usage}`);
+    io.writeError(`Error: ${(error as Error).message}\n${snapshotUsageLine}`);
     return 2;
   }
   try {
     await run(flags, io);
     return 0;
   } catch (error) {
-    io.writeError(`Error: ${directoryProblem(error)}\n`);
+    io.writeError(`Error: ${withFlagNames(directoryProblem(error), clientTlsFlags)}\n`);
     return 1;
   }
 }
 
 async function save({ file, options }: SnapshotFlags, io: CommandProcess): Promise<void> {
-  const channel = await connect(options);
+  const channel = await openChannel(options.endpoints.split(',', 1)[0]!, 'endpoints', options);
   const unfinished = `${file}.part`;
   const out = await open(unfinished, 'w', 0o600);
   try {
@@ -94,22 +84,10 @@ async function save({ file, options }: SnapshotFlags, io: CommandProcess): Promi
   }
 }
 
-async function connect({ endpoints, cacert, cert, key }: SnapshotOptions): Promise<Channel> {
-  const [url = ''] = endpoints.split(',', 1);
-  const address = parseEndpoint(url, 'endpoints');
-  // As in etcdctl, certificate flags select TLS for an endpoint without a scheme. The login must not be sent in plain text then.
-  const hasScheme = /^(?:https?|unixs?):/.test(url);
-  const isSecure = hasScheme ? /^(?:https|unixs):/.test(url) : [cacert, cert, key].some((path) => path !== '');
-  if (!isSecure) return createGrpcTransport().open(address);
-  const read = async (path: string) => (path === '' ? undefined : readFile(path));
-  const [ca, ownCert, ownKey] = await Promise.all([cacert, cert, key].map(read));
-  return createGrpcTransport().open(address, { tls: { ca, cert: ownCert, key: ownKey } });
-}
-
-/** The metadata that says who asks. */
+/** Authenticates, and returns the metadata entry with the token. */
 async function tokenOf(user: string, channel: Channel): Promise<readonly [string, string]> {
   const colon = user.indexOf(':');
-  if (colon < 1) throw new Error('--user: NAME:PASSWORD is wanted');
+  if (colon < 1) throw new Error('--user must be NAME:PASSWORD');
   const request = { name: user.slice(0, colon), password: user.slice(colon + 1) };
   const deadline = systemClock.monotonic() + loginMs;
   const { token } = await callMethod(channel, authMethods.Authenticate, request, { deadline });
@@ -118,7 +96,7 @@ async function tokenOf(user: string, channel: Channel): Promise<readonly [string
 
 async function restore({ file, options, given, bump, isTrusted }: SnapshotFlags, io: CommandProcess): Promise<void> {
   const state = await openSnapshotFile(file, { isTrusted });
-  // Nothing else tells whether such a file is whole, and a member must not find out when it is started.
+  // Without a checksum, loading the file is the only way to detect corruption before a member starts on it.
   if (isTrusted) await (await EtcdStore.open({ clock: systemClock })).restore(1n, state.chunks());
   const dataDir = options['data-dir'] === '' ? `${options.name}.etcd` : options['data-dir'];
   const walDir = walDirOf(options['wal-dir'], dataDir);

@@ -26,5 +26,5 @@ test('values beyond what the listeners accept become the nearest that they do', 
   );
   expect(keepalive).toEqual({ keepaliveTimeMs: 10, keepaliveTimeoutMs: 600_000 });
   expect(member.services?.maxRequestBytes).toBe(2 ** 31 - 1);
-  expect(warnings).toEqual([expect.stringContaining('10ms is used'), expect.stringContaining('600000ms is used')]);
+  expect(warnings).toEqual([expect.stringContaining('using 10ms'), expect.stringContaining('using 600000ms')]);
 });

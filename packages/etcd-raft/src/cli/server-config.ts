@@ -33,6 +33,10 @@ export interface ServerConfig {
   readonly localAddress: string | undefined;
   /** How a member that begins finds the others, if no flag names them. */
   readonly discovery: Discovery | undefined;
+  /** Whether small WAL appends may run on the event loop. */
+  readonly inlineWalWrites: boolean;
+  /** Whether the client ports defer acks of BDP pings. */
+  readonly deferBdpPingAcks: boolean;
   /** Others may listen at the same ports. */
   readonly reusePort: boolean;
   /** How soon a port finds out that a client is gone. */
@@ -66,16 +70,17 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
     throw new FlagError('--advertise-client-urls is required when --listen-client-urls is set explicitly');
   }
   const allWarnings = Array.from(warnings);
+  if (given.has('batch-appends')) allWarnings.push('--batch-appends is deprecated and has no effect');
   const features = featureGates(values['feature-gates']);
   if (features.has('LeaseCheckpointPersist') && !features.has('LeaseCheckpoint')) {
     throw new FlagError('enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint');
   }
   for (const name of idleGates(values['feature-gates'])) {
-    allWarnings.push(`--feature-gates: ${name} is accepted and has no effect here`);
+    allWarnings.push(`--feature-gates: ${name} is accepted for compatibility and has no effect`);
   }
   const retention = retentionOf(values['auto-compaction-mode'], values['auto-compaction-retention']);
   const { engine } = values;
-  if (!isEngineName(engine)) throw new FlagError(`--engine: ${engineNames.join(' or ')} is wanted, got ${engine}`);
+  if (!isEngineName(engine)) throw new FlagError(`--engine must be ${engineNames.join(' or ')}, got ${engine}`);
   const dataDir = dataDirOf(values);
   // No gRPC message can be larger.
   const maxRequestBytes = Math.min(integer('max-request-bytes'), 2 ** 31 - 1);
@@ -93,6 +98,8 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
     peerTls: securePorts('peer-', values, allWarnings),
     warnings: allWarnings,
     settings: settingsOf(values),
+    inlineWalWrites: isTrue(values['inline-wal-writes']),
+    deferBdpPingAcks: isTrue(values['defer-bdp-ping-acks']),
     reusePort: reusePortOf(values, allWarnings),
     keepalive: {
       keepaliveTimeMs: keepaliveMs(values, 'grpc-keepalive-interval', 86_400_000, allWarnings),
@@ -124,7 +131,6 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
         snapshotCatchUpEntries: integer('snapshot-catchup-entries') || undefined,
         snapshotCatchUpBytes: integer('snapshot-catchup-bytes') || undefined,
         strictReconfigCheck: isTrue(values['strict-reconfig-check']),
-        batchAppends: isTrue(values['batch-appends']),
         preVote: isTrue(values['pre-vote']),
         initialElectionTickAdvance: isTrue(values['initial-election-tick-advance']),
         warningApplyMs: durationMs(values['warning-apply-duration']) || 100,
@@ -157,7 +163,7 @@ export function dataDirOf(values: GivenFlags['values']): string {
 function keepaliveMs(values: GivenFlags['values'], flag: FlagName, longestMs: number, warnings: string[]): number {
   const asked = durationMs(values[flag]) || longestMs;
   const used = Math.min(Math.max(Math.round(asked), 10), longestMs);
-  if (used !== asked) warnings.push(`--${flag}=${values[flag]} is out of range here: ${used}ms is used`);
+  if (used !== asked) warnings.push(`--${flag}=${values[flag]} is out of range; using ${used}ms`);
   return used;
 }
 
@@ -165,7 +171,9 @@ function reusePortOf(values: GivenFlags['values'], warnings: string[]): boolean 
   if (!isTrue(values['socket-reuse-port'])) return false;
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   if (process.platform === 'linux' && (major > 23 || (major === 23 && minor >= 1))) return true;
-  warnings.push(`--socket-reuse-port has no effect with Node ${process.versions.node} here: it takes 23.1, on Linux`);
+  warnings.push(
+    `--socket-reuse-port has no effect with Node ${process.versions.node} on this platform: it needs Linux and Node 23.1 or newer`,
+  );
   return false;
 }
 
@@ -194,7 +202,7 @@ function corruptionChecksOf(values: GivenFlags['values'], features: ReadonlySet<
 /** A cost that bcrypt does not know is etcd's default; it would have a password hashed for days. */
 function bcryptCostOf(cost: number, warnings: string[]): number {
   if (cost >= 4 && cost <= 31) return cost;
-  warnings.push(`--bcrypt-cost: 4 to 31 are possible, got ${cost}: 10 is used`);
+  warnings.push(`--bcrypt-cost must be from 4 to 31, got ${cost}; using 10`);
   return 10;
 }
 

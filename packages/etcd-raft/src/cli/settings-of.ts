@@ -1,6 +1,7 @@
 import type { LogFields } from '@tikv-client/runtime';
+import type { Flag } from './flag.js';
 import { flags } from './flags.js';
-import type { Flag, FlagName } from './flags.js';
+import type { FlagName } from './flags.js';
 import { isTrue } from './parse-flags.js';
 import { listOf } from './urls.js';
 

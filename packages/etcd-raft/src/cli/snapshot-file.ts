@@ -48,17 +48,17 @@ export async function openSnapshotFile(
     const isOfEtcd = isBbolt(await readAt(file, 0, headBytes));
     if (isOfEtcd && size % sectorBytes === 0 && !isTrusted) {
       throw new SnapshotFileError(
-        "the file has no checksum, as etcd's own database has none: --skip-hash-check takes that of an etcd that has been stopped",
+        'the file has no checksum. If it is the member/snap/db of a stopped etcd, pass --skip-hash-check',
       );
     }
     if (!isTrusted) await checkDigest(file, path, size);
-    if (!isOfEtcd) throw new SnapshotFileError("the file is no database of etcd's");
+    if (!isOfEtcd) throw new SnapshotFileError('the file is not an etcd database');
     const database = await databaseIn(file);
     const log = await newestLogBeside(path);
     const missing = log === undefined ? 0n : await database.missingEntries(endOfLog(log));
     if (missing > 0n) {
       throw new SnapshotFileError(
-        `etcd was killed before it had written all into this file (${missing} entries of its log are missing): start it once more, and end it with SIGTERM. A copy of the file elsewhere is taken as it is`,
+        `etcd was killed before it had written all its data to this file (${missing} log entries are missing). Start etcd again and stop it with SIGTERM, or restore from a copy of the file in another directory to accept the loss`,
       );
     }
     const { term } = database;
@@ -77,7 +77,7 @@ async function checkDigest(file: FileHandle, path: string, size: number): Promis
   const hash = createHash('sha256');
   if (dataBytes > 0) for await (const chunk of createReadStream(path, { end: dataBytes - 1 })) hash.update(chunk);
   if ((await readAt(file, dataBytes, digestBytes)).equals(hash.digest())) return;
-  throw new SnapshotFileError('the file is no complete snapshot: its checksum does not fit');
+  throw new SnapshotFileError('the snapshot is incomplete or corrupt: its checksum does not match');
 }
 
 async function* chunksOf(path: string): AsyncGenerator<Uint8Array> {

@@ -19,12 +19,12 @@ test.each([
   ['snap.db --data x', 'unknown flag --data, did you mean --data-dir?'],
   ['snap.db -x 1', 'unknown flag -x'],
   ['snap.db --user', '--user needs a value'],
-  ['snap.db -w yaml', '--write-out is one of simple, json, table, fields, got "yaml"'],
-  ['snap.db --bump-revision 1000', '--bump-revision NUMBER and --mark-compacted go together'],
-  ['snap.db --mark-compacted', '--bump-revision NUMBER and --mark-compacted go together'],
-  ['--mark-compacted snap.db --bump-revision=-1', '--bump-revision: a number is wanted, got "-1"'],
-  ['--name one', 'one FILE is wanted, got 0'],
-  ['one two', 'one FILE is wanted, got 2'],
+  ['snap.db -w yaml', '--write-out must be one of simple, json, table, fields, got "yaml"'],
+  ['snap.db --bump-revision 1000', '--bump-revision NUMBER and --mark-compacted must be used together'],
+  ['snap.db --mark-compacted', '--bump-revision NUMBER and --mark-compacted must be used together'],
+  ['--mark-compacted snap.db --bump-revision=-1', '--bump-revision must be a non-negative integer, got "-1"'],
+  ['--name one', 'expected one FILE, got 0'],
+  ['one two', 'expected one FILE, got 2'],
 ])('%s is refused', (line, message) => {
   expect(() => snapshotFlags(line.split(' '))).toThrow(new UsageError(message));
 });

@@ -68,10 +68,12 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
   }
   const format = formats.find((known) => known === options['write-out']);
   if (format === undefined) {
-    throw new UsageError(`--write-out is one of ${formats.join(', ')}, got ${JSON.stringify(options['write-out'])}`);
+    throw new UsageError(
+      `--write-out must be one of ${formats.join(', ')}, got ${JSON.stringify(options['write-out'])}`,
+    );
   }
   const [file] = files;
-  if (file === undefined || files.length > 1) throw new UsageError(`one FILE is wanted, got ${files.length}`);
+  if (file === undefined || files.length > 1) throw new UsageError(`expected one FILE, got ${files.length}`);
   const isTrusted = options['skip-hash-check'] === 'true';
   return { file, options: { ...options, 'write-out': format }, given, bump: bumpOf(options), isTrusted };
 }
@@ -80,9 +82,10 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
 function bumpOf(options: Readonly<typeof defaults>): number {
   const written = options['bump-revision'];
   const bump = /^\d{1,15}$/.test(written) ? Number(written) : undefined;
-  if (bump === undefined) throw new UsageError(`--bump-revision: a number is wanted, got ${JSON.stringify(written)}`);
+  if (bump === undefined)
+    throw new UsageError(`--bump-revision must be a non-negative integer, got ${JSON.stringify(written)}`);
   if (bump > 0 !== (options['mark-compacted'] === 'true')) {
-    throw new UsageError('--bump-revision NUMBER and --mark-compacted go together');
+    throw new UsageError('--bump-revision NUMBER and --mark-compacted must be used together');
   }
   return bump;
 }

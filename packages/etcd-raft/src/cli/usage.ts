@@ -1,26 +1,36 @@
-import { flags, idleFlags } from './flags.js';
+import type { Flag } from './flag.js';
+import { flagGroups, idleFlags } from './flags.js';
+import { helpSection, helpText, wrap } from './help-text.js';
+import type { HelpEntry } from './help-text.js';
 
-/** What is told with a command line that cannot be read. */
-export const usageLine = `Usage:
+const commands = helpSection('Usage', [
+  ['etcd-raft [flags]', 'Run one member of an etcd-compatible cluster.'],
+  ['etcd-raft snapshot save|restore|status FILE [flags]', 'Save, restore or inspect a backup.'],
+  ['etcd-raft migrate --from URL,... --to URL,... [flags]', 'Copy data from one running cluster to another.'],
+  ['etcd-raft --version', 'Print the version.'],
+  ['etcd-raft [snapshot|migrate] --help', 'Print all flags of a command.'],
+]);
 
-  etcd-raft [flags]
-    Start an etcd server.
+/** The short usage that follows a command-line error. */
+export const usageLine = helpText(commands);
 
-  etcd-raft --version
-  etcd-raft snapshot save FILE | restore FILE | status FILE
-  etcd-raft migrate --from URL | --to URL
-`;
-
+/** Returns the output of `etcd-raft --help`. */
 export function usage(): string {
-  const lines = Object.entries(flags).flatMap(([name, { default: byDefault, help }]) => [
-    `  --${name}${byDefault === '' ? '' : ` '${byDefault}'`}`,
-    `    ${help}`,
-  ]);
-  return `${usageLine}
-Flags, also as ETCD_NAME in the environment:
+  const idle = Object.keys(idleFlags).map((name) => `--${name}`);
+  return helpText(
+    commands,
+    wrap(
+      'Every flag below can also be an environment variable, such as ETCD_DATA_DIR for --data-dir. A flag overrides its variable, and an empty variable counts as unset. Lists are comma-separated. A DURATION is written as in Go, such as 300ms or 1h30m. A boolean flag is off unless a default is shown; turn one off with --FLAG=false.',
+    ),
+    ...Object.entries(flagGroups).map(([title, group]) => helpSection(title, Object.entries(group).map(entryOf))),
+    `Accepted for compatibility with etcd, without effect:\n${wrap(idle.sort().join(' '), 2)}`,
+    wrap(
+      'Exit codes: 0 stopped, 1 invalid configuration or failure, 2 usage error. After SIGTERM or SIGINT, the member shuts down and exits by that signal.',
+    ),
+  );
+}
 
-${lines.join('\n')}
-
-Accepted, without effect: ${Object.keys(idleFlags).sort().join(' ')}
-`;
+function entryOf([name, flag]: readonly [string, Flag]): HelpEntry {
+  const showsDefault = flag.default !== '' && flag.default !== 'false';
+  return [`--${name} ${flag.placeholder}`.trimEnd() + (showsDefault ? `  (default: ${flag.default})` : ''), flag.help];
 }

@@ -6,7 +6,7 @@ import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import type { Listener, ServerTls } from '@tikv-client/transport';
 import { engineNames, isEngineName } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
-import { settleServiceOptions } from '../server/server-options.js';
+import { resolveServiceOptions } from '../server/server-options.js';
 import type { EtcdServiceOptions } from '../server/server-options.js';
 import type { ClusterTls } from './cluster-tls.js';
 
@@ -110,7 +110,7 @@ export function resolveClusterOptions(options: EtcdClusterOptions): ResolvedClus
   checkTls(options.tls);
   const node = { electionMs, heartbeatMs, snapshotCatchUpEntries, snapshotCount, strictReconfigCheck, maxLearners: 9 };
   resolveNodeOptions({ name: '', ...node });
-  settleServiceOptions(services);
+  resolveServiceOptions(services);
   return {
     members,
     engine,

@@ -49,7 +49,7 @@ export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHan
     return done;
   };
   const post = async (request: HttpRequest): Promise<HttpResponse> => {
-    if (isFromOtherPage(request)) return text(403, 'POST is not taken from web pages of other origins');
+    if (isFromOtherPage(request)) return text(403, 'cross-origin POST requests are not allowed');
     if (request.url === '/batch') {
       const success = batchOf(request.body, maxTxnOps).map(({ key, value }) => ({
         request:
@@ -61,7 +61,7 @@ export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHan
       return done;
     }
     const member = memberOf(request.url);
-    if (member === undefined) throw new KeyApiError('POST is for /batch and /members/ID; a key is written with PUT');
+    if (member === undefined) throw new KeyApiError('POST is only for /batch and /members/ID; use PUT to write a key');
     await addMember(
       member,
       Buffer.from(request.body).toString().trim(),
@@ -109,9 +109,11 @@ function namedCallOf(path: string, request: HttpRequest): ServerCall {
 
 /** The path without its first slash, percent signs decoded to bytes. */
 function keyOf(url: string): Uint8Array {
-  if (url.includes('?')) throw new KeyApiError('there are no parameters; a question mark in a key is written %3F');
+  if (url.includes('?'))
+    throw new KeyApiError('query parameters are not supported; write a question mark in a key as %3F');
   const written = url.slice(1);
-  if (/%(?![\da-fA-F]{2})/.test(written)) throw new KeyApiError('a percent sign in a key is written %25');
+  if (/%(?![\da-fA-F]{2})/.test(written))
+    throw new KeyApiError('invalid percent-encoding; write a percent sign in a key as %25');
   const bytes = written.replaceAll(/%(..)/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 16)));
   return new Uint8Array(Buffer.from(bytes, 'latin1'));
 }

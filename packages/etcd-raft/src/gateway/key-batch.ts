@@ -23,7 +23,7 @@ export function batchOf(body: Uint8Array, maxWrites: number): KeyWrite[] {
   } catch (error) {
     throw new KeyApiError(`the batch is not JSON: ${error instanceof Error ? error.message : String(error)}`);
   }
-  if (!Array.isArray(written)) throw new KeyApiError('the batch has to be a list of {"op", "key", "value"}');
+  if (!Array.isArray(written)) throw new KeyApiError('the batch must be an array of {"op", "key", "value"} objects');
   if (written.length > maxWrites) throw new Refusal('too-many-ops');
   return written.map((entry: unknown, at) => writeOf(entry, `entry ${at}`));
 }
@@ -32,14 +32,15 @@ function writeOf(entry: unknown, where: string): KeyWrite {
   if (typeof entry !== 'object' || entry === null) throw new KeyApiError(`${where} is not an object`);
   const { op, key, value, ...others } = entry as Readonly<Record<string, unknown>>;
   const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw new KeyApiError(`${where}: ${unknown} is unknown; there are op, key and value`);
+  if (unknown !== undefined)
+    throw new KeyApiError(`${where}: unknown field ${unknown}; the fields are op, key and value`);
   if (op === 'put') return { key: bytesOf(key, `${where}: key`), value: bytesOf(value, `${where}: value`) };
-  if (op !== 'delete') throw new KeyApiError(`${where}: op has to be "put" or "delete"`);
-  if (value !== undefined) throw new KeyApiError(`${where}: a delete has no value`);
+  if (op !== 'delete') throw new KeyApiError(`${where}: op must be "put" or "delete"`);
+  if (value !== undefined) throw new KeyApiError(`${where}: a delete must not have a value`);
   return { key: bytesOf(key, `${where}: key`), value: undefined };
 }
 
 function bytesOf(text: unknown, where: string): Uint8Array {
-  if (typeof text !== 'string' || !/^[\w+/-]*={0,2}$/.test(text)) throw new KeyApiError(`${where} has to be base64`);
+  if (typeof text !== 'string' || !/^[\w+/-]*={0,2}$/.test(text)) throw new KeyApiError(`${where} must be base64`);
   return new Uint8Array(Buffer.from(text, 'base64'));
 }

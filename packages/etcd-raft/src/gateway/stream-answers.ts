@@ -49,7 +49,7 @@ export class StreamAnswers implements ServerStream {
    * @param onClose The call is over, however it ended.
    */
   async respond(signal: AbortSignal, onClose: () => void): Promise<HttpResponse> {
-    const leave = (): void => this.end({ code: StatusCode.CANCELLED, message: 'the client has gone' });
+    const leave = (): void => this.end({ code: StatusCode.CANCELLED, message: 'the client disconnected' });
     if (signal.aborted) leave();
     else signal.addEventListener('abort', leave, { once: true });
     while (this.#messages.length === 0 && this.#end === undefined) await this.#changed();

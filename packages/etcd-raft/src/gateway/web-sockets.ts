@@ -47,7 +47,7 @@ async function createServer(maxMessageBytes: number): Promise<WebSocketServer> {
 
 async function answer(client: WebSocket, head: HttpRequestHead, gateway: JsonGateway): Promise<void> {
   const gone = new AbortController();
-  client.once('close', () => gone.abort(new Error('the client has gone')));
+  client.once('close', () => gone.abort(new Error('the client disconnected')));
   // Whoever breaks the protocol is told by the code that its connection ends with.
   client.on('error', () => undefined);
   const body = textsOf(client);
@@ -66,7 +66,7 @@ function textsOf(client: WebSocket): AsyncIterable<string> {
     try {
       for await (const [message] of messages) yield String(message);
       // Not the end of a request: a call that has none yet must not be made.
-      throw new Error('the client has gone');
+      throw new Error('the client disconnected');
     } finally {
       // Nobody takes messages any more, but the end of the connection has to be heard.
       client.resume();

@@ -9,7 +9,7 @@ import type { Handlers, Listener, Server, StreamHandler, Transport, UnaryHandler
 import { Registry } from 'prom-client';
 import { createEtcdServices } from '../server/etcd-services.js';
 import type { EtcdServices } from '../server/etcd-services.js';
-import { requestOverheadBytes, settleServiceOptions } from '../server/server-options.js';
+import { requestOverheadBytes, resolveServiceOptions } from '../server/server-options.js';
 import type { EtcdServiceOptions } from '../server/server-options.js';
 import type { SignedTokens } from '../server/signed-tokens.js';
 import { EtcdStore } from '../store/etcd-store.js';
@@ -141,9 +141,9 @@ export class EtcdMember {
       store,
       replicator,
       node: node.stats,
-      services: this.#services.tallies,
+      services: this.#services.stats,
       clock,
-      quotaBytes: settleServiceOptions(options.services ?? {}).quotaBytes,
+      quotaBytes: resolveServiceOptions(options.services ?? {}).quotaBytes,
     });
   }
 
@@ -156,7 +156,7 @@ export class EtcdMember {
     const { initialCluster } = options;
     const { transport } = peers;
     // Validate the options before anything is opened.
-    settleServiceOptions(options.services ?? {});
+    resolveServiceOptions(options.services ?? {});
     const store = await openStore(clock, engine);
     const node = await openRaftNode(
       seams?.stateMachine?.(store) ?? store,
@@ -270,7 +270,7 @@ export class EtcdMember {
       this.#options.services?.certificateUsers === true && this.store.state.auth.enabled;
     const { access = openToAll, hasGateway = true } = this.#options;
     const gateway = hasGateway ? services : undefined;
-    const { maxRequestBytes, maxTxnOps } = settleServiceOptions(this.#options.services ?? {});
+    const { maxRequestBytes, maxTxnOps } = resolveServiceOptions(this.#options.services ?? {});
     const maxReceiveBytes = Math.min(maxRequestBytes + requestOverheadBytes, 2 ** 31 - 1);
     // Base64 adds a third, and JSON may contain whitespace. Parsing blocks the event loop, so the size is bounded.
     const maxBodyBytes = Math.min(2 * maxReceiveBytes, 2 ** 31 - 1);

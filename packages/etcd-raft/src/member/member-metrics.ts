@@ -3,7 +3,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { Counter, exponentialBuckets, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { clusterVersion, withoutPatch } from '../server/cluster-version.js';
-import type { ServiceTallies } from '../server/etcd-services.js';
+import type { ServiceStats } from '../server/etcd-services.js';
 import { etcdVersion } from '../server/server-options.js';
 import type { EtcdStore } from '../store/etcd-store.js';
 import { keyToString } from '../store/key-string.js';
@@ -14,7 +14,7 @@ export interface MemberMetricsDeps {
   readonly store: EtcdStore;
   readonly replicator: Pick<Replicator<unknown>, 'members' | 'onLeaderChange' | 'status'>;
   readonly node: NodeStats;
-  readonly services: ServiceTallies;
+  readonly services: ServiceStats;
   readonly clock: Pick<Clock, 'now'>;
   readonly quotaBytes: number;
   /** The registry to add the metrics to. */

@@ -42,9 +42,9 @@ test.each<[string, Status[], string]>([
 test('a place that does not answer is named soon, and whoever stops waiting for it hears why', async () => {
   const { clock, outcome, stopping, told } = grant([{ code: StatusCode.UNAVAILABLE, message: 'refused' }]);
   await clock.advance(10_000);
-  expect(told).toEqual(['1500 ms: no answer from http://old:2379 (refused): trying on for a minute']);
+  expect(told).toEqual(['1500 ms: no response from http://old:2379 (refused); retrying for up to a minute']);
   stopping.abort(new Error('stopped'));
-  expect(await clock.runUntil(outcome, { limitMs: 1_000 })).toBe('no answer from http://old:2379 (refused): stopped');
+  expect(await clock.runUntil(outcome, { limitMs: 1_000 })).toBe('no response from http://old:2379 (refused): stopped');
 });
 
 test.each([
@@ -53,6 +53,6 @@ test.each([
   'the server demands a client certificate: the connection broke: tlsv13 alert certificate required',
 ])('what TLS refuses ends it at once: %s', async (message) => {
   const { clock, outcome } = grant([{ code: StatusCode.UNAVAILABLE, message }]);
-  expect(await outcome).toBe(`no answer from http://old:2379 (${message})`);
+  expect(await outcome).toBe(`no response from http://old:2379 (${message})`);
   expect(clock.monotonic()).toBe(0);
 });

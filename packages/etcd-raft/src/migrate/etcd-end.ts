@@ -15,11 +15,11 @@ export interface EtcdEndOptions {
   readonly tell: (line: string) => void;
   readonly user?: { readonly name: string; readonly password: string } | undefined;
   /** How long a call is repeated that nobody answers. @default 60000 */
-  readonly patienceMs?: number | undefined;
+  readonly retryTimeoutMs?: number | undefined;
 }
 
 /** Members may elect a leader meanwhile, or be started again. */
-const defaultPatienceMs = 60_000;
+const defaultRetryTimeoutMs = 60_000;
 const pauseMs = 300;
 const callMs = 30_000;
 /** After which it is told that there is no answer. */
@@ -42,7 +42,7 @@ export class EtcdEnd {
   #place = 0;
   #metadata: Metadata | undefined;
   /** Why the last call had no answer, while that is so. */
-  #trouble: string | undefined;
+  #lastError: string | undefined;
   #hasTold = false;
 
   constructor(options: EtcdEndOptions) {
@@ -58,11 +58,11 @@ export class EtcdEnd {
     const silence = clock.setTimer(silenceMs, () => this.#tellSilence());
     try {
       const answer = await this.#repeat(method, method.request.fromPartial(fields));
-      this.#trouble = undefined;
+      this.#lastError = undefined;
       this.#hasTold = false;
       return answer;
     } catch (error) {
-      if (!signal.aborted || (this.#trouble === undefined && !this.#hasTold)) throw error;
+      if (!signal.aborted || (this.#lastError === undefined && !this.#hasTold)) throw error;
       throw new Error(`${this.#silence()}: ${(signal.reason as Error).message}`, { cause: error });
     } finally {
       silence.cancel();
@@ -70,9 +70,9 @@ export class EtcdEnd {
   }
 
   async #repeat<Req, Res>(method: Method<Req, Res>, request: Req): Promise<Res> {
-    const { clock, patienceMs = defaultPatienceMs, signal } = this.#options;
-    const end = clock.monotonic() + patienceMs;
-    let isUnheard = false;
+    const { clock, retryTimeoutMs = defaultRetryTimeoutMs, signal } = this.#options;
+    const end = clock.monotonic() + retryTimeoutMs;
+    let mayBeApplied = false;
     for (;;) {
       try {
         return await this.#once(method, request, await this.metadata());
@@ -80,15 +80,15 @@ export class EtcdEnd {
         signal.throwIfAborted();
         if (!(error instanceof StatusError)) throw error;
         const { code, message } = error.status;
-        if (isUnheard && isMade.test(message)) return method.response.fromPartial({} as DeepPartial<Res>);
+        if (mayBeApplied && isMade.test(message)) return method.response.fromPartial({} as DeepPartial<Res>);
         const isOver = clock.monotonic() > end;
         if (this.user !== undefined && outdated.test(message) && !isOver) this.#metadata = undefined;
         else if (code !== StatusCode.UNAVAILABLE && code !== StatusCode.DEADLINE_EXCEEDED) throw error;
         else {
-          this.#trouble = message;
+          this.#lastError = message;
           if (isOver || isRefusedTls.test(message)) throw new StatusError(code, this.#silence());
           this.#place += 1;
-          isUnheard = true;
+          mayBeApplied = true;
         }
       }
       await new Promise<void>((resolve) => clock.setTimer(pauseMs, resolve));
@@ -99,11 +99,11 @@ export class EtcdEnd {
   #tellSilence(): void {
     if (this.#hasTold) return;
     this.#hasTold = true;
-    this.#options.tell(`${this.#silence()}: trying on for a minute`);
+    this.#options.tell(`${this.#silence()}; retrying for up to a minute`);
   }
 
   #silence(): string {
-    return `no answer from ${this.#options.name}${this.#trouble === undefined ? '' : ` (${this.#trouble})`}`;
+    return `no response from ${this.#options.name}${this.#lastError === undefined ? '' : ` (${this.#lastError})`}`;
   }
 
   /** The member that is asked at present, for streams. */
@@ -128,8 +128,8 @@ export class EtcdEnd {
   }
 
   #once<Req, Res>(method: Method<Req, Res>, request: Req, metadata: Metadata): Promise<Res> {
-    const { clock, patienceMs = Infinity, signal } = this.#options;
-    const deadline = clock.monotonic() + Math.min(callMs, patienceMs);
+    const { clock, retryTimeoutMs = Infinity, signal } = this.#options;
+    const deadline = clock.monotonic() + Math.min(callMs, retryTimeoutMs);
     return callMethod(this.channel, method, request, { deadline, metadata, signal });
   }
 }

@@ -42,7 +42,7 @@ export async function migrate(from: EtcdEnd, to: EtcdEnd, options: MigrationOpti
       const { keys, written, extra } = found;
       if (written + granted + users.changes > 0 || (extra > 0 && options.removesExtra)) {
         tell(
-          `pass ${pass}: ${written} of ${counted(keys, 'key')} written, ${counted(granted, 'lease')} granted, ${counted(users.changes, 'change')} of users`,
+          `pass ${pass}: ${written} of ${counted(keys, 'key')} written, ${counted(granted, 'lease')} granted, ${counted(users.changes, 'change')} to users and roles`,
         );
         continue;
       }
@@ -53,14 +53,18 @@ export async function migrate(from: EtcdEnd, to: EtcdEnd, options: MigrationOpti
       tell(`equal at revision ${revision}: ${counted(keys, 'key')}`);
       const { withoutPassword } = users;
       if (withoutPassword.length > 0) {
-        tell(`no API tells passwords: unless you have, set those of ${withoutPassword.join(', ')} (user passwd NAME)`);
+        tell(
+          `passwords cannot be read through the API: set those of ${withoutPassword.join(', ')} with "etcdctl user passwd NAME", unless you already have`,
+        );
       }
       if ((await from.call(authMethods.AuthStatus)).enabled && !(await to.call(authMethods.AuthStatus)).enabled) {
-        tell('authentication is on at the old place, and off at the new one until you say: auth enable');
+        tell(
+          'authentication is enabled on the source but not on the destination: enable it with "etcdctl auth enable"',
+        );
       }
       return true;
     }
-    tell('the old place is written to all the time: stop its clients and run this once more');
+    tell('the source keeps changing: stop its clients and run the command again');
     return false;
   } finally {
     leases.close();
@@ -71,7 +75,7 @@ function extraKeys({ extra, firstExtra }: KeyDifferences): string {
   const more = extra - firstExtra.length;
   const names = `${firstExtra.map(quoted).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
   const [are, them] = extra === 1 ? ['is', 'it'] : ['are', 'them'];
-  return `${counted(extra, 'key')} ${are} at the new place alone: ${names}; --delete removes ${them}`;
+  return `${counted(extra, 'key')} ${are} only on the destination: ${names}; --delete removes ${them}`;
 }
 
 /** Text as a string, other bytes in hexadecimal. */

@@ -1,22 +1,24 @@
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { numberBytes, writeNumber } from './encode-fields.js';
-import { longestHeader, writeHeader } from './encode-header.js';
+import { maxHeaderBytes, writeHeader } from './encode-header.js';
 
 const delimited = 2;
 
-/** Writes a protobuf message from its end to its beginning, so that the length of what stands inside is known when it is written. */
+/**
+ * Writes a protobuf message back to front, so that the length of a nested message is known when its prefix is written.
+ */
 export class BackwardWriter {
   readonly #out: Buffer;
   #position: number;
 
-  /** `longest`: no message is longer. */
-  constructor(longest: number) {
-    // A header is written at the beginning first.
-    this.#out = Buffer.allocUnsafe(longestHeader + longest);
+  /** `maxBytes` is an upper bound of the message's size. */
+  constructor(maxBytes: number) {
+    // `header` uses the start of the buffer as scratch space.
+    this.#out = Buffer.allocUnsafe(maxHeaderBytes + maxBytes);
     this.#position = this.#out.length;
   }
 
-  /** Where the part begins that is written. */
+  /** The offset at which the written bytes begin. */
   get position(): number {
     return this.#position;
   }
@@ -25,7 +27,7 @@ export class BackwardWriter {
     return this.#out.subarray(this.#position);
   }
 
-  /** A safe integer. 0 takes no room, as in all messages. */
+  /** Writes a safe integer. 0 is omitted, as in proto3. */
   number(field: number, value: number): void {
     if (value > 0) this.#head(field << 3, value);
   }
@@ -35,18 +37,18 @@ export class BackwardWriter {
     this.#head((field << 3) | delimited, bytes.length);
   }
 
-  /** Fields that are encoded already. */
+  /** Writes fields that are already encoded. */
   raw(bytes: Uint8Array): void {
     this.#position -= bytes.length;
     this.#out.set(bytes, this.#position);
   }
 
-  /** Makes a message inside of this one of all that was written since the position was `end`. */
+  /** Turns everything written since the position was `end` into a nested message. */
   wrap(field: number, end: number): void {
     this.#head((field << 3) | delimited, end - this.#position);
   }
 
-  /** Field 1 of every answer. */
+  /** Writes the response header, which is field 1 of every response. */
   header(header: rpc.ResponseHeader): void {
     const length = writeHeader(header, this.#out);
     this.#position -= length;

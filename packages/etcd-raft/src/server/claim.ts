@@ -156,7 +156,7 @@ export class Claims {
     const request = rpc.TxnRequest.fromPartial({ compare: [{ key, target: Target.MOD, targetUnion }], success });
     await this.#kv.txn(request, call).catch((error: unknown) => {
       // Its lease ends it.
-      this.#member.logger.debug('a claim could not be given up', { error: String(error) });
+      this.#member.logger.debug('failed to release a lock or election key', { error: String(error) });
     });
   }
 

@@ -1,4 +1,4 @@
-/** A protobuf varint of a safe integer. */
+/** Encodes a safe integer as a protobuf varint. */
 export function varint(value: number): number[] {
   const bytes: number[] = [];
   let rest = value;
@@ -10,10 +10,10 @@ export function varint(value: number): number[] {
   return bytes;
 }
 
-/** A tag and the varint of a safe integer take no more. */
-export const longestNumber = 9;
+/** The maximum size of a tag and the varint of a safe integer. */
+export const maxNumberBytes = 9;
 
-/** Writes a tag and the varint of a safe integer; answers where they end. */
+/** Writes a tag and the varint of a safe integer. Returns the end offset. */
 export function writeNumber(out: Uint8Array, start: number, tag: number, value: number): number {
   out[start] = tag;
   let at = start + 1;
@@ -23,7 +23,7 @@ export function writeNumber(out: Uint8Array, start: number, tag: number, value: 
   return at;
 }
 
-/** What `writeNumber` takes for a value. */
+/** Returns the number of bytes that `writeNumber` writes for a value. */
 export function numberBytes(value: number): number {
   let bytes = 2;
   for (let rest = value; rest > 0x7f; rest = Math.floor(rest / 0x80)) bytes += 1;

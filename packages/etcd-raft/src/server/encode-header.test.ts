@@ -1,7 +1,7 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { encodePutted } from './encode-header.js';
+import { encodePutResponse } from './encode-header.js';
 
 const number = fc.oneof(
   fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
@@ -19,7 +19,7 @@ test('the answer to a put has the bytes of the generated code', () => {
   fc.assert(
     fc.property(header, (one) => {
       const generated = rpc.PutResponse.encode({ header: one, prevKv: undefined }).finish();
-      expect(Buffer.from(encodePutted(one))).toEqual(Buffer.from(generated));
+      expect(Buffer.from(encodePutResponse(one))).toEqual(Buffer.from(generated));
     }),
     { seed: 20261224, numRuns: 1_000 },
   );

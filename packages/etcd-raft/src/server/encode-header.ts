@@ -1,13 +1,13 @@
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 
-/** As the first field of an answer: its tag and length, then four fields, each a tag and ten bytes at most. */
-export const longestHeader = 2 + 4 * 11;
-/** For the halves of a number: arithmetic on a bigint would make another one at each step. */
+/** The maximum size of a header field: a tag and a length, then four fields of a tag and up to ten bytes each. */
+export const maxHeaderBytes = 2 + 4 * 11;
+/** Scratch space for splitting a bigint into 32-bit halves. Bigint arithmetic would allocate at each step. */
 const halves = new DataView(new ArrayBuffer(8));
 
 /**
- * Writes the header of an answer to the beginning of `out`, as the generated code encodes it; answers where it ends. Every answer has one,
- * and the general writer costs more than all the rest of a short one.
+ * Writes a response header at the start of `out`, and returns the end offset. The bytes match the generated encoder's,
+ * which would cost more than the rest of a short response.
  */
 export function writeHeader(header: rpc.ResponseHeader, out: Uint8Array): number {
   let at = writeNumber(out, 2, 0x08, header.clusterId);
@@ -19,9 +19,9 @@ export function writeHeader(header: rpc.ResponseHeader, out: Uint8Array): number
   return at;
 }
 
-/** A `PutResponse` that tells of no previous value: its header alone. */
-export function encodePutted(header: rpc.ResponseHeader): Uint8Array {
-  const out = Buffer.allocUnsafe(longestHeader);
+/** Encodes a `PutResponse` without a previous value, which consists of only its header. */
+export function encodePutResponse(header: rpc.ResponseHeader): Uint8Array {
+  const out = Buffer.allocUnsafe(maxHeaderBytes);
   return out.subarray(0, writeHeader(header, out));
 }
 

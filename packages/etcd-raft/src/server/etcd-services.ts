@@ -23,60 +23,74 @@ import { bcryptPasswords } from './passwords.js';
 import type { Passwords } from './passwords.js';
 import { ServedMember } from './served-member.js';
 import type { CallContext } from './served-member.js';
-import { settleServiceOptions } from './server-options.js';
+import { resolveServiceOptions } from './server-options.js';
 import type { EtcdServiceOptions } from './server-options.js';
 import type { SignedTokens } from './signed-tokens.js';
 import { WatchStream } from './watch-stream.js';
 
+/** Dependencies of `createEtcdServices`. */
 export interface EtcdServicesDeps {
   /** The member's state machine. */
   readonly store: EtcdStore;
-  /** The member itself, running on `store`. */
+  /** The Raft node that replicates `store`. */
   readonly replicator: Replicator<StoreResult>;
+  /** The clock for leases, tokens and timeouts. @default systemClock */
   readonly clock?: Clock | undefined;
+  /** The source of lease IDs and tokens. @default systemRandom */
   readonly random?: Random | undefined;
+  /** The logger for background failures. @default silentLogger */
   readonly logger?: Logger | undefined;
-  /** @default bcrypt, which takes real time on threads of its own */
+  /** The password hasher. @default bcrypt, which takes real time on worker threads */
   readonly passwords?: Passwords | undefined;
-  /** Tokens that members need not remember. @default they remember them */
+  /** A provider of signed tokens (JWT). @default simple tokens, which each member keeps in memory */
   readonly signedTokens?: SignedTokens | undefined;
 }
 
-/** What there is now, or has been since the start. */
-export interface ServiceTallies {
+/** Gauges and counters of the services, for metrics. */
+export interface ServiceStats {
   readonly watches: Pick<WatchHub, 'sentEvents' | 'unsyncedCount' | 'watcherCount'>;
   readonly leases: Pick<LeaseKeeper, 'expirations' | 'renewals'>;
 }
 
+/** The gRPC services of one member, as returned by `createEtcdServices`. */
 export interface EtcdServices {
-  /** For a listener of `transport`; spread them if the port serves more. */
+  /** The handlers to pass to a listener. Spread them to serve more on the same port. */
   readonly handlers: Required<Pick<Handlers, 'unary' | 'stream'>>;
-  /** Adds a voter whose id the caller has chosen. */
+  /** Adds a voter with an ID that the caller chooses. */
   readonly addMember: (id: bigint, peerUrl: string, call: CallContext) => Promise<void>;
-  readonly tallies: ServiceTallies;
-  /** Ends calls that wait for something to happen, so that their clients go to other members. */
+  /** Gauges and counters of watches and leases, for metrics. */
+  readonly stats: ServiceStats;
+  /** @deprecated Use {@link EtcdServices.stats}. */
+  readonly tallies: ServiceStats;
+  /** Ends streams and calls that wait for a lock or election, so that their clients fail over to other members. */
   endWaits(): void;
-  /** Stops timers. Calls end with their port. */
+  /** Stops the timers. Calls in flight end when their server closes. */
   close(): void;
 }
 
-/** All of etcd's gRPC services for one member of a cluster. */
+/**
+ * Creates all of etcd's gRPC services for one member, on any `Replicator`.
+ * @throws `ConfigError` for an invalid option.
+ * @example
+ * ```ts
+ * const services = createEtcdServices({ store, replicator: node });
+ * const server = await createGrpcListener().listen(services.handlers, { address: '127.0.0.1:0' });
+ * ```
+ */
 export function createEtcdServices(deps: EtcdServicesDeps, options: EtcdServiceOptions = {}): EtcdServices {
   const { store, replicator, signedTokens } = deps;
   const { clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
-  const settled = settleServiceOptions(options);
-  const tokens = new SimpleTokens(settled.authTokenTtlMs);
-  const member = new ServedMember({ store, replicator, clock, random, logger, signedTokens }, settled, tokens);
+  const resolved = resolveServiceOptions(options);
+  const tokens = new SimpleTokens(resolved.authTokenTtlMs);
+  const member = new ServedMember({ store, replicator, clock, random, logger, signedTokens }, resolved, tokens);
   const compactRevision = (): number => store.state.keys.compactRevision;
-  const failed = (error: unknown): void => logger.error('watchers could not read history', { error: String(error) });
+  const failed = (error: unknown): void =>
+    logger.error('failed to read history for watchers', { error: String(error) });
   const records = () => store.records();
   const hub = new WatchHub({ records, clock, compactRevision, failed }, store.state.keys.revision);
   const keeper = new LeaseKeeper(member);
   const quota = new Quota(member);
   const unobserve = store.observe({
-    applied: () => {
-      if (hub.watcherCount > 0) void replicator.attend();
-    },
     changed: (revision, changes) => {
       hub.changed(revision, changes);
       quota.changed(changes);
@@ -87,7 +101,7 @@ export function createEtcdServices(deps: EtcdServicesDeps, options: EtcdServiceO
     assigned: (token, user) => tokens.assign(token, user, clock.monotonic()),
     revoked: (user) => tokens.revoke(user),
     restored: () => {
-      // Users may have got other passwords in what the snapshot stands for, or be others under the same names.
+      // The snapshot may have changed passwords, or replaced users with others of the same name.
       tokens.revoke();
       keeper.restored();
       hub.restored(store.state.keys.revision);
@@ -104,18 +118,20 @@ export function createEtcdServices(deps: EtcdServicesDeps, options: EtcdServiceO
     { stream: gate.stream(watchMethods.Watch, (stream, call) => new WatchStream(stream, call, member, hub)) },
     { unary: clusterHandlers(member, gate) },
     maintenanceHandlers(member, gate),
-    { unary: authHandlers(member, deps.passwords ?? bcryptPasswords(settled.bcryptCost), gate) },
+    { unary: authHandlers(member, deps.passwords ?? bcryptPasswords(resolved.bcryptCost), gate) },
     { unary: lockHandlers(claims, kv, gate) },
     electionHandlers(claims, { member, hub }, gate),
     healthHandlers(new HealthStatuses()),
   ];
+  const stats = { watches: hub, leases: keeper };
   return {
     handlers: {
       unary: Object.assign({}, ...parts.map(({ unary }) => unary)) as NonNullable<Handlers['unary']>,
       stream: Object.assign({}, ...parts.map(({ stream }) => stream)) as NonNullable<Handlers['stream']>,
     },
     addMember: addMemberAs(member),
-    tallies: { watches: hub, leases: keeper },
+    stats,
+    tallies: stats,
     endWaits: () => {
       claims.endWaits();
       gate.endStreams(new Refusal('stopped'));

@@ -8,21 +8,21 @@ import type {
   StreamHandler,
   UnaryHandler,
 } from '@tikv-client/transport';
-import { Answers } from './answers.js';
+import { ResponseStream } from './response-stream.js';
 import { Refusal } from '../store/refusal.js';
-import { refusalFor } from './refuse-replication.js';
+import { toEtcdError } from './to-etcd-error.js';
 import { metadataValue } from './served-member.js';
 import type { ServedMember } from './served-member.js';
 
-/** Election timeouts without a leader after which streams that asked for one end. */
-const patience = 3;
+/** The number of election timeouts without a leader after which streams that require one are ended. */
+const maxLeaderlessTimeouts = 3;
 
 interface Codec<Message> {
   encode(message: Message): Uint8Array;
   decode(bytes: Uint8Array): Message;
 }
 
-/** A method table's entry, as far as a server needs it. */
+/** The parts of a generated method descriptor that a server needs. */
 export interface ServedMethod<Request, Response> {
   readonly path: string;
   readonly request: Codec<Request>;
@@ -30,41 +30,42 @@ export interface ServedMethod<Request, Response> {
 }
 
 export interface UnaryOptions<Request> {
-  /** Which requests a learner answers. @default none */
+  /** Selects the requests that a learner serves. @default none */
   readonly onLearner?: ((request: Request) => boolean) | undefined;
-  /** Which requests wait for the leader by themselves before they show anything of this member's state. @default none */
-  readonly isLinearizable?: ((request: Request) => boolean) | undefined;
 }
 
-/** Sends and takes messages instead of bytes. */
+/** The sending half of a streaming call, with typed messages. */
 export interface MessageStream<Response> {
-  /** False: wait for `onDrain`. */
+  /** Sends a response. Returns false if the handler should wait for `onDrain`. */
   send(response: Response): boolean;
-  /** For what is encoded by hand. */
+  /** The underlying stream, for responses that are already encoded. */
   readonly raw: ServerStream;
-  /** `send` has answered false, and `onDrain` has not come yet. */
+  /** Whether `send` has returned false and `onDrain` has not been called since. */
   readonly isFull: boolean;
-  /** Ends the call with the status that a thrown value stands for. */
+  /** Ends the call with the status of a thrown value. */
   fail(error: unknown): void;
 }
 
-/** What stands before every call: who may be served now, and whether the caller insists on a leader. */
+/**
+ * Admission control for every call. It decodes the request, and rejects it if this member is a learner, or has no
+ * leader and the client requires one.
+ */
 export class Gate {
   readonly #member: ServedMember;
-  /** Ends each open stream with a reason. */
+  /** One function per open stream, which fails it. */
   readonly #streams = new Set<(reason: unknown) => void>();
-  /** Those that end when there is no leader for too long. */
+  /** The subset of `#streams` that require a leader. */
   readonly #needLeader = new Set<(reason: unknown) => void>();
-  readonly #unlisten: () => void;
+  readonly #unsubscribe: () => void;
   #leaderless: Timer | undefined;
 
   constructor(member: ServedMember) {
     this.#member = member;
-    this.#unlisten = member.replicator.onLeaderChange((leader) => this.#leaderChanged(leader));
+    this.#unsubscribe = member.replicator.onLeaderChange((leader) => this.#leaderChanged(leader));
   }
 
   close(): void {
-    this.#unlisten();
+    this.#unsubscribe();
     this.#leaderless?.cancel();
   }
 
@@ -77,17 +78,17 @@ export class Gate {
     handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
     options: UnaryOptions<Request> = {},
   ): Record<string, UnaryHandler> {
-    const serve = this.#admitting(method.request, handle, options);
+    const serve = this.#guarded(method.request, handle, options);
     return { [method.path]: async (bytes, call) => method.response.encode(await serve(bytes, call)) };
   }
 
-  /** As `unary`, for answers that are encoded by hand. */
+  /** Like `unary`, for a handler that encodes its own response. */
   encoded<Request>(
     { path, request: codec }: Pick<ServedMethod<Request, unknown>, 'path' | 'request'>,
     handle: (request: Request, call: ServerCall) => Promise<Uint8Array>,
     options: UnaryOptions<Request> = {},
   ): Record<string, UnaryHandler> {
-    const serve = this.#admitting(codec, handle, options);
+    const serve = this.#guarded(codec, handle, options);
     return { [path]: async (bytes, call) => await serve(bytes, call) };
   }
 
@@ -101,33 +102,31 @@ export class Gate {
       const failure = this.#failure();
       if (failure !== undefined) throw failure;
       const fail = (error: unknown): void => raw.end(statusOf(error));
-      const answers = new Answers(raw);
+      const responses = new ResponseStream(raw);
       const stream: MessageStream<Response> = {
-        send: (response) => answers.send(method.response.encode(response)),
-        raw: answers,
+        send: (response) => responses.send(method.response.encode(response)),
+        raw: responses,
         get isFull() {
-          return answers.isFull;
+          return responses.isFull;
         },
         fail,
       };
       const handlers = handle(stream, call);
-      let isOver = false;
-      const take = (bytes: Uint8Array): void | Promise<void> =>
-        isOver ? undefined : handlers.onMessage(decodeRequest(method.request, bytes));
-      const catchUpAndTake = (bytes: Uint8Array): void | Promise<void> =>
-        this.#member.replicator.attend()?.then(() => take(bytes)) ?? take(bytes);
+      let isClosed = false;
+      const deliver = (bytes: Uint8Array): void | Promise<void> =>
+        isClosed ? undefined : handlers.onMessage(decodeRequest(method.request, bytes));
       this.#streams.add(fail);
-      if (wantsLeader(call)) this.#needLeader.add(fail);
+      if (requiresLeader(call)) this.#needLeader.add(fail);
       return {
-        onMessage: (bytes) => answers.room()?.then(() => catchUpAndTake(bytes)) ?? catchUpAndTake(bytes),
+        onMessage: (bytes) => responses.backpressure()?.then(() => deliver(bytes)) ?? deliver(bytes),
         onHalfClose: () => handlers.onHalfClose?.(),
         onDrain: () => {
-          answers.drained();
+          responses.drained();
           handlers.onDrain?.();
         },
         onClose: () => {
-          isOver = true;
-          answers.drained();
+          isClosed = true;
+          responses.drained();
           this.#streams.delete(fail);
           this.#needLeader.delete(fail);
           handlers.onClose?.();
@@ -137,33 +136,29 @@ export class Gate {
     return { [method.path]: serve };
   }
 
-  /** Serves a call that may be served now. */
-  #admitting<Request, Response>(
+  /** Wraps a handler so that it runs only for admitted requests. */
+  #guarded<Request, Response>(
     codec: Pick<Codec<Request>, 'decode'>,
     handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
-    { onLearner, isLinearizable }: UnaryOptions<Request>,
+    { onLearner }: UnaryOptions<Request>,
   ): (bytes: Uint8Array, call: ServerCall) => Promise<Response> | Response {
-    const member = this.#member;
     return (bytes, call) => {
       const request = decodeRequest(codec, bytes);
       this.#admit(call, onLearner?.(request) ?? false);
-      // Who calls is looked up in the state, too.
-      const seesState = isLinearizable?.(request) !== true || member.mayHaveCaller(call);
-      const behind = seesState ? member.replicator.attend() : undefined;
-      return behind === undefined ? handle(request, call) : behind.then(() => handle(request, call));
+      return handle(request, call);
     };
   }
 
   #admit(call: ServerCall, onLearner: boolean): void {
     const { status } = this.#member.replicator;
     if (status.isLearner && !onLearner) throw new Refusal('not-for-learners');
-    if (status.leader === undefined && wantsLeader(call)) throw new Refusal('no-leader');
+    if (status.leader === undefined && requiresLeader(call)) throw new Refusal('no-leader');
   }
 
-  /** Why this member is told of no changes any more. */
+  /** Returns the error of a member whose storage has failed, so that it applies no more changes. */
   #failure(): unknown {
     const { failure } = this.#member.replicator.status;
-    return failure && refusalFor(new ReplicationError('storage-failed', `the member has failed: ${failure.message}`));
+    return failure && toEtcdError(new ReplicationError('storage-failed', `the member has failed: ${failure.message}`));
   }
 
   #leaderChanged(leader: bigint | undefined): void {
@@ -173,25 +168,28 @@ export class Gate {
       return;
     }
     const failure = this.#failure();
-    // Nothing will ever come on them, and their clients would not know.
+    // These streams would stay silent forever, and their clients could not tell.
     if (failure !== undefined) for (const end of Array.from(this.#streams)) end(failure);
     if (this.#leaderless !== undefined) return;
-    this.#leaderless = this.#member.clock.setTimer(patience * this.#member.options.electionTimeoutMs, () => {
-      this.#leaderless = undefined;
-      for (const end of Array.from(this.#needLeader)) end(new Refusal('no-leader'));
-    });
+    this.#leaderless = this.#member.clock.setTimer(
+      maxLeaderlessTimeouts * this.#member.options.electionTimeoutMs,
+      () => {
+        this.#leaderless = undefined;
+        for (const end of Array.from(this.#needLeader)) end(new Refusal('no-leader'));
+      },
+    );
   }
 }
 
 export interface MessageHandlers<Request> {
-  /** As in `ServerStreamHandlers`. */
+  /** See `ServerStreamHandlers.onMessage`. */
   onMessage(request: Request): void | Promise<void>;
   onHalfClose?(): void;
   onDrain?(): void;
   onClose?(): void;
 }
 
-function wantsLeader(call: ServerCall): boolean {
+function requiresLeader(call: ServerCall): boolean {
   return metadataValue(call, 'hasleader') === 'true';
 }
 

@@ -4,7 +4,7 @@ import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Handlers } from '@tikv-client/transport';
 import type { PermissionCheck } from '../store/auth/check-permission.js';
-import type { StoredDeletion, StoredResponse, StoredTxn } from '../store/apply/stored-answer.js';
+import type { StoredDeletion, StoredResponse, StoredTxn } from '../store/apply/stored-response.js';
 import { putCost, txnCost } from '../store/apply/quota-cost.js';
 import { isReadOnly, isSerializable } from '../store/apply/txn.js';
 import type { Caller } from '../store/auth/auth-table.js';
@@ -15,8 +15,8 @@ import { Refusal } from '../store/refusal.js';
 import type { NextTurn } from '../store/work-in-turns.js';
 import type { Gate } from './gate.js';
 import type { Quota } from './quota.js';
-import { encodePutted } from './encode-header.js';
-import { encodeAnswer } from './encode-answer.js';
+import { encodePutResponse } from './encode-header.js';
+import { encodeResponse } from './encode-response.js';
 import { RangeStream } from './range-stream.js';
 import { LongReads } from './long-reads.js';
 import { ReadTurns } from './read-turns.js';
@@ -24,21 +24,19 @@ import { command } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 import { checkDeleteRequest, checkPutRequest, checkRangeRequest, checkTxnRequest } from './txn-limits.js';
 
-/** Most puts are answered with a header alone. */
+/** `Put` with a faster encoder for the usual response, which has only a header. */
 const putMethod = {
   ...kvMethods.Put,
   response: {
     ...kvMethods.Put.response,
     encode: (response: rpc.PutResponse): Uint8Array =>
       response.header !== undefined && response.prevKv === undefined
-        ? encodePutted(response.header)
+        ? encodePutResponse(response.header)
         : kvMethods.Put.response.encode(response),
   },
 };
 
-const writes = { isLinearizable: (): boolean => true };
-
-/** `etcdserverpb.KV`, also for the lock and election services, which are made of it. */
+/** The `etcdserverpb.KV` service. The lock and election services are built on it. */
 export class KvService {
   readonly #member: ServedMember;
   readonly #quota: Quota;
@@ -56,13 +54,10 @@ export class KvService {
       unary: {
         ...gate.encoded(kvMethods.Range, (request, call) => this.#rangeBytes(request, call), {
           onLearner: ({ serializable }) => serializable,
-          isLinearizable: ({ serializable }) => !serializable,
         }),
-        ...gate.unary(putMethod, (request, call) => this.put(request, call), writes),
-        ...gate.encoded(kvMethods.DeleteRange, (request, call) => this.#deleteBytes(request, call), writes),
-        ...gate.encoded(kvMethods.Txn, (request, call) => this.#txnBytes(request, call), {
-          isLinearizable: (request) => !isReadOnly(request) || !isSerializable(request),
-        }),
+        ...gate.unary(putMethod, (request, call) => this.put(request, call)),
+        ...gate.encoded(kvMethods.DeleteRange, (request, call) => this.#deleteBytes(request, call)),
+        ...gate.encoded(kvMethods.Txn, (request, call) => this.#txnBytes(request, call)),
         ...gate.unary(kvMethods.Compact, (request, call) => this.compact(request, call)),
       },
       stream: gate.stream(kvMethods.RangeStream, (stream, call) => {
@@ -96,20 +91,20 @@ export class KvService {
         return reading;
       });
       this.#member.completeHeader(response);
-      const encoded = encodeAnswer({ kind: 'range', response }, nextTurn);
+      const encoded = encodeResponse({ kind: 'range', response }, nextTurn);
       return encoded instanceof Promise ? await encoded : encoded;
     } finally {
       end();
     }
   }
 
-  /** For work that goes on in turns with all others, and after other long reads, as soon as it asks for another turn. */
+  /** Returns the yield function of one call. From its first yield on, the call queues behind other long reads. */
   #turnsOf(call: CallContext): { readonly nextTurn: NextTurn; readonly end: () => void } {
     let entered: Promise<() => void> | undefined;
     return {
       nextTurn: async () => {
         await (entered ??= this.#longReads.enter());
-        // Where its caller has given up, those behind it must not wait for it.
+        // A cancelled call must not delay the reads behind it.
         call.signal.throwIfAborted();
         await this.#turns.next();
       },
@@ -127,7 +122,7 @@ export class KvService {
   }
 
   async put(request: rpc.PutRequest, call: CallContext): Promise<rpc.PutResponse> {
-    if (this.#quota.isExceededBy(putCost(request))) await this.#quota.refuse(call);
+    if (this.#quota.isExceededBy(putCost(request))) await this.#quota.rejectWrite(call);
     checkPutRequest(request);
     return await this.#member.propose(command('put', request), call);
   }
@@ -147,7 +142,7 @@ export class KvService {
   }
 
   async #txnBytes(request: rpc.TxnRequest, call: CallContext): Promise<Uint8Array> {
-    if (this.#quota.isExceededBy(txnCost(request))) await this.#quota.refuse(call);
+    if (this.#quota.isExceededBy(txnCost(request))) await this.#quota.rejectWrite(call);
     checkTxnRequest(request, this.#member.options.maxTxnOps);
     if (!isReadOnly(request)) {
       const response = await this.#member.propose<StoredTxn>(command('txn', request), call);
@@ -161,17 +156,17 @@ export class KvService {
         return this.#member.store.readTxn(request, nextTurn);
       });
       this.#member.completeHeader(response);
-      const encoded = encodeAnswer({ kind: 'txn', response }, nextTurn);
+      const encoded = encodeResponse({ kind: 'txn', response }, nextTurn);
       return encoded instanceof Promise ? await encoded : encoded;
     } finally {
       end();
     }
   }
 
-  /** The answer to a write. */
-  #encode(answer: StoredResponse, call: CallContext): Awaitable<Uint8Array> {
+  /** Encodes the response to a write. */
+  #encode(stored: StoredResponse, call: CallContext): Awaitable<Uint8Array> {
     const { nextTurn, end } = this.#turnsOf(call);
-    const encoded = encodeAnswer(answer, nextTurn);
+    const encoded = encodeResponse(stored, nextTurn);
     return encoded instanceof Promise ? encoded.finally(end) : encoded;
   }
 
@@ -182,13 +177,13 @@ export class KvService {
     return response;
   }
 
-  /** Serves from this member's state, at once if that can be. Permissions that changed meanwhile make the answer void. */
+  /** Reads this member's state, synchronously if possible. Fails if the permissions change during the read. */
   #read<Response>(
     call: CallContext,
     read: (caller: Caller, permission: PermissionCheck) => Awaitable<Response>,
   ): Awaitable<Response> {
     const { auth, permission } = this.#member.store.state;
-    return continueWith(this.#member.callerOrNobody(call), (caller) =>
+    return continueWith(this.#member.callerOrAnonymous(call), (caller) =>
       continueWith(read(caller, permission), (response) => {
         if (caller.authRevision !== 0 && caller.authRevision !== auth.revision) throw new Refusal('old-auth-revision');
         return response;
@@ -205,7 +200,7 @@ export class KvService {
       throw new StatusError(StatusCode.UNIMPLEMENTED, 'RangeStream does not support revision filters');
     }
     if (!request.serializable) await this.#member.linearize(call);
-    this.#member.store.state.permission.range(await this.#member.callerOrNobody(call), request);
+    this.#member.store.state.permission.range(await this.#member.callerOrAnonymous(call), request);
     await ranges.run(request);
   }
 }
@@ -216,7 +211,9 @@ function bytesOf({ records }: StoredRange): number {
   return bytes;
 }
 
-/** For the services that are made of this one. In memory of its own: who waits for a lock keeps what it has read. */
+/**
+ * Decodes a response for the lock and election services. It copies the bytes, because a lock waiter retains the result.
+ */
 function decodeCopy<Message>(codec: { decode(bytes: Uint8Array): Message }, bytes: Uint8Array): Message {
   return codec.decode(Uint8Array.from(bytes));
 }

@@ -251,7 +251,7 @@ export class LeaseKeeper {
           () => (this.#expirations += 1),
           (error: unknown) => {
             const lease = ID.toString(16);
-            this.#member.logger.debug('a lease could not be revoked', { lease, error: String(error) });
+            this.#member.logger.debug('failed to revoke an expired lease', { lease, error: String(error) });
           },
         );
       }
@@ -267,7 +267,7 @@ export class LeaseKeeper {
     const due = this.#clock.checkpoints(this.#member.store.state.leases.all(), this.#now(), interval);
     for (let start = 0; start < due.length; start += checkpointsPerEntry) {
       this.#checkpoint(due.slice(start, start + checkpointsPerEntry)).catch((error: unknown) => {
-        this.#member.logger.debug('the time left of leases could not be noted', { error: String(error) });
+        this.#member.logger.debug('failed to checkpoint leases', { error: String(error) });
       });
     }
   }

@@ -25,7 +25,8 @@ export const leaseQuestions = {
     return bytes;
   },
   decode(bytes: Uint8Array): LeaseQuestion {
-    if (bytes[0] !== version || bytes.length < 10) throw new Error(`a question of form ${bytes[0]} cannot be answered`);
+    if (bytes[0] !== version || bytes.length < 10)
+      throw new Error(`unsupported lease request type ${bytes[0]} from a peer`);
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     return { kind: bytes[1] === 0 ? 'renew' : 'timeToLive', id: view.getBigInt64(2, true) };
   },

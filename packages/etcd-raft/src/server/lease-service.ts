@@ -66,7 +66,7 @@ export class LeaseService {
   }
 
   async grant(request: rpc.LeaseGrantRequest, call: CallContext): Promise<rpc.LeaseGrantResponse> {
-    if (this.#quota.isExceededBy(leaseCost)) await this.#quota.refuse(call);
+    if (this.#quota.isExceededBy(leaseCost)) await this.#quota.rejectWrite(call);
     await this.#member.requireCaller(call);
     // Chosen here: members apply it and must not choose by themselves.
     const ID = request.ID === 0n ? this.#newId() : request.ID;
@@ -104,7 +104,7 @@ export class LeaseService {
     const { auth, leases, permission } = this.#member.store.state;
     if (auth.enabled) {
       await this.#member.requireCaller(call);
-      const caller = await this.#member.callerOrNobody(call);
+      const caller = await this.#member.callerOrAnonymous(call);
       for (const { id } of leases.all()) permission.leaseRead(caller, id);
     }
     const ids = [...leases.all()].map(({ id }) => id);
@@ -120,7 +120,7 @@ export class LeaseService {
     if (!auth.enabled) return;
     await this.#member.requireCaller(call);
     if (leases.get(id) !== undefined) {
-      check(permission, await this.#member.callerOrNobody(call));
+      check(permission, await this.#member.callerOrAnonymous(call));
     }
   }
 

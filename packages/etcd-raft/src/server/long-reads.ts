@@ -1,11 +1,11 @@
 /**
- * Reads of a great many keys go one after the other: each holds a list of all that it has found, and a few such lists at once made a leader
- * stand still for seconds.
+ * Serializes large reads. Each holds a list of all its results, and several such lists at once can stall a leader for
+ * seconds.
  */
 export class LongReads {
   #last: Promise<void> = Promise.resolve();
 
-  /** Resolves when those before have left, with what to call when this one has ended. */
+  /** Waits for the earlier reads. Resolves with the function to call when this read is done. */
   async enter(): Promise<() => void> {
     const before = this.#last;
     let leave = (): void => undefined;

@@ -1,7 +1,8 @@
-/** Turns passwords into what is stored of them. */
+/** A password hasher. */
 export interface Passwords {
-  /** @throws Error for a password that is too long */
+  /** Returns the hash to store for a password. @throws Error if the password is too long */
   hash(password: string): Promise<string>;
+  /** Returns whether a password matches a stored hash. */
   matches(password: string, hash: string): Promise<boolean>;
 }
 

@@ -1,16 +1,18 @@
 import type { Awaitable } from '@tikv-client/engine';
 import type { Clock } from '@tikv-client/runtime';
 
-/** Bytes read from the store in one turn of the event loop before the next read has to wait for another one. */
+/** The bytes that may be read in one event-loop iteration before the next read must wait. */
 const bytesPerTurn = 1024 * 1024;
 
 /**
- * Pause after such a turn, in milliseconds. A write goes to the disk and back twice before it is answered: without the pause each of its
- * steps would wait for a whole read.
+ * The pause after such an iteration, in milliseconds. A write needs several iterations, and without the pause each
+ * would wait for a whole read.
  */
 const pauseMs = 2;
 
-/** Large reads take turns with all else that a member has to do: writes, other members and watchers wait for one of them, not for all. */
+/**
+ * Interleaves large reads with a member's other work, so that writes, peers and watchers wait for at most one of them.
+ */
 export class ReadTurns {
   readonly #clock: Pick<Clock, 'nextTurn' | 'setTimer'>;
   readonly #waiting: (() => void)[] = [];
@@ -22,8 +24,8 @@ export class ReadTurns {
   }
 
   /**
-   * Calls `read` at once while this turn has something left, and answers what it does; else in a later turn, in order. `sizeOf` its result is
-   * in bytes.
+   * Calls `read` now if this iteration has budget left, and otherwise in a later one, in order. `sizeOf` returns a
+   * result's size in bytes.
    */
   run<Result>(read: () => Awaitable<Result>, sizeOf: (result: Result) => number): Awaitable<Result> {
     const act = (): Awaitable<Result> => {
@@ -43,7 +45,10 @@ export class ReadTurns {
     });
   }
 
-  /** A long read goes on in a later turn, which it has for itself, after those that wait already. */
+  /**
+   * Yields within a long read, which continues in a dedicated later iteration, after the reads that are already
+   * waiting.
+   */
   async next(): Promise<void> {
     this.#spend(bytesPerTurn);
     await this.run(

@@ -4,15 +4,15 @@ import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import type { ServerCall } from '@tikv-client/transport';
 import { tokenIndex } from '../store/auth/simple-tokens.js';
 import type { SimpleTokens } from '../store/auth/simple-tokens.js';
-import { nobody } from '../store/auth/auth-table.js';
+import { anonymous } from '../store/auth/auth-table.js';
 import type { Caller } from '../store/auth/auth-table.js';
 import { encodeCommand } from '../store/command.js';
 import type { Command, CommandKind } from '../store/command.js';
 import type { EtcdStore, StoreResult } from '../store/etcd-store.js';
 import { Refusal } from '../store/refusal.js';
 import type { SignedTokens } from './signed-tokens.js';
-import { refusalFor } from './refuse-replication.js';
-import type { SettledServiceOptions } from './server-options.js';
+import { toEtcdError } from './to-etcd-error.js';
+import type { ResolvedServiceOptions } from './server-options.js';
 
 export interface ServedMemberDeps {
   readonly store: EtcdStore;
@@ -20,30 +20,30 @@ export interface ServedMemberDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** In the place of those that members remember. */
+  /** The JWT provider, which replaces simple tokens. */
   readonly signedTokens?: SignedTokens | undefined;
 }
 
-/** What a service knows of a call. */
+/** The parts of a call that services use. */
 export interface CallContext extends Pick<ServerCall, 'metadata' | 'signal' | 'deadline' | 'clientName'> {
-  /** The address of the connection, if it is a client's own call. */
+  /** The client's address. Absent for calls that the member makes itself. */
   readonly peer?: string | undefined;
-  /** On whose behalf it goes on, whatever has become of the token since. */
+  /** The user that a long-running call was authenticated as. It stays valid after the token expires. */
   readonly user?: string | undefined;
 }
 
-/** One member as its services see it: whom they serve, how they write and read through the cluster, what their headers say. */
+/** The member as its services use it: authentication, proposals, linearizable reads and response headers. */
 export class ServedMember {
   readonly store: EtcdStore;
   readonly replicator: Replicator<StoreResult>;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  readonly options: SettledServiceOptions;
+  readonly options: ResolvedServiceOptions;
   readonly signedTokens: SignedTokens | undefined;
   readonly #tokens: SimpleTokens;
 
-  constructor(deps: ServedMemberDeps, options: SettledServiceOptions, tokens: SimpleTokens) {
+  constructor(deps: ServedMemberDeps, options: ResolvedServiceOptions, tokens: SimpleTokens) {
     this.store = deps.store;
     this.replicator = deps.replicator;
     this.clock = deps.clock;
@@ -59,21 +59,21 @@ export class ServedMember {
     return leader === memberId;
   }
 
-  /** The newest revision when none is given. */
+  /** Returns a response header for `revision`, by default the current one. */
   header(revision?: bigint): etcdserverpb.ResponseHeader {
     const { clusterId, memberId, term } = this.replicator.status;
     return { clusterId, memberId, revision: revision ?? BigInt(this.store.state.keys.revision), raftTerm: term };
   }
 
-  /** Completes the header of an answer that the store has made. */
+  /** Adds the cluster ID, member ID and term to the header of a response from the store. */
   completeHeader(response: { header?: etcdserverpb.ResponseHeader | undefined }): void {
     const revision = response.header?.revision ?? 0n;
     response.header = this.header(revision === 0n ? undefined : revision);
   }
 
   /**
-   * On whose behalf a call is made: by its token, or else by the certificate of its connection. Undefined without either, and always
-   * while authentication is off.
+   * Authenticates a call by its token, or else by its client certificate. Returns `undefined` if it has neither or
+   * authentication is off.
    * @throws Refusal `invalid-auth-token`
    */
   async caller(call: CallContext): Promise<Caller | undefined> {
@@ -81,7 +81,7 @@ export class ServedMember {
     if (!auth.enabled) return undefined;
     if (call.user !== undefined) return { user: call.user, authRevision: auth.revision };
     const sent = tokenOf(call);
-    if (sent === undefined) return this.#certified(call);
+    if (sent === undefined) return this.#certificateUser(call);
     const token = sent.startsWith('Bearer ') ? sent.slice('Bearer '.length) : sent;
     if (this.signedTokens !== undefined) {
       const signer = await this.signedTokens.verify(token);
@@ -97,33 +97,28 @@ export class ServedMember {
     return { user, authRevision: auth.revision };
   }
 
-  /** Authentication is on, or a caller thinks so. */
-  mayHaveCaller(call: CallContext): boolean {
-    return this.store.state.auth.enabled || tokenOf(call) !== undefined;
-  }
-
-  /** The user that the certificate names, who need not exist. */
-  #certified(call: CallContext): Caller | undefined {
+  /** Returns the user that the client certificate names. That user need not exist. */
+  #certificateUser(call: CallContext): Caller | undefined {
     const { clientName } = call;
     if (!this.options.certificateUsers || clientName === undefined) return undefined;
-    // What a gateway passes on comes with the gateway's own certificate.
+    // A request forwarded by a gateway carries the gateway's certificate, not the user's.
     if (metadataValue(call, 'grpcgateway-accept') !== undefined) return undefined;
     return { user: clientName, authRevision: this.store.state.auth.revision };
   }
 
-  /** For a call that may wait longer than its token lasts: it stays its caller's. @throws Refusal `invalid-auth-token` */
+  /** Pins the user of a call that may outlast its token. @throws Refusal `invalid-auth-token` */
   async lasting(call: CallContext): Promise<CallContext> {
     const { metadata, signal, deadline, clientName } = call;
     const caller = await this.caller(call);
-    // A signed token may be older than a change of users, and every other call refuses it for that.
+    // A JWT may predate a change of users. All other calls reject it for that reason too.
     if (caller !== undefined && caller.authRevision < this.store.state.auth.revision)
       throw new Refusal('old-auth-revision');
     return { metadata, signal, deadline, clientName, user: caller?.user };
   }
 
-  /** As `caller`, for checks that refuse nobody by themselves. Answers at once while authentication is off. */
-  callerOrNobody(call: CallContext): Caller | Promise<Caller> {
-    return this.store.state.auth.enabled ? this.caller(call).then((caller) => caller ?? nobody) : nobody;
+  /** Like `caller`, but returns `anonymous` instead of `undefined`. It is synchronous while authentication is off. */
+  callerOrAnonymous(call: CallContext): Caller | Promise<Caller> {
+    return this.store.state.auth.enabled ? this.caller(call).then((caller) => caller ?? anonymous) : anonymous;
   }
 
   /** @throws Refusal while authentication is on and the call has no valid token */
@@ -133,46 +128,46 @@ export class ServedMember {
 
   /** @throws Refusal while authentication is on and the caller lacks the root role */
   async requireAdmin(call: CallContext): Promise<void> {
-    this.store.state.auth.requireAdmin(await this.callerOrNobody(call));
+    this.store.state.auth.requireAdmin(await this.callerOrAnonymous(call));
   }
 
   /**
-   * Resolves when this member's state holds all that was answered anywhere before: what a read of a client waits for.
-   * @throws Refusal `leader-changed` when another leader begins meanwhile
+   * Resolves when this member has applied every write acknowledged before the call, as a linearizable read requires.
+   * @throws Refusal `leader-changed` if the leader changes meanwhile
    */
   linearize(call: CallContext): Promise<void> {
-    const { deadline, peer } = call;
     return this.replicator
-      .linearize({ signal: () => call.signal, deadline, caller: peer, endsWithLeader: true })
-      .catch(rethrowAsRefusal);
+      .linearize({ signal: () => call.signal, deadline: call.deadline, endsWithLeader: true })
+      .catch(rethrowAsEtcdError);
   }
 
   /**
-   * Resolves when others have confirmed this member as their leader, also while it applies a long write.
-   * @throws Refusal `leader-changed` when another leader begins meanwhile
+   * Resolves when a quorum has confirmed this member as leader, even while it is applying a long write.
+   * @throws Refusal `leader-changed` if the leader changes meanwhile
    */
   confirmLeader(call: CallContext): Promise<void> {
     return this.run(this.replicator.linearize({ ...bounds(call), endsWithLeader: true, mayBeBehind: true }));
   }
 
-  /** As `linearize`, whoever leads meanwhile: for reads that are only a part of what a client has asked for. */
+  /** Like `linearize`, but continues across leader changes. For reads that are one step of a larger request. */
   catchUp(call: CallContext): Promise<void> {
     return this.run(this.replicator.linearize(bounds(call)));
   }
 
   /**
-   * Writes through the log and answers what came of it, header complete.
-   * @throws Refusal of the store, or because the cluster could not take the write
+   * Proposes a command, waits until it is applied, and returns its response with a complete header.
+   * @throws Refusal if the command had no effect
+   * @throws UndeterminedOutcome if it may still be applied
    */
   async propose<Response extends object>(
     { kind, request }: Omit<Command, 'caller'>,
     call: CallContext,
-    caller: Caller | Promise<Caller> = this.callerOrNobody(call),
+    caller: Caller | Promise<Caller> = this.callerOrAnonymous(call),
   ): Promise<Response> {
     const data = encodeCommand({
       kind,
       request,
-      // Every `await` costs, and this is the way of every write.
+      // Every write passes here, so avoid an unnecessary `await`.
       caller: caller instanceof Promise ? await caller : caller,
     } as Command);
     if (data.length > this.options.maxRequestBytes) throw new Refusal('too-large');
@@ -180,7 +175,7 @@ export class ServedMember {
     try {
       result = await this.replicator.propose(data, bounds(call));
     } catch (error) {
-      throw refusalFor(error);
+      throw toEtcdError(error);
     }
     if (result instanceof Refusal) throw result;
     const response = result as Response & { header?: etcdserverpb.ResponseHeader };
@@ -188,12 +183,12 @@ export class ServedMember {
     return response;
   }
 
-  /** Waits for the cluster; what it refuses is thrown in etcd's words. */
+  /** Awaits a replicator call, and converts its errors to etcd's. */
   async run<Value>(wait: Promise<Value>): Promise<Value> {
     try {
       return await wait;
     } catch (error) {
-      throw refusalFor(error);
+      throw toEtcdError(error);
     }
   }
 }
@@ -202,11 +197,11 @@ function tokenOf(call: CallContext): string | undefined {
   return metadataValue(call, 'token') ?? metadataValue(call, 'authorization');
 }
 
-function rethrowAsRefusal(error: unknown): never {
-  throw refusalFor(error);
+function rethrowAsEtcdError(error: unknown): never {
+  throw toEtcdError(error);
 }
 
-/** One kind of command, for `propose`. */
+/** Builds a command for `propose`. */
 export function command<Kind extends CommandKind>(
   kind: Kind,
   request: Command<Kind>['request'],
@@ -215,10 +210,10 @@ export function command<Kind extends CommandKind>(
 }
 
 export function bounds(call: CallContext): ReplicatorCall {
-  return { signal: () => call.signal, deadline: call.deadline, caller: call.peer };
+  return { signal: () => call.signal, deadline: call.deadline };
 }
 
-/** For what the member does by itself: the cluster's own time-out is bound enough. */
+/** Returns the context for the member's own calls. Only the replicator's timeout limits them. */
 export function unbounded(): CallContext {
   return { metadata: [], signal: new AbortController().signal, deadline: Infinity };
 }

@@ -1,47 +1,54 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
 
-/** What the services of a member can be told. All members of a cluster should be told the same. */
+/** Options of a member's etcd services. All members of a cluster should use the same values. */
 export interface EtcdServiceOptions {
-  /** As the member's own; leases live at least 1.5 times as long, in whole seconds. @default 1000 */
+  /**
+   * The member's election timeout in milliseconds. The minimum lease TTL is 1.5 times this, in whole seconds.
+   * @default 1000
+   */
   readonly electionTimeoutMs?: number | undefined;
-  /** Operations in one branch of a transaction. @default 128 */
+  /** The maximum number of operations in one branch of a transaction. @default 128 */
   readonly maxTxnOps?: number | undefined;
-  /** Bytes of one write as it is proposed. @default 1.5 MiB */
+  /** The maximum size of one write as proposed, in bytes. @default 1.5 MiB */
   readonly maxRequestBytes?: number | undefined;
-  /** Bytes after which only reads and deletes are served; negative: no limit. @default 2 GiB */
+  /**
+   * The space quota in bytes, above which only reads and deletes are served. A negative value means no limit.
+   * @default 2 GiB
+   */
   readonly quotaBytes?: number | undefined;
-  /** Idle watches that asked for it are told the revision this often. @default 600000 */
+  /** The interval of progress notifications on idle watches that request them, in milliseconds. @default 600000 */
   readonly watchProgressNotifyIntervalMs?: number | undefined;
-  /** Life of a token that is not used. @default 300000 */
+  /** The milliseconds after which an unused simple token expires. @default 300000 */
   readonly authTokenTtlMs?: number | undefined;
   /**
-   * How often the leader notes in the log what is left of leases, so that a change of leader does not give them their whole time
-   * again. 0: never, as in etcd without its feature gate `LeaseCheckpoint`. @default 0
+   * The interval at which the leader replicates the remaining TTL of leases, in milliseconds. Without checkpoints, a
+   * leader change restarts every TTL. 0 disables them, as in etcd without the `LeaseCheckpoint` feature gate.
+   * @default 0
    */
   readonly leaseCheckpointIntervalMs?: number | undefined;
   /**
-   * While authentication is on, callers without a token are the users that their certificates name, as with etcd's `--client-cert-auth`.
+   * Whether a call without a token is authenticated by its client certificate, as with etcd's `--client-cert-auth`.
    * @default false
    */
   readonly certificateUsers?: boolean | undefined;
-  /** Rounds of bcrypt, as a power of two: 4 to 31. @default 10 */
+  /** The bcrypt cost, from 4 to 31. The number of rounds is 2 to that power. @default 10 */
   readonly bcryptCost?: number | undefined;
 }
 
-export type SettledServiceOptions = {
+export type ResolvedServiceOptions = {
   readonly [Name in keyof EtcdServiceOptions]-?: NonNullable<EtcdServiceOptions[Name]>;
 };
 
-/** etcd's release whose answers ours are compared with. */
+/** The etcd release that this server reports, and is tested against. */
 export const etcdVersion = '3.7.1';
 
-/** What gRPC may add to a request of the largest size. */
+/** The gRPC overhead that is allowed on top of the maximum request size. */
 export const requestOverheadBytes = 512 * 1024;
 
 const gib = 1024 * 1024 * 1024;
 
-/** Least value of each number, and the greatest if there is one; `undefined` stands for a switch. */
-const allowed: Readonly<Record<keyof EtcdServiceOptions, readonly [least: number, most?: number] | undefined>> = {
+/** The range of each numeric option. `undefined` marks a boolean. */
+const allowed: Readonly<Record<keyof EtcdServiceOptions, readonly [min: number, max?: number] | undefined>> = {
   electionTimeoutMs: [1],
   maxTxnOps: [0],
   maxRequestBytes: [0],
@@ -53,8 +60,8 @@ const allowed: Readonly<Record<keyof EtcdServiceOptions, readonly [least: number
   bcryptCost: [4, 31],
 };
 
-/** Fills in the defaults. @throws ConfigError that names the option and its limits, as one of `services` */
-export function settleServiceOptions(options: EtcdServiceOptions): SettledServiceOptions {
+/** Validates the options and fills in the defaults. @throws ConfigError that names the option as `services.NAME` */
+export function resolveServiceOptions(options: EtcdServiceOptions): ResolvedServiceOptions {
   checkServiceOptions(options);
   return {
     electionTimeoutMs: options.electionTimeoutMs ?? 1000,
@@ -83,9 +90,9 @@ function checkServiceOptions(options: unknown): void {
         throw new ConfigError(field, `must be true or false, got ${describeValue(value)}`);
       continue;
     }
-    const [least, most = Infinity] = range;
-    if (typeof value !== 'number' || !(value >= least && value <= most)) {
-      const limits = `${least === -Infinity ? '' : ` from ${least}`}${most === Infinity ? '' : ` to ${most}`}`;
+    const [min, max = Infinity] = range;
+    if (typeof value !== 'number' || !(value >= min && value <= max)) {
+      const limits = `${min === -Infinity ? '' : ` from ${min}`}${max === Infinity ? '' : ` to ${max}`}`;
       throw new ConfigError(field, `must be a number${limits}, got ${describeValue(value)}`);
     }
   }

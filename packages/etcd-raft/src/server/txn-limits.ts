@@ -6,7 +6,7 @@ import { DeletedKeys } from './deleted-keys.js';
 
 const { RangeRequest_SortOrder: SortOrder, RangeRequest_SortTarget: SortTarget } = rpc;
 
-// What is refused before anything is proposed. Each throws the `Refusal`.
+// Validates a request. Like the other checks in this file, it runs before anything is proposed and throws a `Refusal`.
 
 export function checkRangeRequest({ key, sortOrder, sortTarget }: rpc.RangeRequest): void {
   if (key.length === 0) throw new Refusal('empty-key');
@@ -24,7 +24,7 @@ export function checkDeleteRequest({ key }: rpc.DeleteRangeRequest): void {
   if (key.length === 0) throw new Refusal('empty-key');
 }
 
-/** Every nested transaction may have what its parent left of the limit. */
+/** Validates a transaction. A nested transaction may use what its parent leaves of `maxOps`. */
 export function checkTxnRequest(txn: rpc.TxnRequest, maxOps: number): void {
   checkTxnSize(txn, maxOps);
   changesOf(txn.success);
@@ -55,15 +55,15 @@ function checkTxnSize({ compare, success, failure }: rpc.TxnRequest, maxOps: num
   }
 }
 
-/** What operations would change, were all branches taken. */
+/** The keys that operations would change if all branches ran. */
 interface Changes {
   readonly puts: Set<KeyString>;
   readonly deletes: DeletedKeys;
 }
 
 /**
- * No key may be put twice, or put and deleted, whatever the order and however deep; the two branches of one nested transaction may
- * put the same key, since only one of them runs.
+ * Rejects a key that is put twice, or put and deleted, in any order and at any depth. The two branches of a nested
+ * transaction may put the same key, because only one of them runs.
  */
 function changesOf(operations: readonly rpc.RequestOp[]): Changes {
   const puts = new Set<KeyString>();
@@ -77,7 +77,7 @@ function changesOf(operations: readonly rpc.RequestOp[]): Changes {
     if (request?.$case !== 'requestDeleteRange') continue;
     const { key, rangeEnd } = request.requestDeleteRange;
     const start = keyToString(key);
-    // An open range counts by the letter, as in etcd: it ends at the single zero byte and so holds no key.
+    // As in etcd, an open range is taken literally: it ends at a single zero byte, and so contains no key.
     deletes.add(start, rangeEnd.length === 0 ? `${start}\0` : keyToString(rangeEnd));
   }
   for (const { request } of operations) {

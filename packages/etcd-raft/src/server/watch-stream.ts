@@ -149,7 +149,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       this.#answer({ watchId: noWatcher, created: true, canceled: true, cancelReason });
     if (request.startRevision < 0n) return refuse(new Refusal('compacted').message);
     try {
-      const caller = await this.#member.callerOrNobody(this.#call);
+      const caller = await this.#member.callerOrAnonymous(this.#call);
       this.#member.store.state.auth.requireRead(caller, key, request.rangeEnd);
     } catch (error) {
       if (error instanceof Refusal) return refuse(asGoPrintsIt(error));

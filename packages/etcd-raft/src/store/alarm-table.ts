@@ -5,7 +5,7 @@ const { AlarmType } = etcdserverpb;
 type AlarmType = etcdserverpb.AlarmType;
 type AlarmMember = etcdserverpb.AlarmMember;
 
-/** What is wrong with which member. An alarm of one stops writes on all. */
+/** The active alarms. An alarm of one member stops writes on all members. */
 export class AlarmTable {
   readonly #writes: StoreWrites;
   readonly #alarms = new Map<string, AlarmMember>();
@@ -14,7 +14,7 @@ export class AlarmTable {
     this.#writes = writes;
   }
 
-  /** Those of one type, or all for `NONE`. */
+  /** Returns the alarms of one type, or all alarms for `NONE`. */
   list(type: AlarmType = AlarmType.NONE): AlarmMember[] {
     return [...this.#alarms.values()].filter(({ alarm }) => type === AlarmType.NONE || alarm === type);
   }
@@ -33,7 +33,7 @@ export class AlarmTable {
     return alarm;
   }
 
-  /** Undefined when there was no such alarm. */
+  /** Clears an alarm and returns it, or `undefined` if it was not active. */
   deactivate(alarm: AlarmMember): AlarmMember | undefined {
     const name = alarmName(alarm);
     const known = this.#alarms.get(name);
@@ -47,14 +47,14 @@ export class AlarmTable {
     this.#alarms.clear();
   }
 
-  /** Takes an alarm as it stands in the engine. */
+  /** Loads an alarm from its stored form. */
   restore(value: Uint8Array): void {
     const alarm = etcdserverpb.AlarmMember.decode(value);
     this.#alarms.set(alarmName(alarm), alarm);
   }
 }
 
-/** Under which the engine holds an alarm. */
+/** Returns the engine key of an alarm. */
 export function alarmName({ memberID, alarm }: AlarmMember): string {
   return `${memberID}/${alarm}`;
 }

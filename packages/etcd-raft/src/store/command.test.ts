@@ -2,7 +2,7 @@ import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { WireError } from '@tikv-client/wire';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nobody } from './auth/auth-table.js';
+import { anonymous } from './auth/auth-table.js';
 import { decodeCommand, encodeCommand } from './command.js';
 
 /** Before the request, in a command of nobody. */
@@ -22,7 +22,7 @@ const put = fc.record({
   ignoreValue: flag,
   ignoreLease: flag,
 });
-const caller = fc.oneof(fc.constant(nobody), fc.record({ user: fc.string(), authRevision: fc.maxSafeNat() }));
+const caller = fc.oneof(fc.constant(anonymous), fc.record({ user: fc.string(), authRevision: fc.maxSafeNat() }));
 
 test('a put is written and read as the generated code does it', () => {
   fc.assert(
@@ -40,7 +40,7 @@ test('a put is written and read as the generated code does it', () => {
 
 test('a put that is cut anywhere is refused or has lost whole fields', () => {
   const request = rpc.PutRequest.fromPartial({ key: Buffer.from('key'), value: new Uint8Array(200) });
-  const command = encodeCommand({ kind: 'put', request, caller: nobody });
+  const command = encodeCommand({ kind: 'put', request, caller: anonymous });
   const afterKey = headBytes + 5;
   for (let end = headBytes; end < command.length; end += 1) {
     const read = (): unknown => decodeCommand(command.subarray(0, end));

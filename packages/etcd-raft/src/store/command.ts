@@ -1,17 +1,17 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
-import { nobody } from './auth/auth-table.js';
+import { anonymous } from './auth/auth-table.js';
 import type { Caller } from './auth/auth-table.js';
 import { ExpiredLease } from './lease/expired-lease.js';
 import { LeaseTimes } from './lease/lease-times.js';
 import { isPlainPut, plainPutBytes, readPut, writePlainPut } from './put-request.js';
 
-/** A message with its codec. */
+/** The codec of a protobuf message. */
 interface MessageCodec<Message> {
   encode(message: Message): { finish(): Uint8Array };
   decode(bytes: Uint8Array): Message;
 }
 
-/** With a declared type: an inferred one would name the package behind the messages. */
+/** Builds a table row. The explicit type keeps the protobuf library out of the declarations. */
 function row<const Num extends number, Message>(
   number: Num,
   codec: MessageCodec<Message>,
@@ -19,9 +19,7 @@ function row<const Num extends number, Message>(
   return [number, codec];
 }
 
-/**
- * What can be proposed, with the number that stands for it in the log. Numbers are never used again for something else.
- */
+/** The kinds of command, with the numbers that identify them in the log. Never reuse a number. */
 const commands = {
   put: row(1, rpc.PutRequest),
   deleteRange: row(2, rpc.DeleteRangeRequest),
@@ -51,7 +49,7 @@ const commands = {
   roleDelete: row(24, rpc.AuthRoleDeleteRequest),
   roleGrantPermission: row(25, rpc.AuthRoleGrantPermissionRequest),
   roleRevokePermission: row(26, rpc.AuthRoleRevokePermissionRequest),
-  /** `version` has been checked, and has the form `3.6.0`. */
+  /** `version` has been validated, and has the form `3.6.0`. */
   downgrade: row(27, rpc.DowngradeRequest),
 } as const;
 
@@ -59,7 +57,7 @@ type Commands = typeof commands;
 export type CommandKind = keyof Commands;
 type RequestOf<Kind extends CommandKind> = Commands[Kind][1] extends MessageCodec<infer Message> ? Message : never;
 
-/** A request and on whose behalf it is made. */
+/** A request and the user who made it. */
 export type Command<Kind extends CommandKind = CommandKind> = {
   [K in Kind]: { readonly kind: K; readonly request: RequestOf<K>; readonly caller: Caller };
 }[Kind];
@@ -68,9 +66,9 @@ const kinds = new Map<number, CommandKind>(
   Object.entries(commands).map(([kind, [number]]) => [number, kind as CommandKind]),
 );
 
-/** First byte of every command. A reader refuses others by number. */
+/** The first byte of every command. Other versions are rejected. */
 const formatVersion = 1;
-/** Version, kind, authentication revision, length of the user's name. */
+/** The header holds the format version, the kind, the auth revision and the length of the user name. */
 const headerBytes = 1 + 1 + 8 + 2;
 
 export function encodeCommand({ kind, request, caller }: Command): Uint8Array {
@@ -92,7 +90,7 @@ export function encodeCommand({ kind, request, caller }: Command): Uint8Array {
   return out;
 }
 
-/** The request's byte fields are views of `data`. */
+/** Decodes a command. The request's byte fields are views of `data`. */
 export function decodeCommand(data: Uint8Array): Command {
   if (data[0] !== formatVersion) {
     throw new Error(`a command in the log has format ${data[0]}; this version reads format ${formatVersion}`);
@@ -100,16 +98,16 @@ export function decodeCommand(data: Uint8Array): Command {
   const kind = kinds.get(data[1] ?? 0);
   if (kind === undefined) throw new Error(`a command in the log has kind ${data[1]}, which this version does not know`);
   const bodyStart = headerBytes + (data[10]! | (data[11]! << 8));
-  const caller = bodyStart === headerBytes ? nobodyAt(data) : callerOf(data, bodyStart);
+  const caller = bodyStart === headerBytes ? anonymousAt(data) : callerOf(data, bodyStart);
   if (kind === 'put') return { kind, request: readPut(data, bodyStart), caller };
   const request = commands[kind][1].decode(data.subarray(bodyStart));
   return { kind, request, caller } as Command;
 }
 
-/** Nobody's commands are all alike while authentication was never on. */
-function nobodyAt(data: Uint8Array): Caller {
+/** Returns the caller of a command without a user. One shared object serves while authentication has never been on. */
+function anonymousAt(data: Uint8Array): Caller {
   for (let at = 2; at < 10; at += 1) if (data[at] !== 0) return callerOf(data, headerBytes);
-  return nobody;
+  return anonymous;
 }
 
 function callerOf(data: Uint8Array, bodyStart: number): Caller {

@@ -1,9 +1,9 @@
 import type { Awaitable } from '@tikv-client/engine';
 
-/** Goes on at once when the value is there, later when it is a promise. */
+/** Passes a value to `next`: synchronously if it is available, and later if it is a promise. */
 export function continueWith<Value, Next>(
   value: Awaitable<Value>,
-  goOn: (value: Value) => Awaitable<Next>,
+  next: (value: Value) => Awaitable<Next>,
 ): Awaitable<Next> {
-  return value instanceof Promise ? value.then(goOn) : goOn(value);
+  return value instanceof Promise ? value.then(next) : next(value);
 }

@@ -1,9 +1,9 @@
 import type { Awaitable } from '@tikv-client/engine';
 
-/** Work in steps, which is at its end at once unless it has to wait: it yields the promises that it waits for. */
+/** Work that completes synchronously unless it has to wait. It yields the promises that it waits for. */
 export type Coroutine<Result> = Generator<Promise<unknown>, Result, unknown>;
 
-/** A rejection ends the work, too. */
+/** Runs a coroutine. If a yielded promise rejects, the result rejects too. */
 export function run<Result>(work: Coroutine<Result>): Awaitable<Result> {
   const step = work.next();
   return step.done === true ? step.value : finish(work, step.value);
@@ -15,7 +15,7 @@ async function finish<Result>(work: Coroutine<Result>, awaited: Promise<unknown>
   return step.value;
 }
 
-/** Inside of such work: `yield* settled(value)` waits only for a promise. */
+/** The `await` of a coroutine: `yield* settled(value)` suspends only if `value` is a promise. */
 export function* settled<Value>(value: Awaitable<Value>): Coroutine<Value> {
   return value instanceof Promise ? ((yield value) as Value) : value;
 }

@@ -7,7 +7,7 @@ import { AsyncEngine } from '../../test/async-engine.js';
 import { needEngine, TestEngines } from '../../test/engines.js';
 import { NaiveStore } from '../../test/naive-store.js';
 import type { NaivePair } from '../../test/naive-store.js';
-import { newEngine, nobody, StoreDriver } from '../../test/store-driver.js';
+import { newEngine, anonymous, StoreDriver } from '../../test/store-driver.js';
 import type { Command } from './command.js';
 import { Refusal } from './refusal.js';
 
@@ -66,7 +66,7 @@ test.for([
               commands.push({
                 kind: 'compact',
                 request: { revision: BigInt(revision), physical: false },
-                caller: nobody,
+                caller: anonymous,
               });
             } else {
               commands.push(commandOf(one));
@@ -140,10 +140,10 @@ function commandOf(one: Exclude<Step, { kind: 'compact' }>): Command {
       return {
         kind: 'put',
         request: rpc.PutRequest.fromPartial({ key: bytes(one.key), value: bytes(one.value) }),
-        caller: nobody,
+        caller: anonymous,
       };
     case 'delete':
-      return { kind: 'deleteRange', request: deletion(one), caller: nobody };
+      return { kind: 'deleteRange', request: deletion(one), caller: anonymous };
     case 'txn': {
       const success = [
         { request: { $case: 'requestDeleteRange', requestDeleteRange: deletion(one) } } as const,
@@ -152,7 +152,7 @@ function commandOf(one: Exclude<Step, { kind: 'compact' }>): Command {
           return { request: { $case: 'requestPut', requestPut } } as const;
         }),
       ];
-      return { kind: 'txn', request: rpc.TxnRequest.fromPartial({ success }), caller: nobody };
+      return { kind: 'txn', request: rpc.TxnRequest.fromPartial({ success }), caller: anonymous };
     }
   }
 }
@@ -194,7 +194,7 @@ test.each(['leaseRevoke', 'deleteRange'] as const)(
     const puts = Array.from({ length: count }, (_, place) =>
       rpc.PutRequest.fromPartial({ key: bytes(`k${place}`), value: bytes('v'), lease: 7n }),
     );
-    await driver.applyAll(puts.map((request): Command => ({ kind: 'put', request, caller: nobody })));
+    await driver.applyAll(puts.map((request): Command => ({ kind: 'put', request, caller: anonymous })));
     const range = { key: bytes('k'), rangeEnd: bytes('l') };
     const left = async (): Promise<number> =>
       Number((await driver.store.range(rpc.RangeRequest.fromPartial({ ...range, countOnly: true }))).count);
@@ -231,7 +231,7 @@ test.each([
     const put = (key: string): Command => ({
       kind: 'put',
       request: rpc.PutRequest.fromPartial({ key: bytes(key), value: bytes('v') }),
-      caller: nobody,
+      caller: anonymous,
     });
     await driver.applyAll(Array.from({ length: count }, (_, place) => put(`k${place}`)));
     let turns = 0;

@@ -12,7 +12,7 @@ import { removeCompacted } from './mvcc/compaction.js';
 import { hashKeys } from './mvcc/store-hash.js';
 import { decodeRange, readStoredRange } from './mvcc/stored-range.js';
 import type { StoredRange } from './mvcc/stored-range.js';
-import type { StoredTxn } from './apply/stored-answer.js';
+import type { StoredTxn } from './apply/stored-response.js';
 import type { StoreHash } from './mvcc/store-hash.js';
 import { Refusal } from './refusal.js';
 import { RecordMissing } from './mvcc/record-store.js';
@@ -26,28 +26,34 @@ import type { StoreState } from './store-state.js';
 import { TurnBudget, turnsOf } from './work-in-turns.js';
 import type { NextTurn } from './work-in-turns.js';
 
-/** What became of a command: etcd's response message without the answering member's part of the header, or a refusal. */
+/** The result of applying a command: etcd's response message, with only the revision in its header, or an error. */
 export type StoreResult = object;
 
-/** Told what each member has to do for itself. `restored`: a snapshot has replaced everything. */
+/** A listener for the changes of an `EtcdStore`. It is notified after they have been written to the engine. */
 export interface StoreObserver extends ApplyEvents {
+  /** Called when a snapshot has replaced the whole state. */
   restored(): void;
-  /** Entries were applied, whether or not they have changed anything. */
+  /** Called after each batch of entries, even if it changed nothing. */
   applied?(): void;
 }
 
+/** Dependencies of `EtcdStore.open`. */
 export interface StoreDeps {
+  /** The clock used to yield to the event loop and to schedule background writes. */
   readonly clock: Pick<Clock, 'nextTurn' | 'setTimer'>;
-  /** Has the families of `engineFamilies`. The store closes it. @default a memory engine */
+  /**
+   * The storage engine, which must have the column families `engineFamilies`. The store closes it.
+   * @default a memory engine
+   */
   readonly engine?: OrderedEngine | undefined;
 }
 
-/** A store as it was at one moment. */
+/** A point-in-time view of a store. */
 export interface StoreSnapshot {
-  /** In the order of their families and keys. */
+  /** Iterates over the stored pairs, ordered by column family and key. */
   pairs(): AsyncIterable<readonly StoredPair[]>;
   chunks(): AsyncIterable<Uint8Array>;
-  /** Idempotent. */
+  /** Releases the snapshot. Idempotent. */
   close(): void;
 }
 
@@ -56,9 +62,12 @@ const emptyBytes = 5 * pageBytes;
 const leaseBytes = 24;
 const rememberedHashes = 10;
 
-/** An etcd store as a replicated state machine: commands in the order of the log, reads at any time. */
+/**
+ * etcd's MVCC store, leases, users and alarms as a replicated state machine. It applies commands in log order, and can
+ * be read at any time.
+ */
 export class EtcdStore implements StateMachine<StoreResult> {
-  /** There when the engine keeps what it is given. */
+  /** Makes the applied state durable. Defined only if the engine is persistent. */
   readonly persist: StateMachine<StoreResult>['persist'];
   readonly #engine: OrderedEngine;
   readonly #clock: Pick<Clock, 'nextTurn'>;
@@ -67,16 +76,16 @@ export class EtcdStore implements StateMachine<StoreResult> {
   #space: StoreSpace;
   #state: StoreState;
   #appliedIndex: bigint;
-  /** The newest revision in the engine: the state may be ahead by what is being written. */
+  /** The newest revision in the engine. The state is ahead of it while a batch is being written. */
   #written: number;
-  /** Up to here nothing is left that a compaction takes away. */
+  /** The revision up to which compaction has physically completed. */
   #compacted: number;
-  /** Compactions and hashes, one after the other. */
-  #upkeep: Promise<unknown> = Promise.resolve();
+  /** The queue of compactions and hash computations, which run one at a time. */
+  #maintenance: Promise<unknown> = Promise.resolve();
   #epoch = 0;
-  /** Taken at the newest compactions, oldest first. */
+  /** The hashes of the latest compactions, oldest first. */
   #hashes: readonly StoreHash[] = [];
-  /** Bytes the store has taken from the disk; compaction frees them for new records, defragmentation gives them back. */
+  /** The allocated size. Compaction frees space within it, and defragmentation shrinks it. */
   #allocatedBytes = 0;
 
   private constructor(
@@ -95,6 +104,7 @@ export class EtcdStore implements StateMachine<StoreResult> {
     if (state.keys.compactRevision > 0) this.#compact(state.keys.compactRevision);
   }
 
+  /** Opens a store and loads any state that its engine holds. */
   static async open({ clock, engine: given }: StoreDeps): Promise<EtcdStore> {
     const engine =
       given?.isPersistent === true
@@ -107,47 +117,49 @@ export class EtcdStore implements StateMachine<StoreResult> {
     return new EtcdStore(engine, clock, { space, state, appliedIndex });
   }
 
+  /** The index of the last applied entry. */
   get appliedIndex(): bigint {
     return this.#appliedIndex;
   }
 
-  /** What replicas agree on, to be read. */
+  /** The replicated state. Do not modify it. */
   get state(): Pick<StoreState, 'keys' | 'leases' | 'auth' | 'alarms' | 'downgrade' | 'permission'> {
     return this.#state;
   }
 
-  /** The records of all revisions, as the engine has them now. To be closed. */
+  /** Returns a snapshot of the engine's records of all revisions. The caller must close it. */
   records(): SpaceSnapshot {
     return this.#space.snapshot();
   }
 
-  /** As etcd's database file would have them: whole pages, some of them before there is anything. */
+  /** The size in use, in bytes. As in etcd's database file, it counts whole pages and is not 0 for an empty store. */
   get bytesInUse(): number {
     const { keys, leases } = this.#state;
     return emptyBytes + Math.ceil((keys.records.bytes + leases.size * leaseBytes) / pageBytes) * pageBytes;
   }
 
-  /** Bytes that the quota counts. */
+  /** The allocated size in bytes, to which the quota applies. */
   get bytes(): number {
     this.#allocatedBytes = Math.max(this.#allocatedBytes, this.bytesInUse);
     return this.#allocatedBytes;
   }
 
-  /** Returns what takes the observer away again. */
+  /** Adds an observer. Returns a function that removes it. */
   observe(observer: StoreObserver): () => void {
     this.#observers.add(observer);
     return () => void this.#observers.delete(observer);
   }
 
+  /** Applies committed entries in order and writes their changes as one batch. Returns one result per entry. */
   apply(entries: readonly CommittedEntry[]): readonly StoreResult[] | Promise<readonly StoreResult[]> {
     const results: StoreResult[] = [];
     const from = (start: number): Awaitable<readonly StoreResult[]> => {
-      for (let place = start; place < entries.length; place += 1) {
-        const result = this.#applyOne(entries[place]!);
+      for (let offset = start; offset < entries.length; offset += 1) {
+        const result = this.#applyOne(entries[offset]!);
         if (result instanceof Promise) {
-          return result.then((late) => {
-            results.push(late);
-            return from(place + 1);
+          return result.then((resolved) => {
+            results.push(resolved);
+            return from(offset + 1);
           });
         }
         results.push(result);
@@ -166,6 +178,7 @@ export class EtcdStore implements StateMachine<StoreResult> {
     return from(0);
   }
 
+  /** Returns a snapshot of the current state, for Raft to store or send. */
   snapshot(): StateMachineSnapshot {
     const snapshot = this.#snapshotNow();
     async function* chunks(): AsyncGenerator<Uint8Array> {
@@ -178,7 +191,10 @@ export class EtcdStore implements StateMachine<StoreResult> {
     return { index: this.#appliedIndex, chunks: chunks() };
   }
 
-  /** The state after what is being written now. To be closed, since an engine on disk keeps for it what is deleted later. */
+  /**
+   * Returns a snapshot, after any write in progress has completed. The caller must close it, because it keeps a disk
+   * engine from freeing deleted data.
+   */
   async takeSnapshot(): Promise<StoreSnapshot> {
     while (this.#space.writing !== undefined) await this.#space.writing;
     return this.#snapshotNow();
@@ -193,9 +209,12 @@ export class EtcdStore implements StateMachine<StoreResult> {
     };
   }
 
+  /**
+   * Replaces the whole state with a snapshot taken at `index`. If the snapshot cannot be read, the state is unchanged.
+   */
   async restore(index: bigint, chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.#epoch += 1;
-    await this.#upkeep;
+    await this.#maintenance;
     const before = this.#space;
     const space = before.other;
     await space.clear();
@@ -213,7 +232,7 @@ export class EtcdStore implements StateMachine<StoreResult> {
     await loadState(space, state, this.#nextTurn);
     saveStatus(state, index);
     await space.write(state.writes.take());
-    await space.choose();
+    await space.activate();
     this.#space = space;
     this.#state = state;
     this.#written = state.keys.revision;
@@ -227,60 +246,60 @@ export class EtcdStore implements StateMachine<StoreResult> {
     await before.clear();
   }
 
-  /** Reads keys as they are now on this member. @throws Refusal, also as a rejection */
+  /** Reads a range from this member's current state. An invalid revision throws, or rejects with, etcd's error. */
   range(request: etcdserverpb.RangeRequest): Awaitable<etcdserverpb.RangeResponse> {
     return continueWith(this.rangeRecords(request, this.#nextTurn), decodeRange);
   }
 
-  /** As `range`, and counts no further than its answer goes: for who reads a long range part by part. */
+  /** Like `range`, but counts only up to the limit. Use it to read a long range page by page. */
   rangePart(request: etcdserverpb.RangeRequest): Awaitable<etcdserverpb.RangeResponse> {
     const found = this.#read(({ keys }) => readStoredRange(keys, request, this.#nextTurn, false));
     return continueWith(found, decodeRange);
   }
 
-  /** As `range`, with the records as they are stored. A great many take several turns of the event loop: `nextTurn` waits for each. */
+  /** Like `range`, but returns the records still encoded. A large read awaits `nextTurn` between chunks. */
   rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn): Awaitable<StoredRange> {
     return this.#read(({ keys }) => readStoredRange(keys, request, nextTurn));
   }
 
-  /** Runs a transaction that only reads, in turns as `rangeRecords`. @throws Refusal, also as a rejection */
+  /** Runs a read-only transaction. It yields as `rangeRecords` does, and fails as `range` does. */
   readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Awaitable<StoredTxn> {
     return this.#read(({ keys }) =>
       runTxn({ store: keys, write: keys.begin(), budget: new TurnBudget(nextTurn), isAwaited: true }, request),
     );
   }
 
-  /** Resolves when everything compacted so far is gone. */
+  /** Resolves when all compactions so far have physically completed. */
   async compacted(): Promise<void> {
-    await this.#upkeep;
+    await this.#maintenance;
   }
 
-  /** Gives back what compaction has freed. */
+  /** Returns the space that compaction has freed to the file system. */
   async defragment(): Promise<void> {
     await this.#engine.reclaim();
     this.#allocatedBytes = 0;
   }
 
-  /** Idempotent. Nothing may be applied any more. */
+  /** Closes the store and its engine. No entry may be applied afterwards. Idempotent. */
   async close(): Promise<void> {
     this.#epoch += 1;
     try {
       await this.#engine.close();
     } catch {
-      // What it could not take any more is in the log, and was told to whoever applied something since.
+      // Unwritten changes are still in the log, and any later `apply` has already reported the failure.
     }
   }
 
   /**
-   * The hash of the keys at a revision, 0 for the newest.
-   * @throws Refusal `future-revision` and `compacted`
+   * Returns the hash of the keys at a revision, where 0 means the current one. Rejects with etcd's error for a future
+   * or compacted revision.
    */
-  hashKeys(asked: bigint): Promise<StoreHash> {
-    return this.#afterUpkeep(async () => {
+  hashKeys(requested: bigint): Promise<StoreHash> {
+    return this.#afterMaintenance(async () => {
       const { keys } = this.#state;
-      const atCompaction = this.#hashes.find(({ revision }) => asked !== 0n && BigInt(revision) === asked);
+      const atCompaction = this.#hashes.find(({ revision }) => requested !== 0n && BigInt(revision) === requested);
       if (atCompaction !== undefined) return atCompaction;
-      const revision = asked === 0n ? this.#written : keys.readRevision(asked, this.#written);
+      const revision = requested === 0n ? this.#written : keys.readRevision(requested, this.#written);
       const history = { revision, compactRevision: this.#compacted, isCompaction: false };
       return hashKeys(this.#space, keys, history, this.#nextTurn);
     });
@@ -301,7 +320,7 @@ export class EtcdStore implements StateMachine<StoreResult> {
     }
   }
 
-  /** Reads again when a compaction or a snapshot has taken away what was looked up, while a slow engine was being asked for it. */
+  /** Runs a read, and retries it if a compaction or snapshot removed a record while the engine was fetching it. */
   #read<Found>(read: (state: StoreState) => Awaitable<Found>): Awaitable<Found> {
     const state = this.#state;
     const { compactRevision } = state.keys;
@@ -315,20 +334,20 @@ export class EtcdStore implements StateMachine<StoreResult> {
   }
 
   async #persist(index: bigint): Promise<void> {
-    // After a restart the log is read again from before what is in the engine: that must not be applied twice.
+    // After a restart, the log is replayed from before the engine's state. Those entries must not be applied twice.
     if (index > this.#appliedIndex) this.#appliedIndex = index;
     saveStatus(this.#state, this.#appliedIndex);
     await this.#space.write(this.#state.writes.take(), { durable: true });
   }
 
-  /** `before` is the compaction before this one. */
+  /** Schedules a physical compaction. `before` is the revision of the previous compaction. */
   #compact(revision: number, before?: number): void {
     const epoch = this.#epoch;
-    const compaction = this.#afterUpkeep(async () => {
+    const compaction = this.#afterMaintenance(async () => {
       const { keys } = this.#state;
       if (epoch !== this.#epoch) return;
       if (before !== undefined) {
-        // Members that compact the same can be compared at this revision, also when some of them have gone on.
+        // This hash lets members be compared at the compacted revision, even after some have moved on.
         const history = { revision, compactRevision: before, isCompaction: true };
         const hash = await hashKeys(this.#space, keys, history, this.#nextTurn);
         this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
@@ -336,21 +355,24 @@ export class EtcdStore implements StateMachine<StoreResult> {
       await removeCompacted(this.#space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch);
       this.#compacted = revision;
     });
-    // The next start does what is left, and an engine that fails is noticed by the next write.
+    // The next start completes the compaction, and the next write reports an engine failure.
     compaction.catch(() => undefined);
   }
 
-  #afterUpkeep<Result>(run: () => Promise<Result>): Promise<Result> {
-    const result = this.#upkeep.then(run);
-    this.#upkeep = result.catch(() => undefined);
+  #afterMaintenance<Result>(run: () => Promise<Result>): Promise<Result> {
+    const result = this.#maintenance.then(run);
+    this.#maintenance = result.catch(() => undefined);
     return result;
   }
 
   readonly #nextTurn: NextTurn = () => turnsOf(this.#clock)();
-  /** Of all entries together. */
+  /** The work budget that all applied entries share. */
   readonly #applyBudget = new TurnBudget(this.#nextTurn);
 
-  /** What to do once the changes are in the engine: nobody is told of what could still be lost. */
+  /**
+   * Notifications that wait until the changes are in the engine, so that observers never see a change that could be
+   * lost.
+   */
   readonly #afterWrite: (() => void)[] = [];
 
   #publish(): void {
@@ -360,9 +382,9 @@ export class EtcdStore implements StateMachine<StoreResult> {
   }
 
   #fanOut(): ApplyEvents {
-    const later = (tell: (observer: StoreObserver) => void): void => {
+    const later = (notify: (observer: StoreObserver) => void): void => {
       this.#afterWrite.push(() => {
-        for (const observer of this.#observers) tell(observer);
+        for (const observer of this.#observers) notify(observer);
       });
     };
     return {

@@ -12,7 +12,7 @@ export function keyFromString(key: KeyString): Uint8Array {
 
 declare global {
   interface Buffer {
-    /** What `toString('latin1')` ends in; Node has it on every buffer, its types do not. */
+    /** The primitive behind `toString('latin1')`. Every Node buffer has it, but Node's types omit it. */
     latin1Slice(start: number, end: number): string;
   }
 }

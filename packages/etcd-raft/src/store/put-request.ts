@@ -1,28 +1,28 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { noBytes } from '@tikv-client/wire';
 
-// Puts are most of what a store is asked, and every member reads each of them: their requests are written straight into the command, and
-// read without the general reader. The bytes are those of the generated code.
+// A fast path for puts, which are the most frequent command and are decoded on every member. The request is written
+// directly into the command and read without the generated decoder. The bytes match the generated code's.
 
 const keyTag = 0x0a;
 const valueTag = 0x12;
 
-/** True for a put that has nothing but a key and a value: the others go through the generated code. */
+/** Returns whether a put has only a key and a value. Other puts use the generated code. */
 export function isPlainPut({ lease, prevKv, ignoreValue, ignoreLease }: rpc.PutRequest): boolean {
   return lease === 0n && !prevKv && !ignoreValue && !ignoreLease;
 }
 
-/** Bytes of a plain put. */
+/** Returns the encoded size of a plain put. */
 export function plainPutBytes({ key, value }: rpc.PutRequest): number {
   return fieldBytes(key.length) + fieldBytes(value.length);
 }
 
-/** Writes a plain put to `out`, which has room for it, from `start` on. */
+/** Writes a plain put to `out` at `start`. `out` must be large enough. */
 export function writePlainPut({ key, value }: rpc.PutRequest, out: Uint8Array, start: number): void {
   writeField(out, writeField(out, start, keyTag, key), valueTag, value);
 }
 
-/** Decodes a put whose bytes are those of `data` from `start` on. Its byte fields are views of `data`. */
+/** Decodes the put that begins at `start`. Its byte fields are views of `data`. */
 export function readPut(data: Uint8Array, start: number): rpc.PutRequest {
   let key: Uint8Array = noBytes;
   let value: Uint8Array = noBytes;
@@ -38,7 +38,7 @@ export function readPut(data: Uint8Array, start: number): rpc.PutRequest {
       if (length >= 0x4000) return readAny(data, start);
     }
     at = from + length;
-    // Also where there is no length at all.
+    // The negated comparison also catches a missing length, which gives NaN.
     if (!(at <= data.length)) return readAny(data, start);
     if (tag === keyTag) key = view(data, from, length);
     else if (tag === valueTag) value = view(data, from, length);

@@ -89,7 +89,7 @@ export async function* readSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncGen
     rest = rest.subarray(takePairs(rest, pairs));
     if (pairs.length > 0) yield pairs;
   }
-  if (!begun || rest.some((byte) => byte !== 0)) throw new Error('the snapshot of the store ends in the middle');
+  if (!begun || rest.some((byte) => byte !== 0)) throw new Error('the store snapshot is truncated');
 }
 
 /** Answers how many bytes whole pairs took. */
@@ -97,7 +97,7 @@ function takePairs(bytes: Buffer, into: StoredPair[]): number {
   let at = 0;
   while (bytes.length - at >= pairHeadBytes) {
     const family = storeFamilies[bytes[at]!];
-    if (family === undefined) throw new Error(`the snapshot of the store holds an unknown family ${bytes[at]}`);
+    if (family === undefined) throw new Error(`the store snapshot contains an unknown column family ${bytes[at]}`);
     const keyBytes = bytes.readUInt32LE(at + 1);
     // No key is empty: what follows only fills the last block.
     if (keyBytes === 0) break;

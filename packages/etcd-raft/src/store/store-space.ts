@@ -9,7 +9,7 @@ import type {
 } from '@tikv-client/engine';
 import type { NextTurn } from './work-in-turns.js';
 
-/** What a store keeps. */
+/** The column families of a store. */
 export const storeFamilies = ['key', 'lease', 'auth', 'alarm', 'meta'] as const;
 export type StoreFamily = (typeof storeFamilies)[number];
 
@@ -25,15 +25,15 @@ const placeFamily = 'place';
 const placeKey = Buffer.from('place');
 
 /**
- * The families that the engine of a store needs: each of the store's twice. A snapshot is written beside the state that is there, and
- * takes its place in one step when it is complete.
+ * The column families that the engine of an `EtcdStore` must have. There are two sets, so that a snapshot can be
+ * restored beside the current state and then replace it atomically.
  */
 export const engineFamilies: readonly string[] = [...familiesAt(0), ...familiesAt(1), placeFamily];
 
-/** Given to the engine between two turns of the event loop: some 10 ms of work. */
+/** The number of operations written per event-loop iteration, which is about 10 ms of work. */
 const operationsPerTurn = 5_000;
 
-/** Reads of a store's own families. */
+/** Read access to a store's column families. */
 export interface SpaceReader {
   getMany(keys: readonly Uint8Array[], family: StoreFamily): Awaitable<(Uint8Array | undefined)[]>;
   iterate(options: IterateOptions & { readonly family: StoreFamily }, visit: PairVisitor): Awaitable<void>;
@@ -43,66 +43,68 @@ export interface SpaceSnapshot extends SpaceReader {
   close(): void;
 }
 
-/** One of the two places for a store in an engine. */
+/** One of the two sets of column families in which an engine can hold a store. */
 export class StoreSpace implements SpaceReader {
   readonly #engine: OrderedEngine;
-  readonly #place: 0 | 1;
+  readonly #slot: 0 | 1;
   #writing: Promise<void> | undefined;
 
-  private constructor(engine: OrderedEngine, place: 0 | 1) {
+  private constructor(engine: OrderedEngine, slot: 0 | 1) {
     this.#engine = engine;
-    this.#place = place;
+    this.#slot = slot;
   }
 
-  /** The one that counts. */
+  /** Opens the active space. */
   static async open(engine: OrderedEngine): Promise<StoreSpace> {
-    const place = await engine.get(placeKey, placeFamily);
-    return new StoreSpace(engine, place?.[0] === 1 ? 1 : 0);
+    const slot = await engine.get(placeKey, placeFamily);
+    return new StoreSpace(engine, slot?.[0] === 1 ? 1 : 0);
   }
 
-  /** The engine is on disk, and does not answer at once. */
+  /** Whether the engine is on disk, and therefore asynchronous. */
   get isPersistent(): boolean {
     return this.#engine.isPersistent;
   }
 
   get other(): StoreSpace {
-    return new StoreSpace(this.#engine, this.#place === 0 ? 1 : 0);
+    return new StoreSpace(this.#engine, this.#slot === 0 ? 1 : 0);
   }
 
   getMany(keys: readonly Uint8Array[], family: StoreFamily): Awaitable<(Uint8Array | undefined)[]> {
-    return this.#engine.getMany(keys, familyAt(this.#place, family));
+    return this.#engine.getMany(keys, familyAt(this.#slot, family));
   }
 
   iterate(options: IterateOptions & { readonly family: StoreFamily }, visit: PairVisitor): Awaitable<void> {
-    return iterateAt(this.#engine, this.#place, options, visit);
+    return iterateAt(this.#engine, this.#slot, options, visit);
   }
 
   snapshot(): SpaceSnapshot {
     const snapshot = this.#engine.snapshot();
     return {
-      getMany: (keys, family) => snapshot.getMany(keys, familyAt(this.#place, family)),
-      iterate: (options, visit) => iterateAt(snapshot, this.#place, options, visit),
+      getMany: (keys, family) => snapshot.getMany(keys, familyAt(this.#slot, family)),
+      iterate: (options, visit) => iterateAt(snapshot, this.#slot, options, visit),
       close: () => snapshot.close(),
     };
   }
 
   /** An empty batch for this space. */
   batch(): SpaceBatch {
-    return new SpaceBatch(this.#place);
+    return new SpaceBatch(this.#slot);
   }
 
   write({ operations }: SpaceBatch, options?: { readonly durable: boolean }): Awaitable<void> {
     return this.#engine.write(operations, options);
   }
 
-  /** Undefined unless the engine holds a part of a batch: then it resolves when it has all of it, and rejects if it never will. */
+  /**
+   * Set while the engine holds only part of a batch. It resolves when the batch is complete, and rejects if it fails.
+   */
   get writing(): Promise<void> | undefined {
     return this.#writing;
   }
 
   /**
-   * As `write`, but the engine gets some thousand operations of a large batch in each turn of the event loop. Records go first, and all else
-   * in one last piece, with the status: records that are newer than the status belong to a batch that never was written whole.
+   * Like `write`, but splits a large batch and yields to the event loop between the parts. Records are written first,
+   * and everything else last, with the status. Records newer than the status therefore belong to an incomplete batch.
    */
   writeInTurns(batch: SpaceBatch, nextTurn: NextTurn): Awaitable<void> {
     const { operations } = batch.operations;
@@ -112,7 +114,7 @@ export class StoreSpace implements SpaceReader {
   }
 
   async #writeParts(operations: readonly WriteOperation[], nextTurn: NextTurn): Promise<void> {
-    const records = familyAt(this.#place, 'key');
+    const records = familyAt(this.#slot, 'key');
     const last = new WriteBatch();
     let part = new WriteBatch();
     for (const operation of operations) {
@@ -127,10 +129,10 @@ export class StoreSpace implements SpaceReader {
     await this.#engine.write(last);
   }
 
-  /** Removes what a snapshot that never was complete, or the state before this one, has left. */
+  /** Deletes the contents of this space, such as an incomplete snapshot or the previous state. */
   async clear(): Promise<void> {
     const batch = new WriteBatch();
-    for (const family of familiesAt(this.#place)) {
+    for (const family of familiesAt(this.#slot)) {
       let isEmpty = true;
       await this.#engine.iterate({ family }, () => {
         isEmpty = false;
@@ -141,9 +143,9 @@ export class StoreSpace implements SpaceReader {
     if (!batch.isEmpty) await this.#engine.write(batch);
   }
 
-  /** From now on this is the place that counts. Resolves when that survives a power failure, with all that was written before. */
-  async choose(): Promise<void> {
-    const batch = new WriteBatch().put(placeKey, Uint8Array.of(this.#place), placeFamily);
+  /** Makes this the active space. Resolves when that and all earlier writes are durable. */
+  async activate(): Promise<void> {
+    const batch = new WriteBatch().put(placeKey, Uint8Array.of(this.#slot), placeFamily);
     await this.#engine.write(batch, { durable: true });
   }
 }
@@ -151,34 +153,34 @@ export class StoreSpace implements SpaceReader {
 /** Changes that are written together. */
 export class SpaceBatch {
   readonly operations = new WriteBatch();
-  readonly #place: 0 | 1;
+  readonly #slot: 0 | 1;
 
-  constructor(place: 0 | 1) {
-    this.#place = place;
+  constructor(slot: 0 | 1) {
+    this.#slot = slot;
   }
 
   put(family: StoreFamily, key: Uint8Array, value: Uint8Array): void {
-    this.operations.put(key, value, familyAt(this.#place, family));
+    this.operations.put(key, value, familyAt(this.#slot, family));
   }
 
   delete(family: StoreFamily, key: Uint8Array): void {
-    this.operations.delete(key, familyAt(this.#place, family));
+    this.operations.delete(key, familyAt(this.#slot, family));
   }
 }
 
 function iterateAt(
   reader: EngineReader,
-  place: 0 | 1,
+  slot: 0 | 1,
   options: IterateOptions & { readonly family: StoreFamily },
   visit: PairVisitor,
 ): Awaitable<void> {
-  return reader.iterate({ ...options, family: familyAt(place, options.family) }, visit);
+  return reader.iterate({ ...options, family: familyAt(slot, options.family) }, visit);
 }
 
-function familiesAt(place: 0 | 1): string[] {
-  return storeFamilies.map((family) => familyAt(place, family));
+function familiesAt(slot: 0 | 1): string[] {
+  return storeFamilies.map((family) => familyAt(slot, family));
 }
 
-function familyAt(place: 0 | 1, family: StoreFamily): string {
-  return place === 0 ? family : secondNames[family];
+function familyAt(slot: 0 | 1, family: StoreFamily): string {
+  return slot === 0 ? family : secondNames[family];
 }

@@ -10,7 +10,7 @@ import { RecordStore } from './mvcc/record-store.js';
 import type { StoreSpace } from './store-space.js';
 import { StoreWrites } from './store-writes.js';
 
-/** Everything that replicas agree on. */
+/** The replicated state. */
 export interface StoreState {
   readonly writes: StoreWrites;
   readonly keys: KeyValueStore;
@@ -21,12 +21,12 @@ export interface StoreState {
   readonly permission: PermissionCheck;
 }
 
-/** An empty state in a place for one; `loadState` fills it. */
+/** Creates an empty state on a space. `loadState` fills it. */
 export function createState(space: StoreSpace): StoreState {
   const writes = new StoreWrites(space);
   const leases = new LeaseTable(writes);
   const auth = new AuthTable(writes);
-  // Of this state alone: after a snapshot the same revisions may have other records.
+  // Each state has a separate cache, because the same revisions may have other records after a snapshot is restored.
   const recent = space.isPersistent ? new RecentRecords() : undefined;
   return {
     writes,

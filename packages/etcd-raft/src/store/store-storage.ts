@@ -8,7 +8,7 @@ import { visitInTurns } from './visit-in-turns.js';
 
 export const statusKey: Buffer = Buffer.from('status');
 
-/** Numbers that go to the engine with every batch, so that a restart finds state and index of one moment. */
+/** The counters that are written with every batch, so that the state and the applied index agree after a restart. */
 export interface StoreStatus {
   readonly appliedIndex: bigint;
   readonly revision: number;
@@ -28,7 +28,10 @@ export function encodeStatus({ appliedIndex, revision, compactRevision }: StoreS
   return value;
 }
 
-/** Fills an empty state with what is in the engine, and removes records of a write that was cut short. Answers the applied index, 0 for an empty engine. */
+/**
+ * Loads an empty state from the engine, and removes the records of an interrupted write. Returns the applied index,
+ * which is 0 for an empty engine.
+ */
 export async function loadState(space: StoreSpace, state: StoreState, nextTurn: () => Promise<void>): Promise<bigint> {
   const { keys, leases, auth, alarms } = state;
   const [written, downgrade] = await space.getMany([statusKey, downgradeKey], 'meta');

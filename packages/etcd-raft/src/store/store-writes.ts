@@ -1,6 +1,6 @@
 import type { SpaceBatch, StoreFamily, StoreSpace } from './store-space.js';
 
-/** What the entries of one round of apply change on disk: one batch, written at its end together with the applied index. */
+/** The engine writes of one `apply` call. They form one batch, together with the applied index. */
 export class StoreWrites {
   readonly #space: StoreSpace;
   #batch: SpaceBatch;
@@ -18,7 +18,7 @@ export class StoreWrites {
     this.#batch.delete(family, key);
   }
 
-  /** The batch so far; the next change begins a new one. */
+  /** Returns the current batch and starts a new one. */
   take(): SpaceBatch {
     const batch = this.#batch;
     this.#batch = this.#space.batch();

@@ -2,17 +2,17 @@ import type { Awaitable } from '@tikv-client/engine';
 import type { Clock } from '@tikv-client/runtime';
 import { continueWith } from './continue-with.js';
 
-/** Records that are read, compared or put into an answer in one turn of the event loop: some 10 ms of work. */
+/** The number of records read, compared or encoded per event-loop iteration, which is about 10 ms of work. */
 const recordsPerTurn = 5_000;
 
-/** Waits for the next turn, in which others have had theirs. */
+/** A function that yields to the event loop. */
 export type NextTurn = () => Promise<void>;
 
 export function turnsOf(clock: Pick<Clock, 'nextTurn'>): NextTurn {
   return () => new Promise((resolve) => clock.nextTurn(resolve));
 }
 
-/** For pieces of work that are short by themselves, of which there may be many in a row. */
+/** A counter that makes a long series of short tasks yield to the event loop periodically. */
 export class TurnBudget {
   readonly nextTurn: NextTurn;
   #left = recordsPerTurn;
@@ -21,7 +21,7 @@ export class TurnBudget {
     this.nextTurn = nextTurn;
   }
 
-  /** Notes work on so many records. Answers what to wait for when that was enough for one turn. */
+  /** Accounts for work on `records` records. Returns a promise to await when it is time to yield. */
   spend(records: number): Promise<void> | undefined {
     this.#left -= records;
     if (this.#left > 0) return undefined;
@@ -30,7 +30,7 @@ export class TurnBudget {
   }
 }
 
-/** `act` on all items, a part of them in each turn. At once where there are few. */
+/** Applies `act` to the items in chunks, yielding to the event loop between them. It is synchronous for a few items. */
 export function mapInTurns<Item, Result>(
   items: readonly Item[],
   act: (some: readonly Item[]) => Awaitable<Result[]>,
@@ -47,7 +47,7 @@ export function mapInTurns<Item, Result>(
   })();
 }
 
-/** Sorts as `toSorted` does. */
+/** Sorts like `toSorted`, yielding to the event loop for large arrays. */
 export function sortInTurns<Item>(
   items: readonly Item[],
   compare: (a: Item, b: Item) => number,

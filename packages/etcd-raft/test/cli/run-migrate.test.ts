@@ -57,7 +57,7 @@ test('keys, leases, roles and users go to another cluster, and a second run has 
   const first = await run();
   expect(first).toMatchObject({ code: 0 });
   expect(first.told).toContain('equal at revision 123: 122 keys');
-  expect(first.told).toContain('set those of ann (user passwd NAME)');
+  expect(first.told).toContain('set those of ann with "etcdctl user passwd NAME"');
   expect(await pairsAt(1)).toEqual(await pairsAt(0));
   // Who holds a lock is who came first.
   const options = { key: Buffer.from('lock/'), rangeEnd: Buffer.from('lock0'), limit: 1n };
@@ -80,11 +80,11 @@ test('what only the new place has is told, and removed when that is wanted', asy
   await put(0, 'a', '1');
   await put(1, 'a', 'other');
   await put(1, 'b', '1');
-  const told = '1 key is at the new place alone: "b"; --delete removes it\n';
+  const told = '1 key is only on the destination: "b"; --delete removes it\n';
   expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining(told) as string });
   expect(await pairsAt(1)).toEqual(['a=1/0', 'b=1/0']);
   for (const key of 'cdefg') await put(1, key, '1');
-  const many = '6 keys are at the new place alone: "b", "c", "d", "e", "f" and 1 more; --delete removes them\n';
+  const many = '6 keys are only on the destination: "b", "c", "d", "e", "f" and 1 more; --delete removes them\n';
   expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining(many) as string });
   expect(await run('--delete')).toMatchObject({ code: 0 });
   expect(await pairsAt(1)).toEqual(['a=1/0']);
@@ -98,7 +98,7 @@ test('a user whose password is told has it at the new place; authentication stay
   const { code, told } = await run('--from-user=root:secret');
   expect(code).toBe(0);
   expect(told).toContain(
-    'set those of ann (user passwd NAME)\nauthentication is on at the old place, and off at the new one',
+    'set those of ann with "etcdctl user passwd NAME", unless you already have\nauthentication is enabled on the source but not on the destination',
   );
   await call(1, authMethods.AuthEnable, {});
   expect((await call(1, authMethods.Authenticate, { name: 'root', password: 'secret' })).token).not.toBe('');

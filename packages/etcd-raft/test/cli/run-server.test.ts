@@ -487,15 +487,15 @@ test('a configuration file takes the place of all flags, and a port makes its ce
   expect(header?.revision).toBe(1n);
   channel.close();
   expect(server.lines.join()).toContain('the configuration file has an unknown key: later-than-this');
-  expect(server.lines.join()).toContain('other flags and variables are ignored');
+  expect(server.lines.join()).toContain('other flags and environment variables are ignored');
   expect(server.lines.join()).toContain('"name":"filed"');
   server.stop();
   expect(await server.exitCode).toBe(0);
 });
 
 test.each([
-  ['- a', String.raw`configuration file: \"name: value\" lines are wanted`],
-  ['name: {}', 'configuration file: name has to be a single value'],
+  ['- a', String.raw`configuration file: expected a mapping of \"name: value\" lines`],
+  ['name: {}', 'configuration file: name must be a single value'],
   ['heartbeat-interval: soon', String.raw`invalid value \"soon\" for flag -heartbeat-interval: parse error`],
 ])('a configuration file with %j is refused', async (text, message) => {
   const file = join(folder, 'etcd.yml');

@@ -31,7 +31,7 @@ export async function discover(own: InitialCluster, discovery: Discovery, deps: 
   const channels = await openChannels(discovery, clock);
   const tell = (): void => undefined;
   const name = endpoints.join();
-  const registry = new EtcdEnd({ name, channels, clock, signal, tell, user, patienceMs: requestTimeoutMs });
+  const registry = new EtcdEnd({ name, channels, clock, signal, tell, user, retryTimeoutMs: requestTimeoutMs });
   try {
     return await joinRegistry(own, token, { registry, clock, logger, signal });
   } finally {

@@ -149,7 +149,7 @@ function membersIn(entries: readonly Entry[]): InitialCluster['members'] {
   if (new Set(urls).size < urls.length) throw new DiscoveryError(`discovery cluster ${told} has duplicate url`);
   // etcd takes them for one member with several URLs, and each of them for that one.
   if (new Set(members.map(({ name }) => name)).size < members.length) {
-    throw new DiscoveryError(`discovery cluster ${told} has members of one name, --name tells them apart`);
+    throw new DiscoveryError(`discovery cluster ${told} has duplicate member names; give each member a unique --name`);
   }
   return members;
 }

@@ -15,7 +15,7 @@ export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk
   };
   const seconds: Histogram = new Histogram({
     name: 'etcd_disk_wal_fsync_duration_seconds',
-    help: 'How long it took until what was written to the log survived a power failure.',
+    help: 'Latency of making a WAL write durable, in seconds.',
     buckets: exponentialBuckets(0.001, 2, 14),
     registers,
     collect: tell,
@@ -23,7 +23,7 @@ export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk
   let bytes = 0;
   const written: Gauge = new Gauge({
     name: 'etcd_disk_wal_write_bytes_total',
-    help: 'Bytes written to the log.',
+    help: 'Total bytes written to the WAL.',
     registers,
     collect: () => written.set(bytes),
   });

@@ -7,7 +7,7 @@ import type { Registry } from 'prom-client';
 export function measuredEngine(engine: OrderedEngine, clock: Clock, registry: Registry): OrderedEngine {
   const seconds = new Histogram({
     name: 'etcd_disk_backend_commit_duration_seconds',
-    help: 'How long it took to write what was applied to the engine on disk.',
+    help: 'Latency of writing applied changes to the disk engine, in seconds.',
     buckets: exponentialBuckets(0.001, 2, 14),
     registers: [registry],
   });

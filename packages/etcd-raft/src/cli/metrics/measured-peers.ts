@@ -40,31 +40,31 @@ class PeerMetrics {
     this.#sentSnapshots = new SnapshotMetrics('send', clock, registry);
     this.#receivedSnapshots = new SnapshotMetrics('receive', clock, registry);
     const registers = [registry];
-    const tallied = (name: string, help: string, label: string) =>
+    const buffered = (name: string, help: string, label: string) =>
       new BufferedCounter({ name, help, labelNames: [label], registry });
-    this.#sent = tallied('etcd_network_peer_sent_bytes_total', 'Bytes sent to a member.', 'To');
-    this.#received = tallied('etcd_network_peer_received_bytes_total', 'Bytes that came from a member.', 'From');
+    this.#sent = buffered('etcd_network_peer_sent_bytes_total', 'Total bytes sent to a peer.', 'To');
+    this.#received = buffered('etcd_network_peer_received_bytes_total', 'Total bytes received from a peer.', 'From');
     this.#failures = new Counter({
       name: 'etcd_network_peer_sent_failures_total',
-      help: 'Connections to a member that broke, or never came about.',
+      help: 'Total connections to a peer that failed or broke.',
       labelNames: ['To'],
       registers,
     });
     this.#active = new Gauge({
       name: 'etcd_network_active_peers',
-      help: 'Whether a member is connected.',
+      help: 'Whether a peer is connected.',
       labelNames: ['Local', 'Remote'],
       registers,
     });
     this.#disconnected = new Counter({
       name: 'etcd_network_disconnected_peers_total',
-      help: 'Connections to a member that have ended.',
+      help: 'Total disconnections from a peer.',
       labelNames: ['Local', 'Remote'],
       registers,
     });
     this.#roundTrips = new Histogram({
       name: 'etcd_network_peer_round_trip_time_seconds',
-      help: 'How long a member takes to answer a question of no weight.',
+      help: 'Round-trip time to a peer, in seconds.',
       labelNames: ['To'],
       buckets: exponentialBuckets(0.0001, 2, 16),
       registers,

@@ -16,16 +16,16 @@ export class SnapshotMetrics {
     this.#label = direction === 'send' ? 'To' : 'From';
     const name = (what: string): string => `etcd_network_snapshot_${direction}_${what}`;
     const settings = { labelNames: [this.#label], registers: [registry] };
-    this.#successes = new Counter({ name: name('success'), help: 'Snapshots that arrived.', ...settings });
-    this.#failures = new Counter({ name: name('failures'), help: 'Snapshots that did not.', ...settings });
+    this.#successes = new Counter({ name: name('success'), help: 'Total successful snapshot transfers.', ...settings });
+    this.#failures = new Counter({ name: name('failures'), help: 'Total failed snapshot transfers.', ...settings });
     this.#underWay = new Gauge({
       name: name('inflights_total'),
-      help: 'Snapshots that are on their way.',
+      help: 'Snapshot transfers in progress.',
       ...settings,
     });
     this.#seconds = new Histogram({
       name: name('total_duration_seconds'),
-      help: 'How long those took that arrived.',
+      help: 'Duration of successful snapshot transfers, in seconds.',
       buckets: exponentialBuckets(0.1, 2, 10),
       ...settings,
     });

@@ -36,8 +36,7 @@ export class RevocationFile {
 
 function serialsIn({ entries, nextUpdate }: X509Crl): ReadonlySet<bigint> {
   // RFC 5280 demands one, and without it the entries would not be found.
-  if (nextUpdate === undefined)
-    throw new Error('the list of revoked certificates does not say when the next one comes');
+  if (nextUpdate === undefined) throw new Error('the certificate revocation list has no nextUpdate time');
   return new Set(entries.map(({ serialNumber }) => serial(serialNumber)));
 }
 

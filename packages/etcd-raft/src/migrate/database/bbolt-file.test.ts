@@ -39,7 +39,7 @@ test('a torn head page leaves what the other one tells of', async () => {
     expect((await keysOf(torn, 'key')).length).toBeGreaterThan(200);
   }
   const gone = Buffer.from(database).fill(0, 0, 2 * pageBytes);
-  await expect(keysOf(gone, 'key')).rejects.toThrow(new BboltError('both head pages of the database are damaged'));
+  await expect(keysOf(gone, 'key')).rejects.toThrow(new BboltError('both meta pages of the database are corrupt'));
 });
 
 test('a file that is cut off or has other bytes in it ends in an error of its own, or in keys', async () => {

@@ -69,7 +69,7 @@ export class BboltFile {
       if (second !== undefined) metas.push(second);
     }
     const newest = metas.toSorted((one, other) => Number(other.transaction - one.transaction))[0];
-    if (newest === undefined) throw new BboltError('both head pages of the database are damaged');
+    if (newest === undefined) throw new BboltError('both meta pages of the database are corrupt');
     return new BboltFile(read, newest);
   }
 
@@ -93,7 +93,7 @@ export class BboltFile {
   }
 
   async *#pairsIn(bucket: Buffer): AsyncGenerator<readonly BboltPair[]> {
-    if (bucket.length < pageHeadBytes) throw new BboltError('the head of a bucket is damaged');
+    if (bucket.length < pageHeadBytes) throw new BboltError('a bucket header in the database is corrupt');
     const root = Number(bucket.readBigUInt64LE(0));
     // A small bucket has its only page behind its head.
     if (root === 0) yield elementsOf(bucket.subarray(pageHeadBytes));
@@ -104,24 +104,24 @@ export class BboltFile {
   async *#leaves(root: number): AsyncGenerator<Buffer> {
     const ahead = [root];
     for (let seen = 0, id = ahead.pop(); id !== undefined; id = ahead.pop(), seen += 1) {
-      if (seen > this.#meta.pages) throw new BboltError('pages of the database lead back to each other');
+      if (seen > this.#meta.pages) throw new BboltError('the pages of the database form a cycle');
       const page = await this.#page(id);
       const kind = page.readUInt16LE(8);
       if (kind === pageKinds.leaf) yield page;
       else if (kind === pageKinds.branch) ahead.push(...childrenOf(page).toReversed());
-      else throw new BboltError(`page ${id} of the database is neither branch nor leaf`);
+      else throw new BboltError(`page ${id} of the database is neither a branch nor a leaf`);
     }
   }
 
   async #page(id: number): Promise<Buffer> {
     const { pageBytes, pages } = this.#meta;
-    if (id >= pages) throw new BboltError(`page ${id} is beyond the ${pages} pages of the database`);
+    if (id >= pages) throw new BboltError(`page ${id} is out of range: the database has ${pages} pages`);
     const first = await this.#read(id * pageBytes, pageBytes);
     const overflow = first.length < pageHeadBytes ? 0 : first.readUInt32LE(12);
-    if (id + overflow >= pages) throw new BboltError(`page ${id} of the database goes on beyond its end`);
+    if (id + overflow >= pages) throw new BboltError(`page ${id} extends beyond the end of the database`);
     const page = overflow === 0 ? first : await this.#read(id * pageBytes, pageBytes * (1 + overflow));
-    if (page.length < pageBytes * (1 + overflow)) throw new BboltError(`the database ends before its page ${id}`);
-    if (Number(page.readBigUInt64LE(0)) !== id) throw new BboltError(`page ${id} of the database is damaged`);
+    if (page.length < pageBytes * (1 + overflow)) throw new BboltError(`the database is truncated before page ${id}`);
+    if (Number(page.readBigUInt64LE(0)) !== id) throw new BboltError(`page ${id} of the database is corrupt`);
     return page;
   }
 }
@@ -133,7 +133,7 @@ function metaOf(bytes: Buffer): Meta | undefined {
   if (meta.readBigUInt64LE(checksumAt) !== fnv1a(meta.subarray(0, checksumAt))) return undefined;
   const written = meta.readUInt32LE(4);
   if (written !== version)
-    throw new BboltError(`the database has version ${written} of its form, ${version} can be read`);
+    throw new BboltError(`the database has format version ${written}, but only version ${version} is supported`);
   return {
     pageBytes: meta.readUInt32LE(8),
     root: Number(meta.readBigUInt64LE(16)),
@@ -149,7 +149,7 @@ function elementsOf(page: Buffer): (BboltPair & { readonly flags: number })[] {
     const keyAt = at + page.readUInt32LE(at + 4);
     const valueAt = keyAt + page.readUInt32LE(at + 8);
     const end = valueAt + page.readUInt32LE(at + 12);
-    if (end > page.length) throw new BboltError('a pair of the database is longer than its page');
+    if (end > page.length) throw new BboltError('a key-value pair in the database extends beyond its page');
     return {
       flags: page.readUInt32LE(at),
       key: page.subarray(keyAt, valueAt),
@@ -166,6 +166,6 @@ function childrenOf(page: Buffer): number[] {
 
 function countOf(page: Buffer): number {
   const count = page.length < pageHeadBytes ? 0 : page.readUInt16LE(10);
-  if (pageHeadBytes + count * elementBytes > page.length) throw new BboltError('a page of the database is damaged');
+  if (pageHeadBytes + count * elementBytes > page.length) throw new BboltError('a page of the database is corrupt');
   return count;
 }

@@ -26,6 +26,6 @@ test('a database with other bytes in it is restored and hashed, or refused in wo
     }
     await store.close();
   }
-  expect(refusals).toContain('BboltError: a pair of the database is longer than its page');
+  expect(refusals).toContain('BboltError: a key-value pair in the database extends beyond its page');
   expect([...refusals].filter((refusal) => !/^(?:Bbolt|Wire)?Error: /.test(refusal))).toEqual([]);
 });

@@ -80,7 +80,7 @@ export class EtcdDatabase {
     for await (const pairs of this.#file.pairs('key')) {
       for (const { key } of pairs) {
         const main = key.length < 17 ? Infinity : decodeRevisionKey(key).main;
-        if (!Number.isSafeInteger(main)) throw new BboltError('a revision in the database is damaged');
+        if (!Number.isSafeInteger(main)) throw new BboltError('a revision in the database is corrupt');
         revision = Math.max(revision, main);
       }
       // `etcdutl snapshot restore --bump-revision` leaves one without a key: it stands for the revision alone.
@@ -125,7 +125,7 @@ async function allOf(file: BboltFile, bucket: string): Promise<ReadonlyMap<strin
 /** The first eight bytes, big-endian; 0 for what is not there. */
 function numberIn(value: Buffer | undefined): bigint {
   if (value === undefined) return 0n;
-  if (value.length < 8) throw new BboltError('a number in the database is damaged');
+  if (value.length < 8) throw new BboltError('a number in the database is corrupt');
   return value.readBigUInt64BE(0);
 }
 

@@ -1,6 +1,6 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
-import { nobody, StoreDriver } from '../../../test/store-driver.js';
+import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
 import { keyToString } from '../key-string.js';
 
@@ -11,7 +11,7 @@ test('a lease of very many keys deletes them in their order', async () => {
   const put = (name: string): Command => ({
     kind: 'put',
     request: rpc.PutRequest.fromPartial({ key: Buffer.from(name), lease: 7n }),
-    caller: nobody,
+    caller: anonymous,
   });
   await driver.applyAll(names.map(put));
   const deleted: string[] = [];

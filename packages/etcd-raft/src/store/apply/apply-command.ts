@@ -18,43 +18,51 @@ import { deleteKeys, runTxn } from './txn.js';
 
 const { AlarmRequest_AlarmAction: AlarmAction, AlarmType, DowngradeRequest_DowngradeAction: DowngradeAction } = rpc;
 
-/** What the members do about a change, each for itself: tell watchers, time leases, keep tokens. */
+/**
+ * The events of applying commands, which each member handles locally: it notifies watchers, times leases and tracks
+ * tokens.
+ */
 export interface ApplyEvents extends TokenEvents {
+  /** Called with the key changes of a new revision. */
   changed(revision: number, changes: readonly Change[]): void;
+  /** Called when a lease has been granted. */
   leaseGranted(lease: Lease): void;
+  /** Called when a lease has been revoked or has expired. */
   leaseRevoked(id: bigint): void;
-  /** `before`: the revision of the compaction before, −1 for none. */
+  /** Called for a compaction. `before` is the revision of the previous one, or −1. */
   compacted(revision: number, before: number): void;
 }
 
-/** Where a command stands in the log, and for whom. */
-export interface EntryPlace {
+/** The position of a command in the log. */
+export interface EntryPosition {
   readonly index: bigint;
   readonly term: bigint;
-  /** False: nobody on this member waits for the answer. */
+  /** False if no caller on this member waits for the response. */
   readonly isAwaited?: boolean | undefined;
 }
 
 /**
- * Carries out one command. The answer's header says the revision, or 0 for "the newest one"; whoever answers fills in the rest.
- * What happens depends on the state, the command and its place, and on nothing else; what is only read is left out where nobody waits.
- * @throws Refusal with nothing changed; with an engine on disk, and where a great many keys are deleted, the answer may come later
+ * Applies one command and returns its response, of whose header only the revision is set. 0 means the current revision.
+ *
+ * The effect depends only on the state, the command and its position. Reads are skipped if no caller waits for them.
+ * The result is a promise if a disk engine must be read or many keys are deleted.
+ * @throws Refusal without having changed anything
  */
 export function applyCommand(
   state: StoreState,
   events: ApplyEvents,
   command: Command,
-  place: EntryPlace,
+  position: EntryPosition,
   budget: TurnBudget,
 ): Awaitable<object> {
-  refuseUnderAlarm(state, command);
+  checkAlarms(state, command);
   if (command.kind === 'put') return applyPut(state, events, command);
   const { keys, leases, auth, alarms, downgrade, permission } = state;
   const { caller } = command;
-  const { isAwaited = true } = place;
+  const { isAwaited = true } = position;
   const write = (run: (txn: WriteTxn) => Awaitable<object>): Awaitable<object> => {
     const txn = keys.begin();
-    return continueWith(run(txn), (response) => end(keys, events, txn, response));
+    return continueWith(run(txn), (response) => commitWrite(keys, events, txn, response));
   };
 
   switch (command.kind) {
@@ -86,11 +94,12 @@ export function applyCommand(
       permission.leaseWrite(caller, command.request.ID);
       return write((txn) => revokeLease(state, events, txn, command.request.ID, budget.nextTurn));
     case 'expireLease':
-      // Decided by a leader that no longer was one when the log took it: the next leader gave the lease a new time.
-      if (command.request.term !== place.term) throw new Refusal('not-leader');
+      // The proposer lost its leadership before the entry was appended, and the next leader has restarted the lease's
+      // TTL.
+      if (command.request.term !== position.term) throw new Refusal('not-leader');
       return write((txn) => revokeLease(state, events, txn, command.request.ID, budget.nextTurn));
     case 'leaseCheckpoint':
-      if (command.request.term !== place.term) throw new Refusal('not-leader');
+      if (command.request.term !== position.term) throw new Refusal('not-leader');
       for (const { ID, remainingTTL } of command.request.checkpoints) leases.checkpoint(ID, remainingTTL);
       return { header: headerAt(keys.revision) };
     case 'alarm': {
@@ -110,34 +119,34 @@ export function applyCommand(
       return {};
     }
     default:
-      return { header: headerAt(keys.revision), ...applyAuthCommand(auth, events, command, place.index) };
+      return { header: headerAt(keys.revision), ...applyAuthCommand(auth, events, command, position.index) };
   }
 }
 
-/** Apart from the others, since most commands are puts that nothing has to be read for. */
+/** Applies a put. It has a separate path because most commands are puts that need no read. */
 function applyPut({ keys, permission }: StoreState, events: ApplyEvents, command: Command<'put'>): Awaitable<object> {
   const { caller, request } = command;
   permission.put(caller, request);
   operations.checkPut(keys, request);
   const read = keys.records.prefetch(operations.recordsOfPut(keys, request));
   return read instanceof Promise
-    ? read.then((late) => putWith(keys, events, late, request))
-    : putWith(keys, events, read, request);
+    ? read.then((late) => putPrefetched(keys, events, late, request))
+    : putPrefetched(keys, events, read, request);
 }
 
-function putWith(keys: KeyValueStore, events: ApplyEvents, read: RecordReader, request: rpc.PutRequest): object {
+function putPrefetched(keys: KeyValueStore, events: ApplyEvents, read: RecordReader, request: rpc.PutRequest): object {
   const txn = keys.begin();
-  return end(keys, events, txn, operations.put(keys, read, txn, request));
+  return commitWrite(keys, events, txn, operations.put(keys, read, txn, request));
 }
 
-/** Makes the changes of a write the newest revision, and tells of them. */
-function end(keys: KeyValueStore, events: ApplyEvents, txn: WriteTxn, response: object): object {
+/** Commits a write as the new revision, and reports its changes. */
+function commitWrite(keys: KeyValueStore, events: ApplyEvents, txn: WriteTxn, response: object): object {
   const changes = txn.end();
   if (changes.length > 0) events.changed(keys.revision, changes);
   return response;
 }
 
-/** Deletes the keys of a lease in their order, all at one revision, and the lease. */
+/** Deletes a lease and its keys, in key order and at one revision. */
 function revokeLease(
   state: StoreState,
   events: ApplyEvents,
@@ -160,8 +169,8 @@ function inOrder(one: string, other: string): number {
   return one < other ? -1 : 1;
 }
 
-/** A store that is full takes nothing more in, one that is corrupt does nothing at all. */
-function refuseUnderAlarm({ alarms }: StoreState, { kind, request }: Command): void {
+/** Rejects commands that need space under the NOSPACE alarm, and all key and lease changes under the CORRUPT alarm. */
+function checkAlarms({ alarms }: StoreState, { kind, request }: Command): void {
   if (alarms.has(AlarmType.CORRUPT)) {
     if (stoppedByCorruption.has(kind)) throw new Refusal('corrupt');
   }

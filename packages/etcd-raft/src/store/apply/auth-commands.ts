@@ -5,10 +5,11 @@ import type { AuthTable } from '../auth/auth-table.js';
 import type { Command, CommandKind } from '../command.js';
 import { Refusal } from '../refusal.js';
 
-/** What happens to tokens, which live outside the replicated state. */
+/** The events that affect simple tokens, which are not part of the replicated state. */
 export interface TokenEvents {
+  /** Called when a token has been issued to a user. */
   assigned(token: string, user: string): void;
-  /** Tokens of a user, or of all, are worth nothing from now on. */
+  /** Called when the tokens of one user become invalid, or those of all users if `user` is `undefined`. */
   revoked(user: string | undefined): void;
 }
 

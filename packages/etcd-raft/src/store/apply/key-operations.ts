@@ -6,9 +6,9 @@ import type { RecordReader } from '../mvcc/record-store.js';
 import { headerAt } from '../mvcc/range-read.js';
 import { Refusal } from '../refusal.js';
 
-// What is refused is refused before anything is done: what is done can no longer fail, so that a transaction need not be taken back.
+// All checks run before any change. Applying cannot fail afterwards, so a transaction never needs a rollback.
 
-/** @throws Refusal `lease-not-found`, and `key-not-found` when a part of a missing key is to be kept */
+/** @throws Refusal `lease-not-found`, or `key-not-found` for `ignoreValue` or `ignoreLease` on a missing key */
 export function checkPut(store: KeyValueStore, request: etcdserverpb.PutRequest): void {
   if (request.lease !== 0n && store.leases.get(request.lease) === undefined) throw new Refusal('lease-not-found');
   if ((request.ignoreValue || request.ignoreLease) && previousState(store, request) === undefined) {
@@ -40,8 +40,8 @@ export function put(
 }
 
 /**
- * As a read inside a transaction is checked, before anything of it runs: there, a negative revision is a compacted one.
- * @throws Refusal `future-revision` and `compacted`
+ * Checks a read inside a transaction, before any operation runs. There, a negative revision counts as compacted.
+ * @throws Refusal `future-revision` or `compacted`
  */
 export function checkRange(
   store: KeyValueStore,
@@ -49,7 +49,7 @@ export function checkRange(
   { revision }: etcdserverpb.RangeRequest,
 ): void {
   if (revision === 0n) return;
-  // The store may have gone on while conditions were evaluated.
+  // The store may have advanced while the conditions were evaluated.
   if (revision > BigInt(txn.revision)) throw new Refusal('future-revision');
   if (revision < BigInt(store.compactRevision)) throw new Refusal('compacted');
 }

@@ -1,15 +1,15 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 
-/** Bytes a put is reckoned to need beyond its key and value. */
+/** The estimated size of a put in bytes, excluding its key and value. */
 const putOverhead = 256;
-/** Bytes a lease is reckoned to need. */
+/** The estimated size of a lease in bytes. */
 export const leaseCost = 64;
 
 export function putCost({ key, value }: etcdserverpb.PutRequest): number {
   return putOverhead + key.length + value.length;
 }
 
-/** That of the dearer branch; nested transactions count. 0: the transaction puts nothing. */
+/** Returns the cost of the more expensive branch, including nested transactions. 0 means that it puts nothing. */
 export function txnCost({ success, failure }: etcdserverpb.TxnRequest): number {
   return Math.max(branchCost(success), branchCost(failure));
 }

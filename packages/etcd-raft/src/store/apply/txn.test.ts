@@ -2,9 +2,9 @@ import { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
 import { systemClock } from '@tikv-client/runtime';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nobody, StoreDriver } from '../../../test/store-driver.js';
+import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
-import type { StoredResponse, StoredTxn } from './stored-answer.js';
+import type { StoredResponse, StoredTxn } from './stored-response.js';
 
 /** More than any turn of the event loop looks at. */
 const count = 12_000;
@@ -49,7 +49,7 @@ test('operations of a transaction see what those before them did, however many t
         const requestTxn = rpc.TxnRequest.fromPartial({ success });
         const nested = { request: { $case: 'requestTxn', requestTxn } } as const;
         const request = round % 2 === 0 ? requestTxn : rpc.TxnRequest.fromPartial({ success: [nested] });
-        const command: Command = { kind: 'txn', request, caller: nobody };
+        const command: Command = { kind: 'txn', request, caller: anonymous };
         const [answer] = (await leader.applyAll([command])) as readonly StoredTxn[];
         await follower.applyAll([command], false);
         const inner = answer!.responses[0];
@@ -205,7 +205,7 @@ async function filled(): Promise<StoreDriver> {
   const driver = await StoreDriver.open();
   const puts = Array.from({ length: count }, (_, place): Command => {
     const request = rpc.PutRequest.fromPartial({ key: bytes(keyOf(place)), value: bytes('0') });
-    return { kind: 'put', request, caller: nobody };
+    return { kind: 'put', request, caller: anonymous };
   });
   await driver.applyAll(puts);
   return driver;

@@ -11,54 +11,55 @@ import { headerAt } from '../mvcc/range-read.js';
 import { findKeys, findRange, finishRange, readRecords, recordsOf } from '../mvcc/stored-range.js';
 import type { TurnBudget } from '../work-in-turns.js';
 import * as operations from './key-operations.js';
-import type { StoredDeletion, StoredResponse, StoredTxn } from './stored-answer.js';
+import type { StoredDeletion, StoredResponse, StoredTxn } from './stored-response.js';
 import { choosePath } from './txn-compare.js';
 import type { TxnPath } from './txn-compare.js';
 
 type TxnRequest = etcdserverpb.TxnRequest;
 
-/** What a transaction, or a deletion, works on. */
+/** The context of a transaction or a delete. */
 export interface TxnWork {
   readonly store: KeyValueStore;
-  /** The caller ends it. Until then nobody sees its changes, however many turns of the event loop they take. */
+  /** The caller commits it. Its changes are invisible until then, even across event-loop iterations. */
   readonly write: WriteTxn;
   readonly budget: TurnBudget;
-  /** False: nobody waits for what was read, so it is left out of the answer. */
+  /** False if no caller waits for the response, which then omits what was read. */
   readonly isAwaited: boolean;
 }
 
 /**
- * Runs a transaction: conditions first, all on the state before it, then the checks of what is on its path, then the operations,
- * which cannot fail any more and see each other's changes.
- * @throws Refusal with nothing changed, also as a rejection; a transaction that only reads, RecordMissing when it was compacted meanwhile
+ * Runs a transaction in three steps: evaluate the conditions on the previous state, check the chosen operations, and
+ * apply them. Applying cannot fail, and each operation sees the earlier ones' changes.
+ * @throws Refusal without having changed anything, possibly as a rejection
+ * @throws RecordMissing if a read-only transaction's revision was compacted meanwhile
  */
 export function runTxn(work: TxnWork, txn: TxnRequest): Awaitable<StoredTxn> {
   return run(perform(work, txn));
 }
 
-/** Deletes keys, and answers what they held if that is asked for. */
+/** Deletes keys, and returns their previous values if requested. */
 export function deleteKeys(work: TxnWork, request: etcdserverpb.DeleteRangeRequest): Awaitable<StoredDeletion> {
   return continueWith(deleteRange(work, request), ({ wanted, fill }) =>
     continueWith(readRecords(work.store, wanted, work.budget.nextTurn), fill),
   );
 }
 
-/** True when nothing but ranges stands in either branch: such a transaction is a read. */
+/** Returns whether both branches contain only range reads. */
 export function isReadOnly({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every(({ request }) => request?.$case === 'requestRange');
 }
 
-/** True when every range agrees to be served from this member alone. */
+/** Returns whether every operation is a serializable range read. */
 export function isSerializable({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every(
     ({ request }) => request?.$case === 'requestRange' && request.requestRange.serializable,
   );
 }
 
-/** An answer that waits for records: those of all operations are fetched together. */
+/** A response that still needs records. The records of all operations are fetched together. */
 interface Unfilled<Answer> {
   readonly wanted: readonly KeyState[];
-  /** `records` are those of `wanted`, in their order. */
+  /** Completes the response. `records` correspond to `wanted`, in order. */
   readonly fill: (records: readonly Uint8Array[]) => Awaitable<Answer>;
 }
 
@@ -69,7 +70,7 @@ function* perform(work: TxnWork, txn: TxnRequest): Coroutine<StoredTxn> {
   const read = yield* settled(store.records.prefetch(recordsOfPuts(store, txn, path)));
   const { wanted, fill } = yield* execute(work, read, txn, path);
   const response = yield* settled(fill(yield* settled(readRecords(store, wanted, budget.nextTurn))));
-  // Only the outermost transaction tells its revision, as in etcd.
+  // Only the outermost transaction reports its revision, as in etcd.
   response.header = headerAt(write.revision);
   return response;
 }
@@ -152,7 +153,7 @@ function* fillAll(
   return { header: headerAt(0), succeeded, responses };
 }
 
-/** A range as it is now, with all that the transaction has done before. */
+/** Looks up a range, including the transaction's earlier changes. */
 function findRecords(
   { store, write, budget }: TxnWork,
   request: etcdserverpb.RangeRequest,
@@ -188,7 +189,7 @@ function deleteRange(
   });
 }
 
-/** As an operation of a transaction answers. */
+/** Wraps a pending response as that of a transaction's operation. */
 function answerOf<Kind extends 'range' | 'deleteRange' | 'txn'>(
   kind: Kind,
   { wanted, fill }: Unfilled<Extract<StoredResponse, { kind: Kind }>['response']>,
@@ -199,10 +200,10 @@ function answerOf<Kind extends 'range' | 'deleteRange' | 'txn'>(
 
 const none: readonly KeyState[] = [];
 
-/** Lists that one call takes: the stack has room for some hundred thousand arguments at most. */
+/** The number of lists per `concat` call. The stack limits the number of arguments. */
 const listsPerCall = 1_000;
 
-/** One list of all, which `concat` copies much faster than one by one. */
+/** Concatenates the lists with `concat`, which is much faster than pushing each item. */
 function joined(lists: readonly (readonly KeyState[])[]): readonly KeyState[] {
   if (lists.length === 1) return lists[0]!;
   if (lists.length <= listsPerCall) return none.concat(...lists);

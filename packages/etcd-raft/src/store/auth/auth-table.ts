@@ -6,27 +6,27 @@ import { Intervals } from './intervals.js';
 
 const { Permission_Type: PermissionType } = authpb;
 
-/** Name of the user and of the role that may do everything. */
+/** The name of the user, and of the role, that has all permissions. */
 export const root = 'root';
 
-/** On whose behalf a request is made, and how new the permissions were that it was checked with. */
+/** The user who made a request, and the auth revision at which that user was authenticated. */
 export interface Caller {
-  /** Empty for nobody. */
+  /** The user name, or `''` for an anonymous caller. */
   readonly user: string;
-  /** 0 for nobody. */
+  /** The auth revision, or 0 for an anonymous caller. */
   readonly authRevision: number;
 }
 
-/** Whoever asks while authentication is off. */
-export const nobody: Caller = Object.freeze({ user: '', authRevision: 0 });
+/** The caller of every request while authentication is off. */
+export const anonymous: Caller = Object.freeze({ user: '', authRevision: 0 });
 
-/** What a user may read and write. */
+/** The key ranges that a user may read and write. */
 interface Permissions {
   readonly read: Intervals;
   readonly write: Intervals;
 }
 
-/** Users, roles and whether they matter. All members hold the same; tokens are each member's own affair. */
+/** The replicated users and roles, and whether authentication is enabled. Tokens are local to each member. */
 export class AuthTable {
   readonly #writes: StoreWrites;
   readonly #users = new Map<string, authpb.User>();
@@ -43,7 +43,7 @@ export class AuthTable {
     return this.#enabled;
   }
 
-  /** Counts the changes of users, roles and permissions. */
+  /** The auth revision, which counts changes of users, roles and permissions. */
   get revision(): number {
     return this.#revision;
   }
@@ -68,7 +68,7 @@ export class AuthTable {
     return this.#users.get(user)?.roles.includes(role) ?? false;
   }
 
-  /** Changes no revision: every user's permissions are what they were. */
+  /** Enables authentication. The revision stays, because no permission changes. */
   enable(): void {
     this.#enabled = true;
     this.#saveState();
@@ -79,7 +79,7 @@ export class AuthTable {
     this.#changed();
   }
 
-  /** Every method below this line is one change: it raises the revision. */
+  /** Creates or replaces a user. Like the other changes of users and roles, it increments the revision. */
   setUser(user: authpb.User): void {
     this.#putUser(user);
     this.#changed();
@@ -97,7 +97,7 @@ export class AuthTable {
     this.#changed();
   }
 
-  /** Takes the role from every user, too. */
+  /** Deletes a role, and revokes it from every user. */
   deleteRole(name: string): void {
     this.#roles.delete(name);
     this.#writes.delete('auth', entryKey('r', name));
@@ -138,7 +138,7 @@ export class AuthTable {
     this.#revision = 1;
   }
 
-  /** Takes an entry as it stands in the engine. */
+  /** Loads a user, a role or the auth state from its stored form. */
   restore(key: Uint8Array, value: Uint8Array): void {
     const name = Buffer.from(key).toString('utf8', 1);
     if (key[0] === kindByte('u')) this.#users.set(name, authpb.User.decode(value));
@@ -199,7 +199,7 @@ export function encodeAuthState(revision: number, enabled: boolean): Uint8Array 
   return value;
 }
 
-/** One key is the interval up to its next neighbour; a single zero byte as the end is open. */
+/** Converts an etcd range to an interval. An empty end means one key, and a single zero byte means no upper bound. */
 function interval(key: Uint8Array, rangeEnd: Uint8Array): { readonly start: string; readonly end: string | undefined } {
   const start = keyToString(key);
   if (rangeEnd.length === 0) return { start, end: `${start}\0` };
@@ -207,14 +207,14 @@ function interval(key: Uint8Array, rangeEnd: Uint8Array): { readonly start: stri
   return { start, end: keyToString(rangeEnd) };
 }
 
-/** Users, roles and the state of the whole. */
+/** The key prefixes of users, roles and the auth state. */
 type EntryKind = 'u' | 'r' | 's';
 
 function kindByte(kind: EntryKind): number {
   return kind.charCodeAt(0);
 }
 
-/** Where the engine holds a user, a role or the state. */
+/** Returns the engine key of a user, a role or the auth state. */
 export function entryKey(kind: EntryKind, name: string): Uint8Array {
   return Buffer.from(kind + name);
 }

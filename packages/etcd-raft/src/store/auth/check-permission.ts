@@ -5,7 +5,7 @@ import type { LeaseTable } from '../lease/lease-table.js';
 
 const oneKey = new Uint8Array(0);
 
-/** What requests on keys need, all as etcd asks for it. Each throws the `Refusal`. */
+/** The permission checks of key and lease requests, as in etcd. Each method throws a `Refusal` if access is denied. */
 export class PermissionCheck {
   readonly #auth: AuthTable;
   readonly #leases: LeaseTable;
@@ -31,7 +31,7 @@ export class PermissionCheck {
     this.#auth.requireRead(caller, key, rangeEnd);
   }
 
-  /** Both branches count, and so do nested transactions. */
+  /** Checks both branches, including nested transactions. */
   txn(caller: Caller, txn: etcdserverpb.TxnRequest): void {
     if (!this.#auth.enabled) return;
     for (const compare of txn.compare) this.range(caller, compare);
@@ -55,7 +55,7 @@ export class PermissionCheck {
     }
   }
 
-  /** Whoever attaches to a lease, renews or revokes it decides about all keys on it. */
+  /** Attaching to, renewing or revoking a lease affects all its keys, so it needs write access to them. */
   leaseWrite(caller: Caller, id: bigint): void {
     if (this.#auth.isAdmin(caller)) return;
     for (const key of this.#leases.keysOf(id)) this.#auth.requireWrite(caller, keyFromString(key), oneKey);

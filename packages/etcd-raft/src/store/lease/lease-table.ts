@@ -2,14 +2,14 @@ import type { StoreWrites } from '../store-writes.js';
 import type { KeyString } from '../key-string.js';
 import { Refusal } from '../refusal.js';
 
-/** Longest time to live, in seconds. */
+/** The maximum TTL, in seconds. */
 const maxTtl = 9_000_000_000n;
 
 export interface Lease {
   readonly id: bigint;
-  /** Seconds, as granted. */
+  /** The granted TTL, in seconds. */
   readonly ttl: bigint;
-  /** Seconds that were left at the newest checkpoint; 0 when there was none since the last renewal. */
+  /** The seconds left at the latest checkpoint, or 0 if there has been none since the last renewal. */
   readonly remainingTtl: bigint;
   readonly keys: ReadonlySet<KeyString>;
 }
@@ -42,14 +42,14 @@ class MutableLease implements Lease {
   }
 }
 
-/** The leases that all members agree on: which there are and which keys hang on them. When they end is the leader's affair. */
+/** The replicated leases and their keys. The leader decides when they expire. */
 export class LeaseTable {
   readonly #writes: StoreWrites;
   readonly #leases = new Map<bigint, MutableLease>();
   readonly #byKey = new Map<KeyString, bigint>();
   /** For each lease, the keys that the write in progress has deleted. */
   readonly #leaving = new Map<Lease, KeyString[]>();
-  /** The lease of each key that a write has put which is not over yet. */
+  /** The new lease of each key that the write in progress has put. */
   readonly #joining = new Map<KeyString, bigint>();
 
   constructor(writes: StoreWrites) {
@@ -68,7 +68,7 @@ export class LeaseTable {
     return this.#leases.values();
   }
 
-  /** The keys of a lease as reads see them: what a write does to them counts from its end on. */
+  /** Returns the keys of a lease, as they were before the write in progress. */
   keysOf(id: bigint): readonly KeyString[] {
     const lease = this.#leases.get(id);
     return lease === undefined ? [] : [...lease.keys, ...(this.#leaving.get(lease) ?? [])];
@@ -84,13 +84,13 @@ export class LeaseTable {
     return lease;
   }
 
-  /** Forgets a lease. Its keys have to be deleted by the caller first, which detaches them. */
+  /** Removes a lease. The caller must first delete its keys, which detaches them. */
   remove(id: bigint): void {
     this.#leases.delete(id);
     this.#writes.delete('lease', leaseKey(id));
   }
 
-  /** Notes what is left of a lease, in seconds, so that a new leader need not begin anew. */
+  /** Records the remaining TTL in seconds, so that a new leader does not restart it. */
   checkpoint(id: bigint, remainingTtl: bigint): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
@@ -98,12 +98,12 @@ export class LeaseTable {
     this.#save(lease);
   }
 
-  /** Hangs a key that is put on a lease, 0 for none, and takes it off the one before. Nobody sees it until `settle`. */
+  /** Moves a key to a lease, or to none for 0. The change becomes visible at `settle`. */
   attach(key: KeyString, id: bigint): void {
     if (this.#joining.size > 0 || (this.#byKey.get(key) ?? 0n) !== id) this.#joining.set(key, id);
   }
 
-  /** Takes a deleted key off its lease. Nobody sees it until `settle`. */
+  /** Detaches a deleted key from its lease. The change becomes visible at `settle`. */
   detach(key: KeyString): void {
     if (this.#joining.size > 0) this.#joining.delete(key);
     const id = this.#byKey.get(key);
@@ -117,7 +117,7 @@ export class LeaseTable {
     else leaving.push(key);
   }
 
-  /** The write that attached and detached keys is over. */
+  /** Commits the attachments and detachments of the write in progress. */
   settle(): void {
     if (this.#leaving.size > 0) this.#leaving.clear();
     if (this.#joining.size > 0) {
@@ -139,7 +139,7 @@ export class LeaseTable {
     }
   }
 
-  /** Takes a lease as it stands in the engine. */
+  /** Loads a lease from its stored form. */
   restore(key: Uint8Array, value: Uint8Array): void {
     const id = new DataView(key.buffer, key.byteOffset).getBigInt64(0);
     const view = new DataView(value.buffer, value.byteOffset);
@@ -151,7 +151,7 @@ export class LeaseTable {
   }
 }
 
-/** What the engine holds of a lease under its key. */
+/** Encodes the stored form of a lease. */
 export function encodeLease({ ttl, remainingTtl }: Pick<Lease, 'ttl' | 'remainingTtl'>): Uint8Array {
   const value = Buffer.alloc(16);
   value.writeBigInt64BE(ttl, 0);

@@ -7,7 +7,7 @@ import type { KeyIndex } from './key-index.js';
 import { encodeRecord, encodeTombstone } from './record.js';
 import type { RecordStore } from './record-store.js';
 
-/** One change of one key, as watchers are told. */
+/** One change of one key, as delivered to watchers. */
 export interface Change {
   readonly key: KeyString;
   readonly main: number;
@@ -19,17 +19,17 @@ export interface Change {
   readonly record: Uint8Array;
 }
 
-/** Keys deleted between two turns of the event loop: some 10 ms of work. */
+/** The number of keys deleted per event-loop iteration, which is about 10 ms of work. */
 const deletesPerTurn = 2_000;
 
-/** Keys with all their revisions: what reads and writes of one member go through. */
+/** The MVCC store: all keys with their revisions. */
 export class KeyValueStore {
   readonly index: KeyIndex;
   readonly records: RecordStore;
   readonly leases: LeaseTable;
-  /** The newest revision. An empty store is at 1. */
+  /** The current revision. An empty store is at 1. */
   revision = 1;
-  /** Reads below it are refused; −1 before the first compaction. */
+  /** The revision of the last compaction, or −1. Reads below it are rejected. */
   compactRevision = -1;
 
   constructor(index: KeyIndex, records: RecordStore, leases: LeaseTable) {
@@ -39,12 +39,12 @@ export class KeyValueStore {
   }
 
   /**
-   * The revision that a read is served at: the asked one, or `current` for none.
-   * @throws Refusal `future-revision` and `compacted`
+   * Returns the revision at which to serve a read: `requested`, or `current` if that is not positive.
+   * @throws Refusal `future-revision` or `compacted`
    */
-  readRevision(asked: bigint, current = this.revision): number {
-    if (asked > BigInt(current)) throw new Refusal('future-revision');
-    const revision = asked <= 0n ? current : Number(asked);
+  readRevision(requested: bigint, current = this.revision): number {
+    if (requested > BigInt(current)) throw new Refusal('future-revision');
+    const revision = requested <= 0n ? current : Number(requested);
     if (revision < this.compactRevision) throw new Refusal('compacted');
     return revision;
   }
@@ -65,12 +65,12 @@ export class WriteTxn {
     this.#next = store.revision + 1;
   }
 
-  /** What a read sees now, and what a header says. */
+  /** The revision that reads inside this write see, and that its response header reports. */
   get revision(): number {
     return this.changes.length === 0 ? this.#next - 1 : this.#next;
   }
 
-  /** A lease that is not 0 must exist. Answers the new revision. */
+  /** Writes a key and returns the new revision. A non-zero lease must exist. */
   put(keyBytes: Uint8Array, value: Uint8Array, lease: bigint): number {
     const { index, records, leases } = this.#store;
     const key = keyToString(keyBytes);
@@ -89,8 +89,8 @@ export class WriteTxn {
   }
 
   /**
-   * Deletes keys that live, in the order given. A great many take several turns of the event loop, so that heartbeats go out and reads are
-   * served; those see the revision before until `end`.
+   * Deletes existing keys in the given order. Large deletes yield to the event loop, so that heartbeats and reads
+   * continue. Those reads see the previous revision until `end`.
    */
   deleteInTurns(keys: readonly KeyString[], nextTurn: () => Promise<void>): Awaitable<void> {
     const from = (start: number): Awaitable<void> => {
@@ -101,7 +101,7 @@ export class WriteTxn {
     return from(0);
   }
 
-  /** Makes the changes the newest revision, if there are any. */
+  /** Commits the changes, if any, as the new revision, and returns them. */
   end(): readonly Change[] {
     if (this.changes.length > 0) this.#store.revision = this.#next;
     this.#store.leases.settle();

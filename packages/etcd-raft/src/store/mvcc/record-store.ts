@@ -8,10 +8,10 @@ import type { RecentRecords } from './recent-records.js';
 import { revisionKey } from './revision.js';
 import type { Revision } from './revision.js';
 
-/** Records fetched from a slow engine between two turns of the event loop. */
+/** The number of records per engine read. */
 const recordsPerFetch = 200;
 
-/** A record that the index knew is gone: it was compacted, or everything was replaced by a snapshot, while it was being fetched. */
+/** The error for an indexed record that was compacted, or replaced by a snapshot, while it was being fetched. */
 export class RecordMissing extends Error {
   override readonly name = 'RecordMissing';
 }
@@ -24,8 +24,10 @@ const nothing: RecordsByName = new Map();
 export type RecordReader = (revision: Revision) => mvccpb.KeyValue;
 
 /**
- * The records of a store by revision: in the engine, and before that in memory until their batch is written. The pure step reads at
- * once, from memory and from what was prefetched for it; everybody else waits for the engine if it is slow and the record not recent.
+ * The records of a store, by revision. They stay in memory until their batch is written to the engine.
+ *
+ * Applying a command reads synchronously, from memory and from prefetched records. Other readers may wait for the
+ * engine.
  */
 export class RecordStore {
   readonly #space: SpaceReader;
@@ -34,22 +36,22 @@ export class RecordStore {
   /** Records of revisions that are not in the engine yet, by `main` and `sub`. */
   #unwritten = new Map<number, Uint8Array[]>();
   #bytes = 0;
-  /** Of what was appended and nothing else. */
+  /** The reader for commands that prefetch nothing. */
   readonly #unwrittenReader = this.#reader(nothing);
 
-  /** `recent`: for an engine that does not answer at once. */
+  /** `recent` is a cache for an asynchronous engine. */
   constructor(space: SpaceReader, writes: StoreWrites, recent?: RecentRecords) {
     this.#space = space;
     this.#writes = writes;
     this.#recent = recent;
   }
 
-  /** Bytes of all records with their keys. */
+  /** The total size of all records and their keys, in bytes. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** `sub` goes up by one within a `main`. */
+  /** Adds a record to the current batch. Within one `main`, `sub` must count up from 0. */
   append({ main, sub }: Revision, record: Uint8Array, tombstone: boolean): void {
     const key = revisionKey(main, sub, tombstone);
     if (sub === 0) this.#unwritten.set(main, [record]);
@@ -59,23 +61,23 @@ export class RecordStore {
     this.#bytes += key.length + record.length;
   }
 
-  /** The records that were appended are in the engine now. */
+  /** Signals that the appended records are now in the engine. */
   written(): void {
     if (this.#unwritten.size > 0) this.#unwritten = new Map();
   }
 
-  /** Counts a record that was found at the start, or takes away those that compaction dropped. */
+  /** Adjusts the total size, for records that were loaded at startup or dropped by compaction. */
   account(bytes: number): void {
     this.#bytes += bytes;
   }
 
-  /** Fetches what the pure step is about to read. Answers at once when the engine does. */
+  /** Fetches the records that a command is about to read. It is synchronous if the engine is. */
   prefetch(revisions: readonly Revision[]): Awaitable<RecordReader> {
     if (revisions.length === 0) return this.#unwrittenReader;
     return continueWith(this.readBytes(revisions), (records) => this.#reader(byRevision(revisions, records)));
   }
 
-  /** The records of these revisions, each one a live put. @throws RecordMissing */
+  /** Returns the records of these revisions, none of which may be a tombstone. @throws RecordMissing */
   readBytes(revisions: readonly Revision[]): Awaitable<Uint8Array[]> {
     const missing: number[] = [];
     const records = revisions.map((revision, place) => {
@@ -86,7 +88,10 @@ export class RecordStore {
     return this.#fetch(revisions, records, missing, 0);
   }
 
-  /** Fills in the records at `missing`, from the `done`th on. No step calls the next: a watcher may be told of a million changes at once. */
+  /**
+   * Fetches the records at the indexes `missing`, skipping the first `done`. It loops instead of recursing, because one
+   * request may need a million records.
+   */
   #fetch(
     revisions: readonly Revision[],
     records: (Uint8Array | undefined)[],
@@ -101,7 +106,7 @@ export class RecordStore {
           const { main, sub } = revisions[place]!;
           if (found[at] === undefined) throw new RecordMissing(`the record of revision ${main}/${sub} is missing`);
           records[place] = found[at];
-          // Long ranges would push out what is read again and again.
+          // Long ranges would evict the frequently read records.
           if (missing.length <= recordsPerFetch) this.#recent?.add(revisions[place]!, found[at]);
         }
       };

@@ -11,6 +11,6 @@ test('a record that is cut off has its own fields or is refused', () => {
     lease: 300n,
   });
   expect(readRecordFields(record)).toMatchObject({ created: 300, modified: 300, version: 1, lease: 300n });
-  expect(() => readRecordFields(record.subarray(0, -1))).toThrow('a record ends in the middle');
-  expect(() => readRecordHead(new Uint8Array())).toThrow('a record ends in the middle');
+  expect(() => readRecordFields(record.subarray(0, -1))).toThrow('a record is truncated');
+  expect(() => readRecordHead(new Uint8Array())).toThrow('a record is truncated');
 });

@@ -1,4 +1,7 @@
-/** What a record says, in the form of etcd's `mvccpb.KeyValue`: the same bytes on disk, so that hashes of stores can be compared. */
+/**
+ * The fields of a record. It is encoded as etcd's `mvccpb.KeyValue`, byte for byte, so that store hashes are
+ * comparable.
+ */
 export interface RecordFields {
   readonly key: Uint8Array;
   readonly created: number;
@@ -97,7 +100,7 @@ export function readRecordHead(record: Uint8Array): { readonly key: Uint8Array; 
   return { key, created: record[keyEnd] === 0x10 ? readVarint(record, keyEnd + 1).value : 0 };
 }
 
-/** All fields of a record but its value, which may be large. A delete has its key alone. */
+/** Reads all fields of a record except its value, which may be large. A tombstone has only a key. */
 export function readRecordFields(record: Uint8Array): Omit<RecordFields, 'value'> {
   let key = record;
   let [created, modified, version, lease] = [0, 0, 0, 0n];
@@ -133,7 +136,7 @@ export function readRecordFields(record: Uint8Array): Omit<RecordFields, 'value'
   return { key, created, modified, version, lease };
 }
 
-/** The value of a record as a view of it. */
+/** Returns the value of a record, as a view. */
 export function readRecordValue(record: Uint8Array): Uint8Array {
   for (let at = 0; at < record.length;) {
     const tag = record[at]!;
@@ -165,9 +168,9 @@ function readInt64(bytes: Uint8Array, at: number): bigint {
   }
 }
 
-/** Behind the end of a damaged record no number would ever end. */
+/** Reads one byte. Without the bounds check, a varint in a truncated record would never end. */
 function byteAt(bytes: Uint8Array, at: number): number {
   const byte = bytes[at];
-  if (byte === undefined) throw new Error('a record ends in the middle');
+  if (byte === undefined) throw new Error('a record is truncated');
   return byte;
 }

@@ -1,6 +1,6 @@
 /**
- * A place in the history of a store: `main` counts writes, `sub` the changes inside one. Both are numbers here: a store would need
- * 285 years at a million writes a second to leave the safe integers.
+ * A position in a store's history: `main` counts writes, and `sub` the changes within one. They are numbers because a
+ * million writes per second would take 285 years to exceed the safe integers.
  */
 export interface Revision {
   readonly main: number;
@@ -10,7 +10,9 @@ export interface Revision {
 const separator = 0x5f;
 const tombstoneMark = 0x74;
 
-/** The key of a record in the engine, etcd's own form: both numbers big-endian with `_` between, and a `t` after a delete. */
+/**
+ * Encodes the engine key of a record as etcd does: both numbers big-endian with `_` between, and `t` after a tombstone.
+ */
 export function revisionKey(main: number, sub: number, tombstone: boolean): Uint8Array {
   const key = Buffer.allocUnsafe(tombstone ? 18 : 17);
   key.writeUInt32BE(Math.floor(main / 0x1_0000_0000), 0);

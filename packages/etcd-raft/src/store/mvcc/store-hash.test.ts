@@ -1,15 +1,19 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
-import { nobody, StoreDriver } from '../../../test/store-driver.js';
+import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
 
 const key = Buffer.from('a');
-const put: Command = { kind: 'put', request: rpc.PutRequest.fromPartial({ key }), caller: nobody };
-const remove: Command = { kind: 'deleteRange', request: rpc.DeleteRangeRequest.fromPartial({ key }), caller: nobody };
+const put: Command = { kind: 'put', request: rpc.PutRequest.fromPartial({ key }), caller: anonymous };
+const remove: Command = {
+  kind: 'deleteRange',
+  request: rpc.DeleteRangeRequest.fromPartial({ key }),
+  caller: anonymous,
+};
 const compact = (revision: bigint): Command => ({
   kind: 'compact',
   request: { revision, physical: false },
-  caller: nobody,
+  caller: anonymous,
 });
 
 test('members that compact an empty store hash alike, also when one of them applies several compactions at once', async () => {

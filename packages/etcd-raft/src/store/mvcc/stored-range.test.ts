@@ -1,6 +1,6 @@
 import { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { nobody, StoreDriver } from '../../../test/store-driver.js';
+import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
 import { KeyHistory } from './key-history.js';
 
@@ -28,7 +28,7 @@ beforeAll(async () => {
     revision += 1;
     pairs.set(key, { key, value, created, modified: revision, version: version + 1 });
     const request = rpc.PutRequest.fromPartial({ key: Buffer.from(key), value: Buffer.from(value) });
-    return { kind: 'put', request, caller: nobody };
+    return { kind: 'put', request, caller: anonymous };
   };
   const puts = Array.from({ length: count }, (_, place) => put(place, (place * 7919) % 1_000));
   const again = Array.from({ length: count / 3 }, (_, place) => put(place * 3, place % 10));

@@ -1,22 +1,22 @@
 import type { Change } from '../mvcc/key-value-store.js';
 import { memoryOf } from './watcher.js';
 
-/** Changes, and bytes of memory, in each of two generations. */
-const mostChanges = 256;
-const mostBytes = 512 * 1024;
+/** The limits of each of the two generations. */
+const maxChanges = 256;
+const maxBytes = 512 * 1024;
 
-/** The changes of the newest revisions, without a gap: who watches from a moment ago, or fell behind for one, wants no others. */
+/** A gapless cache of the changes of the latest revisions. It serves watchers that start, or fall, slightly behind. */
 export class RecentChanges {
   #old: readonly Change[] = [];
   #young: Change[] = [];
-  /** Of the young generation. */
+  /** The memory of the young generation. */
   #bytes = 0;
 
-  /** All changes of the next revision. After one that is too large there is nothing here. */
+  /** Adds all changes of the next revision. A revision that exceeds the limits empties the cache. */
   add(changes: readonly Change[]): void {
     const bytes = memoryOf(changes);
-    const isTooLarge = changes.length > mostChanges || bytes > mostBytes;
-    if (isTooLarge || this.#young.length + changes.length > mostChanges || this.#bytes + bytes > mostBytes) {
+    const isTooLarge = changes.length > maxChanges || bytes > maxBytes;
+    if (isTooLarge || this.#young.length + changes.length > maxChanges || this.#bytes + bytes > maxBytes) {
       this.#old = isTooLarge ? [] : this.#young;
       this.#young = [];
       this.#bytes = 0;
@@ -32,13 +32,13 @@ export class RecentChanges {
     this.#bytes = 0;
   }
 
-  /** Whether all changes from a revision on are here. */
+  /** Returns whether the cache has all changes from `revision` on. */
   reaches(revision: number): boolean {
     const first = this.#old[0] ?? this.#young[0];
     return first !== undefined && revision >= first.main;
   }
 
-  /** All changes from a revision on, in their order; undefined when some of them are not here any more. */
+  /** Returns all changes from `revision` on, in order, or `undefined` if some have been evicted. */
   since(revision: number): readonly Change[] | undefined {
     if (!this.reaches(revision)) return undefined;
     return [...this.#old, ...this.#young].filter(({ main }) => main >= revision);

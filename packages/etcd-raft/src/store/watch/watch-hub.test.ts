@@ -2,7 +2,7 @@ import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { systemClock } from '@tikv-client/runtime';
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { nobody, StoreDriver } from '../../../test/store-driver.js';
+import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Change } from '../mvcc/key-value-store.js';
 import { keyRange } from '../mvcc/key-range.js';
 import { WatchHub } from './watch-hub.js';
@@ -351,12 +351,12 @@ test('a compaction takes nothing from who is behind since a moment ago, and the 
   const gone = watch(0, true);
   const rangeOf = rpc.DeleteRangeRequest.fromPartial({ key: Buffer.from('k'), rangeEnd: Buffer.from('l') });
   await driver.applyAll([
-    { kind: 'deleteRange', request: rangeOf, caller: nobody },
-    { kind: 'put', request: rpc.PutRequest.fromPartial({ key: Buffer.from('x') }), caller: nobody },
+    { kind: 'deleteRange', request: rangeOf, caller: anonymous },
+    { kind: 'put', request: rpc.PutRequest.fromPartial({ key: Buffer.from('x') }), caller: anonymous },
     {
       kind: 'compact',
       request: rpc.CompactionRequest.fromPartial({ revision: BigInt(stored.revision + 2) }),
-      caller: nobody,
+      caller: anonymous,
     },
   ]);
   await store.compacted();

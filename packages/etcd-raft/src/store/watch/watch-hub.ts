@@ -13,8 +13,8 @@ import { memoryOf } from './watcher.js';
 import type { Watcher, WatchOptions, WatchTarget } from './watcher.js';
 
 /**
- * Records and their bytes read from history between two turns of the event loop, and sent in one response: many clients take no more than
- * 4 MiB at once, and the transaction that fills it may have 1.5 MiB.
+ * The limits of one pass over history, and so of one response. Many clients accept at most 4 MiB per message, and the
+ * last transaction of a pass may add 1.5 MiB.
  */
 const recordsPerPass = 4000;
 const bytesPerPass = 2 * 1024 * 1024;
@@ -24,33 +24,35 @@ const eventsPerPass = 250_000;
 const bytesPerTurn = 16 * 1024 * 1024;
 
 type Records = Pick<SpaceSnapshot, 'close' | 'iterate'>;
-/** Where a watcher who is behind finds what it lacks: in memory, in what a compaction left for it, or in the engine. */
+/** The source of an unsynced watcher's events: the cache, history retained at a compaction, or the engine. */
 type Source = 'recent' | 'kept' | 'stored';
 
 export interface WatchHubDeps {
-  /** The records that the engine holds now. The hub closes them. */
+  /** Returns a snapshot of the engine's records. The hub closes it. */
   readonly records: () => Records;
   readonly clock: Pick<Clock, 'nextTurn'>;
-  /** Reads below it find nothing any more. */
+  /** Returns the revision below which history has been compacted. */
   readonly compactRevision: () => number;
-  /** History could not be read. */
+  /** Called when history cannot be read. */
   readonly failed: (error: unknown) => void;
 }
 
 /**
- * Everybody who watches one member's store. A watcher is either synced, and is told of changes as they come, or it reads history until
- * it is. Whoever does not take its events falls back to history, so nothing is kept in memory for slow clients. The newest of it is
- * remembered, once for all.
+ * The watchers of one member's store.
+ *
+ * A synced watcher receives changes as they are applied. An unsynced one reads history until it has caught up. A
+ * watcher whose client stops reading becomes unsynced, so no events are buffered for slow clients. One shared cache
+ * holds the latest changes.
  */
 export class WatchHub {
   readonly #deps: WatchHubDeps;
   readonly #synced = new WatcherGroup();
   readonly #unsynced = new WatcherGroup();
   readonly #recent = new RecentChanges();
-  /** Of this history is gone for who comes now. */
+  /** The revision below which new watchers cannot start. */
   #compactRevision: number;
   #kept: KeptHistory | undefined;
-  /** The newest revision that watchers were told of. */
+  /** The newest revision delivered to synced watchers. */
   #revision: number;
   #syncing = false;
   #sentEvents = 0;
@@ -67,17 +69,17 @@ export class WatchHub {
     return this.#synced.size + this.#unsynced.size;
   }
 
-  /** Of these, who is behind and reads history. */
+  /** The number of watchers that are reading history. */
   get unsyncedCount(): number {
     return this.#unsynced.size;
   }
 
-  /** Since the start. */
+  /** The number of events sent since startup. */
   get sentEvents(): number {
     return this.#sentEvents;
   }
 
-  /** `revision` is the store's: what comes after it is new. */
+  /** Adds a watcher. `revision` is the store's current revision. */
   watch(options: WatchOptions, target: WatchTarget, revision: number): Watcher {
     const { range, startRevision, withoutPuts, withoutDeletes } = options;
     const nextRevision = startRevision === 0 ? revision + 1 : startRevision;
@@ -92,7 +94,7 @@ export class WatchHub {
       isActive: true,
       lastRead: 0,
     };
-    this.#place(watcher);
+    this.#enroll(watcher);
     return watcher;
   }
 
@@ -102,17 +104,19 @@ export class WatchHub {
     if (!this.#synced.delete(watcher)) this.#unsynced.delete(watcher);
   }
 
-  /** True when the watcher has been told of everything up to `revision()`, and of nothing that it did not want yet. */
+  /**
+   * Returns whether the watcher has received everything up to `revision`, and its start revision is not in the future.
+   */
   isCurrent(watcher: Watcher): boolean {
     return this.#synced.has(watcher) && this.#revision >= watcher.startRevision;
   }
 
-  /** Everything up to here has been told to synced watchers. */
+  /** The newest revision delivered to synced watchers. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** Tells of the changes of one revision. They have to be in the engine. */
+  /** Delivers the changes of one revision. They must already be in the engine. */
   changed(revision: number, changes: readonly Change[]): void {
     this.#revision = revision;
     this.#recent.add(changes);
@@ -122,9 +126,9 @@ export class WatchHub {
     let bytes = 0;
     let isLate = false;
     for (const [watcher, wanted] of batches) {
-      const takesTurns = bytes >= bytesPerTurn || wanted.length > recordsPerPass;
-      if (watcher.target.isBlocked || takesTurns) {
-        isLate ||= takesTurns;
+      const mustYield = bytes >= bytesPerTurn || wanted.length > recordsPerPass;
+      if (watcher.target.isBlocked || mustYield) {
+        isLate ||= mustYield;
         this.#synced.delete(watcher);
         watcher.nextRevision = revision;
         this.#unsynced.add(watcher);
@@ -137,13 +141,13 @@ export class WatchHub {
   }
 
   /**
-   * To be called before anything is removed. Who is behind, maybe since a moment ago and by one large change, goes on as if nothing had
-   * happened; only the next compaction takes it away from them.
+   * Handles a compaction, and must be called before any record is removed. Watchers that are behind, perhaps by only
+   * one large change, keep access to the compacted history until the next compaction.
    */
   compacted(): void {
     const before = this.#compactRevision;
     this.#compactRevision = this.#deps.compactRevision();
-    // Two may come together.
+    // Two compactions may be applied in one batch.
     if (this.#compactRevision === before) return;
     this.#kept?.settleAll();
     const behind = [...this.#unsynced.all()].filter(
@@ -152,23 +156,23 @@ export class WatchHub {
     this.#kept = behind.length === 0 ? undefined : new KeptHistory(this.#deps.records(), this.#revision, behind);
   }
 
-  /** A client takes events again. */
+  /** Resumes delivery after a client has started reading again. */
   resume(): void {
     this.#sync();
   }
 
-  /** Everything was replaced by a snapshot whose newest revision this is. Watchers go on where they were. */
+  /** Handles a restored snapshot whose newest revision is `revision`. Watchers continue from their positions. */
   restored(revision: number): void {
     const synced = [...this.#synced.all()];
-    const told = this.#revision;
+    const delivered = this.#revision;
     this.#revision = revision;
     this.#recent.clear();
     this.#kept?.settleAll();
     this.#compactRevision = this.#deps.compactRevision();
     for (const watcher of synced) {
       this.#synced.delete(watcher);
-      watcher.nextRevision = Math.max(watcher.nextRevision, told + 1);
-      this.#place(watcher);
+      watcher.nextRevision = Math.max(watcher.nextRevision, delivered + 1);
+      this.#enroll(watcher);
     }
   }
 
@@ -177,7 +181,7 @@ export class WatchHub {
     watcher.target.sendEvents(watcher, changes, revision);
   }
 
-  #place(watcher: Watcher): void {
+  #enroll(watcher: Watcher): void {
     if (watcher.nextRevision > this.#revision) {
       this.#synced.add(watcher);
     } else {
@@ -192,14 +196,14 @@ export class WatchHub {
     const pass = (): void => {
       this.#pass().then(
         () => {
-          // Asked here, in one step with the end: who comes between would wait for nobody.
+          // Checked in the same step that clears the flag. Otherwise a watcher added in between would never be synced.
           if (this.#hasReader()) this.#deps.clock.nextTurn(pass);
           else this.#syncing = false;
         },
         (error: unknown) => {
           this.#syncing = false;
           this.#deps.failed(error);
-          // In silence nobody would find out that there is something to miss.
+          // Fail the watchers, or their clients would miss events without noticing.
           for (const watcher of Array.from(this.#unsynced.all())) {
             if (!watcher.isActive || watcher.target.isBlocked) continue;
             this.cancel(watcher);
@@ -208,7 +212,7 @@ export class WatchHub {
         },
       );
     };
-    // Later, so that the answer to the request that created a watcher goes first.
+    // Deferred, so that the response to the create request is sent first.
     this.#deps.clock.nextTurn(pass);
   }
 
@@ -217,7 +221,7 @@ export class WatchHub {
     return false;
   }
 
-  /** Reads one part of history for all who can take it; first for those who lack no more than is remembered. */
+  /** Reads one part of history for all unblocked watchers, starting with those that the cache can serve. */
   async #pass(): Promise<void> {
     for (const source of ['recent', 'kept', 'stored'] as const) {
       if (source === 'kept' && this.#kept === undefined) continue;
@@ -257,7 +261,7 @@ export class WatchHub {
       if (!watcher.isActive || watcher.nextRevision > upTo) continue;
       const wanted = batches.get(watcher);
       if (wanted !== undefined) {
-        // Others of the same stream may have filled it: what hundreds of them want must not pile up there.
+        // Other watchers may have filled the same stream. Do not buffer events for hundreds of them.
         if (watcher.target.isBlocked || bytes >= bytesPerTurn) continue;
         bytes += memoryOf(wanted);
         this.#send(watcher, wanted, newest);
@@ -273,7 +277,10 @@ export class WatchHub {
     }
   }
 
-  /** What the watchers of the current read want of the revisions from `from` on, whole revisions only, and the last one that was read. */
+  /**
+   * Reads complete revisions starting at `from`. Returns the events for each watcher of this read, and the last
+   * revision read.
+   */
   async #read(
     from: number,
     newest: number,
@@ -305,7 +312,7 @@ export class WatchHub {
       return { batches, upTo };
     }
     const range = { start: revisionKey(from, 0, false), end: revisionKey(newest + 1, 0, false) };
-    // One revision may have a million of them.
+    // One revision may have a million records.
     const visit = (stored: Records): Promise<void> =>
       visitInTurns(stored, { family: 'key', ...range }, turnsOf(this.#deps.clock), (revision, record) => {
         const { main, sub, tombstone } = decodeRevisionKey(revision);

@@ -113,9 +113,7 @@ test('the database of a killed etcd, whose log goes further, is refused where it
   expect([await whole.exitCode, whole.lines]).toEqual([0, []]);
   const behind = await statusWith(entryRecord(7n), stateRecord(7n), entryRecord(1_000n));
   expect(await behind.exitCode).toBe(1);
-  expect(behind.lines[0]).toMatch(
-    /etcd was killed before .* \(\d+ entries of its log are missing\): start it once more/,
-  );
+  expect(behind.lines[0]).toMatch(/etcd was killed before .* \(\d+ log entries are missing\)\. Start etcd again/);
 });
 
 test.each([
@@ -134,7 +132,7 @@ test('a snapshot with another byte in it is refused', async () => {
   saved[5_000]! ^= 1;
   const refused = await restore(saved);
   expect(await refused.exitCode).toBe(1);
-  expect(refused.lines).toEqual(['Error: the file is no complete snapshot: its checksum does not fit']);
+  expect(refused.lines).toEqual(['Error: the snapshot is incomplete or corrupt: its checksum does not match']);
 });
 
 test('a database whose revision was raised has a record of no key', async () => {

@@ -1,8 +1,8 @@
 import { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { StoredResponse } from '../store/apply/stored-answer.js';
-import { encodeAnswer } from './encode-answer.js';
+import type { StoredResponse } from '../store/apply/stored-response.js';
+import { encodeResponse } from './encode-response.js';
 
 type Operation = NonNullable<rpc.ResponseOp['response']>;
 /** The same answer twice: as the store gives it, and as the generated code takes it. */
@@ -57,7 +57,7 @@ const { answer } = fc.letrec<{ answer: Answer }>((tie) => ({
 test('answers of stored records have the bytes of the generated code', () => {
   fc.assert(
     fc.property(answer, ({ stored, operation }) => {
-      expect(Buffer.compare(encodeAnswer(stored, noTurn) as Uint8Array, generated(operation))).toBe(0);
+      expect(Buffer.compare(encodeResponse(stored, noTurn) as Uint8Array, generated(operation))).toBe(0);
     }),
     { seed: 20261224, numRuns: 1_000 },
   );
@@ -73,7 +73,10 @@ test('a long answer takes several turns, also where no part of it is long', asyn
   const responses = [response, response, response].map((one): StoredResponse => ({ kind: 'range', response: one }));
   let turns = 0;
   const nextTurn = async (): Promise<void> => void (turns += 1);
-  const encoded = await encodeAnswer({ kind: 'txn', response: { header: head, succeeded: true, responses } }, nextTurn);
+  const encoded = await encodeResponse(
+    { kind: 'txn', response: { header: head, succeeded: true, responses } },
+    nextTurn,
+  );
   expect(turns).toBe(2);
   const operation = { $case: 'responseRange', responseRange: { ...range, kvs, count: 20_000n } } as const;
   const wanted = rpc.TxnResponse.encode({
@@ -89,7 +92,7 @@ test('an answer of large values takes several turns', async () => {
   const header = { clusterId: 0n, memberId: 0n, revision: 300n, raftTerm: 0n };
   let turns = 0;
   const nextTurn = async (): Promise<void> => void (turns += 1);
-  await encodeAnswer({ kind: 'range', response: { header, records, more: false, count: 100 } }, nextTurn);
+  await encodeResponse({ kind: 'range', response: { header, records, more: false, count: 100 } }, nextTurn);
   expect(turns).toBe(2);
 });
 

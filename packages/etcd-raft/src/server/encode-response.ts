@@ -1,27 +1,27 @@
 import type { Awaitable } from '@tikv-client/engine';
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
-import type { StoredResponse, StoredTxn } from '../store/apply/stored-answer.js';
+import type { StoredResponse, StoredTxn } from '../store/apply/stored-response.js';
 import { continueWith } from '../store/continue-with.js';
 import { run } from '../store/coroutine.js';
 import type { Coroutine } from '../store/coroutine.js';
 import { TurnBudget } from '../store/work-in-turns.js';
 import type { NextTurn } from '../store/work-in-turns.js';
 import { BackwardWriter } from './backward-writer.js';
-import { longestNumber } from './encode-fields.js';
-import { longestHeader } from './encode-header.js';
+import { maxNumberBytes } from './encode-fields.js';
+import { maxHeaderBytes } from './encode-header.js';
 
 /**
- * The message that an answer of stored records stands for: nothing is decoded, and each record is copied once. A great many take several
- * turns of the event loop: `nextTurn` waits for each of them.
+ * Encodes a response made of stored records, without decoding them and with one copy of each. A large response is
+ * encoded in chunks, awaiting `nextTurn` between them.
  */
-export function encodeAnswer(answer: StoredResponse, nextTurn: NextTurn): Awaitable<Uint8Array> {
-  const out = new BackwardWriter(longestOf(answer));
-  return continueWith(writeAnswer(out, answer, new TurnBudget(nextTurn)), () => out.finish());
+export function encodeResponse(stored: StoredResponse, nextTurn: NextTurn): Awaitable<Uint8Array> {
+  const out = new BackwardWriter(maxBytesOf(stored));
+  return continueWith(writeResponse(out, stored, new TurnBudget(nextTurn)), () => out.finish());
 }
 
-/** Fields of a message in `BackwardWriter` come last to first. */
-function writeAnswer(out: BackwardWriter, answer: StoredResponse, budget: TurnBudget): Awaitable<void> {
-  const { kind, response } = answer;
+/** Writes the fields last to first, as `BackwardWriter` requires. */
+function writeResponse(out: BackwardWriter, stored: StoredResponse, budget: TurnBudget): Awaitable<void> {
+  const { kind, response } = stored;
   switch (kind) {
     case 'range':
       out.number(4, response.count);
@@ -45,7 +45,7 @@ function* writeTxn(out: BackwardWriter, txn: StoredTxn, budget: TurnBudget): Cor
   for (let place = txn.responses.length - 1; place >= 0; place -= 1) {
     const operation = txn.responses[place]!;
     const end = out.position;
-    const writing = writeAnswer(out, operation, budget);
+    const writing = writeResponse(out, operation, budget);
     if (writing instanceof Promise) yield writing;
     out.wrap(operationFields[operation.kind], end);
     out.wrap(3, end);
@@ -54,13 +54,13 @@ function* writeTxn(out: BackwardWriter, txn: StoredTxn, budget: TurnBudget): Cor
   out.header(txn.header);
 }
 
-/** Those of a `ResponseOp`. */
+/** The field numbers of `ResponseOp`. */
 const operationFields = { range: 1, put: 2, deleteRange: 3, txn: 4 } as const;
 
-/** To copy so many takes as long as all else that is done for a record. */
+/** Copying this many bytes costs as much as the fixed work per record. */
 const bytesPerRecord = 2048;
 
-/** The first `count` of them. */
+/** Writes the first `count` records. */
 function writeRecords(
   out: BackwardWriter,
   field: number,
@@ -77,23 +77,23 @@ function writeRecords(
   return undefined;
 }
 
-/** Beside its key and its value, as a field of a message. */
-const longestKeyValue = 80;
+/** The maximum size of a `KeyValue` field, excluding its key and value. */
+const maxKeyValueOverhead = 80;
 
-/** Bytes that an answer takes at most. */
-function longestOf(answer: StoredResponse): number {
-  let longest = longestHeader + 2 * longestNumber;
-  switch (answer.kind) {
+/** Returns an upper bound of a response's encoded size. */
+function maxBytesOf(stored: StoredResponse): number {
+  let maxBytes = maxHeaderBytes + 2 * maxNumberBytes;
+  switch (stored.kind) {
     case 'put': {
-      const { prevKv } = answer.response;
-      if (prevKv !== undefined) longest += longestKeyValue + prevKv.key.length + prevKv.value.length;
+      const { prevKv } = stored.response;
+      if (prevKv !== undefined) maxBytes += maxKeyValueOverhead + prevKv.key.length + prevKv.value.length;
       break;
     }
     case 'txn':
-      for (const operation of answer.response.responses) longest += 2 * longestNumber + longestOf(operation);
+      for (const operation of stored.response.responses) maxBytes += 2 * maxNumberBytes + maxBytesOf(operation);
       break;
     default:
-      for (const { length } of answer.response.records) longest += longestNumber + length;
+      for (const { length } of stored.response.records) maxBytes += maxNumberBytes + length;
   }
-  return longest;
+  return maxBytes;
 }

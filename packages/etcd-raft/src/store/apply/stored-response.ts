@@ -1,14 +1,14 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { StoredRange } from '../mvcc/stored-range.js';
 
-// Answers whose key-values are records as they are stored: nobody has to decode a million of them and encode them again. The headers tell
-// the revision, and the member that answers fills in the rest of the outermost one.
+// Responses whose key-values are still encoded as stored, so that large results need no decoding and re-encoding.
+// Headers hold only the revision. The serving member completes the outermost one.
 
 /** A `DeleteRangeResponse`. */
 export interface StoredDeletion {
   header: etcdserverpb.ResponseHeader;
   readonly deleted: number;
-  /** What the keys held, where that was asked for. */
+  /** The previous key-values, if they were requested. */
   readonly records: readonly Uint8Array[];
 }
 
