@@ -5,7 +5,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { compactVerify, CompactSign, errors, jwtVerify, SignJWT } from 'jose';
 import type { SignedTokens } from '../server/signed-tokens.js';
 import type { Caller } from '../store/auth/auth-table.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import { durationMs, FlagError } from './parse-flags.js';
 
 const defaultTtlMs = 5 * 60_000;

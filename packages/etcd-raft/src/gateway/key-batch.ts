@@ -1,4 +1,4 @@
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 
 /** What is wrong with a request, for its sender. */
 export class KeyApiError extends Error {

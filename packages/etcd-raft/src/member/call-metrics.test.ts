@@ -4,7 +4,7 @@ import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { ServerCall, UnaryHandler } from '@tikv-client/transport';
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
-import { Refusal } from '../store/refusal.js';
+import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 import { CallMetrics } from './call-metrics.js';
 
 const call = { metadata: [['client-api-version', '3.7']], peer: '' } as unknown as ServerCall;
@@ -31,6 +31,7 @@ test.each([
   ['a client that has stopped waiting', new StatusError(StatusCode.CANCELLED, ''), 1],
   ['a client whose deadline has passed', new StatusError(StatusCode.DEADLINE_EXCEEDED, ''), 1],
   ['members without a leader', new Refusal('no-leader'), 1],
+  ['a write that timed out', new UndeterminedOutcome('timeout'), 1],
   ['a key that may not be written', new Refusal('permission-denied'), 0],
 ])('%s: proposals that failed', async (_who, error, failed) => {
   const put = create(kvMethods.Put.path, () => Promise.reject(error));

@@ -4,7 +4,7 @@ import type { Handlers, StreamHandler, UnaryHandler } from '@tikv-client/transpo
 import { StatusCode } from '@tikv-client/transport';
 import { Counter, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
-import { Refusal } from '../store/refusal.js';
+import { EtcdServerError } from '../store/etcd-errors.js';
 import { requestStats } from './request-stats.js';
 import { BufferedCounter } from './buffered-counter.js';
 import type { CounterCell } from './buffered-counter.js';
@@ -29,7 +29,7 @@ export interface CallMetricsDeps {
 /** Methods that propose nothing, or mostly wait for other callers. */
 const reads =
   /\/(?:Range|Lock|Campaign|Status|Hash|HashKV|MemberList|MoveLeader|Defragment|LeaseTimeToLive|LeaseLeases|AuthStatus|Authenticate|UserGet|UserList|RoleGet|RoleList|Leader|Check|List)$/;
-/** The reasons that count as a onError proposal or read. */
+/** The reasons that count as a failed proposal or read. */
 const failures: ReadonlySet<string> = new Set([
   'no-leader',
   'stopped',
@@ -239,7 +239,7 @@ function labelsOf(path: string, type: string): Record<string, string> {
 /** Whether the client or the server gave up. A client with a short deadline gives up first when there is no leader. */
 function isTimeout(error: unknown, code: number): boolean {
   if (code === StatusCode.CANCELLED || code === StatusCode.DEADLINE_EXCEEDED) return true;
-  return error instanceof Refusal && failures.has(error.reason);
+  return error instanceof EtcdServerError && failures.has(error.reason);
 }
 
 function codeOf(error: unknown): number {

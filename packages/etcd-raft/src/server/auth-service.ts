@@ -1,7 +1,7 @@
 import { authMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import type { Handlers } from '@tikv-client/transport';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import type { Gate } from './gate.js';
 import type { Passwords } from './passwords.js';
 import { command } from './served-member.js';

@@ -1,7 +1,7 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import type { mvccpb } from '@tikv-client/etcd-proto';
 import { keyRange } from '../store/mvcc/key-range.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import type { WatchHub } from '../store/watch/watch-hub.js';
 import type { KvService } from './kv-service.js';
 import type { LeaseService } from './lease-service.js';

@@ -1,5 +1,5 @@
 import type { EtcdStore } from '../store/etcd-store.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import { etcdVersion } from './server-options.js';
 
 const released = etcdVersion.replace(/\.\d+$/, '.0');

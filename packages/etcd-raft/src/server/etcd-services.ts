@@ -5,7 +5,7 @@ import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import { healthHandlers, HealthStatuses } from '@tikv-client/transport';
 import type { Handlers } from '@tikv-client/transport';
 import { SimpleTokens } from '../store/auth/simple-tokens.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import type { EtcdStore, StoreResult } from '../store/etcd-store.js';
 import { WatchHub } from '../store/watch/watch-hub.js';
 import { authHandlers } from './auth-service.js';

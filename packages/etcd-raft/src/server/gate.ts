@@ -9,7 +9,7 @@ import type {
   UnaryHandler,
 } from '@tikv-client/transport';
 import { ResponseStream } from './response-stream.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import { toEtcdError } from './to-etcd-error.js';
 import { metadataValue } from './served-member.js';
 import type { ServedMember } from './served-member.js';

@@ -11,7 +11,7 @@ import type { Caller } from '../store/auth/auth-table.js';
 import { continueWith } from '../store/continue-with.js';
 import { hasDefaultOrder, hasRevisionFilters } from '../store/mvcc/range-read.js';
 import type { StoredRange } from '../store/mvcc/stored-range.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import type { NextTurn } from '../store/work-in-turns.js';
 import type { Gate } from './gate.js';
 import type { Quota } from './quota.js';

@@ -1,7 +1,7 @@
 import { callPeer, setPeerHandler } from '@tikv-client/raft-node/internal';
 import type { Timer } from '@tikv-client/runtime';
 import type { Caller } from '../store/auth/auth-table.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import { LeaseClock } from '../store/lease/lease-clock.js';
 import type { Lease } from '../store/lease/lease-table.js';
 import type { LeaseTime } from '../store/lease/lease-times.js';

@@ -4,7 +4,7 @@ import type { Handlers, ServerCall } from '@tikv-client/transport';
 import type { PermissionCheck } from '../store/auth/check-permission.js';
 import { leaseCost } from '../store/apply/quota-cost.js';
 import { keyFromString } from '../store/key-string.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import type { Gate } from './gate.js';
 import type { LeaseKeeper } from './lease-keeper.js';
 import type { Quota } from './quota.js';

@@ -2,7 +2,7 @@ import { lockMethods } from '@tikv-client/etcd-proto';
 import type { v3lockpb } from '@tikv-client/etcd-proto';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Handlers, ServerCall } from '@tikv-client/transport';
-import { Refusal } from '../store/refusal.js';
+import { EtcdServerError } from '../store/etcd-errors.js';
 import type { Claims } from './claim.js';
 import type { Gate } from './gate.js';
 import type { KvService } from './kv-service.js';
@@ -33,14 +33,14 @@ export function lockHandlers(claims: Claims, kv: KvService, gate: Gate): NonNull
 }
 
 /**
- * Locks and elections are clients inside of etcd's server. Its own errors leave them with their text and no code; that the time was over is
- * gRPC's, and stays what it is.
+ * In etcd, locks and elections are clients inside the server. The server's errors therefore keep their text but lose
+ * their code. An exceeded deadline is gRPC's error, and stays unchanged.
  */
 export async function withPlainErrors<Value>(result: Promise<Value>): Promise<Value> {
   try {
     return await result;
   } catch (error) {
-    if (error instanceof Refusal && error.status.code !== StatusCode.DEADLINE_EXCEEDED)
+    if (error instanceof EtcdServerError && error.status.code !== StatusCode.DEADLINE_EXCEEDED)
       throw new StatusError(StatusCode.UNKNOWN, error.message);
     throw error;
   }

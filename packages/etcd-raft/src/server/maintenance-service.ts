@@ -1,6 +1,6 @@
 import { etcdserverpb as rpc, maintenanceMethods } from '@tikv-client/etcd-proto';
 import type { Handlers, ServerCall } from '@tikv-client/transport';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import { clusterVersion, downgradeTarget, versionOf, withoutPatch } from './cluster-version.js';
 import { EtcdSnapshot } from './database/etcd-snapshot.js';
 import type { Gate } from './gate.js';

@@ -1,7 +1,7 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { anonymous } from '../store/auth/auth-table.js';
 import type { Change } from '../store/mvcc/key-value-store.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import { command, unbounded } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 

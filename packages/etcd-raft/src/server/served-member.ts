@@ -9,7 +9,7 @@ import type { Caller } from '../store/auth/auth-table.js';
 import { encodeCommand } from '../store/command.js';
 import type { Command, CommandKind } from '../store/command.js';
 import type { EtcdStore, StoreResult } from '../store/etcd-store.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import type { SignedTokens } from './signed-tokens.js';
 import { toEtcdError } from './to-etcd-error.js';
 import type { ResolvedServiceOptions } from './server-options.js';

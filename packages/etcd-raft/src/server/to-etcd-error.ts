@@ -1,10 +1,11 @@
 import { ReplicationError } from '@tikv-client/raft-node';
 import { StatusCode, StatusError } from '@tikv-client/transport';
-import { Refusal } from '../store/refusal.js';
+import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 
-/** What a caller is told when a member could not do what its services asked of it. */
+/** Converts a replicator's error to the one that etcd's clients expect. Other errors are returned unchanged. */
 export function toEtcdError(error: unknown): unknown {
   if (!(error instanceof ReplicationError)) return error;
   if (error.code === 'storage-failed') return new StatusError(StatusCode.UNAVAILABLE, `etcdserver: ${error.message}`);
-  return new Refusal(error.code === 'peer-unreachable' ? 'timeout' : error.code);
+  const reason = error.code === 'peer-unreachable' ? 'timeout' : error.code;
+  return error.outcome === 'undetermined' ? new UndeterminedOutcome(reason) : new Refusal(reason);
 }

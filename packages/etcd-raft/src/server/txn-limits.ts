@@ -1,7 +1,7 @@
 import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { keyToString } from '../store/key-string.js';
 import type { KeyString } from '../store/key-string.js';
-import { Refusal } from '../store/refusal.js';
+import { Refusal } from '../store/etcd-errors.js';
 import { DeletedKeys } from './deleted-keys.js';
 
 const { RangeRequest_SortOrder: SortOrder, RangeRequest_SortTarget: SortTarget } = rpc;

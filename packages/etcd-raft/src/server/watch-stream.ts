@@ -7,7 +7,7 @@ import { continueWith } from '../store/continue-with.js';
 import type { Change } from '../store/mvcc/key-value-store.js';
 import { keyRange } from '../store/mvcc/key-range.js';
 import { RecordMissing } from '../store/mvcc/record-store.js';
-import { Refusal } from '../store/refusal.js';
+import { EtcdServerError, Refusal } from '../store/etcd-errors.js';
 import type { WatchHub } from '../store/watch/watch-hub.js';
 import { memoryOf } from '../store/watch/watcher.js';
 import type { Watcher, WatchTarget } from '../store/watch/watcher.js';
@@ -152,7 +152,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       const caller = await this.#member.callerOrAnonymous(this.#call);
       this.#member.store.state.auth.requireRead(caller, key, request.rangeEnd);
     } catch (error) {
-      if (error instanceof Refusal) return refuse(asGoPrintsIt(error));
+      if (error instanceof EtcdServerError) return refuse(asGoPrintsIt(error));
       throw error;
     }
     if (this.#isClosed) return;
@@ -282,7 +282,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
 }
 
 /** etcd puts the printed form of a gRPC error into the reason of a cancelled watch. */
-function asGoPrintsIt({ reason, message }: Refusal): string {
+function asGoPrintsIt({ reason, message }: EtcdServerError): string {
   const code = goCodes[reason as keyof typeof goCodes] ?? 'PermissionDenied';
   const text = reason in goCodes ? message : new Refusal('permission-denied').message;
   return `rpc error: code = ${code} desc = ${text}`;

@@ -9,7 +9,7 @@ import { NaiveStore } from '../../test/naive-store.js';
 import type { NaivePair } from '../../test/naive-store.js';
 import { newEngine, anonymous, StoreDriver } from '../../test/store-driver.js';
 import type { Command } from './command.js';
-import { Refusal } from './refusal.js';
+import { Refusal } from './etcd-errors.js';
 
 const key = fc.constantFrom('a', 'b', 'b\0', 'c', '\u00ff');
 const value = fc.string({ maxLength: 3, unit: 'grapheme-ascii' });

@@ -14,7 +14,7 @@ import { decodeRange, readStoredRange } from './mvcc/stored-range.js';
 import type { StoredRange } from './mvcc/stored-range.js';
 import type { StoredTxn } from './apply/stored-response.js';
 import type { StoreHash } from './mvcc/store-hash.js';
-import { Refusal } from './refusal.js';
+import { Refusal } from './etcd-errors.js';
 import { RecordMissing } from './mvcc/record-store.js';
 import { pairsOf, readSnapshot, writeSnapshot } from './store-snapshot.js';
 import type { StoredPair } from './store-snapshot.js';

@@ -255,7 +255,9 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     const starting = cluster.startMember('etcd-2');
     await expect(cluster.startMember('etcd-2')).rejects.toThrow('etcd-2 is running');
     const notItsName = cluster.leader as unknown as string;
-    await expect(cluster.stopMember(notItsName)).rejects.toThrow('must be the name of a member: etcd-1, etcd-2, etcd-3');
+    await expect(cluster.stopMember(notItsName)).rejects.toThrow(
+      'must be the name of a member: etcd-1, etcd-2, etcd-3',
+    );
     const [started] = await served.run(Promise.allSettled([starting, cluster.close()]));
     expect(started).toMatchObject({ status: 'rejected', reason: { code: 'CLOSED' } });
     expect(cluster.members.filter(({ isRunning }) => isRunning)).toEqual([]);

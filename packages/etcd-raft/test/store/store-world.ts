@@ -5,7 +5,7 @@ import type { SimulatedClock } from '@tikv-client/runtime';
 import type { ScriptArgs } from '@tikv-client/simulator';
 import { keyRange } from '../../src/store/mvcc/key-range.js';
 import { decodeRevisionKey } from '../../src/store/mvcc/revision.js';
-import { Refusal } from '../../src/store/refusal.js';
+import { Refusal } from '../../src/store/etcd-errors.js';
 import { WatchHub } from '../../src/store/watch/watch-hub.js';
 import { StoreDriver } from '../store-driver.js';
 import { ScriptWatcher } from './script-watcher.js';

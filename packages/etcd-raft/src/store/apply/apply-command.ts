@@ -5,7 +5,7 @@ import type { Lease } from '../lease/lease-table.js';
 import type { Change, KeyValueStore, WriteTxn } from '../mvcc/key-value-store.js';
 import type { RecordReader } from '../mvcc/record-store.js';
 import { headerAt } from '../mvcc/range-read.js';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../etcd-errors.js';
 import type { StoreState } from '../store-state.js';
 import { applyAuthCommand } from './auth-commands.js';
 import type { TokenEvents } from './auth-commands.js';

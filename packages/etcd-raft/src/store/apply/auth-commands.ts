@@ -3,7 +3,7 @@ import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { root } from '../auth/auth-table.js';
 import type { AuthTable } from '../auth/auth-table.js';
 import type { Command, CommandKind } from '../command.js';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../etcd-errors.js';
 
 /** The events that affect simple tokens, which are not part of the replicated state. */
 export interface TokenEvents {

@@ -4,7 +4,7 @@ import type { KeyState } from '../mvcc/key-history.js';
 import type { KeyValueStore, WriteTxn } from '../mvcc/key-value-store.js';
 import type { RecordReader } from '../mvcc/record-store.js';
 import { headerAt } from '../mvcc/range-read.js';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../etcd-errors.js';
 
 // All checks run before any change. Applying cannot fail afterwards, so a transaction never needs a rollback.
 

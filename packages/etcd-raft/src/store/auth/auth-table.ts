@@ -1,7 +1,7 @@
 import { authpb } from '@tikv-client/etcd-proto';
 import type { StoreWrites } from '../store-writes.js';
 import { keyToString } from '../key-string.js';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../etcd-errors.js';
 import { Intervals } from './intervals.js';
 
 const { Permission_Type: PermissionType } = authpb;

@@ -1,6 +1,6 @@
 import type { StoreWrites } from '../store-writes.js';
 import type { KeyString } from '../key-string.js';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../etcd-errors.js';
 
 /** The maximum TTL, in seconds. */
 const maxTtl = 9_000_000_000n;

@@ -2,7 +2,7 @@ import type { Awaitable } from '@tikv-client/engine';
 import { keyFromString, keyToString } from '../key-string.js';
 import type { KeyString } from '../key-string.js';
 import type { LeaseTable } from '../lease/lease-table.js';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../etcd-errors.js';
 import type { KeyIndex } from './key-index.js';
 import { encodeRecord, encodeTombstone } from './record.js';
 import type { RecordStore } from './record-store.js';

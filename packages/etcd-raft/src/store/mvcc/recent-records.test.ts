@@ -2,7 +2,7 @@ import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
 import { AsyncEngine } from '../../../test/async-engine.js';
 import { newEngine, StoreDriver } from '../../../test/store-driver.js';
-import { Refusal } from '../refusal.js';
+import { Refusal } from '../etcd-errors.js';
 import { RecentRecords } from './recent-records.js';
 
 /** Counts the ways to the disk. */

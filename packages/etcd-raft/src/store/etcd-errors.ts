@@ -2,13 +2,13 @@ import { StatusCode } from '@tikv-client/transport';
 
 const prefix = 'etcdserver: ';
 
-type RefusalWords = readonly [code: StatusCode, text: string, beginning?: string];
+type WireError = readonly [code: StatusCode, text: string, prefix?: string];
 
 /**
- * Everything etcd refuses by name, with the status and the text that clients match (etcd: `api/v3rpc/rpctypes/error.go`). A third entry is
- * the beginning of a text that does not begin as the others do.
+ * etcd's named errors, with the status and the text that clients match (etcd: `api/v3rpc/rpctypes/error.go`). A third
+ * entry replaces the usual prefix of the text.
  */
-const refusals = {
+const etcdErrors = {
   'empty-key': [StatusCode.INVALID_ARGUMENT, 'key is not provided'],
   'key-not-found': [StatusCode.INVALID_ARGUMENT, 'key not found'],
   'value-provided': [StatusCode.INVALID_ARGUMENT, 'value is provided'],
@@ -29,7 +29,7 @@ const refusals = {
 
   'member-exists': [StatusCode.FAILED_PRECONDITION, 'member ID already exist'],
   'peer-url-exists': [StatusCode.FAILED_PRECONDITION, 'Peer URLs already exists'],
-  // etcd answers this one and `too-many-requests` with an error of its client package, which leaves as UNKNOWN.
+  // For this and `too-many-requests`, etcd returns an error of its client package, which gRPC sends as UNKNOWN.
   'not-enough-started-members': [StatusCode.UNKNOWN, 're-configuration failed due to not enough started members'],
   'invalid-peer-urls': [StatusCode.INVALID_ARGUMENT, 'given member URLs are invalid'],
   'member-not-found': [StatusCode.NOT_FOUND, 'member not found'],
@@ -71,7 +71,7 @@ const refusals = {
   'leader-changed': [StatusCode.UNAVAILABLE, 'leader changed'],
   stopped: [StatusCode.UNAVAILABLE, 'server stopped'],
   timeout: [StatusCode.UNAVAILABLE, 'request timed out'],
-  // What gRPC makes of Go's own error, which etcd passes on.
+  // etcd passes on Go's context error, and gRPC converts it to this status.
   'timeout-not-proposed': [StatusCode.DEADLINE_EXCEEDED, 'context deadline exceeded', ''],
   'timeout-leader-lost': [StatusCode.UNAVAILABLE, 'request timed out, possibly due to previous leader failure'],
   'timeout-connection-lost': [StatusCode.UNAVAILABLE, 'request timed out, possibly due to connection lost'],
@@ -82,21 +82,34 @@ const refusals = {
   'wrong-downgrade-version-format': [StatusCode.INVALID_ARGUMENT, 'wrong downgrade target version format'],
   'invalid-downgrade-target': [StatusCode.INVALID_ARGUMENT, 'invalid downgrade target version'],
   'downgrade-in-process': [StatusCode.FAILED_PRECONDITION, 'cluster has a downgrade job in progress'],
-} as const satisfies Record<string, RefusalWords>;
+} as const satisfies Record<string, WireError>;
 
-export type RefusalReason = keyof typeof refusals;
+/** The name of one of etcd's errors. */
+export type EtcdErrorReason = keyof typeof etcdErrors;
 
-/** etcd's own error for a request that was understood and not done. Nothing of the request was applied. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
-  readonly reason: RefusalReason;
-  /** What a gRPC caller gets. */
+/**
+ * An error with etcd's status and text. The subclass tells whether the request can still take effect. The wire does
+ * not, because etcd uses texts such as "request timed out" for both outcomes.
+ */
+export abstract class EtcdServerError extends Error {
+  readonly reason: EtcdErrorReason;
+  /** The status that a gRPC client receives. */
   readonly status: { readonly code: StatusCode; readonly message: string };
 
-  constructor(reason: RefusalReason) {
-    const [code, text, beginning = prefix]: RefusalWords = refusals[reason];
-    super(beginning + text);
+  constructor(reason: EtcdErrorReason) {
+    const [code, text, ownPrefix = prefix]: WireError = etcdErrors[reason];
+    super(ownPrefix + text);
     this.reason = reason;
     this.status = { code, message: this.message };
   }
+}
+
+/** The request was rejected. None of it has been applied, or ever will be. */
+export class Refusal extends EtcdServerError {
+  override readonly name = 'Refusal';
+}
+
+/** The member stopped waiting for a request that may have been applied, or may still be. */
+export class UndeterminedOutcome extends EtcdServerError {
+  override readonly name = 'UndeterminedOutcome';
 }

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createSystemDisk } from '../src/index.js';
+import { createSystemDisk } from './system-disk.js';
 
 /** Whether `work` completes before the event loop polls for I/O, which a write on the thread pool cannot. */
 async function completesWithoutPolling(work: Promise<void>): Promise<boolean> {
