@@ -11,6 +11,19 @@ async function withOwnSafePoints(...names: string[]): Promise<TikvClient[]> {
 }
 
 describe('admin.collectGarbage', () => {
+  test('stops at a protected change feed in a keyspace with its own safe point', async () => {
+    const [client] = (await withOwnSafePoints('only')) as [TikvClient];
+    const scope = { keyspaceId: client.keyspace?.id };
+    const feed = await client.txn.watch({}, { protect: { id: 'copy' } });
+    await feed.close();
+    const target = await client.pd.getTimestamp();
+    expect(await client.admin.collectGarbage(target)).toMatchObject({ safePoint: feed.timestamp });
+    expect(await client.pd.getGcState(scope.keyspaceId)).toMatchObject({ txnSafePoint: feed.timestamp });
+    await feed.unprotect();
+    expect(await client.pd.gcBarriers.list(scope)).toEqual([]);
+    expect(await client.admin.collectGarbage(target)).toMatchObject({ safePoint: target });
+  });
+
   test('does not pass another keyspace with its own safe point, until that one has collected too', async () => {
     const [one, two] = (await withOwnSafePoints('one', 'two')) as [TikvClient, TikvClient];
     const older = await two.snapshot();

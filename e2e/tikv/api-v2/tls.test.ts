@@ -12,6 +12,7 @@ describe('an embedded cluster with certificates of its own', () => {
     expect(client.apiVersion).toBe('v2');
     await client.raw.put('k', 'v');
     expect(text(await client.raw.get('k'))).toBe('v');
+    expect((await client.txn.watch({})).debugSnapshot()).toMatchObject({ streams: 1, registrations: 1 });
     const [member] = await client.pd.members();
     expect(member?.clientUrls).toEqual([`https://${cluster.pdEndpoints[0]}`]);
   });

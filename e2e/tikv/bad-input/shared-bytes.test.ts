@@ -3,6 +3,7 @@ import { SeededRandom } from '@tikv-client/runtime';
 import { KeyExistsError } from 'tikv-client';
 import type { PdKeyRange, RawClient, RegionInfo, Snapshot, TikvClient, Transaction } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
+import { nextChanges } from '../change-feed/follower.js';
 import { Simulated } from '../hostile/simulated.js';
 
 const rounds = 60;
@@ -353,4 +354,28 @@ describe('memory has one owner: arguments are overwritten at once, results overw
       })(),
     );
   });
+});
+
+test('a change feed copies its range, and each key and value that it delivers has its own memory', async () => {
+  const sim = await Simulated.start({ stores: 1, apiVersion: 'v2' });
+  const client = await sim.client({ apiVersion: 'v2' });
+  const vandal = new Vandal(1);
+  const range = { start: 'a', end: 'c' };
+  const written = ['short', 'x'.repeat(100), 'y'.repeat(long)];
+  await sim.run(
+    (async () => {
+      const txnFeed = await vandal.spoil(client.txn.watch(vandal.giveRange(range)));
+      const rawFeed = await vandal.spoil(client.raw.watch(vandal.giveRange(range)));
+      for (const value of written) {
+        await client.runTransaction(async (txn) => txn.put('b', value));
+        await client.raw.put('b', value);
+      }
+      for (const feed of [txnFeed, rawFeed]) {
+        const changes = await nextChanges(feed, written.length);
+        expect(
+          changes.map(({ key, value, previous }) => [key, value, previous].map((bytes) => vandal.take(bytes))),
+        ).toEqual(written.map((value, i) => ['b', value, feed === txnFeed ? written[i - 1] : undefined]));
+      }
+    })(),
+  );
 });

@@ -55,6 +55,21 @@ async function write(client: TikvClient, keys: readonly string[], options: objec
 }
 
 describe('a meter', () => {
+  test('sees the changes, lag and memory of an open change feed', async () => {
+    const own = await createEmbeddedCluster({ stores: 1, cdcResolvedTsIntervalMs: 20 });
+    onTestFinished(() => own.close());
+    const { meter, gathered } = meterOf();
+    await using client = await createTikvClient({ pd: own.pdEndpoints }, { meter });
+    const feed = await client.txn.watch({ end: 'c' });
+    await write(client, ['a', 'b']);
+    await feed[Symbol.asyncIterator]().next();
+    expect(Object.fromEntries(await gathered())).toMatchObject({
+      change_feed_changes_total: 2,
+      change_feed_buffered_bytes: 0,
+      change_feed_lag_seconds: expect.toSatisfy((seconds: number) => seconds >= 0 && seconds < 60) as number,
+    });
+  });
+
   test('sees calls, commits by their way, and what got in the way', async () => {
     const { meter, gathered } = meterOf();
     const client = await connect({ meter });

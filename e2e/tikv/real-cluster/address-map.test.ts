@@ -72,6 +72,19 @@ test('PD, stores and status ports are reached through their mapped addresses', a
   expect((await client.pd.getAllStores()).map((store) => store.address)).toEqual([address]);
 });
 
+test('a change feed opens its own connection to the mapped address', async () => {
+  const cluster = await clusterUnderTest();
+  const { stores, forwards, addressMap } = await forwardAll(cluster);
+  const client = await cluster.connect({ addressMap });
+  await client.runTransaction(async (txn) => txn.put(cluster.key('a'), 'mapped'));
+  const forward = forwards.get(stores[0]?.address ?? '') ?? expect.unreachable();
+  const before = forward.connections;
+
+  await client.txn.watch({ prefix: cluster.prefix });
+
+  expect(forward.connections).toBe(before + 1);
+});
+
 test('a forwarded request names the leader by its advertised address', async () => {
   const cluster = await clusterUnderTest({ data: 'raw', stores: 3 });
   const { direct, stores, forwards, addressMap } = await forwardAll(cluster);

@@ -1,0 +1,29 @@
+import type { Change, ChangeBatch, ChangeFeed, TikvClient } from 'tikv-client';
+import { text } from '../txn/txn-setup.js';
+
+/** `key=value` or `key deleted`. */
+export function describeChange({ key, value }: Change): string {
+  return value === undefined ? `${text(key)} deleted` : `${text(key)}=${text(value)}`;
+}
+
+/** The next batch. It leaves the feed open. */
+export async function nextBatch<K, V>(feed: ChangeFeed<K, V>): Promise<ChangeBatch<K, V>> {
+  const result = await feed[Symbol.asyncIterator]().next();
+  if (result.done === true) throw new Error('the feed has ended');
+  return result.value;
+}
+
+/** Reads batches until they hold at least this many changes. */
+export async function nextChanges<K, V>(feed: ChangeFeed<K, V>, count: number): Promise<Change<K, V>[]> {
+  const changes: Change<K, V>[] = [];
+  while (changes.length < count) changes.push(...(await nextBatch(feed)).changes);
+  return changes;
+}
+
+/** All changes up to the present, described. The feed needs the option `progress`. */
+export async function catchUp(feed: ChangeFeed, client: TikvClient): Promise<string[]> {
+  const now = await client.pd.getTimestamp();
+  const changes: Change[] = [];
+  while (feed.timestamp < now) changes.push(...(await nextBatch(feed)).changes);
+  return changes.map(describeChange);
+}

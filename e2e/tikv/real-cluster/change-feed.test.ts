@@ -1,0 +1,84 @@
+import { text as textCodec } from 'tikv-client';
+import { describe, expect, it } from 'vitest';
+import { catchUp, describeChange, nextChanges } from '../change-feed/follower.js';
+import { put } from '../txn/txn-setup.js';
+import { clusterUnderTest, until } from './cluster-under-test.js';
+
+const embedded = { cdcResolvedTsIntervalMs: 20, rawTimestampLagMs: 60, tickMs: 20, electionTimeoutMs: 100 };
+
+describe('a change feed', () => {
+  it(
+    'delivers every commit once across a split, a leader transfer and a killed store',
+    { timeout: 180_000 },
+    async () => {
+      const cluster = await clusterUnderTest({ stores: 3, embedded });
+      const [client, writer] = [await cluster.connect(), await cluster.connect({ timeoutMs: 60_000 })];
+      const [left, right] = [cluster.key('a'), cluster.key('z')];
+      const feed = await client.txn.watch({ prefix: cluster.prefix }, { progress: true });
+      const expected: string[] = [];
+      const write = async (): Promise<void> => {
+        const value = `${expected.length}`.padEnd(expected.length % 4 === 0 ? 300 : 1, '.');
+        await put(writer, { [left]: value, [right]: value });
+        expected.push(`${left}=${value}`, `${right}=${value}`);
+      };
+      await write();
+      await Promise.all([write(), cluster.split(client, cluster.key('m'))]);
+      const [, leader] = await Promise.all([write(), cluster.transferLeader(client, right)]);
+      const seen = await catchUp(feed, client);
+      await write();
+      await cluster.stopStore(leader);
+      await write();
+      seen.push(...(await catchUp(feed, client)));
+      await cluster.startStore(leader);
+      await cluster.transferLeader(client, right, leader);
+      await write();
+      expect([...seen, ...(await catchUp(feed, client))]).toEqual(expected);
+    },
+  );
+
+  it('pauses for a stalled consumer and catches up', async () => {
+    const cluster = await clusterUnderTest({ embedded });
+    const client = await cluster.connect();
+    const feed = await client.txn.watch({ prefix: cluster.prefix }, { bufferBytes: 64 * 1024, progress: true });
+    const pairs = Array.from({ length: 20 }, (_, i) => [cluster.key(`${99 - i}`), 'x'.repeat(10_000)] as const);
+    for (const [key, value] of pairs) await put(client, { [key]: value });
+    await until('the feed has paused', () => feed.debugSnapshot().paused);
+    expect(await catchUp(feed, client)).toEqual(pairs.map((pair) => pair.join('=')));
+  });
+
+  it("sees only its keyspace's transactions, also keys that begin with r", async () => {
+    const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded });
+    const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const stranger = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const { timestamp: after } = await client.snapshot();
+    await put(client, { row: 'scanned' });
+    await put(stranger, { row: 'foreign' });
+    const feed = await client.txn.watch({}, { after, protect: { id: 'test', ttlSeconds: 60n } });
+    await put(stranger, { row: 'foreign' });
+    await put(client, { row: 'live' });
+    expect(await catchUp(feed, client)).toEqual(['row=scanned', 'row=live']);
+    await feed.unprotect();
+  });
+
+  it('delivers every raw write made after it has started, and the newest of each key when it resumes', async () => {
+    const cluster = await clusterUnderTest({ data: 'raw', apiVersion: 'v2', embedded });
+    const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const stranger = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    const feed = await client.raw.watch({ prefix: 'k/' }, { progress: true });
+    const after = feed.timestamp;
+    await client.raw.put('k/a', '1');
+    await stranger.raw.put('k/a', 'foreign');
+    await client.raw.put('other', 'outside');
+    await client.raw.put('k/b', '', { ttlSeconds: 1000 });
+    await client.raw.put('k/a', '2');
+    await client.raw.delete('k/a');
+    const changes = await nextChanges(feed, 4);
+    expect(changes.map(describeChange)).toEqual(['k/a=1', 'k/b=', 'k/a=2', 'k/a deleted']);
+    expect(changes.map((change) => 'expiresAtSeconds' in change)).toEqual([false, true, false, false]);
+    const resumed = await client.raw.prefix('k/', textCodec()).watch({ after });
+    expect(await nextChanges(resumed, 2)).toMatchObject([
+      { type: 'put', key: 'b', value: '' },
+      { type: 'delete', key: 'a' },
+    ]);
+  });
+});
