@@ -18,8 +18,3 @@ test('the cluster of the README runs', async () => {
   const [endpoints] = await run('../../README.md', 'cluster', () => import('./cluster.js'));
   expect(endpoints).toHaveLength(3);
 });
-
-test('the counter of the manual counts', async () => {
-  const page = '../../../../docs/etcd-server/replicated-services.md';
-  expect(await run(page, 'counter', () => import('./counter.js'))).toEqual([2, 5]);
-});

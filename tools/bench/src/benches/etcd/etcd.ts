@@ -10,7 +10,7 @@ import type { Settings } from '../../measure/settings.js';
 import { say } from '../../measure/tables.js';
 import type { Measurement } from '../../measure/window.js';
 import { probes, runProbe } from './footprint/run-probes.js';
-import { judge } from './goals.js';
+import { compareWithEtcd } from './goals.js';
 import { loads, puts, widths } from './loads.js';
 import type { Load, Width } from './loads.js';
 import { megabytes, printCompared, summarize } from './report.js';
@@ -79,7 +79,7 @@ async function compare(
       const contenders = clusters.map((cluster) => contender(tool, cluster, width, seconds, load));
       const results = await inRotation(contenders, rounds);
       const [theirs, ...ours] = results;
-      const verdicts = engineNames.map((engine, at) => judge(engine, load, ours[at]!, theirs!));
+      const verdicts = engineNames.map((engine, at) => compareWithEtcd(engine, width, ours[at]!, theirs!));
       const table = { load, width, results, verdicts };
       printCompared(table);
       compared.push(table);

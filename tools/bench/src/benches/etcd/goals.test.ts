@@ -1,19 +1,16 @@
 import { expect, test } from 'vitest';
-import { judge } from './goals.js';
+import { compareWithEtcd } from './goals.js';
 
-const etcd = { serverMicros: 90 };
+const etcd = { serverMicros: 90, p50: 400 };
+const ours = { serverMicros: 45, p50: 500 };
 
-test('an engine is judged by what a server core does, beside etcd', () => {
-  const ours = { serverMicros: 45, packed: undefined };
-  expect(judge('memory', { writes: false }, ours, etcd)).toEqual({
-    engine: 'memory',
-    perCore: { value: 2, goal: 1.5 },
-    putsPerSync: undefined,
-  });
-  expect(judge('rocksdb', { writes: false }, ours, etcd).perCore).toEqual({ value: 2, goal: 1 });
+test('with concurrent callers, an engine is compared by operations per server core', () => {
+  const verdict = compareWithEtcd('memory', { clients: 64 }, ours, etcd);
+  expect(verdict).toEqual({ engine: 'memory', metric: 'operations per core', value: 2, goal: 1.5 });
+  expect(compareWithEtcd('rocksdb', { clients: 64 }, ours, etcd).goal).toBe(1);
 });
 
-test('puts per sync are reported for writes only', () => {
-  const ours = { serverMicros: 45, packed: 37 };
-  expect([true, false].map((writes) => judge('memory', { writes }, ours, etcd).putsPerSync)).toEqual([37, undefined]);
+test('with a single caller, it is compared by median latency', () => {
+  const verdict = compareWithEtcd('memory', { clients: 1 }, ours, etcd);
+  expect(verdict).toEqual({ engine: 'memory', metric: 'p50 speed', value: 0.8, goal: 1 });
 });

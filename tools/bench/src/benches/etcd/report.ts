@@ -1,7 +1,7 @@
 import type { Result } from '../../measure/rounds.js';
 import { figure, printRows, range, say } from '../../measure/tables.js';
 import { perCoreGoals } from './goals.js';
-import type { Judged, Verdict } from './goals.js';
+import type { Verdict } from './goals.js';
 import type { Load, Width } from './loads.js';
 
 /** One load at one width: etcd first, then each engine of ours, with what these are worth. */
@@ -36,31 +36,21 @@ export function printCompared({ load, width, results, verdicts }: Compared): voi
       megabytes(result.serverBytes),
     ]),
   );
-  for (const { engine, perCore, putsPerSync } of verdicts) {
-    const shared = putsPerSync === undefined ? '' : `, puts a sync ${putsPerSync.toFixed(1)}`;
-    say(`etcd-raft, ${engine}: per server core ${perCore.value.toFixed(2)} × etcd's (goal ≥ ${perCore.goal})${shared}`);
+  for (const { engine, metric, value, goal } of verdicts) {
+    say(`etcd-raft, ${engine}: ${metric} ${value.toFixed(2)} × etcd's (goal ≥ ${goal})`);
   }
 }
 
-/** All ratios in one table; a goal stands beside the figures that miss it. */
+/** Prints all ratios in one table. A ratio that misses its goal has the goal beside it. */
 export function summarize(all: readonly Compared[]): void {
-  const told = ({ value, goal }: Judged, digits: number): string =>
-    value.toFixed(digits) + (value < goal ? ` (< ${goal})` : '');
-  const engines = Object.keys(perCoreGoals);
   printRows(
-    [
-      "per server core, × etcd's",
-      'in flight',
-      'connections',
-      ...engines,
-      ...engines.map((name) => `puts a sync, ${name}`),
-    ],
+    ["× etcd's", 'in flight', 'connections', 'metric', ...Object.keys(perCoreGoals)],
     all.map(({ load, width, verdicts }) => [
       load.title,
       String(width.clients),
       String(width.connections),
-      ...verdicts.map(({ perCore }) => told(perCore, 2)),
-      ...verdicts.map(({ putsPerSync }) => figure(putsPerSync, 1)),
+      verdicts[0]?.metric ?? '',
+      ...verdicts.map(({ value, goal }) => value.toFixed(2) + (value < goal ? ` (< ${goal})` : '')),
     ]),
   );
 }
