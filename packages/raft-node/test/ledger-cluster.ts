@@ -25,7 +25,7 @@ export class LedgerCluster {
   readonly random: SeededRandom;
   /** Names of members (`m1`) that no packet reaches or leaves. */
   readonly cutOff = new Set<string>();
-  /** How long a packet is on its way. */
+  /** The one-way latency. */
   linkMs = 1;
   /** The bandwidth of each connection. */
   bytesPerSecond = Infinity;
@@ -34,7 +34,7 @@ export class LedgerCluster {
   readonly warnings = new Map<string, number>();
   /** The same warnings with their fields, as `member: message {fields}`. */
   readonly log: string[] = [];
-  /** What members serve to each other, if it is to be something else. */
+  /** Wraps the handlers that members serve to each other. */
   peerPort: (handlers: Handlers) => Handlers = (handlers) => handlers;
   readonly members: LedgerMember[];
   readonly #options: Partial<RaftNodeOptions>;
@@ -119,7 +119,7 @@ export class LedgerCluster {
     return node;
   }
 
-  /** The process ends without a word; with `power`, its machine too. */
+  /** Crashes a member. With `power`, unsynced writes are lost too. */
   async kill(of: LedgerMember, power = false): Promise<void> {
     of.disk = of.disk.crash(power ? this.random : undefined);
     const [node, server] = [of.node, of.server];

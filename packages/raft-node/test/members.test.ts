@@ -68,7 +68,7 @@ test('a member that was down while another one joined follows it as its leader',
   await cluster.kill(away!);
   await cluster.run(first!.node!.addMember({ peerUrls: ['http://m4:2380'], isLearner: false }));
   const joined = await join(cluster, 'm4');
-  // What `away` lacks, the one that joined has not: it has to send a snapshot, and to hear that it is wanted.
+  // The new member lacks the entries that `away` needs. It must receive the rejection, and send a snapshot.
   const lines = Array.from({ length: 30 }, (_, at) => `line ${at}`);
   for (const line of lines) await cluster.run(joined.node!.propose(bytes(line)));
   await cluster.run(cluster.leader()!.node!.transferLeadership(joined.node!.status.memberId));
@@ -99,7 +99,7 @@ test('a snapshot that cannot be read keeps a member out until it can, and the le
 });
 
 // etcd-io/raft#354: raft drops the second one in silence.
-test('changes that are asked for at once all come true', async () => {
+test('concurrent membership changes are all applied', async () => {
   const cluster = new LedgerCluster(3, { maxLearners: 3 });
   await cluster.start();
   const urls = ['http://m4:2380', 'http://m5:2380', 'http://m6:2380'];
@@ -112,7 +112,7 @@ test('changes that are asked for at once all come true', async () => {
   await cluster.close();
 });
 
-test('a change of members waits for a majority as long as its caller does', async () => {
+test('a membership change waits for a quorum as long as its caller does', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const [first, second, third] = cluster.members;
@@ -146,7 +146,7 @@ test('a promotion through a follower waits no longer than seven seconds, as in e
   await cluster.close();
 });
 
-test('a removed member stops, whether it hears of it at once or later', async () => {
+test('a removed member stops, whether it learns of its removal at once or later', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const [first, second, third] = cluster.members;
@@ -162,14 +162,14 @@ test('a removed member stops, whether it hears of it at once or later', async ()
   await cluster.close();
 });
 
-test.each([0, 1])('a removed member hears of it before the others go: follower %d', async (place) => {
+test.each([0, 1])('a removed member learns of its removal before the others stop: follower %d', async (place) => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   await cluster.run(cluster.members[0]!.node!.propose(bytes('a')));
   const leader = cluster.leader()!;
   const removed = cluster.members.filter((member) => member !== leader)[place]!;
   await cluster.run(leader.node!.removeMember(removed.node!.status.memberId));
-  // What is on its way arrives, and nothing more.
+  // Only the messages in flight arrive.
   await cluster.clock.advance(10);
   for (const member of cluster.members) if (member !== removed) await cluster.kill(member);
   const since = cluster.clock.monotonic();
@@ -178,13 +178,13 @@ test.each([0, 1])('a removed member hears of it before the others go: follower %
   await cluster.close();
 });
 
-test('what cannot be is refused by name', async () => {
+test('invalid membership changes are rejected with their code', async () => {
   const cluster = new LedgerCluster(3, { strictReconfigCheck: true });
   await cluster.start();
   const [{ node }] = cluster.members as [LedgerMember];
   const add = (url: string) => cluster.run(node!.addMember({ peerUrls: [url], isLearner: false }));
   await expect(add('m9')).rejects.toMatchObject({ code: 'invalid-peer-urls' });
-  // Nobody has published its name yet, so nobody counts as started.
+  // No member has published its name yet, so none counts as started.
   await expect(add('http://m9:1')).rejects.toMatchObject({ code: 'not-enough-started-members' });
   for (const member of cluster.members) await cluster.run(member.node!.publish([]));
   await cluster.run(node!.linearize());
@@ -212,7 +212,7 @@ test('a member joins by whatever name its address has, and never as another one'
     return cluster.run(planBootstrap({ name: 'm3', members, state: 'existing', token: 'test' }, reach));
   };
   expect(await plan('10.0.0.3')).toMatchObject({ kind: 'join', identity: { memberId: member.id } });
-  // The record leads to somebody else.
+  // The DNS record points to another member.
   await expect(plan('m2')).rejects.toThrow('the cluster has no member "m3" at http://m3:2380');
   await cluster.close();
 });
@@ -248,7 +248,7 @@ test('a member whose data is gone does not come back under its old name', async 
   await cluster.close();
 });
 
-test('the survivor of a lost majority goes on alone when it is told to', async () => {
+test('the survivor of a lost quorum continues alone with forceNewCluster', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const [first, second, third] = cluster.members;
@@ -282,7 +282,7 @@ test('a learner that moves before it starts stays a learner, and can be promoted
 });
 
 // A machine or a pod often comes back with another address. etcd's members take part then, as theirs are connections both ways.
-test('a member that is started elsewhere than its cluster was told takes part', async () => {
+test('a member that restarts at another address takes part', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const [first, second, third] = cluster.members;
@@ -302,7 +302,7 @@ test('a member that is started elsewhere than its cluster was told takes part', 
 });
 
 // etcd-io/etcd#16002: one wrong record in the DNS stopped the whole cluster.
-test('a member whose name leads to another one harms nobody', async () => {
+test('a member whose host name resolves to another member does no harm', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const [first, second, third] = cluster.members;
@@ -326,7 +326,7 @@ test('a member whose name leads to another one harms nobody', async () => {
   await cluster.close();
 });
 
-test('a leader that was removed answers no reads: whoever is left may have written more', async () => {
+test('a removed leader serves no reads, because the remaining member may have newer writes', async () => {
   const cluster = new LedgerCluster(2);
   await cluster.start();
   await cluster.run(cluster.members[0]!.node!.linearize());

@@ -6,7 +6,7 @@ import { encodeAddressing, encodeMessages, peerPaths } from '../src/peers/peer-p
 import { Session } from '../src/replication/proposal-format.js';
 import { LedgerCluster } from './ledger-cluster.js';
 
-test('a message that raft refuses takes none of its batch along', async () => {
+test('a message that Raft rejects does not affect the rest of its batch', async () => {
   const cluster = new LedgerCluster(1);
   await cluster.start();
   const [{ node, ledger }] = cluster.members as [(typeof cluster.members)[0]];

@@ -33,7 +33,7 @@ test('one member that died and comes back reads all that it confirmed, however s
   await cluster.close();
 });
 
-test('three members agree, through whomever lines come', async () => {
+test('three members agree, whichever member takes the writes', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const lines = Array.from({ length: 30 }, (_, at) => `line ${at}`);
@@ -45,7 +45,7 @@ test('three members agree, through whomever lines come', async () => {
   await cluster.close();
 });
 
-test('members that have just started elect a leader at once, or after a whole time-out', async () => {
+test('members that have just started elect a leader at once, or after a whole election timeout', async () => {
   const firstElections = async (initialElectionTickAdvance: boolean): Promise<number[]> => {
     const times: number[] = [];
     for (let seed = 1; seed <= 5; seed += 1) {
@@ -75,7 +75,7 @@ test('a dead leader is replaced, and comes back with what it missed', async () =
   await cluster.close();
 });
 
-test('a leader without a majority confirms nothing and answers no linearizable read', async () => {
+test('a leader without a quorum acknowledges no write and serves no linearizable read', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const old = await leaderOf(cluster);
@@ -96,10 +96,7 @@ test('a leader without a majority confirms nothing and answers no linearizable r
 // tikv/tikv#7101, etcd-io/etcd#9566: raft forgets the reads that its leader had not answered.
 test.each([
   ['reads at a follower outlive their leader, and see what was confirmed before they began', false],
-  [
-    'reads at a follower that ask no second leader are told that there is one; those that begin later are answered',
-    true,
-  ],
+  ['follower reads with endsWithLeader fail when the leader changes, and later reads succeed', true],
 ])('%s', async (_, endsWithLeader) => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
@@ -113,7 +110,7 @@ test.each([
       ),
     );
   const early = reads();
-  // The question is on its way to the leader.
+  // The ReadIndex request is in flight.
   await cluster.clock.advance(cluster.linkMs / 2);
   cluster.cutOff.add(old.member.name);
   await leaderOf(cluster);
@@ -134,7 +131,7 @@ test.each([
   const old = await leaderOf(cluster);
   const follower = cluster.members.find((member) => member !== old)!;
   const outcome = follower.node!.propose(bytes('lost')).catch(({ code }: ReplicationError) => code);
-  // It is on its way to the leader, who never tells anybody of it.
+  // The proposal is in flight to the leader, which never replicates it.
   await cluster.clock.advance(0.5);
   cluster.cutOff.add(old.member.name);
   await leaderOf(cluster);
@@ -197,13 +194,13 @@ test('while leadership goes round under load no write fails, none counts twice, 
   expect(written.length).toBeGreaterThan(500);
   await cluster.run(Promise.all(cluster.members.map(({ node }) => node!.linearize())));
   for (const { ledger } of cluster.members) expect(ledger.lines.toSorted()).toEqual(written.toSorted());
-  // A way takes 1 ms. The vote takes 3, word of the first entry 3 more, and a write 4 to 8, as it waits for others.
+  // With 1 ms links, the vote takes 3 ms, committing the first entry 3 more, and a write 4 to 8 with group commit.
   expect(longest).toBeLessThan(16);
   await cluster.close();
 });
 
 // etcd passes Go's own error on then, and clients read from it that nothing was written.
-test('who gets no answer in time is told whether a leader had the proposal', async () => {
+test('a timeout reports whether a leader had the proposal', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const old = await leaderOf(cluster);
@@ -293,7 +290,7 @@ test('a member whose disk fails confirms nothing more, says why, and the others 
     code: 'failed',
     file: expect.stringContaining('log/') as string,
   });
-  // It hears of no leader any more, and who waits here for changes has to know.
+  // It no longer knows a leader, and its listeners must be notified.
   expect([leader.node!.status.leader, told]).toEqual([undefined, [undefined]]);
   await cluster.until(() =>
     cluster.members.some(({ node, member }) => node !== leader.node && node!.status.leader === member.id),
@@ -323,7 +320,7 @@ test('a member whose data is put back from an older copy takes no part, and says
   await cluster.close();
 });
 
-test('who waits for changes hears of a disk that fails while there is no leader, too', async () => {
+test('leader listeners are notified of a disk failure even while there is no leader', async () => {
   const full = { path: '' };
   const cluster = new LedgerCluster(3, {}, (name) => ({
     before: (step) => {
@@ -343,7 +340,7 @@ test('who waits for changes hears of a disk that fails while there is no leader,
   await cluster.close();
 });
 
-test('while the disks of a majority stand still, what waits in the log has a bound', async () => {
+test('the uncommitted log is bounded while the disks of a quorum are stalled', async () => {
   const still = new Set<string>();
   let goOn!: () => void;
   const later = new Promise<void>((resolve) => (goOn = resolve));
@@ -370,7 +367,7 @@ test('while the disks of a majority stand still, what waits in the log has a bou
 });
 
 // CurvineIO/curvine#1551: the first start works, all later ones fail.
-test('a member that loses its power at any step of taking in a snapshot comes back', async () => {
+test('a member that loses its power at any step of installing a snapshot comes back', async () => {
   let isWhole = false;
   let diesAt = 0;
   while (!isWhole) {

@@ -9,7 +9,7 @@ import { CallMetrics } from './call-metrics.js';
 
 const call = { metadata: [['client-api-version', '3.7']], peer: '' } as unknown as ServerCall;
 
-/** Handlers of one method, and what is told of them. */
+/** Handlers of one method, and their metrics. */
 function create(path: string, handler: UnaryHandler) {
   const registry = new Registry();
   const metrics = new CallMetrics({ registry, clock: new SimulatedClock(), logger: silentLogger });
@@ -43,7 +43,7 @@ test.each([
   expect(await range.valueOf('etcd_server_read_indexes_failed_total')).toBe(failed);
 });
 
-test('who waits for a lock is no pending proposal', async () => {
+test('a call that waits for a lock is not a pending proposal', async () => {
   const never = new Promise<Uint8Array>(() => undefined);
   const lock = create(lockMethods.Lock.path, () => never);
   void lock.ask();
@@ -53,7 +53,7 @@ test('who waits for a lock is no pending proposal', async () => {
   expect(await put.valueOf('etcd_server_proposals_pending')).toBe(1);
 });
 
-test('versions of clients are told apart', async () => {
+test('requests are counted by client version', async () => {
   const { ask, valueOf } = create(kvMethods.Put.path, () => new Uint8Array());
   await ask();
   expect(await valueOf('etcd_server_client_requests_total\\{type="unary",client_api_version="3.7"\\}')).toBe(1);

@@ -11,7 +11,7 @@ function statsOf<Req, Res>(method: Method<Req, Res>, request: DeepPartial<Req>, 
   return requestStats(method.path, asked, answer && method.response.encode(method.response.fromPartial(answer)));
 }
 
-test('keys are told, and of values how long they are', () => {
+test('keys are logged, and values only by their size', () => {
   expect(statsOf(Put, { key, value }, {})).toMatchObject({
     'response type': '/etcdserverpb.KV/Put',
     'request count': 1,
@@ -24,7 +24,7 @@ test('keys are told, and of values how long they are', () => {
   });
 });
 
-test('of a long answer only the count is read', () => {
+test('only the count of a long response is read', () => {
   const path = Range.path;
   const keyThatIsNone = Uint8Array.of(0x12, 2, 0xff, 0xff);
   const count = Uint8Array.of(0x20, 9);
@@ -33,7 +33,7 @@ test('of a long answer only the count is read', () => {
   });
 });
 
-test('of a transaction that branch counts which was taken', () => {
+test('a transaction counts the branch that was taken', () => {
   const put = { request: { $case: 'requestPut' as const, requestPut: { key, value } } };
   const range = { request: { $case: 'requestRange' as const, requestRange: { key } } };
   const txn = { compare: [{ key }], success: [put, put], failure: [range] };
@@ -45,7 +45,7 @@ test('of a transaction that branch counts which was taken', () => {
   expect(statsOf(Txn, txn)).toMatchObject({ 'request count': 1, 'response size': 0 });
 });
 
-test('what has no keys is told by its name', () => {
+test('a method without keys is logged by its name', () => {
   expect(requestStats('/etcdserverpb.Maintenance/Defragment', new Uint8Array(), new Uint8Array())).toMatchObject({
     'response type': '/etcdserverpb.Maintenance/Defragment',
     'request count': -1,

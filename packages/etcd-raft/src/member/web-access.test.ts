@@ -11,7 +11,7 @@ const asked = (headers: Readonly<Record<string, string>>, isSecure = false) => (
 });
 const access = { origins: ['https://a.example:1'], hosts: ['member.example'] };
 
-test('a request in plain text has to name the member as it is called', () => {
+test('a request in plain text needs an allowed Host header', () => {
   expect(misdirected(asked({ host: 'member.example:2379' }), access)).toBeUndefined();
   expect(misdirected(asked({ host: 'evil.example' }, true), access)).toBeUndefined();
   expect(misdirected(asked({ host: 'evil.example' }), { ...access, hosts: ['*'] })).toBeUndefined();
@@ -19,7 +19,7 @@ test('a request in plain text has to name the member as it is called', () => {
   expect([refusal?.status, refusal?.body]).toEqual([421, expect.stringContaining('--host-whitelist "evil.example"')]);
 });
 
-test('pages of some origins may read answers, or all', () => {
+test('CORS allows the listed origins, or all', () => {
   const origin = 'https://a.example:1';
   expect(crossOrigin(asked({ origin }), access)).toMatchObject({ 'access-control-allow-origin': origin });
   expect(crossOrigin(asked({ origin: 'https://b.example' }), access)).toEqual({});

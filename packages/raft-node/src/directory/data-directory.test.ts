@@ -11,7 +11,7 @@ async function write(disk: MemoryDisk, path: string, text: string): Promise<void
   await file.close();
 }
 
-test('a directory is held by one, and tells the next whose data it has', async () => {
+test('a directory is locked by one process, and keeps its identity for the next', async () => {
   const disk = new MemoryDisk();
   const first = await openDataDirectory(disk);
   expect(first.identity).toBeUndefined();
@@ -21,7 +21,7 @@ test('a directory is held by one, and tells the next whose data it has', async (
   expect((await openDataDirectory(disk)).identity).toEqual(identity);
 });
 
-test('what was begun and never finished is cleared away', async () => {
+test('an interrupted bootstrap is discarded', async () => {
   const disk = new MemoryDisk();
   await disk.makeFolder('log');
   await write(disk, 'log/something', 'x');
@@ -40,11 +40,11 @@ test.each([
     code,
     message: expect.stringContaining(message) as string,
   });
-  // And let go of.
+  // The lock was released.
   await expect(openDataDirectory(disk)).rejects.toMatchObject({ code });
 });
 
-test('whatever bit of it turns over, a directory is refused or tells the same as before', async () => {
+test('after any bit flip, a directory is rejected or has the same identity', async () => {
   let refused = 0;
   for (let seed = 0; seed < 200; seed += 1) {
     const disk = new MemoryDisk();
@@ -62,7 +62,7 @@ test('whatever bit of it turns over, a directory is refused or tells the same as
   expect(refused).toBeGreaterThan(150);
 });
 
-test("a directory of etcd's own is refused and left alone", async () => {
+test("etcd's data directory is rejected and left unchanged", async () => {
   const disk = new MemoryDisk();
   await disk.makeFolder('member/wal');
   await expect(openDataDirectory(disk)).rejects.toMatchObject({ code: 'foreign' });

@@ -35,8 +35,8 @@ async function moveLog(from: MemoryDisk, to: MemoryDisk): Promise<void> {
   await from.remove('log');
 }
 
-describe('a log on a disk of its own', () => {
-  test('when the power goes at any step, a member begins anew or has all that it confirmed', async () => {
+describe('a log on a separate disk', () => {
+  test('after a power failure at any step, a member bootstraps again or has all acknowledged writes', async () => {
     const seen = { anew: 0, begun: 0, confirmed: 0 };
     for (let diesAt = 1; diesAt <= 60; diesAt += 1) {
       for (let seed = 0; seed < 10; seed += 1) {
@@ -96,12 +96,12 @@ describe('a log on a disk of its own', () => {
     await expect(openLog(without, one.data)).rejects.toThrow('there is no log/');
     await without.release();
     await expect(openDataDirectory(one.data, two.log)).rejects.toThrow('the log of another member');
-    // Nothing is held after a refusal, and nothing lost.
+    // A rejected start holds no lock and loses no data.
     const directory = await openDataDirectory(one.data, one.log);
     expect((await openLog(directory, one.data)).recovered.entries).toHaveLength(1);
   });
 
-  test('it outlives a data directory that is not there, and is held by one', async () => {
+  test('it survives a missing data directory, and is locked by one process', async () => {
     const disks = { data: new MemoryDisk(), log: new MemoryDisk() };
     await begin(disks);
     await expect(openDataDirectory(new MemoryDisk(), disks.log)).rejects.toMatchObject({ code: 'foreign' });
@@ -125,7 +125,7 @@ describe('a log on a disk of its own', () => {
     expect((await openLog(back, disks.data)).recovered.entries).toHaveLength(1);
   });
 
-  test("etcd's own is refused and left alone", async () => {
+  test("etcd's WAL directory is rejected and left unchanged", async () => {
     const log = new MemoryDisk();
     await log.open('0000000000000000-0000000000000000.wal');
     await expect(openDataDirectory(new MemoryDisk(), log)).rejects.toMatchObject({ code: 'foreign' });

@@ -93,7 +93,7 @@ describe('log on disk', () => {
         }
         died = false;
         step = -Infinity;
-        // Before the log was there nothing was promised: its member begins anew.
+        // Nothing was acknowledged before the log existed, so the member bootstraps again.
         if (confirmed < 0) return;
         const after = disk.crash(random);
         const { log, recovered } = await RaftLog.open(depsOf(after), options);
@@ -140,7 +140,7 @@ describe('log on disk', () => {
   });
 
   // etcd-io/etcd#11488, #16596.
-  test('a lost sector is cut off in the last write, and refused in any other', async () => {
+  test('a lost sector is truncated in the last write, and rejected in any other', async () => {
     const disk = new MemoryDisk();
     const log = await RaftLog.create(beginning, depsOf(disk), { segmentBytes: 50_000 });
     for (let index = 1n; index <= 20n; index++) await log.append([{ entries: entriesFrom(index, 1n, 1, 4_000) }]);
@@ -169,7 +169,7 @@ describe('log on disk', () => {
     expect(recovered.after({ index: 25n, term: 1n })?.map(({ index }) => index)).toEqual(
       Array.from({ length: 15 }, (_, at) => BigInt(26 + at)),
     );
-    // Of another log: what follows it here is worth nothing.
+    // The snapshot conflicts with this log, so the entries after it are dropped.
     expect(recovered.after({ index: 25n, term: 2n })).toEqual([]);
     expect(recovered.after({ index: 2n, term: 1n })).toBeUndefined();
   });
@@ -185,7 +185,7 @@ describe('log on disk', () => {
     expect((await RaftLog.open(depsOf(disk), options)).recovered.hardState).toEqual(hardState);
   });
 
-  test('a later format is refused by name', async () => {
+  test('a later format is rejected by name', async () => {
     const disk = new MemoryDisk();
     await disk.makeFolder('log');
     const file = await disk.open('log/0000000000000000-0000000000000001.log');

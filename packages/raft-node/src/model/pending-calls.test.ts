@@ -6,7 +6,7 @@ function callsOf(clock = new SimulatedClock()) {
   return { clock, calls: new PendingCalls(clock, 1_000, () => new Error('too late')) };
 }
 
-test('a signal that is asked for late is not asked for by a call that ends soon, and ends one that waits', async () => {
+test('a lazy signal is not created for a quick call, and aborts a slow one', async () => {
   const { calls } = callsOf();
   const caller = new AbortController();
   let asked = 0;
@@ -31,7 +31,7 @@ test('a signal that is asked for late is not asked for by a call that ends soon,
   await expect(quick.promise).resolves.toBe('done');
 });
 
-test('a signal that is there ends its call at once, and one that is aborted keeps it from beginning', async () => {
+test('a signal aborts its call at once, and an aborted one keeps the call from starting', async () => {
   const { calls } = callsOf();
   const caller = new AbortController();
   const call = calls.begin({ signal: caller.signal });
@@ -40,7 +40,7 @@ test('a signal that is there ends its call at once, and one that is aborted keep
   expect(() => calls.begin({ signal: caller.signal })).toThrow('given up');
 });
 
-test('the deadline of the caller counts unless the longest wait is shorter', async () => {
+test('the deadline of the caller applies unless the timeout is shorter', async () => {
   const { calls, clock } = callsOf();
   const ends: string[] = [];
   const follow = (name: string, deadline: number | undefined): void => {

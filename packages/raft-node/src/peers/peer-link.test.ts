@@ -49,8 +49,8 @@ const entries = [{ type: EntryType.EntryNormal, term: 0n, index: 0n, data: Uint8
 const proposal = createMessage({ type: MessageType.MsgProp, to: 2n, from: 1n, entries });
 const vote = createMessage({ type: MessageType.MsgVote, to: 2n, from: 1n, term: 3n });
 
-// They would be proposed again, and the first ones may have arrived: the answer of the other side is what got lost.
-test('proposals leave once the other side has answered, and are with the caller until then', () => {
+// They would be proposed again, and the first ones may have arrived: the response of the peer was lost.
+test('proposals are held back until the peer accepts the stream', () => {
   const { link, left, events, answer, breakOff } = openLink();
   expect(link.send([proposal, vote])).toBe(false);
   expect(left.map(({ type }) => type)).toEqual([MessageType.MsgVote]);
@@ -62,7 +62,7 @@ test('proposals leave once the other side has answered, and are with the caller 
   expect(events).toEqual(['ready', 'unreachable']);
 });
 
-test('what waits for a connection that has enough to do has a bound', () => {
+test('the queue of a blocked connection is bounded', () => {
   const { link, events, answer, drain } = openLink(false);
   answer();
   const large = [{ ...entries[0]!, data: new Uint8Array(1024 * 1024) }];

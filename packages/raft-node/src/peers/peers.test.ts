@@ -12,7 +12,7 @@ const members: readonly Member[] = [1n, 2n, 3n].map((id) => ({
   isLearner: false,
 }));
 
-test('a removed member can be told a moment longer, and after the end nobody is connected to', async () => {
+test('the link to a removed member lingers, and no link is opened after close', async () => {
   const clock = new SimulatedClock();
   const open = new Set<string>();
   const transport = {
@@ -34,7 +34,7 @@ test('a removed member can be told a moment longer, and after the end nobody is 
   peers.update(members.slice(0, 1));
   peers.close();
   expect(clock.pendingTimers, 'a process could not end').toBe(0);
-  // What was being applied at the end tells of members.
+  // The applier can still change the members after close.
   peers.update(members);
   expect([...open]).toEqual([]);
 });

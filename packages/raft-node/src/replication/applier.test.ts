@@ -10,7 +10,7 @@ import { Membership } from '../membership/membership.js';
 import { Session } from './proposal-format.js';
 import type { StateMachine } from '../model/state-machine.js';
 
-test('when a snapshot cannot be taken in, nothing more is applied, and the member can still be closed', async () => {
+test('when a snapshot cannot be installed, nothing more is applied, and the member can still be closed', async () => {
   const apply = vi.fn<() => []>(() => []);
   const damaged = new Error('damaged');
   const applier = applierOf({ apply, restore: () => Promise.reject(damaged) });
@@ -25,7 +25,7 @@ test('when a snapshot cannot be taken in, nothing more is applied, and the membe
   expect(apply).not.toHaveBeenCalled();
 });
 
-test('a snapshot finds its moment between two calls, however many wait', async () => {
+test('a snapshot runs between two batches, however many are queued', async () => {
   let calls = 0;
   let isApplying = false;
   const applier = applierOf({

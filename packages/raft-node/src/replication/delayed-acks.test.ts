@@ -7,7 +7,7 @@ const leader = 1n;
 const has = (index: bigint, more: Partial<Message> = {}): Message =>
   createMessage({ type: MessageType.MsgAppResp, to: leader, term: 3n, index, ...more });
 
-test('what repeats the last acknowledgement waits for the heartbeat, and is needless once there is a newer one', () => {
+test('a repeated acknowledgement waits for the tick, and a newer one supersedes it', () => {
   const acks = new DelayedAcks();
   const [five, again, six] = [has(5n), has(5n), has(6n)];
   expect(acks.admit(five)).toBe(true);
@@ -19,7 +19,7 @@ test('what repeats the last acknowledgement waits for the heartbeat, and is need
   expect(acks.tick()).toEqual([]);
 });
 
-test('all else leaves at once: other messages, refusals, what is for another term or another member', () => {
+test('other messages, rejections, and acknowledgements for another term or member are sent at once', () => {
   const acks = new DelayedAcks();
   acks.admit(has(5n));
   const others = [
@@ -31,7 +31,7 @@ test('all else leaves at once: other messages, refusals, what is for another ter
   expect(acks.admit(has(5n, { to: 2n }))).toBe(true);
 });
 
-test('a leader that has heard nothing for some time, or may have missed something, is answered at once', () => {
+test('an acknowledgement is sent at once after a pause or a dropped message', () => {
   const acks = new DelayedAcks();
   acks.admit(has(5n));
   acks.forget(leader);

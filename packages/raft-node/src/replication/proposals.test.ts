@@ -116,7 +116,7 @@ test('a long queue is split into several messages', async () => {
   expect(given, 'nothing goes twice').toHaveLength(4);
 });
 
-test('while a leader hands over all waits; what others sent it is for its own term alone', async () => {
+test('proposals wait during a leadership transfer, and forwarded ones are valid only in their term', async () => {
   const member: Member = { isLeader: true, isTransferring: true };
   const { clock, given, proposals, propose, forward } = create(member);
   propose('a');
@@ -136,7 +136,7 @@ test('while a leader hands over all waits; what others sent it is for its own te
   expect(given).toEqual(['ba', 'd']);
 });
 
-test('a proposal that is not there when a later term begins is repeated, once', async () => {
+test('a proposal that is not applied when a later term starts is repeated, once', async () => {
   const member: Member = { isLeader: false, term: 4n };
   const { clock, given, proposals, propose } = create(member);
   propose('a');
@@ -187,7 +187,7 @@ test('a tiny proposal counts with its bookkeeping', async () => {
   expect(proposals.bytes).toBe(0);
 });
 
-test('a proposal that a snapshot may stand for is not repeated', async () => {
+test('a proposal that a snapshot may contain is not repeated', async () => {
   const { clock, given, proposals, propose } = create({ isLeader: false });
   propose('a');
   await clock.advance(0);

@@ -33,7 +33,7 @@ function create(append: () => Promise<void> = () => Promise.resolve()) {
   return { writer, push, written, delivered };
 }
 
-test('what comes at whatever moment of a write that ends is written too', async () => {
+test('an append that arrives at any point of a finishing write is written too', async () => {
   for (let moment = 0; moment < 20; moment++) {
     const { push, delivered } = create();
     push({ entries: [entry(1n)], responses: [response(1n)] });
@@ -44,7 +44,7 @@ test('what comes at whatever moment of a write that ends is written too', async 
   }
 });
 
-test('news of a commit are answered without a write, but not before what was asked earlier', async () => {
+test('a commit index is acknowledged without a write, but not before earlier appends', async () => {
   let finish = (): void => undefined;
   const { push, written, delivered } = create(() => new Promise((resolve) => (finish = resolve)));
   push({ term: 1n, vote: 2n, commit: 0n, entries: [entry(1n)], responses: [response(1n)] });
@@ -79,7 +79,7 @@ test('a commit index goes along with the next write, or is written when none com
   expect(commits()).toEqual([0n, 1n, 2n]);
 });
 
-test('a commit index that comes while something is written is on disk, too, when all has settled', async () => {
+test('a commit index that comes while something is written is on disk after drain', async () => {
   const { writer, push, written } = create();
   push({ term: 1n, vote: 1n, commit: 0n, entries: [entry(1n)] });
   push({ term: 1n, vote: 1n, commit: 1n });

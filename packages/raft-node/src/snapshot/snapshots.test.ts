@@ -73,7 +73,7 @@ test.each([
   ['so many bytes', 0, 2_000, 11n],
   ['as many bytes as the snapshot has', 2_500, 2_000, 6n],
 ])(
-  'a member that never comes to an end with its snapshot holds %s of the log at most',
+  'a member that never finishes installing its snapshot holds %s of the log at most',
   async (_most, stateBytes, retainedBytes, first) => {
     const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 500 }, 100, stateBytes, retainedBytes);
     snapshots.retainLog(2n, 1n);
@@ -101,7 +101,7 @@ test('large entries count by their bytes, and a large state is not written for a
     // Of those before a snapshot as many stay as the limit allows.
     if (taken.at(-1) === index) expect(storage.firstIndex()).toBe(BigInt(Math.max(1, index - 4)));
   }
-  // At first nobody knows how large the state is.
+  // The size of the state is unknown at first.
   expect(taken).toEqual([5, 15, 25]);
 });
 
@@ -109,7 +109,7 @@ test.each([
   ['small', 100, [10, 20, 30]],
   ['large', 1_500, [10, 25]],
 ])(
-  'a %s state is written after so many entries, and as many bytes if it is large',
+  'a %s state is written after the entry count, and after its own size in entries if it is large',
   async (_size, stateBytes, expected) => {
     const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 16_000 }, 100, stateBytes);
     const taken: number[] = [];

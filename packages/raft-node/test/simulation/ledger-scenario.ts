@@ -10,10 +10,10 @@ import { ReplicationError } from '../../src/model/replication-error.js';
 import { Ledger } from '../ledger.js';
 import { asIfForAnyTerm } from '../other-peer-ports.js';
 import { StoredLedger } from '../stored-ledger.js';
-import { judgeLedgers } from './judge-ledgers.js';
-import type { LedgerOperation } from './judge-ledgers.js';
+import { checkLedgers } from './check-ledgers.js';
+import type { LedgerOperation } from './check-ledgers.js';
 
-/** Bugs to order, to see that the scenario finds them. */
+/** Seeded bugs that the scenario must find. */
 export type LedgerBug = 'read-without-asking' | 'sync-forgotten' | 'state-not-synced' | 'repeated-though-appended';
 /** Where the state machine is: the log is cut behind a snapshot of one in memory, and behind what one on disk has synced. */
 export type LedgerPlace = 'memory' | 'disk';
@@ -33,7 +33,7 @@ interface Running {
 
 /**
  * 3 to 5 members replicate a ledger while they hand over, restart, crash, lose their power, are cut off, and their disks fail. Sessions write lines and read
- * how many there are. In the end all members have the same lines, those that were confirmed where that was said, and no answer was older
+ * how many there are. In the end all members have the same lines, the acknowledged ones at their reported positions, and no response was older
  * than an earlier one.
  */
 export function ledgerScenario(place: LedgerPlace = 'memory', bug?: LedgerBug, pace: LedgerPace = 'steady'): Scenario {
@@ -85,7 +85,7 @@ class LedgerRun implements MachineProgram {
     await Promise.all([disturb(), ...callers()]);
     const members = Array.from(this.#running.values());
     for (const { node } of members) await settled(node);
-    judgeLedgers(
+    checkLedgers(
       this.#operations,
       members.map(({ ledger }) => ledger.lines),
     );
@@ -141,7 +141,7 @@ class LedgerRun implements MachineProgram {
   #moveLeader(to: bigint): void {
     for (const { node } of this.#running.values()) {
       const { leader, memberId: self } = node.status;
-      // Nobody waits for it: it may crash meanwhile, or be deposed.
+      // It is not awaited: the leader may crash meanwhile, or be deposed.
       if (leader === self) void node.transferLeadership(to).catch(() => undefined);
     }
   }
@@ -191,7 +191,7 @@ class LedgerRun implements MachineProgram {
             answered(ledger.lines.length),
           )
         : node.propose(Buffer.from(line), { deadline }).then(answered);
-    // A member that has died never answers.
+    // A member that has crashed never responds.
     const ended = call.catch((error: unknown) => {
       if (!(error instanceof ReplicationError)) throw error;
     });

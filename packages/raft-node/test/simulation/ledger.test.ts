@@ -1,6 +1,6 @@
 import { describeSeed, runSeed } from '@tikv-client/simulator';
 import { expect, test } from 'vitest';
-import { LedgerBroken } from './judge-ledgers.js';
+import { LedgerViolation } from './check-ledgers.js';
 import { ledgerScenario } from './ledger-scenario.js';
 
 const seeds = 6;
@@ -30,12 +30,12 @@ test('members agree and lose nothing when faults hit bursts of writes', { timeou
   }
 });
 
-test('a member that reads without asking the leader is found out', { timeout: 600_000 }, async () => {
+test('a member that reads without asking the leader is detected', { timeout: 600_000 }, async () => {
   const { error } = await runSeed(0, ledgerScenario('memory', 'read-without-asking'));
-  expect(error).toBeInstanceOf(LedgerBroken);
+  expect(error).toBeInstanceOf(LedgerViolation);
 });
 
-test('a log that is cut behind what the state machine has not synced is found out', { timeout: 600_000 }, async () => {
+test('a log that is cut behind what the state machine has not synced is detected', { timeout: 600_000 }, async () => {
   for (let seed = 0; seed < seeds; seed += 1) {
     if (!(await runSeed(seed, ledgerScenario('disk', 'state-not-synced'))).ok) return;
   }
@@ -43,20 +43,20 @@ test('a log that is cut behind what the state machine has not synced is found ou
 });
 
 test(
-  'a leader that appends what was for an earlier one, and is repeated, is found out',
+  'a leader that appends a proposal of an earlier term, which is then repeated, is detected',
   { timeout: 600_000 },
   async () => {
     for (let seed = 0; seed < seeds; seed += 1) {
       const { error } = await runSeed(seed, ledgerScenario('memory', 'repeated-though-appended'));
       if (error === undefined) continue;
-      expect(error).toMatchObject({ name: 'LedgerBroken', message: 'a line is there twice' });
+      expect(error).toMatchObject({ name: 'LedgerViolation', message: 'a line is there twice' });
       return;
     }
     expect.fail('no seed finds it');
   },
 );
 
-test('a log that does not wait for the disk is found out', { timeout: 600_000 }, async () => {
+test('a log that does not wait for the disk is detected', { timeout: 600_000 }, async () => {
   // By one seed in four.
   for (let seed = 0; seed < 5 * seeds; seed += 1)
     if (!(await runSeed(seed, ledgerScenario('memory', 'sync-forgotten'))).ok) return;

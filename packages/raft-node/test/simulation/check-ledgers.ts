@@ -1,38 +1,38 @@
-/** One call of a session. Without an answer it may or may not have been carried out. */
+/** One call of a session. Without a response, its outcome is undetermined. */
 export interface LedgerOperation {
   /** What was written; undefined for a read. */
   readonly line: string | undefined;
   readonly began: number;
   ended: number;
-  /** The answer: lines there were, this one included. */
+  /** The response: the number of lines, including this one. */
   count: number | undefined;
 }
 
-/** Thrown when members or answers contradict each other. */
-export class LedgerBroken extends Error {
-  override readonly name = 'LedgerBroken';
+/** Thrown when members or responses contradict each other. */
+export class LedgerViolation extends Error {
+  override readonly name = 'LedgerViolation';
 }
 
 /**
- * Members must have the same lines in the end, each once, with every confirmed one where that was said. An answer counts all lines that
+ * Members must have the same lines in the end, each once, and every acknowledged one at its reported position. A response counts all lines that
  * were confirmed before its call began, and none that was only begun after it ended.
  */
-export function judgeLedgers(operations: readonly LedgerOperation[], ledgers: readonly (readonly string[])[]): void {
+export function checkLedgers(operations: readonly LedgerOperation[], ledgers: readonly (readonly string[])[]): void {
   const [lines] = ledgers;
-  if (lines === undefined) throw new LedgerBroken('there is no member');
+  if (lines === undefined) throw new LedgerViolation('there is no member');
   for (const other of ledgers) {
     if (other.join() !== lines.join())
-      throw new LedgerBroken(`members differ: ${lines.length} and ${other.length} lines`);
+      throw new LedgerViolation(`members differ: ${lines.length} and ${other.length} lines`);
   }
   const places = new Map(lines.map((line, at) => [line, at + 1]));
-  if (places.size !== lines.length) throw new LedgerBroken('a line is there twice');
+  if (places.size !== lines.length) throw new LedgerViolation('a line is there twice');
   const begun = new Set(operations.map(({ line }) => line));
-  for (const line of lines) if (!begun.has(line)) throw new LedgerBroken(`nobody wrote ${line}`);
+  for (const line of lines) if (!begun.has(line)) throw new LedgerViolation(`nobody wrote ${line}`);
   for (const { line, count } of operations) {
     if (line === undefined || count === undefined || places.get(line) === count) continue;
-    throw new LedgerBroken(`${line} was confirmed as number ${count}, and is ${places.get(line) ?? 'lost'}`);
+    throw new LedgerViolation(`${line} was confirmed as number ${count}, and is ${places.get(line) ?? 'lost'}`);
   }
-  // Each call must take effect between its begin and its end, in the order of the answers.
+  // Each call must take effect between its begin and its end, in the order of the responses.
   const answered = operations.filter(({ count }) => count !== undefined).sort((a, b) => a.ended - b.ended);
   const highest: { ended: number; count: number }[] = [];
   for (const { count, ended } of answered) highest.push({ ended, count: Math.max(count!, highest.at(-1)?.count ?? 0) });
@@ -40,7 +40,9 @@ export function judgeLedgers(operations: readonly LedgerOperation[], ledgers: re
     const before = highest.findLast(({ ended }) => ended < began)?.count ?? 0;
     const isOld = line === undefined ? count! < before : count! <= before;
     if (isOld)
-      throw new LedgerBroken(`${line ?? 'a read'} was answered ${count}, and ${before} was answered before it began`);
+      throw new LedgerViolation(
+        `${line ?? 'a read'} was answered ${count}, and ${before} was answered before it began`,
+      );
   }
   // A read sees no line that was begun after it ended.
   for (const { line, began } of operations) {
@@ -48,6 +50,6 @@ export function judgeLedgers(operations: readonly LedgerOperation[], ledgers: re
     if (place === undefined) continue;
     const seen = highest.findLast(({ ended }) => ended < began)?.count ?? 0;
     if (place <= seen)
-      throw new LedgerBroken(`${line} is number ${place}, and ${seen} was answered before it was written`);
+      throw new LedgerViolation(`${line} is number ${place}, and ${seen} was answered before it was written`);
   }
 }
