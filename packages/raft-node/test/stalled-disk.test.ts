@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { LedgerCluster } from './ledger-cluster.js';
 
 test('a leader keeps sending heartbeats while all disks are stalled', async () => {
-  let stall: Promise<void> | undefined;
-  const cluster = new LedgerCluster(3, {}, () => ({ before: () => stall }));
+  const disks: { stall?: Promise<void> } = {};
+  const cluster = new LedgerCluster(3, {}, () => ({ before: () => disks.stall }));
   await cluster.start();
   const nodes = cluster.members.map(({ node }) => node!);
   await cluster.run(Promise.all(nodes.map((node) => node.linearize())));
@@ -11,7 +11,7 @@ test('a leader keeps sending heartbeats while all disks are stalled', async () =
   let leaderChanges = 0;
   for (const node of nodes) node.onLeaderChange(() => (leaderChanges += 1));
 
-  stall = cluster.clock.sleep(6_000);
+  disks.stall = cluster.clock.sleep(6_000);
   const proposed = leader.node!.propose(Buffer.from('a'));
   // Without heartbeats, the followers would lose their leader within 2 s.
   await cluster.clock.advance(5_900);

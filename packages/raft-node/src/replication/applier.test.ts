@@ -3,7 +3,6 @@ import type { Message } from '@tikv-client/raft';
 import { SeededRandom, silentLogger, SimulatedClock } from '@tikv-client/runtime';
 import { expect, test, vi } from 'vitest';
 import { Applier } from './applier.js';
-import type { MemberProposals } from './member-proposals.js';
 import { Proposals } from './proposals.js';
 import { createNodeStats } from '../model/node-stats.js';
 import { Membership } from '../membership/membership.js';
@@ -69,7 +68,7 @@ function applierOf(
   const idle = { propose: () => undefined, currentTerm: 1n, leadership: undefined, isBatchInFlight: false };
   const driver = {
     proposals: new Proposals(idle, { clock, random: new SeededRandom(2) }),
-    memberProposals: {} as MemberProposals,
+    memberProposals: { complete: () => undefined },
     stats: createNodeStats(),
     applyConfChange: () => undefined,
     onMembersChanged: () => undefined,

@@ -4,15 +4,24 @@ import { decodeMemberChange } from '../membership/member-change.js';
 import type { MemberAttributes, Membership } from '../membership/membership.js';
 import { fromJson } from '../model/bigint-json.js';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
+import type { NodeStats } from '../model/node-stats.js';
 import type { CommittedEntry, StateMachine } from '../model/state-machine.js';
+import type { MemberProposals } from './member-proposals.js';
 import type { OpenedMember } from './opened-member.js';
 import { kindOf, payloadOf } from './proposal-format.js';
-import type { RaftDriver } from './raft-driver.js';
+import type { Proposals } from './proposals.js';
 
-type Driver = Pick<
-  RaftDriver,
-  'proposals' | 'memberProposals' | 'stats' | 'applyConfChange' | 'onMembersChanged' | 'onApplied' | 'fail'
->;
+/** The part of `RaftDriver` that this file uses. */
+export interface ApplierDriver {
+  readonly proposals: Proposals;
+  readonly memberProposals: Pick<MemberProposals, 'complete'>;
+  readonly stats: NodeStats;
+  applyConfChange(change: AnyConfChange): void;
+  onMembersChanged(): void;
+  onApplied(index: bigint, responses: readonly Message[], bytes: number): void;
+  fail(reason: unknown): void;
+}
+
 type Options = Pick<ResolvedNodeOptions, 'electionMs' | 'warningApplyMs'>;
 type Deps = Pick<RaftNodeDeps, 'clock' | 'logger'>;
 
@@ -21,7 +30,7 @@ type Deps = Pick<RaftNodeDeps, 'clock' | 'logger'>;
  * changes, and completes the calls that wait for them. It is synchronous if the state machine is.
  */
 export class Applier {
-  readonly #driver: Driver;
+  readonly #driver: ApplierDriver;
   readonly #stateMachine: StateMachine<unknown>;
   readonly #options: Options;
   readonly #deps: Deps;
@@ -33,7 +42,7 @@ export class Applier {
   #hasFailed = false;
 
   constructor(
-    driver: Driver,
+    driver: ApplierDriver,
     { stateMachine, membership }: Pick<OpenedMember<unknown>, 'stateMachine' | 'membership'>,
     options: Options,
     deps: Deps,

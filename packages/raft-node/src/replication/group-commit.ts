@@ -1,12 +1,17 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
-import type { Proposals } from './proposals.js';
-import type { RaftDriver } from './raft-driver.js';
 
 /** The longest that a proposal waits for the previous batch. After that, batches overlap. */
 export const maxBatchDelayMs = 5;
 
-type Driver = Pick<RaftDriver, 'isBatchInFlight'>;
-type Queue = Pick<Proposals, 'flush'>;
+/** The part of `RaftDriver` that this file uses. */
+export interface GroupCommitDriver {
+  readonly isBatchInFlight: boolean;
+}
+
+/** Implemented by `Proposals`. */
+export interface BatchQueue {
+  flush(): void;
+}
 
 /**
  * Decides when queued proposals go to Raft. Every member writes, syncs and acknowledges each batch, so the cost of a
@@ -17,12 +22,12 @@ type Queue = Pick<Proposals, 'flush'>;
  */
 export class GroupCommit {
   readonly #clock: Pick<Clock, 'setTimer' | 'nextTurn'>;
-  readonly #driver: Driver;
-  readonly #queue: Queue;
+  readonly #driver: GroupCommitDriver;
+  readonly #queue: BatchQueue;
   #timer: Timer | undefined;
   #isScheduled = false;
 
-  constructor(clock: Pick<Clock, 'setTimer' | 'nextTurn'>, driver: Driver, queue: Queue) {
+  constructor(clock: Pick<Clock, 'setTimer' | 'nextTurn'>, driver: GroupCommitDriver, queue: BatchQueue) {
     this.#clock = clock;
     this.#driver = driver;
     this.#queue = queue;

@@ -1,10 +1,11 @@
-import type { ConfChange } from '@tikv-client/raft';
+import type { ConfChange, RawNode } from '@tikv-client/raft';
 import { encodeMemberChange } from '../membership/member-change.js';
 import type { MemberChange } from '../membership/member-change.js';
 import type { PendingCall } from '../model/pending-calls.js';
 import { ReplicationError } from '../model/replication-error.js';
 import type { ReplicationErrorCode } from '../model/replication-error.js';
-import type { RaftDriver } from './raft-driver.js';
+import type { LeaderTracker } from './leader-tracker.js';
+import type { Proposals } from './proposals.js';
 
 interface MemberProposal {
   readonly change: ConfChange;
@@ -12,7 +13,12 @@ interface MemberProposal {
   ticks: number;
 }
 
-type Driver = Pick<RaftDriver, 'leader' | 'proposals' | 'withRaft'>;
+/** The part of `RaftDriver` that this file uses. */
+export interface MemberProposalsDriver {
+  readonly leader: LeaderTracker;
+  readonly proposals: Proposals;
+  withRaft(action: (raft: RawNode) => void): void;
+}
 
 /** A change that has not been applied after this many ticks is proposed again. */
 const retryTicks = 5;
@@ -22,10 +28,10 @@ const retryTicks = 5;
  * so each is proposed repeatedly until it is applied. `Membership` ignores the duplicates.
  */
 export class MemberProposals {
-  readonly #driver: Driver;
+  readonly #driver: MemberProposalsDriver;
   readonly #pending = new Map<string, MemberProposal>();
 
-  constructor(driver: Driver) {
+  constructor(driver: MemberProposalsDriver) {
     this.#driver = driver;
   }
 

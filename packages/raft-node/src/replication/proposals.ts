@@ -4,9 +4,9 @@ import type { PendingCall } from '../model/pending-calls.js';
 import { ReplicationError } from '../model/replication-error.js';
 import { proposalOverheadBytes } from './entry-memory.js';
 import { GroupCommit } from './group-commit.js';
+import type { BatchQueue, GroupCommitDriver } from './group-commit.js';
 import { Session } from './proposal-format.js';
 import type { ProposalKind } from './proposal-format.js';
-import type { RaftDriver } from './raft-driver.js';
 
 /** How a batch was handed to Raft. */
 export interface Submission {
@@ -14,6 +14,12 @@ export interface Submission {
   readonly term: bigint;
   /** Only the leader of `term` can append it. */
   readonly isTermBound: boolean;
+}
+
+export interface Leadership {
+  readonly term: bigint;
+  /** Raft drops proposals during a leadership transfer. */
+  readonly isTransferring: boolean;
 }
 
 interface Proposal {
@@ -24,7 +30,12 @@ interface Proposal {
   submission: Submission | undefined;
 }
 
-type Driver = Pick<RaftDriver, 'propose' | 'currentTerm' | 'leadership' | 'isBatchInFlight'>;
+/** The part of `RaftDriver` that this file uses. */
+export interface ProposalsDriver extends GroupCommitDriver {
+  readonly currentTerm: bigint;
+  readonly leadership: Leadership | undefined;
+  propose(entries: readonly Entry[]): Submission | undefined;
+}
 
 /** The size of one Raft message, unless a single proposal is larger. The queue can grow long without a leader. */
 const maxMessageBytes = 1024 * 1024;
@@ -40,9 +51,9 @@ const maxMessageBytes = 1024 * 1024;
  * order. Nothing is sent in a new term until the outcome of earlier terms is known. And a lost proposal fails instead
  * of being repeated if a later one was applied.
  */
-export class Proposals {
+export class Proposals implements BatchQueue {
   readonly session: Session;
-  readonly #driver: Driver;
+  readonly #driver: ProposalsDriver;
   readonly #groupCommit: GroupCommit;
   readonly #pending = new Map<number, Proposal>();
   /** The pending proposals that Raft does not have yet. */
@@ -57,7 +68,7 @@ export class Proposals {
   /** At `at`, the proposals that were submitted before `term` and are not term-bound fail. */
   #expiry: { readonly term: bigint; readonly at: number } | undefined;
 
-  constructor(driver: Driver, { clock, random }: Pick<RaftNodeDeps, 'clock' | 'random'>) {
+  constructor(driver: ProposalsDriver, { clock, random }: Pick<RaftNodeDeps, 'clock' | 'random'>) {
     this.#driver = driver;
     this.session = new Session(random);
     this.#groupCommit = new GroupCommit(clock, driver, this);

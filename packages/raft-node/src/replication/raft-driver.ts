@@ -15,16 +15,21 @@ import { createNodeStats } from '../model/node-stats.js';
 import { PendingCalls } from '../model/pending-calls.js';
 import { Peers } from '../peers/peers.js';
 import { Applier } from './applier.js';
+import type { ApplierDriver } from './applier.js';
 import { createRawNode } from './create-raw-node.js';
 import { DelayedAcks } from './delayed-acks.js';
 import { LeaderTracker } from './leader-tracker.js';
 import { MemberProposals } from './member-proposals.js';
+import type { MemberProposalsDriver } from './member-proposals.js';
 import type { OpenedMember } from './opened-member.js';
 import { Proposals } from './proposals.js';
-import type { Submission } from './proposals.js';
+import type { Leadership, ProposalsDriver, Submission } from './proposals.js';
 import { ReadIndex } from './read-index.js';
+import type { ReadIndexDriver } from './read-index.js';
 import { SnapshotExchange } from './snapshot-exchange.js';
+import type { SnapshotDriver } from './snapshot-exchange.js';
 import { WalWriter } from './wal-writer.js';
+import type { WalWriterDriver } from './wal-writer.js';
 
 /** How long a removed member keeps running, so that it and the others can exchange the commit of its removal. */
 const removalGraceMs = 1_000;
@@ -33,7 +38,9 @@ const removalGraceMs = 1_000;
  * Runs the Raft core. It feeds the core proposals, messages and ticks, and routes each `Ready` to the WAL, the peers
  * and the applier. Those parts hold the driver, and call it directly when their work is done.
  */
-export class RaftDriver {
+export class RaftDriver
+  implements ProposalsDriver, MemberProposalsDriver, ReadIndexDriver, ApplierDriver, SnapshotDriver, WalWriterDriver
+{
   readonly id: bigint;
   readonly stats = createNodeStats();
   /** Logs failures that repeat. */
@@ -126,8 +133,8 @@ export class RaftDriver {
     return this.#raft.basicStatus().term;
   }
 
-  /** Undefined unless this member is the leader. During a leadership transfer, Raft drops proposals. */
-  get leadership(): { readonly term: bigint; readonly isTransferring: boolean } | undefined {
+  /** Undefined unless this member is the leader. */
+  get leadership(): Leadership | undefined {
     const { lead, leadTransferee, term } = this.#raft.basicStatus();
     return this.#isRunning && lead === this.id ? { term, isTransferring: leadTransferee !== 0n } : undefined;
   }

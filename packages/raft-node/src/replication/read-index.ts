@@ -1,9 +1,9 @@
 import type { Clock } from '@tikv-client/runtime';
 import type { RaftNodeDeps } from '../model/node-options.js';
+import type { NodeStats } from '../model/node-stats.js';
 import type { PendingCall } from '../model/pending-calls.js';
 import { ReplicationError } from '../model/replication-error.js';
 import type { ReadCall } from '../model/replicator.js';
-import type { RaftDriver } from './raft-driver.js';
 
 interface Read {
   readonly call: PendingCall<void>;
@@ -17,7 +17,12 @@ interface Round {
   ticks: number;
 }
 
-type Driver = Pick<RaftDriver, 'requestReadIndex' | 'applied' | 'stats'>;
+/** The part of `RaftDriver` that this file uses. */
+export interface ReadIndexDriver {
+  readonly applied: bigint;
+  readonly stats: NodeStats;
+  requestReadIndex(context: Uint8Array): void;
+}
 
 /** A request without a response is sent again after this many ticks. */
 const retryTicks = 5;
@@ -30,7 +35,7 @@ const retryTicks = 5;
  * an earlier attempt is ignored.
  */
 export class ReadIndex {
-  readonly #driver: Driver;
+  readonly #driver: ReadIndexDriver;
   readonly #clock: Clock;
   readonly #session: number;
   #queue: Read[] = [];
@@ -40,7 +45,7 @@ export class ReadIndex {
   /** Confirmed reads that wait for the applier, ordered by index. */
   readonly #confirmed: { readonly index: bigint; readonly reads: readonly Read[] }[] = [];
 
-  constructor(driver: Driver, { clock, random }: Pick<RaftNodeDeps, 'clock' | 'random'>) {
+  constructor(driver: ReadIndexDriver, { clock, random }: Pick<RaftNodeDeps, 'clock' | 'random'>) {
     this.#driver = driver;
     this.#clock = clock;
     this.#session = random.below(2 ** 32);

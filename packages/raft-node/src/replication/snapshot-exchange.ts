@@ -1,13 +1,33 @@
 import { createMessage } from '@tikv-client/raft';
-import type { Message, Snapshot } from '@tikv-client/raft';
+import type { ConfState, Message, RawNode, Snapshot } from '@tikv-client/raft';
+import type { Logger } from '@tikv-client/runtime';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
+import type { NodeStats } from '../model/node-stats.js';
+import type { Peers } from '../peers/peers.js';
 import { sendSnapshot } from '../peers/snapshot-transfer.js';
 import type { SnapshotHead } from '../snapshot/snapshot-head.js';
 import { Snapshots } from '../snapshot/snapshots.js';
 import type { OutgoingSnapshot } from '../snapshot/snapshots.js';
+import type { Applier } from './applier.js';
 import { entryOverheadBytes } from './entry-memory.js';
 import type { OpenedMember } from './opened-member.js';
-import type { RaftDriver } from './raft-driver.js';
+import type { Proposals } from './proposals.js';
+
+/** The part of `RaftDriver` that this file uses. */
+export interface SnapshotDriver {
+  readonly applied: bigint;
+  readonly confState: ConfState;
+  readonly isRunning: boolean;
+  readonly applier: Applier;
+  readonly proposals: Proposals;
+  readonly peers: Peers;
+  readonly stats: NodeStats;
+  readonly rateLimitedLogger: Logger;
+  matchOf(member: bigint): bigint | undefined;
+  withRaft(action: (raft: RawNode) => void): void;
+  onSnapshotInstalled(metadata: Snapshot['metadata']): void;
+  fail(reason: unknown): void;
+}
 
 /** The size of the in-memory log that triggers a snapshot, however few entries it has. A larger state raises it. */
 const maxLogBytes = 64 * 1024 * 1024;
@@ -16,14 +36,14 @@ const maxInstallTicks = 6_000;
 
 /** Takes this member's snapshots, sends them to followers that are behind the log, and installs those of the leader. */
 export class SnapshotExchange {
-  readonly #driver: RaftDriver;
+  readonly #driver: SnapshotDriver;
   readonly #opened: OpenedMember<unknown>;
   readonly #snapshots: Snapshots;
   /** The members that have received a snapshot and have not acknowledged its index yet. */
   readonly #installing = new Map<bigint, { readonly index: bigint; ticks: number }>();
 
   constructor(
-    driver: RaftDriver,
+    driver: SnapshotDriver,
     opened: OpenedMember<unknown>,
     options: ResolvedNodeOptions,
     { logger }: RaftNodeDeps,

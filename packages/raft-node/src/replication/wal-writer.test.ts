@@ -3,7 +3,6 @@ import type { Message } from '@tikv-client/raft';
 import { systemClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import type { LogBatch } from '../log/log-record.js';
-import type { SnapshotExchange } from './snapshot-exchange.js';
 import { WalWriter } from './wal-writer.js';
 
 const entry = (index: bigint) => ({ type: EntryType.EntryNormal, term: 1n, index, data: new Uint8Array() });
@@ -17,7 +16,7 @@ function create(append: () => Promise<void> = () => Promise.resolve()) {
   const writer = new WalWriter(
     {
       route: (messages) => void delivered.push(...messages.map(({ index }) => index)),
-      snapshots: {} as SnapshotExchange,
+      snapshots: { install: () => Promise.resolve() },
       fail: (error) => expect.unreachable(String(error)),
     },
     {

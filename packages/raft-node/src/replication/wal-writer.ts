@@ -1,9 +1,14 @@
 import type { HardState, MemoryStorage, Message } from '@tikv-client/raft';
 import type { LogBatch } from '../log/log-record.js';
 import type { RaftLog } from '../log/raft-log.js';
-import type { RaftDriver } from './raft-driver.js';
+import type { SnapshotExchange } from './snapshot-exchange.js';
 
-type Driver = Pick<RaftDriver, 'route' | 'snapshots' | 'fail'>;
+/** The part of `RaftDriver` that this file uses. */
+export interface WalWriterDriver {
+  readonly snapshots: Pick<SnapshotExchange, 'install'>;
+  route(messages: readonly Message[]): void;
+  fail(reason: unknown): void;
+}
 
 /** One `MsgStorageAppend`. Without a batch it writes nothing, and its responses only wait for earlier writes. */
 interface Work {
@@ -18,7 +23,7 @@ interface Work {
  * After a disk failure it writes nothing more, and the queued responses are never sent.
  */
 export class WalWriter {
-  readonly #driver: Driver;
+  readonly #driver: WalWriterDriver;
   readonly #log: Pick<RaftLog, 'append'>;
   /** The log that Raft reads. Entries are added to it once they are durable. */
   readonly #storage: MemoryStorage;
@@ -31,7 +36,7 @@ export class WalWriter {
   #unwritten: HardState | undefined;
   #unwrittenAtTick: HardState | undefined;
 
-  constructor(driver: Driver, log: Pick<RaftLog, 'append'>, storage: MemoryStorage) {
+  constructor(driver: WalWriterDriver, log: Pick<RaftLog, 'append'>, storage: MemoryStorage) {
     this.#driver = driver;
     this.#log = log;
     this.#storage = storage;
