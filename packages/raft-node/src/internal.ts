@@ -5,7 +5,6 @@ export { addressOfUrl } from './membership/peer-urls.js';
 export { sameUrls } from './membership/compare-urls.js';
 export type { AddressOf } from './membership/compare-urls.js';
 export { resolveNodeOptions } from './model/node-options.js';
-export { callPeer, setPeerHandler } from './model/replicator.js';
 export { decodeAddressing, encodeAddressing, isDataStream, peerPaths } from './peers/peer-protocol.js';
 export { packChunks } from './snapshot/pack-chunks.js';
 export { ownPeerUrls, planBootstrap } from './startup/initial-cluster.js';

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PeerHandler, Replicator } from '../src/index.js';
-import { callPeer, setPeerHandler } from '../src/internal.js';
+import type { PeerHandler } from '../src/index.js';
 import { LedgerCluster } from './ledger-cluster.js';
 import { withDelayedAppendsOptIn } from './other-peer-ports.js';
 
@@ -17,17 +16,6 @@ test('the deprecated members of a node still work', async () => {
   expect(one!.tallies).toBe(one!.stats);
   expect([one!.longestCallMs, one!.maxCallMs]).toEqual([7_000, 7_000]);
   await cluster.close();
-});
-
-test('a Replicator that only has `ask` and `answer` still serves peer calls', async () => {
-  let handler: PeerHandler | undefined;
-  const released: Omit<Replicator<unknown>, 'callPeer' | 'setPeerHandler'> = {
-    ...({} as Replicator<unknown>),
-    ask: async (member, request) => handler!(request, member),
-    answer: (given) => void (handler = given),
-  };
-  setPeerHandler(released, echo);
-  expect(await callPeer(released, 1n, Uint8Array.of(7))).toEqual(Uint8Array.of(7));
 });
 
 test('followers of an earlier version that opt in to delayed appends receive every entry at once', async () => {

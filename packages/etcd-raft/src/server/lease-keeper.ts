@@ -1,4 +1,3 @@
-import { callPeer, setPeerHandler } from '@tikv-client/raft-node/internal';
 import type { Timer } from '@tikv-client/runtime';
 import type { Caller } from '../store/auth/auth-table.js';
 import { Refusal } from '../store/etcd-errors.js';
@@ -47,7 +46,8 @@ export class LeaseKeeper {
   constructor(member: ServedMember) {
     this.#member = member;
     this.#unlisten = member.replicator.onLeaderChange(() => this.#leaderChanged());
-    setPeerHandler(member.replicator, (question) => this.#answer(leaseQuestions.decode(question)));
+    // `answer` and `ask` are the names that every `Replicator` has, and that existing wrappers intercept.
+    member.replicator.answer((question) => this.#answer(leaseQuestions.decode(question)));
     this.#leaderChanged();
     this.#tick();
   }
@@ -119,7 +119,7 @@ export class LeaseKeeper {
         if (answer !== undefined) return answer;
       } else if (leader !== undefined) {
         try {
-          const reply = await callPeer(replicator, leader, leaseQuestions.encode(question), {
+          const reply = await replicator.ask(leader, leaseQuestions.encode(question), {
             signal: call.signal,
             deadline: Math.min(giveUpAt, clock.monotonic() + options.electionTimeoutMs),
           });

@@ -101,26 +101,16 @@ export interface Replicator<Result> {
   /** Sets the one handler for `callPeer`. It is optional so that implementations that only have `answer` remain valid. */
   setPeerHandler?(handler: PeerHandler): void;
 
-  /** @deprecated Use `callPeer`. */
+  /**
+   * The same as `callPeer`. An implementation must provide it, because the etcd services call this name.
+   * @deprecated Call `callPeer`.
+   */
   ask(member: bigint, request: Uint8Array, call?: ReplicatorCall): Promise<Uint8Array>;
-  /** @deprecated Use `setPeerHandler`. */
+  /**
+   * The same as `setPeerHandler`. An implementation must provide it, because the etcd services call this name.
+   * @deprecated Call `setPeerHandler`.
+   */
   answer(handler: PeerHandler): void;
   /** @deprecated Has no effect, and need not be called. The leader sends entries to all followers at once. */
   attend(): Promise<void> | undefined;
-}
-
-/** Calls `replicator.callPeer`, or `ask` if the implementation predates that name. */
-export function callPeer(
-  replicator: Replicator<unknown>,
-  member: bigint,
-  request: Uint8Array,
-  call?: ReplicatorCall,
-): Promise<Uint8Array> {
-  return replicator.callPeer?.(member, request, call) ?? replicator.ask(member, request, call);
-}
-
-/** Calls `replicator.setPeerHandler`, or `answer` if the implementation predates that name. */
-export function setPeerHandler(replicator: Replicator<unknown>, handler: PeerHandler): void {
-  if (replicator.setPeerHandler === undefined) replicator.answer(handler);
-  else replicator.setPeerHandler(handler);
 }
