@@ -57,7 +57,9 @@ test('a region that merges itself takes no neighbour in', async () => {
   const [, later] = await run(Promise.allSettled(chain));
   expect(later).toMatchObject({ reason: { message: `cannot merge: region ${second} is part of another merge` } });
   expect(cluster.regions().map(({ id }) => id)).toEqual([first, third]);
-  await expect(run(cluster.mergeRegions(first, second))).rejects.toThrow('cannot merge: the neighbour is gone');
+  await expect(run(cluster.mergeRegions(first, second))).rejects.toThrow(
+    'cannot merge: the adjacent region no longer exists',
+  );
   await run(cluster.mergeRegions(first, third));
 });
 

@@ -14,8 +14,8 @@ export interface RpcErrorFields {
 const resourceExhausted = 8;
 
 /**
- * One attempt to reach a store brought no answer: the connection failed, the deadline passed, the call was cancelled or the
- * answer was malformed. Thrown by `StoreRpc`; `region-request` decides what follows.
+ * One attempt got no valid response from a store: the connection failed, the deadline passed, the call was cancelled or
+ * the response was malformed. `StoreRpc` reports it, and `region-request` decides whether to retry.
  */
 export class RpcError extends TikvError {
   static readonly codes = ['RPC'] as const;
@@ -23,7 +23,7 @@ export class RpcError extends TikvError {
     this.prototype.name = 'RpcError';
   }
   declare readonly code: 'RPC';
-  /** gRPC status. `CANCELLED`: by the caller's signal; `DEADLINE_EXCEEDED`: the caller's deadline; `INTERNAL`: a malformed answer. */
+  /** gRPC status. `CANCELLED`: by the caller's signal; `DEADLINE_EXCEEDED`: the caller's deadline; `INTERNAL`: a malformed response. */
   readonly status: StatusCode;
   readonly address: string;
   /** Version of the connection pool that was used, for `closeAddress`. */
@@ -31,7 +31,7 @@ export class RpcError extends TikvError {
   /** False: the request certainly never left this process, so a resend cannot apply it twice. */
   readonly sent: boolean;
 
-  /** The answer was longer than its connection takes (`channel.maxReceiveBytes`), or another on the same stream was. */
+  /** Whether this response, or another on the same stream, exceeded `channel.maxReceiveBytes`. */
   readonly tooLarge: boolean;
 
   constructor(fields: RpcErrorFields, options?: TikvErrorOptions) {

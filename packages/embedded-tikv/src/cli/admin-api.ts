@@ -116,7 +116,7 @@ function posts(faults: Map<number, UndoFault>): Readonly<Record<string, Call>> {
     'add-fault': call((body) => {
       const fault = readFault(body);
       if (faults.size >= maxFaults) {
-        throw new AdminBodyError(`no more than ${maxFaults} faults can be set at once`);
+        throw new AdminBodyError(`at most ${maxFaults} faults can be set at once`);
       }
       return async (target) => {
         const undo = await fault.perform(target);
@@ -150,7 +150,7 @@ export function createAdminApi(target: () => AdminTarget | undefined): HttpHandl
     const get = Object.hasOwn(getCalls, name) ? getCalls[name] : undefined;
     const post = Object.hasOwn(calls, name) ? calls[name] : undefined;
     if (get === undefined && post === undefined) {
-      return reply(404, { error: `${name}: no such call` });
+      return reply(404, { error: `${name}: unknown operation` });
     }
     if (request.method !== (get === undefined ? 'POST' : 'GET')) {
       return reply(405, { error: `${name} wants ${get === undefined ? 'POST' : 'GET'}` });

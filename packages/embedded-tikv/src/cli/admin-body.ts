@@ -33,7 +33,7 @@ export class AdminBody {
     const value = this.#take(name);
     const digits = typeof value === 'number' && Number.isSafeInteger(value) ? String(value) : value;
     if (typeof digits !== 'string' || !/^\d{1,20}$/.test(digits) || BigInt(digits) > maxU64) {
-      throw new AdminBodyError(`${name}: an id between 0 and 2^64 - 1 is wanted`);
+      throw new AdminBodyError(`${name}: must be an id between 0 and 2^64 - 1`);
     }
     return BigInt(digits);
   }
@@ -41,7 +41,7 @@ export class AdminBody {
   number(name: string): number {
     const value = this.#take(name);
     if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0) {
-      throw new AdminBodyError(`${name}: a whole number of at least 0 is wanted`);
+      throw new AdminBodyError(`${name}: must be an integer of at least 0`);
     }
     return value;
   }
@@ -49,7 +49,7 @@ export class AdminBody {
   boolean(name: string): boolean {
     const value = this.#take(name);
     if (typeof value !== 'boolean') {
-      throw new AdminBodyError(`${name}: true or false is wanted`);
+      throw new AdminBodyError(`${name}: must be true or false`);
     }
     return value;
   }
@@ -57,7 +57,7 @@ export class AdminBody {
   text(name: string): string {
     const value = this.#take(name);
     if (typeof value !== 'string' || value === '') {
-      throw new AdminBodyError(`${name}: a string is wanted`);
+      throw new AdminBodyError(`${name}: must be a string`);
     }
     return value;
   }
@@ -66,7 +66,7 @@ export class AdminBody {
     const value = this.#take(name);
     const found = allowed.find((item) => item === value);
     if (found === undefined) {
-      throw new AdminBodyError(`${name}: one of ${allowed.join(', ')} is wanted`);
+      throw new AdminBodyError(`${name}: must be one of ${allowed.join(', ')}`);
     }
     return found;
   }
@@ -78,7 +78,7 @@ export class AdminBody {
   keys(name: string): Uint8Array[] {
     const value = this.#take(name);
     if (!Array.isArray(value) || value.length === 0) {
-      throw new AdminBodyError(`${name}: a list of keys is wanted`);
+      throw new AdminBodyError(`${name}: must be a list of keys`);
     }
     return value.map((item) => hexKey(name, item));
   }
@@ -103,7 +103,7 @@ export class AdminBody {
 
 function hexKey(name: string, value: unknown): Uint8Array {
   if (typeof value !== 'string' || value === '' || value.length % 2 === 1 || !/^[0-9A-Fa-f]+$/.test(value)) {
-    throw new AdminBodyError(`${name}: a key in hex digits is wanted`);
+    throw new AdminBodyError(`${name}: must be a key in hex`);
   }
   return Uint8Array.from(Buffer.from(value, 'hex'));
 }

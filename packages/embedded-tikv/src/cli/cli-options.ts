@@ -32,7 +32,7 @@ interface Flags {
 
 function count(text: string): number {
   if (!/^\d{1,15}$/.test(text)) {
-    throw new InvalidArgumentError('A whole number is wanted.');
+    throw new InvalidArgumentError('Expected a non-negative integer.');
   }
   return Number(text);
 }
@@ -40,7 +40,7 @@ function count(text: string): number {
 function address(text: string): string {
   const port = /^(?:\[[0-9A-Fa-f:.]+\]|[^:\s]+):(\d{1,5})$/.exec(text)?.[1];
   if (port === undefined || Number(port) > 65_535) {
-    throw new InvalidArgumentError('host:port is wanted, such as 127.0.0.1:2379; port 0 takes any free one.');
+    throw new InvalidArgumentError('Expected host:port, such as 127.0.0.1:2379. Port 0 chooses a free port.');
   }
   return text;
 }
@@ -52,7 +52,7 @@ function apiVersion(text: string): 'v1' | 'v1ttl' | 'v2' | 1 | 2 {
   if (text === '1' || text === '2') {
     return text === '1' ? 1 : 2;
   }
-  throw new InvalidArgumentError('v1, v1ttl or v2 is wanted.');
+  throw new InvalidArgumentError('Expected v1, v1ttl or v2.');
 }
 
 function releaseName(text: string): TikvVersion {
@@ -70,30 +70,42 @@ export function parseCli(args: readonly string[], version: string): CliOptions |
     text += part;
   };
   const command = new Command('embedded-tikv')
-    .description('Runs a TiKV-compatible cluster (PD and stores) in this process until SIGTERM or SIGINT.')
+    .description('Run an in-memory TiKV-compatible cluster (PD and stores) until SIGTERM or SIGINT.')
+    .optionsGroup('Network:')
     .option(
       '--pd-addr <host:port>',
-      'address of the first PD member; its host is that of every port (default: 127.0.0.1:0, any free port)',
+      'Address of the first PD member. All other listeners use free ports on the same host (default: 127.0.0.1:0, a free port)',
       address,
     )
     .option(
       '--advertise-host <host>',
-      "host that PD and stores name to clients (default: that of --pd-addr; for 0.0.0.0 this machine's first outside address)",
+      "Host that PD and the stores advertise to clients (default: the host of --pd-addr, or for 0.0.0.0 this machine's first external address)",
     )
+    .optionsGroup('Cluster:')
     .option(
       `--tikv-version <${tikvVersions.join('|')}>`,
-      'version of TiKV and PD to imitate (default: main)',
+      'Version of TiKV and PD to imitate (default: main)',
       releaseName,
     )
-    .option('--pds <n>', 'PD members (default: 1)', count)
-    .option('--stores <n>', 'stores (default: 3)', count)
-    .option('--regions <n>', 'regions to start with: even parts of the key space (default: 1)', count)
-    .option('--api-version <v1|v1ttl|v2>', 'API version of the stores; 1 and 2 are fine too (default: v1)', apiVersion)
-    .option('--enable-ttl', 'storage.enable-ttl; with API version 1 only raw commands are served then')
-    .option('--split-keys <n>', 'split regions that hold more keys than this (default: never)', count)
-    .option('--gc-life-time-ms <n>', 'how long old versions of transactional keys are kept (default: 180000)', count)
-    .option('--admin', 'serve faults and changes of the cluster under /embedded/v1 on the PD ports')
-    .version(version, '--version', 'print the version')
+    .option('--pds <n>', 'Number of PD members (default: 1)', count)
+    .option('--stores <n>', 'Number of stores (default: 3)', count)
+    .option('--regions <n>', 'Number of initial regions, which split the key space evenly (default: 1)', count)
+    .option(
+      '--api-version <v1|v1ttl|v2>',
+      'API version of the stores. 1 and 2 are accepted too (default: v1)',
+      apiVersion,
+    )
+    .option('--enable-ttl', "Set TiKV's storage.enable-ttl. Under API v1 the stores then accept only raw commands")
+    .option('--split-keys <n>', 'Split a region that has more than n keys (default: never)', count)
+    .option(
+      '--gc-life-time-ms <n>',
+      'How long old versions of transactional keys are kept, in milliseconds (default: 180000)',
+      count,
+    )
+    .optionsGroup('Other:')
+    .helpOption('-h, --help', 'Print this help')
+    .option('--admin', 'Serve the admin API, which injects faults, under /embedded/v1 on the PD ports')
+    .version(version, '--version', 'Print the version')
     .allowExcessArguments(false)
     .showSuggestionAfterError(false)
     .configureOutput({ writeOut: collect, writeErr: collect })

@@ -11,7 +11,7 @@ import { keyOf, locksOf } from '../store/inspect/keys-view.js';
 import type { MvccKeyState, MvccLockState } from '../store/inspect/keys-view.js';
 import type { StoreFront } from './front/store-front.js';
 
-/** A region as the cluster knows it: from its leader, else from the replica that has come furthest. */
+/** A region's current state, taken from its leader or else from its most up-to-date replica. */
 export interface ClusterRegion {
   readonly id: bigint;
   readonly startKey: Uint8Array;
@@ -22,10 +22,11 @@ export interface ClusterRegion {
   readonly storeIds: readonly bigint[];
   /** In the order of `storeIds`. */
   readonly peerIds: readonly bigint[];
-  /** Keys in the default family; expired ones count. */
+  /** Number of keys in the default column family, including expired ones. */
   readonly keys: number;
 }
 
+/** A store of the cluster, with its addresses. */
 export interface ClusterStore {
   readonly id: bigint;
   /** `host:port` of gRPC. */

@@ -6,84 +6,131 @@ import type { ReplicationDelay } from '../store/store-links.js';
 import { findRelease, releases, tikvVersions } from '../version/release.js';
 import type { Release, TikvVersion } from '../version/release.js';
 
-/** Settings of an embedded cluster. Unknown names are refused. */
+/** Options of `createEmbeddedCluster`. Times are in milliseconds. Unknown names are rejected. */
 export interface EmbeddedClusterOptions {
   /**
-   * The version of TiKV and PD to imitate. A series stands for its last patch release, whose full number (`'8.5.7'`)
-   * is accepted too. @default 'main'
+   * The version of TiKV and PD to imitate: `'6.5'`, `'7.1'`, `'7.5'`, `'8.1'`, `'8.5'` or `'main'`. A series means its
+   * last patch release, whose full number (`'8.5.7'`) is accepted too.
+   * @default 'main'
    */
   readonly version?: TikvVersion | `${'' | 'v'}${number}.${number}.${string}` | undefined;
-  /** PD members. @default 1, at most 9 */
+  /** Number of PD members, 1 to 9. @default 1 */
   readonly pds?: number | undefined;
-  /** Stores. @default 3, at most 64 */
+  /** Number of stores, 1 to 64. A region has up to three replicas. @default 3 */
   readonly stores?: number | undefined;
-  /** Labels of the stores, in their order: `[{ zone: 'east' }, { zone: 'west' }]`. @default none */
+  /** One object of labels per store, in order, such as `[{ zone: 'east' }, { zone: 'west' }]`. @default none */
   readonly storeLabels?: readonly Readonly<Record<string, string>>[] | undefined;
-  /** Regions to start with: an even split of the key space by its first two bytes. @default 1, at most 16384 */
+  /**
+   * Number of initial regions, 1 to 16,384, split evenly by the first two key bytes. Their boundaries are memcomparable
+   * in every API version.
+   * @default 1
+   */
   readonly regions?: number | undefined;
-  /** As the client spells it: `v1ttl` is version 1 with `enableTtl`. The numbers of `storage.api-version` are fine too. @default 'v1' */
+  /**
+   * `'v1'`, `'v1ttl'` or `'v2'`, as in the client. The numbers 1 and 2 of `storage.api-version` are accepted too.
+   * @default 'v1'
+   */
   readonly apiVersion?: 'v1' | 'v1ttl' | 'v2' | 1 | 2 | undefined;
-  /** `storage.enable-ttl`; with version 1 the store then takes raw commands only. Always on with version 2. @default false */
+  /**
+   * TiKV's `storage.enable-ttl`. With `'v1'` it is the same as `'v1ttl'`, and stores accept only raw commands. API v2
+   * always has TTL.
+   * @default false
+   */
   readonly enableTtl?: boolean | undefined;
-  /** A region with more keys than this splits in half. @default never */
+  /**
+   * A region with more keys or versions splits in half. The split is delayed by 1 ms for each request rejected for a
+   * stale epoch since the last split, up to 10 s.
+   * @default never
+   */
   readonly splitKeys?: number | undefined;
-  /** Interface that ports are bound to. @default '127.0.0.1' */
+  /** The host on which all ports listen. @default '127.0.0.1' */
   readonly host?: string | undefined;
   /**
-   * Host that PD and stores name to their clients, as TiKV's `advertise-addr`. @default `host`, or this machine's first outside
-   * address when `host` means every interface (`0.0.0.0`, `::`)
+   * The host that PD and the stores advertise to clients, like TiKV's `advertise-addr`.
+   * @default `host`, or the machine's first external address if that is `0.0.0.0` or `::`
    */
   readonly advertiseHost?: string | undefined;
-  /** `host:port` of the first PD member; the port may be 0. @default any port on `host` */
+  /** `host:port` of the first PD member. The port may be 0. @default a free port on `host` */
   readonly pdAddress?: string | undefined;
-  /** PEM of the certificate and key that all ports serve with, and of who may sign the clients' if they need one. @default plain text */
+  /**
+   * TLS on all ports: `{ cert, key, clientCa }` as PEM. `clientCa` requires client certificates.
+   * @default plain text
+   */
   readonly tls?: ServerTls | undefined;
-  /** `port`: bind ports of `host`. `name`: use names such as `store-1:20160`, for a memory network. @default 'port', with a listener of your own 'name' */
+  /**
+   * `'port'` binds ports on `host`. `'name'` uses addresses such as `pd-0:2379` and `store-1:20160`, for an in-memory
+   * network.
+   * @default `'port'`, or `'name'` with a custom listener
+   */
   readonly addressing?: 'port' | 'name' | undefined;
-  /** @default drawn at random */
+  /** The cluster id, from 1 to 2^64 - 1. @default random */
   readonly clusterId?: bigint | undefined;
-  /** Shortest time without a leader until a replica tries to become one, in ms; the longest is twice that. @default 150, at least 10 */
+  /**
+   * Minimum time without a leader before a replica starts an election. The maximum is twice that. 10 to 600,000.
+   * @default 150
+   */
   readonly electionTimeoutMs?: number | undefined;
-  /** How often stores look after their replicas, in ms. @default 20, at least 1 */
+  /** Interval of the replicas' periodic work. 1 to 60,000. @default 20 */
   readonly tickMs?: number | undefined;
-  /** Delay of each message between stores, drawn evenly. @default none: a write is on all reachable stores when it is answered */
+  /**
+   * `{ minMs, maxMs }`: a uniformly random delay of each message between stores. Without it, a write is on all
+   * reachable stores when it is acknowledged.
+   * @default none
+   */
   readonly replicationDelay?: ReplicationDelay | undefined;
-  /** How often stores report to PD, in ms; what changes is reported at once. @default 10000, at least 10 */
+  /** Interval of heartbeats to PD. Changes are reported immediately. 10 to 3,600,000. @default 10000 */
   readonly heartbeatMs?: number | undefined;
   /**
-   * After a split by a client or by size, PD shows the old region for this long, and then has a hole in place of the new
-   * regions for this long, in ms. The cluster's own `splitRegion` and `splitRegions` skip the delay. @default 2, at most 60000
+   * After a split by a client or by `splitKeys`, PD shows the old region for this long, and then a gap for as long
+   * again. Splits by the cluster's methods or by PD are reported immediately. 0 to 60,000.
+   * @default 2
    */
   readonly splitReportDelayMs?: number | undefined;
-  /** How often the safe time stamps that stale reads go by move, in ms (`resolved-ts.advance-ts-interval`). @default 20000, at least 1 */
+  /**
+   * How often the safe timestamps for stale reads advance (`resolved-ts.advance-ts-interval`). 1 to 3,600,000.
+   * @default 20000
+   */
   readonly safeTsIntervalMs?: number | undefined;
   /**
-   * How long old versions of transactional keys can be read, in ms, as TiDB's `tidb_gc_life_time`; a snapshot older than that is
-   * refused. `Infinity`: all are kept for ever. @default 180000, at least 1000
+   * How long old versions are kept, like TiDB's `tidb_gc_life_time`. An older snapshot is rejected. 1,000 to 2^40, or
+   * `Infinity` to keep all.
+   * @default 180000
    */
   readonly gcLifeTimeMs?: number | undefined;
-  /** Bytes of writes that a region holds without a majority before it answers busy. @default 100 MiB */
+  /** Bytes of uncommitted writes per region. Further writes get `server_is_busy`. @default 100 MiB */
   readonly maxPendingWriteBytes?: number | undefined;
-  /** Entries of a region's log that are kept for replicas that lag; beyond, they get a snapshot. @default 1024, at least 2 */
+  /**
+   * Log entries kept per region, also limited to 64 MiB. A replica that lags further gets a snapshot. At least 2.
+   * @default 1024
+   */
   readonly maxLogEntries?: number | undefined;
-  /** Longest wait of a request for a lock, in ms (`pessimistic-txn.wait-for-lock-timeout`). @default 1000, at least 1 */
+  /** Longest wait of one lock request (`pessimistic-txn.wait-for-lock-timeout`). 1 to 3,600,000. @default 1000 */
   readonly waitForLockTimeoutMs?: number | undefined;
-  /** Delay after which all but the first waiter of a key are woken, in ms (`pessimistic-txn.wake-up-delay-duration`). @default 20 */
+  /**
+   * Delay before all but the first waiter for a key are woken (`pessimistic-txn.wake-up-delay-duration`). 0 to 60,000.
+   * @default 20
+   */
   readonly wakeUpDelayMs?: number | undefined;
-  /** Requests that wait for locks on one store; beyond, they get their error at once. @default 65536, at least 1 */
+  /** Waiting lock requests per store. Further requests get their lock error immediately. 1 to 2^24. @default 65536 */
   readonly maxLockWaiters?: number | undefined;
-  /** Bytes of pessimistic locks that a leader keeps in memory only; beyond, and with 0 always, they are written. @default 512 KiB */
+  /**
+   * Bytes of in-memory pessimistic locks per leader, also limited to 100 MiB per store. Further locks are persisted. 0
+   * to 1 GiB.
+   * @default 512 KiB
+   */
   readonly maxMemoryLockBytes?: number | undefined;
-  /** How often a store sends resolved timestamps to change feeds, in ms (`cdc.min-ts-interval`). @default 1000, at least 1 */
+  /** How often a store sends resolved timestamps to change feeds (`cdc.min-ts-interval`). At least 1. @default 1000 */
   readonly cdcResolvedTsIntervalMs?: number | undefined;
   /**
-   * Bytes of change events that one store queues for slow consumers (`cdc.sink-memory-quota`). When the quota is used up,
-   * a region that is written to ends all its registrations. @default 512 MiB, at least 1024
+   * Bytes of change events that one store queues for slow consumers (`cdc.sink-memory-quota`). When the quota is used
+   * up, a write to a region ends all its registrations. At least 1,024.
+   * @default 512 MiB
    */
   readonly cdcMemoryQuotaBytes?: number | undefined;
   /**
-   * Under API v2, how far the timestamps of raw writes and all resolved timestamps are behind PD's, in ms
-   * (`causal-ts.alloc-ahead-buffer`). @default 3000
+   * Under API v2, how far the timestamps of raw writes and all resolved timestamps are behind PD's
+   * (`causal-ts.alloc-ahead-buffer`).
+   * @default 3000
    */
   readonly rawTimestampLagMs?: number | undefined;
 }
@@ -273,7 +320,7 @@ function integer(field: string, value: unknown, fallback: number, min: number, m
 
 function text(field: string, value: unknown): string | undefined {
   if (value === undefined) return undefined;
-  if (typeof value !== 'string' || value === '') throw new ConfigError(field, 'must be a string that is not empty');
+  if (typeof value !== 'string' || value === '') throw new ConfigError(field, 'must be a non-empty string');
   return value;
 }
 
@@ -305,7 +352,7 @@ function labels(value: EmbeddedClusterOptions['storeLabels']): readonly Readonly
   const isRight = (one: unknown): boolean =>
     typeof one === 'object' && one !== null && Object.values(one).every((text) => typeof text === 'string');
   if (!Array.isArray(value) || !value.every(isRight)) {
-    throw new ConfigError('storeLabels', 'must be an array of objects with texts');
+    throw new ConfigError('storeLabels', 'must be an array of objects with string values');
   }
   return value;
 }

@@ -5,8 +5,16 @@ import { depNames } from './cluster-options.js';
 import type { EmbeddedClusterOptions } from './cluster-options.js';
 
 /**
- * Starts a cluster: PD, stores and their regions, all serving when the promise resolves.
- * Throws `ConfigError` for a setting that cannot be, and what the listener throws for an address that cannot be bound.
+ * Starts a TiKV-compatible cluster in this process. PD, the stores and their regions are serving when the promise
+ * resolves.
+ *
+ * @example
+ * ```ts
+ * await using cluster = await createEmbeddedCluster({ stores: 3 });
+ * await using client = await createTikvClient({ pd: cluster.pdEndpoints });
+ * ```
+ *
+ * @throws ConfigError for an invalid option, or the listener's error if an address cannot be bound
  */
 export async function createEmbeddedCluster(
   options: EmbeddedClusterOptions = {},

@@ -14,7 +14,7 @@ import { StoreFront } from './front/store-front.js';
 import type { StoreLinks } from '../store/store-links.js';
 import type { StoreReports } from './store-reports.js';
 
-/** All bugs that stores can be told to have. */
+/** Deliberate bugs that can be enabled in the stores, to verify that a test finds them. */
 export interface SeededBugs extends PeerSeededBugs, TxnSeededBugs {}
 
 /** What all stores of a cluster share. */

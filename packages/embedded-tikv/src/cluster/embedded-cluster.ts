@@ -34,17 +34,18 @@ import { StoreLinks } from '../store/store-links.js';
 import { StoreReports, storeMeta } from './store-reports.js';
 import { TlsListener } from './tls-listener.js';
 
+/** Dependencies of `createEmbeddedCluster`. Each defaults to the system's. */
 export interface EmbeddedClusterDeps {
   readonly clock?: Clock | undefined;
   readonly random?: Random | undefined;
   readonly logger?: Logger | undefined;
-  /** Default: gRPC on sockets. With a memory network, addresses are names. */
+  /** Accepts connections. With an in-memory network, addresses are names. @default gRPC on sockets */
   readonly listener?: Listener | undefined;
-  /** Bugs to order, for tests of tests. */
+  /** Deliberate bugs to enable, to verify that a test finds them. */
   readonly seededBugs?: SeededBugs | undefined;
   /** @deprecated Use `seededBugs`. */
   readonly mutations?: SeededBugs | undefined;
-  /** Another PD, for tests. */
+  /** Replaces the PD implementation, for tests. */
   readonly createPlacementDriver?: CreatePlacementDriver | undefined;
 }
 
@@ -56,7 +57,7 @@ export class EmbeddedCluster implements ClusterOperator {
   readonly #faults: FaultTable;
   readonly #members: ClusterMembers;
   readonly #violations: ViolationLog;
-  /** Between stores and PD. */
+  /** The channel through which stores report to PD. */
   readonly reports: StoreReports;
   readonly #splits: RegionSplits;
   readonly #merges: RegionMerges;
@@ -201,9 +202,9 @@ export class EmbeddedCluster implements ClusterOperator {
   }
 
   /**
-   * Splits the region that holds a key at that key, unless it begins there, or a region at several. Keys are given as borders have them:
-   * those of transactional data are encoded (`encodeBytes` of `codec`), which `admin.splitRegions` of a client does by itself. Resolves with
-   * the ids of the new regions, left to right.
+   * Splits regions at one or more keys, skipping keys that are already boundaries. Keys must be in boundary form, so
+   * encode transactional keys with `encodeBytes` of `codec`. A client's `admin.splitRegions` does that itself. Resolves
+   * to the ids of the new regions, in key order.
    */
   splitRegion(
     at: Uint8Array | string | { readonly regionId: bigint; readonly keys: readonly Uint8Array[] },
@@ -211,7 +212,10 @@ export class EmbeddedCluster implements ClusterOperator {
     return this.#splits.splitRegion(at).finally(() => this.#pd.applyDelayedReports?.());
   }
 
-  /** As PD's SplitRegions: names the regions that now begin with the keys. Keys that were borders before do not count as done. */
+  /**
+   * Splits like PD's SplitRegions, and reports the regions that now start at the keys. Keys that were already
+   * boundaries do not count as finished.
+   */
   splitRegions(
     keys: readonly Uint8Array[],
     options: { readonly deadline: number },
@@ -219,24 +223,30 @@ export class EmbeddedCluster implements ClusterOperator {
     return this.#splits.splitRegions(keys, options).finally(() => this.#pd.applyDelayedReports?.());
   }
 
-  /** Makes a region a part of its neighbour, with all its keys; the neighbour keeps its id. Rejects when they do not touch. */
+  /** Merges a region into an adjacent one, which keeps its id. Rejects if they are not adjacent. */
   mergeRegions(sourceId: bigint, targetId: bigint): Promise<void> {
     return this.#merges.merge(sourceId, targetId);
   }
 
-  /** Asks the leader to hand over; false if there is no such region, peer or leader. Takes effect at once unless messages are slow. */
+  /**
+   * Starts a leader transfer, which completes immediately unless messages are delayed. Returns `false` if the region,
+   * peer or leader does not exist.
+   */
   transferLeader(regionId: bigint, storeId: bigint): boolean {
     return this.#members.leaderOf(regionId)?.transferTo(storeId) ?? false;
   }
 
-  /** Closes the store's ports and takes its replicas away. Others elect new leaders after the election timeout. */
+  /** Stops a store and closes its ports. Its regions elect new leaders after the election timeout. */
   async stopStore(id: bigint): Promise<void> {
     const { store, front } = this.#members.get(id);
     store.stop();
     await front.close({ isComingBack: true });
   }
 
-  /** Brings a stopped store back with its data, at its old address; if another program has taken that, at a new one, which PD learns. */
+  /**
+   * Restarts a stopped store with its data. It keeps its address unless another program has taken it, in which case PD
+   * learns the new one.
+   */
   async startStore(id: bigint): Promise<void> {
     const starting = this.#openStore(id);
     this.#starting.add(starting);
@@ -252,7 +262,7 @@ export class EmbeddedCluster implements ClusterOperator {
     await this.startStore(id);
   }
 
-  /** Restarts the store at a new address and tells PD. */
+  /** Restarts the store at a new address, and updates PD. */
   async moveStoreAddress(id: bigint): Promise<ClusterStore> {
     const { front } = this.#members.get(id);
     await this.stopStore(id);
@@ -261,7 +271,7 @@ export class EmbeddedCluster implements ClusterOperator {
     return { id, address: front.address, statusAddress: front.statusAddress };
   }
 
-  /** Restarts two stores, each at the address of the other, as pods do that get each other's. */
+  /** Restarts two stores with their addresses swapped, as can happen to pods. */
   async exchangeStoreAddresses(a: bigint, b: bigint): Promise<void> {
     const fronts = [a, b].map((id) => this.#members.get(id).front);
     await Promise.all([this.stopStore(a), this.stopStore(b)]);
@@ -269,7 +279,7 @@ export class EmbeddedCluster implements ClusterOperator {
     await Promise.all([this.startStore(a), this.startStore(b)]);
   }
 
-  /** Everything that reaches or leaves the store takes `ms` longer; 0 ends that. */
+  /** Delays every message to and from the store by `ms`. 0 removes the delay. */
   slowStore(id: bigint, ms: number): void {
     if (!(ms >= 0 && Number.isFinite(ms))) throw new ConfigError('ms', 'must be a number of at least 0');
     this.#members.get(id);
@@ -285,14 +295,15 @@ export class EmbeddedCluster implements ClusterOperator {
     this.#members.deposeAfterCommit(id, error);
   }
 
-  /** While it is busy, the store answers every command on keys with `ServerIsBusy`. */
+  /** Makes the store respond to every key command with `ServerIsBusy`, or stops that. */
   setStoreBusy(id: bigint, busy: boolean): void {
     this.#members.get(id).store.isBusy = busy;
   }
 
   /**
-   * How full the store's disk is. On one that is `almostFull` new transactions are refused with `DiskFull`, unless they allow it, while
-   * commits, rollbacks and raw writes pass; on one that is `alreadyFull` all writes are refused. Leaders then move to stores with room.
+   * Sets the store's disk usage. At `almostFull` it rejects new transactions with `DiskFull` unless they allow that,
+   * and still accepts commits, rollbacks and raw writes. At `alreadyFull` it rejects all writes. Leaders then move to
+   * stores with free space.
    */
   setStoreDisk(id: bigint, usage: DiskUsage): void {
     if (!diskUsages.includes(usage)) throw new ConfigError('usage', `must be one of ${diskUsages.join(', ')}`);
@@ -301,18 +312,21 @@ export class EmbeddedCluster implements ClusterOperator {
     this.reports.reportStore(member);
   }
 
-  /** What the store says of its load with answers to batches: the CPU time of gRPC threads, in percent of one core. It serves as before. */
+  /**
+   * Sets the load that the store reports in batch responses: the CPU use of its gRPC threads, in percent of one core.
+   * It does not slow the store.
+   */
   setStoreLoad(id: bigint, percent: number): void {
     if (!Number.isSafeInteger(percent) || percent < 0) {
-      throw new ConfigError('percent', 'must be a whole number of at least 0');
+      throw new ConfigError('percent', 'must be an integer of at least 0');
     }
     this.#members.get(id).store.transportLoad = BigInt(percent);
   }
 
   /**
-   * Cuts the store off from the other stores, PD and clients, as a broken network does. Its connections stay, and nothing passes;
-   * `healStore` delivers what clients and store have said meanwhile, in order, as TCP would send it again, and resets calls that
-   * have waited 20 s by then, as connections would have been given up. Messages among stores and to PD are lost, and come again.
+   * Partitions the store from the other stores, PD and clients. Connections stay open but carry nothing. `healStore`
+   * then delivers the pending client traffic in order, as TCP retransmission would, and resets calls that have waited
+   * 20 s. Messages between stores and to PD are lost and retried.
    */
   partitionStore(id: bigint): void {
     this.#members.get(id);
@@ -333,7 +347,7 @@ export class EmbeddedCluster implements ClusterOperator {
     this.#pd.transferLeader(name);
   }
 
-  /** Stops the n-th PD member, from 0. */
+  /** Stops the PD member with this zero-based index. */
   stopPd(index: number): Promise<void> {
     return this.#pd.stopMember(index);
   }
@@ -347,7 +361,7 @@ export class EmbeddedCluster implements ClusterOperator {
     this.#pd.stepBackTso(ms);
   }
 
-  /** True: PD hears nothing of the stores any more and so grows older than they are. */
+  /** Stops or resumes heartbeats to PD. While they are stopped, PD's view of the regions becomes outdated. */
   freezePdHeartbeats(frozen: boolean): void {
     this.reports.setSilent(frozen);
     if (!frozen) this.#heartbeat();
@@ -358,17 +372,19 @@ export class EmbeddedCluster implements ClusterOperator {
     for (const { store } of this.#members.all()) if (store.running) store.gc.poll();
   }
 
-  /** Arms a fault; what comes back tells how often it has struck. */
+  /** Adds an RPC fault. The result counts how often it has occurred. */
   addFault(fault: Fault): InjectedFault {
     return this.#faults.add(fault);
   }
 
-  /** All that the leader of its region has of a key of transactions (else the replica that has come furthest), decoded. */
+  /**
+   * The decoded lock and versions of a transactional key, from its region's leader or else its most up-to-date replica.
+   */
   mvcc(key: Uint8Array | string): MvccKeyState {
     return ownCopy(this.#members.mvcc(key));
   }
 
-  /** All locks of transactions that leaders have, in memory or written, in key order. */
+  /** All transaction locks on the leaders, in memory or persisted, in key order. */
   locks(): MvccLockState[] {
     return ownCopy(this.#members.locks());
   }
@@ -394,7 +410,7 @@ export class EmbeddedCluster implements ClusterOperator {
     };
   }
 
-  /** Idempotent; leaves no timer and no socket. */
+  /** Stops the cluster, leaving no timer or socket. Idempotent. */
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;

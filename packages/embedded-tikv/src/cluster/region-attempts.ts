@@ -49,4 +49,4 @@ export class RegionAttempts {
   }
 }
 
-const unanswered = { message: 'no majority in time' } as errorpb.Error;
+const unanswered = { message: 'timed out waiting for a quorum' } as errorpb.Error;

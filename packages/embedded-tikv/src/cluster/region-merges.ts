@@ -39,7 +39,7 @@ export class RegionMerges {
     const { clock } = this.#attempts;
     const deadline = clock.monotonic() + operationTimeoutMs;
     if (!this.#exists(sourceId)) throw new Error(`cannot merge: there is no region ${sourceId}`);
-    let problem = 'no majority in time';
+    let problem = 'timed out waiting for a quorum';
     /** The region as it stands still, from when its neighbour has been asked to take it in. */
     let frozen: metapb.Region | undefined;
     const merged = await this.#attempts.repeat(
@@ -47,7 +47,8 @@ export class RegionMerges {
         if (frozen !== undefined && this.#hasSuccessor(frozen)) return true;
         const source = this.#members.leaderOf(sourceId);
         const target = this.#members.leaderOf(targetId);
-        if (target === undefined && !this.#exists(targetId)) await this.#giveUp(sourceId, 'the neighbour is gone');
+        if (target === undefined && !this.#exists(targetId))
+          await this.#giveUp(sourceId, 'the adjacent region no longer exists');
         if (source === undefined || target === undefined) return undefined;
         const refused = await this.#ask((done) => source.freeze(done));
         if (refused !== undefined) problem = refused.message;
@@ -100,5 +101,5 @@ export class RegionMerges {
 
 /** The regions themselves are in the way, not who leads them. */
 function isHopeless({ message }: errorpb.Error): boolean {
-  return message === 'the regions are no neighbours';
+  return message === 'the regions are not adjacent';
 }

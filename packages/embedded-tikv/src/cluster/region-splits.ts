@@ -60,7 +60,7 @@ export class RegionSplits {
 
   async #split(regionId: () => bigint | undefined, keys: readonly Uint8Array[], deadline: number): Promise<bigint[]> {
     const { clock } = this.#attempts;
-    let problem = 'the region is not there';
+    let problem = 'the region does not exist';
     const born = await this.#attempts.repeat(
       async () => {
         const id = regionId();

@@ -17,7 +17,7 @@ const maxHeld = 100_000;
 
 export const resetStatus = {
   code: StatusCode.UNAVAILABLE,
-  message: `the connection was reset: no word for ${patienceMs} ms`,
+  message: `the connection was reset after ${patienceMs} ms of silence`,
 } as const;
 
 /** Waits for the end of a partition. Throws when that took longer than connections last, or when the call is over. */
@@ -26,7 +26,7 @@ export async function untilHealed(gate: CutOffGate, signal: AbortSignal): Promis
   await new Promise<void>((resolve, reject) => {
     const give = (): void => {
       forget();
-      reject(new StatusError(StatusCode.CANCELLED, 'the call is over'));
+      reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
     };
     const forget = gate.onHealed(() => {
       signal.removeEventListener('abort', give);

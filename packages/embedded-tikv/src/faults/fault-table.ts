@@ -1,7 +1,7 @@
 import { ConfigError } from '@tikv-client/errors';
 import type { StatusCode } from '@tikv-client/transport';
 
-/** What happens to a chosen RPC's request or reply. */
+/** A fault that affects the requests or responses of one RPC. */
 export interface Fault {
   /** Name (`RawPut`) or full path (`/pdpb.PD/GetRegion`) of the RPC; entries of BatchCommands count as their own RPC. */
   readonly method: string;
@@ -9,22 +9,22 @@ export interface Fault {
   readonly storeId?: bigint | undefined;
   readonly on: 'request' | 'reply';
   /**
-   * `drop`: nothing comes of it, the caller waits. `delay`: later by `delayMs` (an entry of BatchCommands even when its stream is
-   * gone by then). `duplicate`: a request is executed twice and answered once, a reply inside a stream is sent twice. `error`: the
-   * call (for an entry of BatchCommands: its stream) ends with `code`.
+   * `drop` discards the message, so the caller waits. `delay` delivers it after `delayMs`, even if its BatchCommands
+   * stream has closed by then. `duplicate` executes a request twice with one response, or sends a streamed response
+   * twice. `error` ends the call, or its BatchCommands stream, with `code`.
    */
   readonly action: 'drop' | 'delay' | 'duplicate' | 'error';
   /** Needed for `delay`. */
   readonly delayMs?: number | undefined;
-  /** For `error`: a gRPC status, 12 for a server from before the method. @default 14, UNAVAILABLE */
+  /** The gRPC status for `error`. Use 12 to imitate a server that lacks the method. @default 14, UNAVAILABLE */
   readonly code?: StatusCode | undefined;
-  /** How often, then the fault is gone. @default without end */
+  /** How often the fault occurs before it is removed. @default unlimited */
   readonly times?: number | undefined;
 }
 
 /** A fault that was added. */
 export interface InjectedFault {
-  /** How often it has struck. */
+  /** How often it has occurred. */
   readonly taken: number;
   remove(): void;
 }

@@ -96,7 +96,7 @@ async function suffer(fault: Fault, gate: FaultGate, signal: AbortSignal): Promi
 
 function never(signal: AbortSignal): Promise<never> {
   return new Promise((_resolve, reject) => {
-    const give = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call is over'));
+    const give = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
     if (signal.aborted) give();
     else signal.addEventListener('abort', give, { once: true });
   });

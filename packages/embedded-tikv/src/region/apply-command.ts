@@ -51,7 +51,7 @@ export function applyCommand(
     }
     case 'merge': {
       const merged = mergedRegion(region, command.source);
-      if (merged === undefined) return { refused: regionErrors.message('the regions are no neighbours') };
+      if (merged === undefined) return { refused: regionErrors.message('the regions are not adjacent') };
       data.write(command.write);
       return { state: { region: merged, data } };
     }

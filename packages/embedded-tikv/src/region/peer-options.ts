@@ -13,18 +13,18 @@ export interface PeerOptions {
   readonly seededBugs: PeerSeededBugs;
 }
 
-/** Bugs that tests of the tests switch on. */
+/** Deliberate bugs in replicas, to verify that a test finds them. */
 export interface PeerSeededBugs {
-  /** A replica that has led goes on answering reads when it leads no more. */
+  /** A former leader keeps serving reads. */
   readonly oldLeaderAnswers?: boolean | undefined;
   /** A deposed leader fails committed writes with `NotLeader`, which clients take as proof that they were not applied. */
   readonly committedWritesRejected?: boolean | undefined;
   /** A split loses the key it splits at. */
   readonly splitDropsBorderKey?: boolean | undefined;
-  /** Replicas serve reads from what they have, without asking the leader. */
+  /** Replicas serve reads without getting a read index from the leader. */
   readonly replicaReadsUnasked?: boolean | undefined;
   /** Replicas serve stale reads whether or not what they have is final. */
   readonly staleReadsUnchecked?: boolean | undefined;
-  /** Requests with an older epoch pass, and reads go beyond the region's borders. */
+  /** Requests with an outdated epoch are accepted, and reads go beyond the region's boundaries. */
   readonly staleRegionReads?: boolean | undefined;
 }

@@ -19,7 +19,7 @@ export interface LinkedStore {
   wantSafeTs(regionId: bigint): void;
 }
 
-/** Delay of messages between stores in ms: a fresh draw per message. Zero delivers within the call. */
+/** The range of the random delay of each message between stores, in milliseconds. Zero delivers synchronously. */
 export interface ReplicationDelay {
   readonly minMs: number;
   readonly maxMs: number;

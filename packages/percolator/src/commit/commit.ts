@@ -7,7 +7,7 @@ import type { MvccView } from '../mvcc/mvcc-view.js';
 import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { commitKey } from './commit-key.js';
 
-/** KvCommit: all keys of the request or none. Committing what is committed succeeds; times to live are not looked at. */
+/** KvCommit: commits all keys of the request or none. It is idempotent, and ignores TTLs. */
 export function commit(view: MvccView, request: kvrpcpb.CommitRequest): ActionResult<kvrpcpb.CommitResponse> {
   const { startVersion: startTs, commitVersion: commitTs, commitRole: role } = request;
   if (commitTs <= startTs) return unchanged(refused(keyErrors.invalidTxnTso(startTs, commitTs)));

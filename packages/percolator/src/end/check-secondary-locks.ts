@@ -9,8 +9,8 @@ import { rollBackMissing } from '../mvcc/rollback.js';
 import { foreignLockOf } from '../mvcc/shared-locks.js';
 
 /**
- * KvCheckSecondaryLocks: the locks of the keys as long as all are prewritten. The first that is not settles the transaction: its commit
- * time stamp, or 0 for rolled back, which is recorded with protection where nothing was known.
+ * KvCheckSecondaryLocks: returns the locks if all keys are prewritten. Otherwise the first key without a lock decides:
+ * it gives the commit timestamp, or 0 for a rollback. If that key had no record, a protected rollback is written.
  */
 export function checkSecondaryLocks(
   view: MvccView,

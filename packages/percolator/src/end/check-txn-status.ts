@@ -152,7 +152,10 @@ const unlockedRows: readonly Row<Status>[] = [
   },
 ];
 
-/** KvCheckTxnStatus: how the transaction of a primary key ended, or how long it may still live. May end it, or push its commit. */
+/**
+ * KvCheckTxnStatus: returns the outcome or remaining TTL of a primary key's transaction. It may roll the transaction
+ * back or push its `min_commit_ts`.
+ */
 export function checkTxnStatus(
   view: MvccView,
   request: kvrpcpb.CheckTxnStatusRequest,

@@ -9,8 +9,8 @@ import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { rollBackKey } from './roll-back-key.js';
 
 /**
- * KvCleanup: rolls one key back unless its lock is still alive at `currentTs` (0: regardless). Of a committed transaction it tells the
- * commit time stamp, which is no error.
+ * KvCleanup: rolls one key back unless its lock is live at `currentTs`, where 0 ignores the TTL. For a committed
+ * transaction it returns the commit timestamp without an error.
  */
 export function cleanup(view: MvccView, request: kvrpcpb.CleanupRequest): ActionResult<kvrpcpb.CleanupResponse> {
   const { key, startVersion: startTs, currentTs } = request;

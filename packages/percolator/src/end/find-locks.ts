@@ -6,21 +6,23 @@ import { rawKeyOf } from '../mvcc/mvcc-key.js';
 import type { LockView, MvccView } from '../mvcc/mvcc-view.js';
 import { holdersOf } from '../mvcc/shared-locks.js';
 
-/** `key` is raw. */
+/** A lock that a search found, with its unencoded key. */
 export interface FoundLock {
   readonly key: Uint8Array;
   readonly lock: Lock;
-  /** All who share the key with it; each of them is found by itself. */
+  /** All shared locks on the key. Each is also found separately. */
   readonly bundle: SharedLocks | undefined;
 }
 
+/** One page of a search for locks. */
 export interface FoundLocks {
   /** In key order, those that share a key by `startTs`. */
   readonly locks: readonly FoundLock[];
-  /** The encoded key to go on from; undefined: there are no more. */
+  /** The encoded key at which to continue, or `undefined` at the end. */
   readonly next: Uint8Array | undefined;
 }
 
+/** Selects the locks that a search returns. */
 export type AcceptLock = (lock: Lock, key: Uint8Array) => boolean;
 
 interface MetLock {
@@ -29,14 +31,14 @@ interface MetLock {
 }
 
 /**
- * Locks of the lock family that are accepted, at most `limit` (0: all): what the region forms of KvResolveLock see, to which locks in
- * memory do not exist. Bounds are encoded.
+ * Finds up to `limit` accepted locks in the lock column family, or all with 0. Like region-wide KvResolveLock, it
+ * ignores in-memory locks. Bounds are encoded.
  */
 export function findLocks({ reader }: MvccView, range: EngineRange, accept: AcceptLock, limit: number): FoundLocks {
   return gather({ reader }, range, accept, limit);
 }
 
-/** As `findLocks`, with those in memory in their places. */
+/** Like `findLocks`, including in-memory locks. */
 export function findAllLocks(view: MvccView, range: EngineRange, accept: AcceptLock, limit: number): FoundLocks {
   return gather(view, range, accept, limit);
 }

@@ -13,8 +13,9 @@ import type { AcceptLock, FoundLock } from './find-locks.js';
 export const resolveBatchLocks = 256;
 const resolveBatchBytes = 32 * 1024;
 
+/** Result of one step of a region-wide KvResolveLock. */
 export interface ResolvedBatch extends ActionResult<kvrpcpb.ResolveLockResponse> {
-  /** So many of the locks given are done with: fewer than all when what they write has become too much for one batch. */
+  /** Number of the given locks that were resolved. It is less than all if their writes exceed one batch. */
   readonly resolved: number;
 }
 

@@ -10,8 +10,8 @@ import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { ownLockOf } from '../mvcc/shared-locks.js';
 
 /**
- * KvTxnHeartBeat: lengthens the life of a lock, never shortens it. Whether it has expired, and whether the key is its primary, is not
- * asked. `minCommitTs` is for the locks of flushes only.
+ * KvTxnHeartBeat: extends a lock's TTL, and never shortens it. It checks neither whether the lock has expired nor
+ * whether the key is the primary. `minCommitTs` applies only to flushed locks.
  */
 export function txnHeartBeat(
   view: MvccView,

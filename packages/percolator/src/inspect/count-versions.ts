@@ -3,9 +3,9 @@ import type { EngineRange, SyncEngineReader } from '@tikv-client/engine';
 import { isVersionKey, versionOwner, versionTs } from '../mvcc/mvcc-key.js';
 import { isWriteRecord, kindOfRecord } from '../mvcc/write-record.js';
 
-/** How much a range holds, and how much of that is history. */
+/** Counts of the keys and versions in a range. */
 export interface VersionCounts {
-  /** Commit time stamps of the oldest and the newest record; 0: there is none. */
+  /** Commit timestamps of the oldest and newest record, or 0 if there is none. */
   readonly minTs: bigint;
   readonly maxTs: bigint;
   readonly keys: number;
@@ -13,7 +13,7 @@ export interface VersionCounts {
   readonly deletes: number;
   /** Records of all kinds. */
   readonly versions: number;
-  /** Of the key that has most. */
+  /** The highest number of versions of one key. */
   readonly mostVersions: number;
 }
 

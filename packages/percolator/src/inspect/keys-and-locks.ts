@@ -8,10 +8,11 @@ import type { VersionedWrite } from '../mvcc/mvcc-reader.js';
 import type { MvccView } from '../mvcc/mvcc-view.js';
 import { maxTs } from '../mvcc/uint64.js';
 
+/** The lock, records and values of one key. */
 export interface KeyVersions {
   readonly key: Uint8Array;
   readonly lock: Lock | undefined;
-  /** The locks of those who share the key; then there is no `lock`. */
+  /** The key's shared locks. If there are any, there is no `lock`. */
   readonly sharedLocks: SharedLocks | undefined;
   /** The lock is in memory only. */
   readonly isLockInMemory: boolean;

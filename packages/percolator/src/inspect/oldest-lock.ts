@@ -12,9 +12,9 @@ export interface LockPlace {
 }
 
 /**
- * The lock with the smallest start time stamp below `bound` among those that may still write (pessimistic ones do not); of several the
- * last, which goes last when a transaction is cleaned up. Clients ask every store about it all the time, and a large transaction has as
- * many locks as it has keys: none of them is decoded.
+ * Finds the lock with the smallest start timestamp below `bound`, ignoring pessimistic locks, which write nothing.
+ * Among equals it returns the last, which a clean-up removes last. It decodes no lock, because clients poll every store
+ * for this and a large transaction has a lock on each key.
  */
 export function oldestWritingLock(reader: SyncEngineReader, range: EngineRange, bound: bigint): LockPlace | undefined {
   let oldest: LockPlace | undefined;

@@ -6,8 +6,9 @@ import { lockInfoOf } from '../mvcc/lock-info.js';
 import type { MvccView } from '../mvcc/mvcc-view.js';
 
 /**
- * KvScanLock: locks of all kinds, those in memory too, of transactions that started at or before `maxVersion`. Empty bounds are those
- * of what the view holds; a limit of 0 is none. Of a key that is shared there is one entry, with those in it that were asked for.
+ * KvScanLock: returns all locks, including those in memory, of transactions that started at or before `maxVersion`.
+ * Empty bounds cover the whole view, and a limit of 0 means none. A key with shared locks gives one entry with the
+ * matching holders.
  */
 export function scanLock(view: MvccView, request: kvrpcpb.ScanLockRequest): kvrpcpb.ScanLockResponse {
   const { startKey, endKey, maxVersion, limit } = request;

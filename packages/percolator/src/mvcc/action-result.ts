@@ -1,7 +1,7 @@
 import type { WriteBatch } from '@tikv-client/engine';
 import type { Lock, LockRecord, SharedLocks } from './lock.js';
 
-/** A key whose lock is gone once the batch is applied: whoever waits for it may go on. */
+/** A key whose lock the batch removes, so that its waiters can be woken. */
 export interface ReleasedLock {
   readonly key: Uint8Array;
   readonly startTs: bigint;
@@ -20,15 +20,15 @@ export interface AcquiredLock {
 /** A lock that readers must meet from now until the batch is applied: those of async and one-phase commits. */
 export type GuardedLock = AcquiredLock;
 
-/** What a pessimistic request ran into; the request may wait until all of it is released and be run again. */
+/** The locks that block a pessimistic request. It may wait until all are released, and then run again. */
 export interface LockWait {
   readonly key: Uint8Array;
   readonly lock: LockRecord;
 }
 
 /**
- * What an action decided. Nothing has happened yet: the caller applies the batch (in which a change of the lock family also ends
- * a lock of that key in memory) and then hands out the reply.
+ * The decision of an action, which has no effect yet. The caller applies the batch and then sends the response. A
+ * change to the lock column family also removes that key's in-memory lock.
  */
 export interface ActionResult<Reply> {
   readonly reply: Reply;

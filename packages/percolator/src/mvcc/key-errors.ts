@@ -2,20 +2,23 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 
 type KeyError = kvrpcpb.KeyError;
 
+/** Why a prewrite did not find its pessimistic lock. */
 export type PessimisticLockNotFoundReason =
   | 'LockMissingAmendFail'
   | 'LockTsMismatch'
   | 'LockForUpdateTsMismatch'
   | 'NonLockKeyConflict';
 
+/** The kind of check that found a write conflict. */
 export type ConflictReason = 'Optimistic' | 'PessimisticRetry' | 'SelfRolledBack' | 'RcCheckTs' | 'LazyUniquenessCheck';
 
+/** The details of a write conflict. */
 export interface Conflict {
   readonly startTs: bigint;
   readonly conflictTs: bigint;
   readonly conflictCommitTs: bigint;
   readonly key: Uint8Array;
-  /** The primary of the transaction that asks, not of the one it ran into. */
+  /** The primary key of the requesting transaction, not of the conflicting one. */
   readonly primary: Uint8Array;
   readonly reason: ConflictReason;
 }
@@ -32,7 +35,7 @@ const inMvcc = (text: string): string => inTxn(`Mvcc(Error(${text}))`);
 const some = (value: Uint8Array): string => (value.length === 0 ? 'None' : `Some(${bytes(value)})`);
 const abort = (text: string): KeyError => ({ ...none, abort: text });
 
-/** Makers of the errors that replies carry, one for each error of the server. Keys are raw. */
+/** Factories for the key errors in responses, one for each error of TiKV. Keys are not encoded. */
 export const keyErrors = {
   locked: (locked: kvrpcpb.LockInfo): KeyError => ({ ...none, locked }),
 
@@ -100,6 +103,6 @@ export const keyErrors = {
       ),
     ),
 
-  /** Any other refusal of a transactional command. */
+  /** Any other failure of a transactional command. */
   other: (text: string): KeyError => abort(inTxn(`Other("${text}")`)),
 } as const;

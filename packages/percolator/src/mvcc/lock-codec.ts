@@ -25,6 +25,7 @@ const flag = {
 const flagsSize = 2;
 const lengthSize = 4;
 
+/** Encodes a lock for the lock column family. */
 export function encodeLock(lock: Lock): Uint8Array {
   const { primary, shortValue, secondaries, rollbackTs } = lock;
   const flags = flagsOf(lock);
@@ -73,10 +74,12 @@ export function encodeLock(lock: Lock): Uint8Array {
   return bytes;
 }
 
+/** Encodes an exclusive lock or a set of shared locks. */
 export function encodeLockRecord(record: LockRecord): Uint8Array {
   return record.kind === 'shared' ? encodeSharedLocks(record) : encodeLock(record);
 }
 
+/** Decodes a value of the lock column family. */
 export function decodeLockRecord(bytes: Uint8Array): LockRecord {
   return isSharedLocks(bytes) ? decodeSharedLocks(bytes) : decodeLock(bytes);
 }

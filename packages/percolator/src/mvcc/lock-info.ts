@@ -13,7 +13,9 @@ export function lockOp(kind: LockKind): kvrpcpb.Op {
   return ops[kind];
 }
 
-/** What lies under a key as replies show it: shared locks as a shell that says little, around each of them. `key` is raw. */
+/**
+ * Converts a lock record to the `LockInfo` of responses. Shared locks are nested in a wrapper. `key` is not encoded.
+ */
 export function lockInfoOf(key: Uint8Array, record: LockRecord): kvrpcpb.LockInfo {
   if (record.kind !== 'shared') return infoOfOne(key, record);
   const sharedLockInfos = record.locks.map((lock) => infoOfOne(key, lock));

@@ -1,7 +1,7 @@
-/** What a lock will become when its transaction commits; `pessimistic` becomes nothing. */
+/** The operation that a lock performs on commit. A `pessimistic` lock performs none. */
 export type LockKind = 'put' | 'delete' | 'lock' | 'pessimistic';
 
-/** A lock record. Keys are raw, time stamps are TSO values, times to live ms. */
+/** A lock record. Keys are not encoded, timestamps are TSO values, and TTLs are in milliseconds. */
 export interface Lock {
   readonly kind: LockKind;
   readonly primary: Uint8Array;
@@ -32,7 +32,7 @@ export interface Lock {
 /** The locks of all transactions that share a key: each is `pessimistic`, or `lock` once it is prewritten. */
 export interface SharedLocks {
   readonly kind: 'shared';
-  /** An exclusive lock is wanted: nobody joins any more. It never goes back. */
+  /** Whether new shared locks are rejected because an exclusive lock is wanted. It is never reset. */
   readonly shrinkOnly: boolean;
   /** By `startTs`; at least one. */
   readonly locks: readonly Lock[];

@@ -9,8 +9,8 @@ export interface LockView {
 }
 
 /**
- * What an action sees. `reader` has the families `default`, `lock` and `write`; its keys are memcomparable, those of `default` and
- * `write` followed by a descending time stamp.
+ * The state that an action reads. `reader` has the column families `default`, `lock` and `write`. Its keys are
+ * memcomparable, and those in `default` and `write` end in a descending timestamp.
  */
 export interface MvccView {
   readonly reader: SyncEngineReader;

@@ -21,7 +21,7 @@ export function foreignLockOf(record: LockRecord | undefined, startTs: bigint): 
   return record === undefined || record.kind === 'shared' || record.startTs === startTs ? undefined : record;
 }
 
-/** Everybody who has a lock on the key. */
+/** All locks on the key. */
 export function holdersOf(record: LockRecord): readonly Lock[] {
   return record.kind === 'shared' ? record.locks : [record];
 }

@@ -1,9 +1,10 @@
 import type { MvccKey } from './mvcc-key.js';
 import { readUint64, uint64Size, writeUint64 } from './uint64.js';
 
+/** The kind of a record in the write column family. */
 export type WriteKind = 'put' | 'delete' | 'lock' | 'rollback';
 
-/** A commit or rollback record; its commit time stamp is part of the key it lies under. */
+/** A commit or rollback record. Its commit timestamp is part of its key. */
 export interface WriteRecord {
   readonly kind: WriteKind;
   readonly startTs: bigint;
@@ -11,7 +12,9 @@ export interface WriteRecord {
   readonly shortValue: Uint8Array | undefined;
   /** A rollback that collapsing must leave alone. */
   readonly protectedRollback: boolean;
-  /** Also stands for a protected rollback of the transaction that started at this record's commit time stamp. */
+  /**
+   * Whether it also represents a protected rollback of the transaction that started at this record's commit timestamp.
+   */
   readonly overlappedRollback: boolean;
   readonly txnSource: bigint;
 }
@@ -29,6 +32,7 @@ const hasTxnSource = 1 << 5;
 const startTsAt = 1;
 const restAt = startTsAt + uint64Size;
 
+/** Encodes a record for the write column family. */
 export function encodeWriteRecord(record: WriteRecord): Uint8Array {
   const { shortValue, txnSource } = record;
   const valueAt = txnSource === 0n ? restAt : restAt + uint64Size;
@@ -50,7 +54,7 @@ export function isWriteRecord(bytes: Uint8Array): boolean {
   return bytes.length >= restAt && ((bytes[0]! & hasTxnSource) === 0 || bytes.length >= restAt + uint64Size);
 }
 
-/** The short value is a view into `bytes`. */
+/** Decodes a record of the write column family. The short value is a view into `bytes`. */
 export function decodeWriteRecord(bytes: Uint8Array): WriteRecord {
   const flags = bytes[0]!;
   return {

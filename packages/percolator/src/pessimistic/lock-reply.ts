@@ -25,7 +25,7 @@ export function lockRefusal(
   return { ...empty, errors: [error], results: isForceLock(request) ? [failed] : [] };
 }
 
-/** What a request that waited for a lock in normal mode gets when it is released: not the lock, but the advice to start over. */
+/** The response to a normal-mode lock request that is woken: a write conflict that makes it retry, not the lock. */
 export function wokenConflict(
   { startVersion: startTs, primaryLock: primary }: kvrpcpb.PessimisticLockRequest,
   { key, startTs: conflictTs, commitTs: conflictCommitTs }: ReleasedLock,

@@ -10,6 +10,7 @@ import { lockKey } from './lock-key.js';
 import type { KeyLocked } from './lock-key.js';
 import { isForceLock, lockGranted, lockRefusal, requestRefusal, wokenConflict } from './lock-reply.js';
 
+/** The store's state for a pessimistic lock request that has waited. */
 export interface PessimisticLockState {
   /** The request has waited, and this is the release that wakes it. */
   readonly wokenBy?: ReleasedLock | undefined;
@@ -18,9 +19,9 @@ export interface PessimisticLockState {
 }
 
 /**
- * KvPessimisticLock: all keys of the request or none. `wait` tells the lock that it ran into. Woken, a request in normal mode gets a
- * conflict and no lock; one that forces runs again. An exclusive request that meets shared locks first keeps newcomers out, which is
- * all that happens then; it waits when it comes again.
+ * KvPessimisticLock: locks all keys of the request or none. `wait` reports the blocking lock. When woken, a normal-mode
+ * request gets a conflict, and a force-mode request runs again. An exclusive request that meets shared locks first only
+ * blocks new holders, and waits on its next attempt.
  */
 export function pessimisticLock(
   view: MvccView,

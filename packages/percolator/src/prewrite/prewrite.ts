@@ -12,9 +12,12 @@ import type { Check, PrewriteMutation, PrewriteRules } from './prewrite-rules.js
 
 /** What the store knows besides its data. */
 export interface PrewriteState {
-  /** The largest time stamp that the store has been read at, of any key. */
+  /** The highest timestamp at which the store has served a read of any key. */
   readonly maxTs: bigint;
-  /** False: the region's leader is new and `maxTs` may be too low; async and one-phase commits are refused. @default true */
+  /**
+   * `false` if the region's leader is new and `maxTs` may be too low. Async and one-phase commits are then rejected.
+   * @default true
+   */
   readonly maxTsSynced?: boolean | undefined;
   /** The store remembers that this transaction committed. @default false */
   readonly knownCommitted?: boolean | undefined;

@@ -7,7 +7,7 @@ import { readScopeOf } from './read-request.js';
 
 const nothing = new Uint8Array(0);
 
-/** KvGet. An empty value is a value: `notFound` tells. */
+/** KvGet. `notFound` distinguishes a missing key from an empty value. */
 export function get(view: MvccView, request: kvrpcpb.GetRequest): kvrpcpb.GetResponse {
   const { key, needCommitTs } = request;
   const read = readPoint(new MvccReader(view), new MvccKey(key), readScopeOf(request, needCommitTs));

@@ -12,9 +12,9 @@ export function mvccPage(store: Store, url: string): HttpResponse {
   const { searchParams } = new URL(url, 'http://store');
   const limit = Number(searchParams.get('limit') ?? '1');
   const key = keyIn(searchParams);
-  if (key === undefined) return answer(400, { error: 'wanted: key=TEXT or key_hex=HEX' });
+  if (key === undefined) return answer(400, { error: 'expected key=TEXT or key_hex=HEX' });
   if (!Number.isInteger(limit) || limit < 1 || limit > maxKeys) {
-    return answer(400, { error: `limit: wanted an integer from 1 to ${maxKeys}` });
+    return answer(400, { error: `limit: must be an integer from 1 to ${maxKeys}` });
   }
   const peer = peerOfKey(store, key);
   if (peer === undefined) return answer(404, { error: 'this store has no replica of the region of the key' });

@@ -79,7 +79,7 @@ function answerUnary(
       });
     };
     if (answered !== undefined) onAnswer(answered);
-    const give = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call is over'));
+    const give = (): void => reject(new StatusError(StatusCode.CANCELLED, 'the call has ended'));
     if (call.signal.aborted) give();
     else call.signal.addEventListener('abort', give, { once: true });
   });

@@ -19,14 +19,14 @@ import type { FaultableCluster, FaultFields, FaultLimits, TikvFault } from './ti
 import { transferLeader } from './transfer-leader.js';
 import { tsoStepBack } from './tso-step-back.js';
 
-/** A kind of fault whose details are its own affair. */
+/** One kind of fault in the catalogue. */
 export interface TikvFaultRow<Name extends string = string> {
   readonly name: Name;
-  /** False: it is over at once, and there is nothing to take back. */
+  /** Whether the fault lasts until it is undone. Otherwise it is instantaneous. */
   readonly lasts: boolean;
-  /** With details drawn at random. */
+  /** Plans the fault with random parameters. */
   draw(random: Random, limits: FaultLimits): PlannedFault<FaultableCluster>;
-  /** With the details that a request names. */
+  /** Plans the fault with the parameters of an admin request. */
   read(fields: FaultFields): PlannedFault<FaultableCluster>;
 }
 
@@ -39,7 +39,7 @@ function row<Name extends string, Details extends object>(kind: TikvFault<Name, 
   };
 }
 
-/** Everything that can go wrong with a cluster on purpose: the only list of it. */
+/** The catalogue of faults that can be injected into a cluster. */
 export const tikvFaults = [
   row(split),
   row(merge),
@@ -62,13 +62,14 @@ export const tikvFaults = [
   row(deposeAfterCommit),
 ] as const;
 
+/** The name of a fault in the catalogue. */
 export type TikvFaultName = (typeof tikvFaults)[number]['name'];
 
-/** The row of that name. Throws a `RangeError` that lists the names there are. */
+/** Looks up a fault by name. @throws RangeError that lists the valid names */
 export function tikvFault(name: string): TikvFaultRow<TikvFaultName> {
   const found = tikvFaults.find((one) => one.name === name);
   if (found === undefined) {
-    throw new RangeError(`no such fault: ${name}; there are ${tikvFaults.map((one) => one.name).join(', ')}`);
+    throw new RangeError(`no such fault: ${name}; use one of ${tikvFaults.map((one) => one.name).join(', ')}`);
   }
   return found;
 }

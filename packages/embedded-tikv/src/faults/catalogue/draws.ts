@@ -2,7 +2,7 @@ import type { Random } from '@tikv-client/runtime';
 
 export function pick<T>(random: Random, from: readonly T[], what: string): T {
   const one = from[random.below(Math.max(1, from.length))];
-  if (one === undefined) throw new RangeError(`${what}: there is none to strike`);
+  if (one === undefined) throw new RangeError(`${what}: there is no target for the fault`);
   return one;
 }
 

@@ -10,5 +10,5 @@ export const partitionStore: TikvFault<'partition-store', { readonly storeId: bi
     cluster.partitionStore(storeId);
     return () => cluster.healStore(storeId);
   },
-  describe: ({ storeId }) => `store ${storeId} is cut off`,
+  describe: ({ storeId }) => `store ${storeId} is partitioned`,
 };

@@ -9,5 +9,5 @@ export const pdFreezeHeartbeats: TikvFault<'pd-freeze-heartbeats', object> = {
     cluster.freezePdHeartbeats(true);
     return () => cluster.freezePdHeartbeats(false);
   },
-  describe: () => 'PD hears nothing of the stores',
+  describe: () => 'PD receives no heartbeats',
 };

@@ -5,9 +5,9 @@ import type { TikvFault } from './tikv-fault.js';
 type Details = Omit<Fault, 'action'>;
 
 const words: Readonly<Record<Fault['action'], string>> = {
-  drop: 'get lost',
-  delay: 'come late',
-  duplicate: 'come twice',
+  drop: 'are dropped',
+  delay: 'are delayed',
+  duplicate: 'are duplicated',
   error: 'fail',
 };
 
@@ -33,7 +33,7 @@ function rpcFault<Action extends Fault['action']>(action: Action): TikvFault<`rp
       return () => injected.remove();
     },
     describe: ({ method, on, times }) =>
-      `${times ?? 'all'} ${on === 'request' ? 'requests' : 'replies'} of ${method} ${words[action]}`,
+      `${times ?? 'all'} ${on === 'request' ? 'requests' : 'responses'} of ${method} ${words[action]}`,
   };
 }
 

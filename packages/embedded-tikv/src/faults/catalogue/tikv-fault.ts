@@ -3,7 +3,7 @@ import type { DeposalError } from '../deposal-error.js';
 import type { DiskUsage } from '../disk-usage.js';
 import type { Fault, InjectedFault } from '../fault-table.js';
 
-/** What faults do to a cluster; an `EmbeddedCluster` fits. */
+/** The operations that faults perform on a cluster. `EmbeddedCluster` implements it. */
 export interface FaultableCluster {
   regions(): readonly {
     readonly id: bigint;
@@ -32,25 +32,25 @@ export interface FaultableCluster {
   addFault(fault: Fault): InjectedFault;
 }
 
-/** What there is to strike. */
+/** The targets from which a random fault chooses. */
 export interface FaultLimits {
   readonly storeIds: readonly bigint[];
   /** PD members. */
   readonly pds: number;
-  /** As region borders have them: where regions split, and near which leaders move. */
+  /** Keys in boundary form, at which regions split and near which leaders move. */
   readonly keys: readonly Uint8Array[];
-  /** Names of the RPCs that get lost, come late or fail. */
+  /** Names of the RPCs that may be dropped, delayed or failed. */
   readonly methods: readonly string[];
 }
 
-/** Details as a request of another program names them. A field that is missing or of the wrong kind is refused by name. */
+/** Reads a fault's parameters from an admin request. A missing or mistyped field is rejected by name. */
 export interface FaultFields {
   id(name: string): bigint;
-  /** A whole number of at least 0. */
+  /** Reads a non-negative integer. */
   number(name: string): number;
   text(name: string): string;
   oneOf<T extends string>(name: string, allowed: readonly T[]): T;
-  /** Hex digits. */
+  /** Reads a key in hex. */
   key(name: string): Uint8Array;
   optional<T>(name: string, read: (name: string) => T): T | undefined;
 }

@@ -48,7 +48,7 @@ export function clusterHandlers(context: MemberContext): Handlers {
       [pdMethods.AllocID.path]: unaryMethod(context, leaderEarly, pdMethods.AllocID, (request, { header }) => {
         const count = Math.max(request.count, 1);
         if (count > maxIds) {
-          throw new HeaderError(pdpb.ErrorType.UNKNOWN, `no more than ${maxIds} ids at once, ${count} wanted`);
+          throw new HeaderError(pdpb.ErrorType.UNKNOWN, `at most ${maxIds} ids can be allocated at once, got ${count}`);
         }
         // The last of them, from which the caller counts back.
         const id = state.allocId(count) + BigInt(count - 1);

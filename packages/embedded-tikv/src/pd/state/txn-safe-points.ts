@@ -19,7 +19,7 @@ export class TxnSafePoints {
     const key = keyOf(keyspaceId);
     const text = Buffer.from(this.#meta.range(key, new Uint8Array(0)).kvs[0]?.value ?? new Uint8Array(0)).toString();
     if (!/^[0-9]*$/.test(text)) {
-      throw new PdStateError('', `${key.toString()}: ${JSON.stringify(text)} is no timestamp`);
+      throw new PdStateError('', `${key.toString()}: ${JSON.stringify(text)} is not a timestamp`);
     }
     return BigInt(text);
   }

@@ -5,7 +5,7 @@ import type { RegionPeer } from '../../region/region-peer.js';
 import { containsKey } from '../../region/region-range.js';
 import type { Store } from '../store.js';
 
-/** All that one replica has of a key: its lock, its records and values, newest first. */
+/** One replica's state of a key: its lock, and its records and values, newest first. */
 export interface MvccKeyState extends KeyVersions {
   readonly regionId: bigint;
   readonly storeId: bigint;
@@ -15,11 +15,11 @@ export interface MvccKeyState extends KeyVersions {
 
 /** A lock somewhere in the cluster. */
 export interface MvccLockState {
-  /** Raw. */
+  /** The key, not encoded. */
   readonly key: Uint8Array;
   readonly lock: Lock;
   readonly isInMemory: boolean;
-  /** Others may have locks of the key at the same time. */
+  /** Whether other transactions may hold locks on the key at the same time. */
   readonly isShared: boolean;
   readonly regionId: bigint;
 }

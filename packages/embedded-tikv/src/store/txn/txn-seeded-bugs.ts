@@ -1,8 +1,8 @@
-/** Bugs of the transaction shell that tests of the tests switch on. */
+/** Deliberate bugs in transaction handling, to verify that a test finds them. */
 export interface TxnSeededBugs {
-  /** Reads do not raise max_ts: an async or one-phase commit can end up below what somebody has read. */
+  /** Reads do not raise `max_ts`, so an async or one-phase commit can land below an earlier read. */
   readonly maxTsNotRaisedByRead?: boolean | undefined;
-  /** Asked for a transaction that has committed, the store says that it has rolled it back. */
+  /** A status check reports a committed transaction as rolled back. */
   readonly expiredLockRolledBackAfterPrimaryCommitted?: boolean | undefined;
   /** Rolling back leaves no record: what was rolled back can still be prewritten by a late request. */
   readonly rollbackRecordNotWritten?: boolean | undefined;
@@ -10,8 +10,8 @@ export interface TxnSeededBugs {
   readonly guardedLocksIgnored?: boolean | undefined;
   /** Commands on the same key run at the same time. */
   readonly latchesIgnored?: boolean | undefined;
-  /** A new leader takes async and one-phase commits before it knows what its predecessor let others read. */
+  /** A new leader accepts async and one-phase commits before it has synchronised `max_ts`. */
   readonly maxTsSyncNotAwaited?: boolean | undefined;
-  /** Commits below the time stamp that a reader has pushed a lock to go through. */
+  /** Commits below a lock's `min_commit_ts` succeed. */
   readonly minCommitTsIgnored?: boolean | undefined;
 }
