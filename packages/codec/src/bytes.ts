@@ -1,7 +1,10 @@
 /** Beyond this length one native comparison costs less than a loop. */
 const longComparison = 32;
 
-/** Orders byte strings as TiKV does: byte by byte, unsigned, a prefix before what it begins. Negative, zero or positive. */
+/**
+ * Compares byte strings in TiKV's order: unsigned, byte by byte, with a prefix first. Returns a negative number, zero
+ * or a positive number.
+ */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const length = Math.min(a.length, b.length);
   if (length > longComparison) return Buffer.compare(a, b);
@@ -12,6 +15,7 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length;
 }
 
+/** Whether two byte strings are equal. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   const { length } = a;
   if (length !== b.length) return false;
@@ -20,6 +24,7 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return true;
 }
 
+/** Whether `bytes` begins with `prefix`. */
 export function startsWith(bytes: Uint8Array, prefix: Uint8Array): boolean {
   const { length } = prefix;
   if (bytes.length < length) return false;
@@ -29,13 +34,14 @@ export function startsWith(bytes: Uint8Array, prefix: Uint8Array): boolean {
 }
 
 /**
- * A copy in memory of its own: neither a view, as a Buffer's `slice` is, nor a part of Node's pool. Whoever gets it may keep it,
- * change it and transfer it.
+ * Copies bytes into their own memory, which the caller may keep, change or transfer. The result is neither a view, like
+ * a Buffer's `slice`, nor part of Node's pool.
  */
 export function copyBytes(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }
 
+/** Concatenates byte strings into a new array. */
 export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
   let at = 0;

@@ -33,7 +33,7 @@ export class KeyOutOfBoundError extends Error {
   }
 }
 
-/** What a decoder found, and where it stopped. */
+/** A decoded value and the offset at which it ends. */
 export interface Decoded<T> {
   readonly value: T;
   /** Offset of the first byte after the value. */

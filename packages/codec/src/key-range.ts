@@ -1,33 +1,34 @@
 import { compareBytes, concatBytes, copyBytes } from './bytes.js';
 
-/** Keys from `startKey` on and below `endKey`. An empty `endKey` means no end; an empty `startKey` is the least key. */
+/** A key range from `startKey` (inclusive) to `endKey` (exclusive). An empty bound is open. */
 export interface KeyRange {
   readonly startKey: Uint8Array;
   readonly endKey: Uint8Array;
 }
 
-/** Orders end keys: as bytes, except that the empty one is beyond all others. */
+/** Compares end keys. The empty key means an open end, and so sorts last. */
 export function compareEndKeys(a: Uint8Array, b: Uint8Array): number {
   if (a.length === 0 || b.length === 0) return b.length - a.length;
   return compareBytes(a, b);
 }
 
+/** Whether the range contains `key`. */
 export function rangeContains(range: KeyRange, key: Uint8Array): boolean {
   return compareBytes(range.startKey, key) <= 0 && isBefore(key, range.endKey);
 }
 
-/** Whether `key` ends a part of the range: above its start, and at most its end. What a reverse scan looks for. */
+/** Whether `key` is above the range's start and at most its end, which is the test that a reverse scan needs. */
 export function rangeContainsByEnd(range: KeyRange, key: Uint8Array): boolean {
   if (key.length === 0) return range.endKey.length === 0;
   return compareBytes(range.startKey, key) < 0 && compareEndKeys(key, range.endKey) <= 0;
 }
 
-/** No key lies inside. */
+/** Whether the range contains no key. */
 export function isEmptyRange(range: KeyRange): boolean {
   return !isBefore(range.startKey, range.endKey);
 }
 
-/** What both ranges hold; undefined when that is nothing. */
+/** The intersection of two ranges, or `undefined` if it is empty. */
 export function intersectRanges(a: KeyRange, b: KeyRange): KeyRange | undefined {
   const both: KeyRange = {
     startKey: compareBytes(a.startKey, b.startKey) >= 0 ? a.startKey : b.startKey,
@@ -36,14 +37,14 @@ export function intersectRanges(a: KeyRange, b: KeyRange): KeyRange | undefined 
   return isEmptyRange(both) ? undefined : both;
 }
 
-/** The least key above `key`. */
+/** The smallest key above `key`. */
 export function nextKey(key: Uint8Array): Uint8Array {
   return concatBytes(key, Uint8Array.of(0));
 }
 
 /**
- * The least key above all that begin with `prefix`; empty, and so no end, when there is none. Bytes after the one that grew are
- * cut off (client-go leaves them as zeros, which lets a few keys without the prefix in).
+ * The smallest key above all keys that begin with `prefix`, or an empty (open) end if there is none. Bytes after the
+ * incremented one are removed. client-go leaves them as zeros, which admits a few keys without the prefix.
  */
 export function prefixNext(prefix: Uint8Array): Uint8Array {
   let length = prefix.length;
@@ -53,7 +54,7 @@ export function prefixNext(prefix: Uint8Array): Uint8Array {
   return next;
 }
 
-/** All keys that begin with `prefix`. */
+/** The range of all keys that begin with `prefix`. */
 export function prefixRange(prefix: Uint8Array): KeyRange {
   return { startKey: copyBytes(prefix), endKey: prefixNext(prefix) };
 }

@@ -21,7 +21,7 @@ export function encodedBytesLength(length: number): number {
   return (Math.floor(length / groupSize) + 1) * (groupSize + 1);
 }
 
-/** Encodes so that encodings order as the byte strings do. */
+/** Encodes bytes in TiKV's memcomparable format, which preserves their order. */
 export function encodeBytes(data: Uint8Array): Uint8Array {
   const encoded = new Uint8Array(encodedBytesLength(data.length));
   let to = 0;
@@ -34,17 +34,17 @@ export function encodeBytes(data: Uint8Array): Uint8Array {
   return encoded;
 }
 
-/** Encodes so that encodings order in reverse. */
+/** Like `encodeBytes`, but reverses the order. */
 export function encodeBytesDesc(data: Uint8Array): Uint8Array {
   return flip(encodeBytes(data));
 }
 
-/** Decodes what `encodeBytes` made, from `offset` on. Throws `DecodeError` when it is cut short or malformed. */
+/** Decodes the result of `encodeBytes` at `offset`. @throws DecodeError if it is truncated or malformed */
 export function decodeBytes(encoded: Uint8Array, offset = 0): Decoded<Uint8Array> {
   return decodeGroups(encoded, offset, 0);
 }
 
-/** Decodes what `encodeBytesDesc` made. */
+/** Decodes the result of `encodeBytesDesc` at `offset`. */
 export function decodeBytesDesc(encoded: Uint8Array, offset = 0): Decoded<Uint8Array> {
   return decodeGroups(encoded, offset, 0xff);
 }

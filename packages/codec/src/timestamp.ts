@@ -2,24 +2,28 @@
  * A timestamp of PD: milliseconds since the Unix epoch, and below them 18 bits that count within the millisecond.
  */
 
-/** Bits of the logical part. */
+/** Number of bits in a timestamp's logical part. */
 export const logicalBits = 18;
-/** Above every logical part. */
+/** Exclusive upper bound of a timestamp's logical part. */
 export const maxLogical = 2 ** logicalBits;
 
 const shift = BigInt(logicalBits);
 const logicalMask = (1n << shift) - 1n;
 
-/** Puts physical milliseconds and the logical part together. A logical part beyond its bits carries over into the physical. */
+/**
+ * Builds a timestamp from Unix milliseconds and a logical counter. An overflow of the counter carries into the
+ * milliseconds.
+ */
 export function composeTimestamp(physicalMs: number, logical: number): bigint {
   return (BigInt(physicalMs) << shift) + BigInt(logical);
 }
 
-/** Milliseconds since the epoch. */
+/** The physical part of a timestamp, in milliseconds since the Unix epoch. */
 export function extractPhysical(timestamp: bigint): number {
   return Number(timestamp >> shift);
 }
 
+/** The logical counter of a timestamp. */
 export function extractLogical(timestamp: bigint): number {
   return Number(timestamp & logicalMask);
 }
@@ -34,7 +38,7 @@ export function dateToTimestamp(date: Date): bigint {
   return composeTimestamp(date.getTime(), 0);
 }
 
-/** The least start timestamp that a transaction may have that is still uncommitted at `date`, given its longest life. */
+/** The lowest start timestamp of a transaction that can still be open at `date`, given its maximum duration. */
 export function lowerLimitStartTimestamp(date: Date, maxTransactionMs: number): bigint {
   return composeTimestamp(date.getTime() - maxTransactionMs, 0);
 }
@@ -44,7 +48,7 @@ export function untilExpiredMs(lockTimestamp: bigint, ttlMs: number, current: bi
   return extractPhysical(lockTimestamp) + ttlMs - extractPhysical(current);
 }
 
-/** Whether a lock's time to live is over, seen at `current`. */
+/** Whether a lock's TTL has expired at the timestamp `current`. */
 export function isExpired(lockTimestamp: bigint, ttlMs: number, current: bigint): boolean {
   return untilExpiredMs(lockTimestamp, ttlMs, current) <= 0;
 }

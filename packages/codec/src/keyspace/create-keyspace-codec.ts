@@ -3,6 +3,7 @@ import { createCodecV2 } from './codec-v2.js';
 import type { KeyspaceCodec } from './keyspace-codec.js';
 import type { ApiVersion, KeyMode } from './keyspace-prefix.js';
 
+/** Options of `createKeyspaceCodec`. */
 export interface KeyspaceCodecOptions {
   readonly apiVersion: ApiVersion;
   readonly mode: KeyMode;
@@ -10,7 +11,10 @@ export interface KeyspaceCodecOptions {
   readonly keyspaceId?: number | undefined;
 }
 
-/** Throws `RangeError` on an unknown mode or a keyspace id beyond 24 bits. */
+/**
+ * Creates the key codec for an API version, mode and keyspace.
+ * @throws RangeError for an unknown mode, or a keyspace id above 24 bits
+ */
 export function createKeyspaceCodec(options: KeyspaceCodecOptions): KeyspaceCodec {
   const { apiVersion, mode, keyspaceId } = options;
   if (apiVersion === 'v2') return createCodecV2(mode, keyspaceId ?? 0);

@@ -2,20 +2,20 @@ import type { KeyRange } from '../key-range.js';
 import type { ApiVersion, KeyMode } from './keyspace-prefix.js';
 
 /**
- * Maps the user's keys to those on the wire and back, for one API version, mode and keyspace. A *region key* is the form in
- * which PD and region errors speak of region borders. Decoders throw `DecodeError` on malformed bytes and
- * `KeyOutOfBoundError` on what lies outside the keyspace.
+ * Maps user keys to and from wire keys, for one API version, mode and keyspace. A *region key* is the form of region
+ * boundaries in PD and in region errors. Decoders throw `DecodeError` for malformed bytes, and `KeyOutOfBoundError` for
+ * keys outside the keyspace.
  */
 export interface KeyspaceCodec {
   readonly apiVersion: ApiVersion;
   readonly mode: KeyMode;
-  /** The keyspace as requests name it: `nullKeyspaceId` where there is none. */
+  /** The keyspace id to send in requests, or `nullKeyspaceId` without a keyspace. */
   readonly keyspaceId: number;
-  /** What every encoded key begins with; empty under v1. */
+  /** The prefix of every encoded key. Empty under API v1. */
   readonly prefix: Uint8Array;
 
   encodeKey(key: Uint8Array): Uint8Array;
-  /** A view of `encoded`, or that itself where nothing is taken away. */
+  /** Removes the prefix. The result is a view of `encoded`, or `encoded` itself if there is no prefix. */
   decodeKey(encoded: Uint8Array): Uint8Array;
   /** An empty end becomes the end of the keyspace. `reverse`: the range is given as a reverse scan does, `startKey` above `endKey`. */
   encodeRange(range: KeyRange, reverse?: boolean): KeyRange;
@@ -26,6 +26,6 @@ export interface KeyspaceCodec {
   decodeRegionKey(encoded: Uint8Array): Uint8Array;
   encodeRegionRange(range: KeyRange): KeyRange;
   decodeRegionRange(encoded: KeyRange): KeyRange;
-  /** Borders of a region's buckets, in order; those outside the keyspace are dropped, the outermost become empty. */
+  /** Decodes a region's bucket boundaries. Those outside the keyspace are dropped, and the outermost become empty. */
   decodeBucketKeys(keys: readonly Uint8Array[]): Uint8Array[];
 }

@@ -1,21 +1,24 @@
 import { copyBytes } from '../bytes.js';
 import { DecodeError } from '../decode-error.js';
 
-/** Whose keys a codec encodes: the raw client's or the transactional client's. */
+/** Whether keys are raw or transactional. */
 export type KeyMode = 'raw' | 'txn';
 
-/** API versions as far as keys are concerned; `v1ttl` encodes keys as `v1` does. */
+/** TiKV's API version. `v1ttl` encodes keys like `v1`. */
 export type ApiVersion = 'v1' | 'v1ttl' | 'v2';
 
 /** The first byte of every key under API v2. */
 export const modePrefixes: Readonly<Record<KeyMode, number>> = Object.freeze({ raw: 0x72, txn: 0x78 });
 
-/** Mode byte and three bytes of keyspace id. */
+/** Length of a keyspace prefix: the mode byte and three bytes of keyspace id. */
 export const keyspacePrefixLength = 4;
+/** The highest keyspace id. */
 export const maxKeyspaceId = 0xffffff;
+/** Id of the keyspace that every API v2 cluster has. */
 export const defaultKeyspaceId = 0;
+/** Name of the keyspace that every API v2 cluster has. */
 export const defaultKeyspaceName = 'DEFAULT';
-/** In requests, where there is no keyspace. */
+/** The keyspace id of requests that have no keyspace. */
 export const nullKeyspaceId = 0xffffffff;
 
 /** The prefix of every key of a keyspace. Throws `RangeError` when `id` does not fit 24 bits. */
@@ -42,7 +45,7 @@ export function parseKeyspaceId(key: Uint8Array): number {
   return ((key[1] as number) << 16) | ((key[2] as number) << 8) | (key[3] as number);
 }
 
-/** Takes a key apart: under v2 into its keyspace prefix and the user's key, otherwise the prefix is empty. */
+/** Splits a key into its keyspace prefix and the user key. The prefix is empty except under API v2. */
 export function splitKey(key: Uint8Array, apiVersion: ApiVersion): { prefix: Uint8Array; key: Uint8Array } {
   if (apiVersion !== 'v2') return { prefix: new Uint8Array(), key };
   assertV2Key(key);
@@ -54,7 +57,7 @@ export function codecV2Prefixes(): Uint8Array[] {
   return [Uint8Array.of(modePrefixes.raw), Uint8Array.of(modePrefixes.txn)];
 }
 
-/** First bytes of keys that cannot be API v1's in a cluster that has both, in order. */
+/** The first bytes that API v1 keys must avoid in a cluster that also has v2 keys, in order. */
 export function codecV1ExcludePrefixes(): Uint8Array[] {
   return codecV2Prefixes();
 }

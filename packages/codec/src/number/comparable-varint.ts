@@ -15,16 +15,19 @@ const positiveTagStart = 0xff - 8;
 const largestInTag = BigInt(positiveTagStart - negativeTagEnd);
 const maxInt64 = (1n << 63n) - 1n;
 
+/** Encodes a uint64 in a variable-length form that preserves order. */
 export function encodeComparableUvarint(value: bigint): Uint8Array {
   if (assertUint64(value) <= largestInTag) return Uint8Array.of(Number(value) + negativeTagEnd);
   return tagged((length) => positiveTagStart + length, value, bytesFor(value));
 }
 
+/** Encodes an int64 in a variable-length form that preserves order. */
 export function encodeComparableVarint(value: bigint): Uint8Array {
   if (assertInt64(value) >= 0n) return encodeComparableUvarint(value);
   return tagged((length) => negativeTagEnd - length, value, bytesFor(-value));
 }
 
+/** Decodes the result of `encodeComparableUvarint` at `offset`. */
 export function decodeComparableUvarint(encoded: Uint8Array, offset = 0): Decoded<bigint> {
   const tag = tagAt(encoded, offset);
   if (tag < negativeTagEnd) throw new DecodeError('invalid bytes to decode value: negative');
@@ -32,6 +35,7 @@ export function decodeComparableUvarint(encoded: Uint8Array, offset = 0): Decode
   return readBigEndian(encoded, offset + 1, tag - positiveTagStart, 0n);
 }
 
+/** Decodes the result of `encodeComparableVarint` at `offset`. */
 export function decodeComparableVarint(encoded: Uint8Array, offset = 0): Decoded<bigint> {
   const tag = tagAt(encoded, offset);
   if (tag >= negativeTagEnd && tag <= positiveTagStart)

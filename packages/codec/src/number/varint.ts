@@ -9,6 +9,7 @@ import { assertInt64, assertUint64 } from './bounds.js';
 
 const maxLength = 10;
 
+/** Encodes a uint64 as a base-128 varint, which does not preserve order. */
 export function encodeUvarint(value: bigint): Uint8Array {
   const bytes: number[] = [];
   let rest = assertUint64(value);
@@ -20,10 +21,12 @@ export function encodeUvarint(value: bigint): Uint8Array {
   return Uint8Array.from(bytes);
 }
 
+/** Encodes an int64 as a zigzag varint, which does not preserve order. */
 export function encodeVarint(value: bigint): Uint8Array {
   return encodeUvarint(BigInt.asUintN(64, (assertInt64(value) << 1n) ^ (value >> 63n)));
 }
 
+/** Decodes the result of `encodeUvarint` at `offset`. */
 export function decodeUvarint(encoded: Uint8Array, offset = 0): Decoded<bigint> {
   let value = 0n;
   for (let i = 0; i < maxLength; i++) {
@@ -37,6 +40,7 @@ export function decodeUvarint(encoded: Uint8Array, offset = 0): Decoded<bigint> 
   throw new DecodeError('value larger than 64 bits');
 }
 
+/** Decodes the result of `encodeVarint` at `offset`. */
 export function decodeVarint(encoded: Uint8Array, offset = 0): Decoded<bigint> {
   const { value, next } = decodeUvarint(encoded, offset);
   return { value: (value >> 1n) ^ -(value & 1n), next };

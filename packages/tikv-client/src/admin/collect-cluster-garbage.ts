@@ -7,6 +7,7 @@ import type { ModeParts } from '../mode/mode-requester.js';
 import type { ClusterGcPd } from './cluster-gc.js';
 import { ClusterGc } from './cluster-gc.js';
 
+/** Options of `admin.collectGarbage`. */
 export interface CollectGarbageOptions extends CallOptions {
   /**
    * Also advances the safe points of other keyspaces that have their own (`gc_management_type: keyspace_level`), as far as their

@@ -5,6 +5,7 @@ import type { ReadComponents } from '../snapshot/components.js';
 import type { ResolvedLocks } from './resolve-locks.js';
 import { resolveLocks } from './resolve-locks.js';
 
+/** The deadline and cancellation signal of a call to a `GcControl`. */
 export interface GcCallOptions {
   /** Absolute, on the clock's monotonic scale, in milliseconds. */
   readonly deadline?: number | undefined;
@@ -12,14 +13,16 @@ export interface GcCallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What garbage collection asks of the placement driver; a `PdClient` is one. */
+/** The PD operations that garbage collection needs. `PdClient` implements them. */
 export interface GcControl {
-  /** Whether the keyspace has a garbage collection of its own. */
+  /** Reports whether the keyspace has keyspace-level garbage collection. */
   getGcState(
     keyspaceId?: number,
     options?: GcCallOptions,
   ): Promise<{ readonly isKeyspaceLevelGc: boolean } | undefined>;
-  /** Moves the timestamp forward below which nobody may read any more. What still reads keeps it back. */
+  /**
+   * Advances the transaction safe point, below which reads are rejected. Barriers and service safe points hold it back.
+   */
   advanceTxnSafePoint(
     target: bigint,
     keyspaceId?: number,
@@ -27,18 +30,19 @@ export interface GcControl {
   ): Promise<{ readonly newTxnSafePoint: bigint }>;
   /** The cluster's GC safe point. */
   getGcSafePoint?(options?: GcCallOptions): Promise<bigint>;
-  /** Lets stores collect versions of the whole cluster below; resolves to the safe point in force. */
+  /** Advances the cluster's GC safe point, and resolves to the resulting one. */
   updateGcSafePoint(safePoint: bigint, options?: GcCallOptions): Promise<bigint>;
-  /** The same for one keyspace with a garbage collection of its own. */
+  /** Advances the GC safe point of a keyspace with keyspace-level garbage collection. */
   advanceGcSafePoint(target: bigint, keyspaceId?: number, options?: GcCallOptions): Promise<bigint>;
 }
 
-/** What all keys of a client live in under API v2. */
+/** The keyspace of a client under API v2. */
 export interface TxnKeyspace {
   readonly id: number;
   readonly name: string;
 }
 
+/** Result of `TxnClient.collectGarbage`. */
 export interface CollectedGarbage extends ResolvedLocks {
   /** The GC safe point in force: in a keyspace, that of the keyspace. */
   readonly safePoint: bigint;
