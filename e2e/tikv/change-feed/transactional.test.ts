@@ -147,6 +147,40 @@ describe('a transactional feed', () => {
     }),
   );
 
+  test('retries all regions of a stopped store together, and continues when it is back', () =>
+    withTxn(
+      async ({ other, cluster, setup }) => {
+        for (let i = 10; i < 40; i += 1) await cluster.splitRegion(encodeBytes(Buffer.from(`a${i}`)));
+        let connections = 0;
+        const addressMap = (address: string): undefined => {
+          if (address.startsWith('store')) connections += 1;
+        };
+        const client = await setup.connect('counted', { addressMap });
+        const feed = await client.txn.watch(range, { progress: true });
+        await cluster.stopStore(1n);
+        await setup.sleep(20_000);
+        expect(connections).toBeLessThan(60);
+        await cluster.startStore(1n);
+        await put(other, { a20: '1' });
+        expect(await catchUp(feed, client)).toEqual(['a20=1']);
+      },
+      {},
+      { stores: 1 },
+    ));
+
+  test('continues after an addressMap function has failed for a while', () =>
+    withTxn(async ({ other, setup }) => {
+      let isBroken = true;
+      const addressMap = (address: string): undefined => {
+        if (isBroken && address.startsWith('store')) throw new Error('no route yet');
+      };
+      const client = await setup.connect('mapped', { addressMap });
+      setup.sim.clock.setTimer(2000, () => (isBroken = false));
+      const feed = await client.txn.watch(range, { progress: true });
+      await put(other, { a: '1' });
+      expect(await catchUp(feed, client)).toEqual(['a=1']);
+    }));
+
   test('outlasts an outage of PD during a split', () =>
     withTxn(async ({ client, other, cluster, setup }) => {
       const feed = await client.txn.watch(range, { progress: true });

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { cdcpb } from '@tikv-client/kvproto';
 import { SeededRandom } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
@@ -163,7 +164,7 @@ class Model {
     else if (dice < 96) this.#resolve();
     else if (dice < 98) this.#release(this.#pick([...this.#scans.keys()]));
     else this.#consume();
-    expect(this.#state.bytes).toBeLessThanOrEqual(12_000);
+    assert.ok(this.#state.bytes <= 12_000);
   }
 
   finish(): void {
@@ -217,7 +218,7 @@ class Model {
 
   #send(registration: Registration, rows: readonly cdcpb.Event_Row[]): void {
     this.#state.accept(registration, rows);
-    expect(registration.matcher.isIncomplete).toBe(false);
+    assert.ok(!registration.matcher.isIncomplete);
     this.#pauseIfFull();
   }
 
@@ -240,7 +241,7 @@ class Model {
     const batch = this.#state.take(this.#random.below(20_000) + 1);
     if (batch === undefined) return;
     this.delivered.push(...batch.changes.map(describeChange));
-    expect(this.delivered.length).toBe(this.#history.filter(({ commitTs = 0 }) => commitTs <= batch.timestamp).length);
+    assert.equal(this.delivered.length, this.#history.filter(({ commitTs = 0 }) => commitTs <= batch.timestamp).length);
     if (this.#state.tryResume()) this.pauses += 1;
   }
 }

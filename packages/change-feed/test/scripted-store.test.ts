@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { createKeyspaceCodec, encodeBytes } from '@tikv-client/codec';
 import { cdcMethods, cdcpb, metapb } from '@tikv-client/kvproto';
 import type { DeepPartial } from '@tikv-client/kvproto';
@@ -52,7 +53,7 @@ class ScriptedStore {
   }
 
   send(bytes: Uint8Array): void {
-    expect(this.#handlers?.onMessage(bytes)).toBeUndefined();
+    assert.equal(this.#handlers?.onMessage(bytes), undefined, 'a promise would apply backpressure');
   }
 
   event(event: DeepPartial<cdcpb.Event>['event'], requestId = this.requests.at(-1)?.requestId ?? 0n): void {

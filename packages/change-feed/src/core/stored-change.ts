@@ -23,8 +23,8 @@ const overheadBytes = 256;
 const maxOnHeapBytes = 64;
 
 const { latin1Slice, latin1Write } = Buffer.prototype as {
-  latin1Slice(this: Uint8Array, start: number, end: number): string;
-  latin1Write(this: Uint8Array, text: string, offset: number, length: number): number;
+  latin1Slice: (this: Uint8Array, start: number, end: number) => string;
+  latin1Write: (this: Uint8Array, text: string, offset: number, length: number) => number;
 };
 
 /** The memory that a stored change occupies, in bytes. */

@@ -171,7 +171,7 @@ export class Puller {
     const leader = error.notLeader?.leader;
     if (leader !== undefined) cache.updateLeader(region, leader.id);
     else if (kind !== 'unknown') cache.invalidate(region, kind === 'notLeader' ? 'noLeader' : kind);
-    const retry = this.#registrar.retryOf(registration.part, reason);
+    const retry = this.#registrar.retryOf([registration.part], reason);
     const level = kind === 'unknown' || retry.failures % warnAfterFailures === 0 ? 'warn' : 'debug';
     logger[level]('change feed registers a region again', { reason, failures: retry.failures, ...place });
     this.#note(reason, cause);
@@ -200,10 +200,11 @@ export class Puller {
     this.#close(stream);
     // The store may have come back at another address.
     if (isUnreachable) cache.stores.check(store);
+    const parts = Array.from(subscriptions.values(), ({ registration }) => registration.part);
+    const retry = this.#registrar.retryOf(parts, reason, isUnreachable ? store.id : undefined);
     for (const subscription of subscriptions.values()) {
       if (isUnreachable) cache.invalidate(subscription.region, 'other');
-      const { part } = subscription.registration;
-      this.#release(subscription, this.#registrar.retryOf(part, reason, isUnreachable ? store.id : undefined));
+      this.#release(subscription, retry);
     }
   }
 

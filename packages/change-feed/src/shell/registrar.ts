@@ -25,6 +25,8 @@ export class Registrar {
   readonly #deps: FeedDeps;
   readonly #signal: AbortSignal;
   readonly #listener: RegistrarListener;
+  /** When each store that was unreachable may be tried again. Its parts wait together, and share the next connection. */
+  readonly #storeRetryAt = new Map<bigint, number>();
   #timer: Timer | undefined;
   #timerAt = Infinity;
   #isRunning = false;
@@ -49,11 +51,12 @@ export class Registrar {
     });
   }
 
-  /** The backoff of a part after one more failure. */
-  retryOf({ retry }: Part, reason: FeedRetryReason, unreachableStoreId?: bigint): Retry {
+  /** The backoff of parts that have failed together. An unreachable store is left alone for as long. */
+  retryOf(parts: readonly Part[], reason: FeedRetryReason, unreachableStoreId?: bigint): Retry {
     const { clock, random } = this.#deps;
-    const failures = retry.failures + 1;
+    const failures = parts.reduce((most, { retry }) => Math.max(most, retry.failures), 0) + 1;
     const notBefore = clock.monotonic() + retryDelayMs(reason, failures, random.next());
+    if (unreachableStoreId !== undefined) this.#storeRetryAt.set(unreachableStoreId, notBefore);
     return { failures, notBefore, unreachableStoreId };
   }
 
@@ -64,16 +67,21 @@ export class Registrar {
   async #run(scheduledAt: number): Promise<void> {
     const { table } = this.#state;
     // A timer may fire a fraction of a millisecond early.
-    const due = (key: string): Part | undefined =>
-      table.nextDue(key, Math.max(scheduledAt, this.#deps.clock.monotonic()));
+    const now = (): number => Math.max(scheduledAt, this.#deps.clock.monotonic());
+    const due = (key: string): Part | undefined => table.nextDue(key, now());
     this.#isRunning = true;
     for (let part = due(''); part !== undefined && !this.#isIdle(); part = due(`${part.start}\0`)) {
       const region = await this.#locate(part);
       if (region === undefined || this.#isIdle()) continue;
-      if (this.#listener.subscribe(region, chooseReplica(region, part.retry).store)) continue;
-      // Either this location is stale, or the older subscription is and its error event is about to arrive.
-      this.#deps.cache.invalidate(region, 'epochNotMatch');
-      part.retry = this.retryOf(part, 'epochNotMatch');
+      const { store } = chooseReplica(region, part.retry);
+      const notBefore = this.#storeRetryAt.get(store.id) ?? -Infinity;
+      if (notBefore > now()) {
+        part.retry = { failures: part.retry.failures + 1, notBefore, unreachableStoreId: store.id };
+      } else if (!this.#listener.subscribe(region, store)) {
+        // Either this location is stale, or the older subscription is and its error event is about to arrive.
+        this.#deps.cache.invalidate(region, 'epochNotMatch');
+        part.retry = this.retryOf([part], 'epochNotMatch');
+      }
     }
     this.#isRunning = false;
     this.schedule(table.nextDueAt());
@@ -86,7 +94,7 @@ export class Registrar {
       return await cache.locateForScan(toBytes(part.start), limits);
     } catch (error) {
       if (this.#signal.aborted || (error instanceof TikvError && finalCodes.has(error.code))) throw error;
-      part.retry = this.retryOf(part, 'lookupFailed');
+      part.retry = this.retryOf([part], 'lookupFailed');
       this.#listener.onLookupFailed(error as Error);
       return undefined;
     }

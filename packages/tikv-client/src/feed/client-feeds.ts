@@ -7,6 +7,7 @@ import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { RegionCache } from '@tikv-client/region-cache';
 import type { StoreRpcOptions } from '@tikv-client/rpc';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
+import { rateLimitedLogger } from '@tikv-client/runtime';
 import type { MinimalTransport } from '@tikv-client/transport';
 import { MappedTransport, resolveAddressMap } from '@tikv-client/transport';
 import { feedMetrics } from '../telemetry/feed-metrics.js';
@@ -59,7 +60,8 @@ export class ClientFeeds {
       timeoutMs,
       clock,
       random,
-      logger,
+      // An outage fails many regions, again and again.
+      logger: rateLimitedLogger(logger, clock),
     });
     this.#sources.push(source);
     return source;
