@@ -50,7 +50,7 @@ export class ChangeDataService implements FeedStreamHost {
       });
     this.#regions.set(peer, feed);
     feed.add(registration);
-    this.#scans.add(registration, peer.data.snapshot());
+    this.#scans.add(registration, () => peer.data.snapshot());
     this.#schedule();
   }
 

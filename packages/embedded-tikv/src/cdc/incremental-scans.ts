@@ -13,12 +13,15 @@ const maxRunning = 6;
 const eventBytes = 32 * 1024;
 /** Records examined between two event-loop iterations. */
 const stepRecords = 1024;
-/** Time between the snapshot and a scan's first row, in ms. Without it, no live row could overtake a short scan. */
-const startDelayMs = 5;
+/** Time from the start of a scan to its snapshot, in ms. A change in between is sent both live and by the scan. */
+const snapshotDelayMs = 2;
+/** Time from the snapshot to the first row, in ms. Without it, no live row could overtake a short scan. */
+const firstRowDelayMs = 3;
 
 interface Scan {
   readonly registration: Registration;
-  readonly snapshot: SyncEngineSnapshot;
+  readonly takeSnapshot: () => SyncEngineSnapshot;
+  snapshot?: SyncEngineSnapshot;
 }
 
 /** Runs the incremental scans of one store, a few at a time. A scan pauses while its stream has unsent events. */
@@ -39,9 +42,9 @@ export class IncrementalScans {
     return this.#waiting.size + this.#running.size;
   }
 
-  /** Sends the changes in `snapshot` and then the `INITIALIZED` row. Closes the snapshot. */
-  add(registration: Registration, snapshot: SyncEngineSnapshot): void {
-    const scan = { registration, snapshot };
+  /** Sends the changes in a snapshot and then the `INITIALIZED` row. The registration must already receive live rows. */
+  add(registration: Registration, takeSnapshot: () => SyncEngineSnapshot): void {
+    const scan = { registration, takeSnapshot };
     this.#waiting.add(scan);
     registration.onEnd(() => this.#finish(scan));
     this.#startNext();
@@ -52,8 +55,16 @@ export class IncrementalScans {
     if (scan === undefined || this.#running.size >= maxRunning) return;
     this.#waiting.delete(scan);
     this.#running.add(scan);
-    const steps = scanSteps(scan);
-    this.#clock.setTimer(startDelayMs + this.#slowMs(), () => this.#step(scan, steps)).unref();
+    this.#after(snapshotDelayMs, () => {
+      if (scan.registration.isEnded) return;
+      scan.snapshot = scan.takeSnapshot();
+      const steps = scanSteps(scan.registration, scan.snapshot);
+      this.#after(firstRowDelayMs, () => this.#step(scan, steps));
+    });
+  }
+
+  #after(ms: number, act: () => void): void {
+    this.#clock.setTimer(ms + this.#slowMs(), act).unref();
   }
 
   #step(scan: Scan, steps: Iterator<void, void>): void {
@@ -70,13 +81,13 @@ export class IncrementalScans {
 
   #finish(scan: Scan): void {
     if (!this.#waiting.delete(scan) && !this.#running.delete(scan)) return;
-    scan.snapshot.close();
+    scan.snapshot?.close();
     this.#startNext();
   }
 }
 
 /** Yields after each event that it queues, and after each page. */
-function* scanSteps({ registration, snapshot }: Scan): Generator<void, void> {
+function* scanSteps(registration: Registration, snapshot: SyncEngineSnapshot): Generator<void, void> {
   const { request, filter, outbox } = registration;
   const { checkpointTs } = request;
   let rows: cdcpb.Event_Row[] = [];

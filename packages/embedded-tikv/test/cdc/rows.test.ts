@@ -71,9 +71,18 @@ describe('the incremental scan', () => {
     await start();
     await txn.prewrite({ a: 'a1' }, 20n);
     const feed = new FeedProbe(txn.sim).send({ checkpointTs: 11n });
-    await txn.sim.clock.advance(2);
+    await txn.sim.clock.advance(3);
     await txn.commit(['a'], 20n, 21n);
     expect(await feed.take()).toEqual(['COMMIT PUT a=a1', 'PREWRITE PUT a=a1 was a0', 'INITIALIZED']);
+  });
+
+  test('repeats a change that is applied between the registration and the snapshot', async () => {
+    await start();
+    await txn.prewrite({ a: 'a1' }, 20n);
+    const feed = new FeedProbe(txn.sim).send({ checkpointTs: 11n });
+    await txn.sim.clock.advance(1);
+    await txn.commit(['a'], 20n, 21n);
+    expect(await feed.take()).toEqual(['COMMIT PUT a=a1', 'COMMITTED PUT a=a1 was a0', 'INITIALIZED']);
   });
 
   test('silently omits what garbage collection has removed', async () => {
