@@ -6,6 +6,7 @@ import '@tikv-client/etcd-raft';
 import type { SeededBugs } from '@tikv-client/embedded-tikv';
 import { describeSeed, runSeed } from '@tikv-client/simulator';
 import type { World } from '@tikv-client/simulator';
+import type { FeedBatch, FeedTarget } from '@tikv-client/workloads';
 import { describe, expect, test } from 'vitest';
 import { demoOptionsSchema, openEmbeddedTarget, runDemo } from '../src/index.js';
 import type { DemoInput, Target } from '../src/index.js';
@@ -42,6 +43,14 @@ async function brokenPromises(input: DemoInput, open: (world: World) => Promise<
   });
   if (!seeded.ok || broken === undefined) expect.fail(describeSeed(seeded));
   return broken;
+}
+
+/** Drops the first change of every batch. */
+function losingFirstChanges(feed: FeedTarget): FeedTarget {
+  async function* lossy(batches: AsyncIterable<FeedBatch>): AsyncGenerator<FeedBatch> {
+    for await (const { changes, timestamp } of batches) yield { changes: changes.slice(1), timestamp };
+  }
+  return { watch: async (prefix, options) => lossy(await feed.watch(prefix, options)) };
 }
 
 describe('workloads on whole clusters, while faults happen, find a bug that is put in, and nothing without it', () => {
@@ -81,6 +90,27 @@ describe('workloads on whole clusters, while faults happen, find a bug that is p
     const input: DemoInput = { mode: 'txn', faults: ['tso-step-back'], durationMs: 1500, seed: 2 };
     for (const workload of ['bank', 'F'])
       expect(await brokenPromises({ ...input, workloads: [workload] }, open)).toEqual([]);
+  });
+
+  test.each([
+    [1, 'stored versions'],
+    [2, 'acknowledged commits'],
+  ] as const)('TiKV under API v%d: a feed that loses a change, checked against %s', async (apiVersion, evidence) => {
+    const on =
+      (isLossy: boolean) =>
+      async ({ clock, random, network }: World): Promise<Target> => {
+        const deps = { clock, random: random.fork('cluster'), network };
+        const target = await openEmbeddedTarget({ apiVersion, stores: 3, regions: 4 }, deps);
+        const connect: Target['connect'] = async (options) => {
+          const client = await target.connect(options);
+          return isLossy ? { ...client, feed: client.feed && losingFirstChanges(client.feed) } : client;
+        };
+        if (evidence === 'acknowledged commits') delete target.truth;
+        return { ...target, connect };
+      };
+    const input: DemoInput = { mode: 'txn', apiVersion, workloads: ['feed'], durationMs: 2500, concurrency: 4 };
+    expect(await brokenPromises(input, on(false))).toEqual([]);
+    expect(await brokenPromises(input, on(true))).toContain('every committed write is delivered exactly once');
   });
 
   test('etcd: a member that lags behind answers without asking the others', async () => {

@@ -50,3 +50,4 @@ export type { CheckResult, Invariant } from './workload/invariant.js';
 export type { RunLimits } from './workload/run-workers.js';
 export type { Workload, WorkloadEnvironment, WorkloadJob, WorkloadSettings } from './workload/workload.js';
 export type { CoreWorkload } from './ycsb/core-workloads.js';
+export type { FeedBatch, FeedChange, FeedTarget } from './target/feed-target.js';

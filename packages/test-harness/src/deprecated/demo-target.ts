@@ -27,11 +27,12 @@ export interface MinimalTarget extends Omit<Target, 'connect'>, Partial<DemoTarg
 
 /** Adapts a target to `Target`. Where it has both forms of a member, the current form is used. */
 export function toTarget(target: MinimalTarget): Target {
-  const { description, prefix, mostKeys } = target;
+  const { description, prefix, mostKeys, hasChangeFeed } = target;
   return {
     description,
     prefix,
     mostKeys,
+    hasChangeFeed,
     connect: async (options) => completeClient(await target.connect(options)),
     async split(mode, borders) {
       const [first] = borders;

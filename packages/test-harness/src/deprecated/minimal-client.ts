@@ -35,6 +35,9 @@ export function completeClient(client: MinimalClient): OpenedClient {
     get txn() {
       return completeTxn(client.txn);
     },
+    get feed() {
+      return client.feed;
+    },
     get rawWirePrefix() {
       return client.rawWirePrefix;
     },

@@ -90,6 +90,8 @@ export const demoOptionsSchema = z
     if (options.etcd !== undefined) {
       for (const field of ['pd', 'apiVersion', 'keyspace'] as const)
         if (options[field] !== undefined) reject(field, 'applies only to TiKV, but the target is etcd');
+      if (isExplicitSelection(options.workloads) && options.workloads?.includes('feed') === true)
+        reject('workloads', "feed needs TiKV's change feed, but the target is etcd");
       if (options.accounts > maxTxnOperations - 1 && options.accounts !== defaultAccounts)
         reject('accounts', `must be at most ${maxTxnOperations - 1} on etcd, which limits the size of a transaction`);
     }
@@ -140,4 +142,9 @@ export function modesOf({ mode, apiVersion, pd, data }: Choices): readonly KeyMo
 export function apiVersionOf(options: Choices): 1 | 2 {
   const byDefault = options.pd === undefined && modesOf(options).length === 2 ? 2 : 1;
   return options.apiVersion ?? byDefault;
+}
+
+/** Whether workloads were chosen by name, and not by default or with `all`. */
+export function isExplicitSelection(workloads: readonly string[] | undefined): boolean {
+  return workloads !== undefined && workloadNames.some((name) => !workloads.includes(name));
 }

@@ -2,6 +2,7 @@ import { bank, listAppend, registers } from '@tikv-client/workloads';
 import type { Workload } from '@tikv-client/workloads';
 import {
   counter,
+  feedWorkload,
   growOnlySet,
   longFork,
   monotonic,
@@ -33,6 +34,7 @@ export const registry: readonly Workload[] = [
     }),
   ),
   transactionsOnTarget('appends to lists', () => listAppend({ lists: numbered('list/', 64) })),
+  feedWorkload,
   transactionsOnTarget('scans and writes', () => registers({ registers: numbered('register/', 64) })),
   transactionsOnTarget('reads and writes', () => readWriteRegister(numbered('register/', 32))),
   transactionsOnTarget('single writes', () => growOnlySet('element/')),
@@ -44,7 +46,7 @@ export const registry: readonly Workload[] = [
 ];
 
 /** The workloads that the demo runs by default. */
-export const defaultWorkloadNames: readonly string[] = ['A', 'F', 'registers', 'bank', 'append'];
+export const defaultWorkloadNames: readonly string[] = ['A', 'F', 'registers', 'bank', 'append', 'feed'];
 
 /** The distinct names that `--workloads` accepts. */
 export const workloadNames: readonly string[] = [...new Set(registry.map(({ name }) => name))];

@@ -1,18 +1,31 @@
 import type { Workload } from '@tikv-client/workloads';
 import { fileWorkload } from '../data/key-values/file-workload.js';
 import type { DemoOptions } from './options.js';
-import { modesOf } from './options.js';
+import { apiVersionOf, isExplicitSelection, isReal, modesOf } from './options.js';
 import { registry, defaultWorkloadNames } from './registry.js';
 
 /** The workloads that the options select, in registry order. */
 export function selectWorkloads(
   options: Pick<DemoOptions, 'mode' | 'apiVersion' | 'pd' | 'etcd' | 'data' | 'workloads'>,
+  hasChangeFeed = true,
 ): Workload[] {
   const modes = modesOf(options);
   const { data } = options;
   if (data !== undefined) return modes.map((mode) => fileWorkload(data, mode));
   const names = options.workloads ?? defaultWorkloadNames;
-  return registry.filter(({ mode, name }) => modes.includes(mode) && names.includes(name));
+  const includesFeed = isExplicitSelection(options.workloads) || (hasChangeFeed && isFeedSafe(options));
+  return registry.filter(
+    ({ mode, name, needsChangeFeed }) =>
+      modes.includes(mode) && names.includes(name) && (includesFeed || needsChangeFeed !== true),
+  );
+}
+
+/**
+ * Whether a workload may open a change feed without being asked for by name. Under API v1, a raw write by any program
+ * to a watched region crashes a real store, and the harness cannot know what else uses the cluster.
+ */
+export function isFeedSafe(options: Parameters<typeof selectWorkloads>[0]): boolean {
+  return options.etcd === undefined && (!isReal(options) || apiVersionOf(options) === 2);
 }
 
 /** The demo's last workload, which starts a separate etcd cluster. */

@@ -1,5 +1,6 @@
 import type { Random } from '@tikv-client/runtime';
 import type { AttemptInterceptor } from './attempts/raw-messages.js';
+import type { FeedTarget } from './feed-target.js';
 import type { RawTarget } from './raw-target.js';
 import type { KeyVersions, TxnTarget } from './txn-target.js';
 
@@ -12,6 +13,8 @@ export interface OpenedClient {
   readonly raw: RawTarget;
   /** The transactional API. */
   readonly txn: TxnTarget;
+  /** The change feed of the transactional keys. Absent if the store has none. */
+  readonly feed?: FeedTarget | undefined;
   /** The prefix that raw keys have on the wire, where interceptors see them. */
   readonly rawWirePrefix: Uint8Array;
   /** Returns the number of backoffs so far, by kind. */
@@ -46,6 +49,8 @@ export interface Target {
   readonly description: string;
   /** The key prefix that contains everything that a run touches. */
   readonly prefix: Uint8Array;
+  /** Whether the clients that `connect` returns have `feed`. @default false */
+  readonly hasChangeFeed?: boolean | undefined;
   /** The maximum number of keys that one transaction may write. Absent if no workload could reach the limit. */
   readonly mostKeys?: number | undefined;
   /** Opens a client. `atomic` is set for workloads that use compare-and-swap. */

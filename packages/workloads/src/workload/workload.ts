@@ -65,6 +65,8 @@ export interface Workload {
   readonly name: string;
   /** A description of two or three words. */
   readonly title: string;
+  /** Whether the workload runs only on a target with `hasChangeFeed`. @default false */
+  readonly needsChangeFeed?: boolean | undefined;
   /** Prepares one run. */
   open(environment: WorkloadEnvironment): WorkloadJob;
 }

@@ -23,11 +23,15 @@ const clusterTarget = textParsedBy((value): ClusterTarget => {
   return target;
 });
 
-/** `all`, or comma-separated names. The letters A to F can be combined. */
+/** `all`, or comma-separated names. The letters A to F can be combined, unless they spell a name such as `feed`. */
 const workloadList = textParsedBy((value): string[] =>
   value === 'all'
     ? [...workloadNames]
-    : value.split(',').flatMap((name) => (/^[a-f]+$/i.test(name) ? name.toUpperCase().split('') : [name.trim()])),
+    : value
+        .split(',')
+        .flatMap((name) =>
+          /^[a-f]+$/i.test(name) && !workloadNames.includes(name) ? name.toUpperCase().split('') : [name.trim()],
+        ),
 );
 
 /** The flags of `demo`. None has an environment variable, so that TIDB_URL cannot redirect the demo to a real server. */

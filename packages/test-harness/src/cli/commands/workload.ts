@@ -35,7 +35,9 @@ export const workloadCommand: CommandDefinition<typeof settings> = {
   name: 'workload',
   summary: 'Run one workload on any target and check its invariants',
   description: 'Run one workload with concurrent clients and optional faults, then check its invariants.',
-  args: { '<name>': `On a SQL server: ${sqlNames.join(', ')}. On TiKV and etcd: ${workloadNames.join(', ')}` },
+  args: {
+    '<name>': `On a SQL server: ${sqlNames.join(', ')}. On TiKV and etcd: ${workloadNames.join(', ')} (feed only on TiKV)`,
+  },
   examples: [
     'workload bank',
     'workload bank --target tidb://root@127.0.0.1:4000 --duration 1m --clients 32',

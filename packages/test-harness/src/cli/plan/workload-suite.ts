@@ -4,6 +4,7 @@ import { allSettings } from '../../config/settings.js';
 import type { runSettings, serverSettings } from '../../config/settings.js';
 import { modesOf } from '../../run/options.js';
 import { registry } from '../../run/registry.js';
+import { isFeedSafe } from '../../run/selection.js';
 import { selectTests } from '../../run/tests/select-tests.js';
 import { idOfWorkload } from '../../run/tests/workload-job.js';
 import { UsageError } from '../usage-error.js';
@@ -53,7 +54,7 @@ export function planWorkloadSuite(
   const modes = modesOf(options);
   const selected = selectTests(
     registry
-      .filter(({ mode }) => modes.includes(mode))
+      .filter(({ mode, needsChangeFeed }) => modes.includes(mode) && (needsChangeFeed !== true || isFeedSafe(options)))
       .map((row) => ({ id: idOfWorkload(row), suite: 'workloads', title: row.title, tags: [row.mode], row })),
     { tags: values['run.tags'], withoutTags: values['run.withoutTags'], texts: values['run.tests'], ids },
   );

@@ -35,6 +35,7 @@ export async function openClient(
   return {
     raw: rawTargetOf(client),
     txn: txnTargetOf(client),
+    feed: { watch: (prefix, { after, signal }) => client.txn.watch({ prefix }, { after, signal, progress: true }) },
     rawWirePrefix: wirePrefix('raw', client.keyspace?.id),
     backoffs: () => client.debugSnapshot().retries.backoffs,
     close: async () => client.close(),

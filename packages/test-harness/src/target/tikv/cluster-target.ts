@@ -25,6 +25,7 @@ export async function openClusterTarget(
   return {
     description: `cluster at ${pd.join(', ')}${where}, prefix ${Buffer.from(prefix).toString()}`,
     prefix,
+    hasChangeFeed: true,
     connect: async (options): Promise<OpenedClient> => connect(address, options),
     async close() {
       try {

@@ -22,6 +22,8 @@ export interface EmbeddedTargetDeps extends Pick<EmbeddedClusterDeps, 'clock' | 
 /** Id of the keyspace DEFAULT. */
 const defaultKeyspace = 0;
 const pds = 1;
+/** With TiKV's defaults, a feed would be up to 4 s behind in a workload that lasts 5 s. */
+const promptFeeds = { cdcResolvedTsIntervalMs: 200, rawTimestampLagMs: 0 };
 
 /** The RPCs that faults may drop, delay or fail, by mode. */
 const methods: Readonly<Record<KeyMode, readonly string[]>> = {
@@ -42,7 +44,7 @@ export async function startEmbeddedTarget(
   const { createEmbeddedCluster, tikvFault, tikvFaults } = await import('@tikv-client/embedded-tikv');
   // Garbage collection is off, because the checks compare outcomes with every stored version.
   const cluster = await createEmbeddedCluster(
-    { pds, stores, regions, apiVersion, gcLifeTimeMs: Infinity },
+    { pds, stores, regions, apiVersion, gcLifeTimeMs: Infinity, ...promptFeeds },
     { clock, random, listener: network, seededBugs },
   );
   const keyspace = apiVersion === 2 ? 'DEFAULT' : undefined;
@@ -60,6 +62,7 @@ export async function startEmbeddedTarget(
   const target: Target = {
     description: `embedded cluster, ${pds} PD, ${stores} stores${apiVersion === 2 ? ', API version 2' : ''}`,
     prefix: Buffer.from('demo/'),
+    hasChangeFeed: true,
     connect: (options) =>
       openClient({ pd: cluster.pdEndpoints, apiVersion, keyspace }, options, {
         clock,

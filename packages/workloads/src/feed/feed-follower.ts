@@ -1,0 +1,67 @@
+import type { Clock } from '@tikv-client/runtime';
+import { codeOf } from '../target/failure.js';
+import type { FeedTarget } from '../target/feed-target.js';
+import type { FeedCopy } from './feed-copy.js';
+
+/** Starting a feed can time out during a fault. Every other failure ends the follower. */
+const transientCodes: ReadonlySet<string> = new Set(['DEADLINE_EXCEEDED', 'RETRIES_EXHAUSTED', 'TIMESTAMP_FALLBACK']);
+const retryDelayMs = 50;
+/** The follower reopens its feed this often, as a consumer that restarts from a saved timestamp would. */
+const restartEveryMs = 2000;
+
+/** Applies a change feed to a copy in the background. */
+export class FeedFollower {
+  /** How often the feed was opened. */
+  starts = 0;
+  readonly #copy: FeedCopy;
+  readonly #clock: Clock;
+  readonly #stop = new AbortController();
+  /** Resolves to the error that ended the follower, if one did. */
+  readonly #ended: Promise<{ readonly error: unknown } | undefined>;
+  #goal: bigint | undefined;
+
+  constructor(target: FeedTarget, prefix: Uint8Array, copy: FeedCopy, clock: Clock) {
+    this.#copy = copy;
+    this.#clock = clock;
+    this.#ended = this.#follow(target, prefix).then(
+      () => undefined,
+      (error: unknown) => ({ error }),
+    );
+  }
+
+  /** Stops the follower once the copy has reached `goal`. Rejects if the feed has failed or takes longer than `timeoutMs`. */
+  async finish(goal: bigint, timeoutMs: number): Promise<void> {
+    this.#goal = goal;
+    const timer = this.#clock.setTimer(timeoutMs, () => {
+      this.#stop.abort(
+        new Error(`the feed is at ${this.#copy.timestamp} and has not reached ${goal} in ${timeoutMs} ms`),
+      );
+    });
+    const failure = await this.#ended;
+    timer.cancel();
+    if (failure !== undefined) throw failure.error;
+  }
+
+  async #follow(target: FeedTarget, prefix: Uint8Array): Promise<void> {
+    const { signal } = this.#stop;
+    while (!this.#isDone()) {
+      try {
+        const feed = await target.watch(prefix, { after: this.#copy.timestamp, signal });
+        this.starts += 1;
+        const restartAt = this.#clock.monotonic() + restartEveryMs;
+        for await (const batch of feed) {
+          this.#copy.apply(batch);
+          if (this.#isDone() || (this.#goal === undefined && this.#clock.monotonic() >= restartAt)) break;
+        }
+      } catch (error) {
+        signal.throwIfAborted();
+        if (!transientCodes.has(codeOf(error))) throw error;
+        await this.#clock.sleep(retryDelayMs, signal);
+      }
+    }
+  }
+
+  #isDone(): boolean {
+    return this.#goal !== undefined && this.#copy.timestamp >= this.#goal;
+  }
+}
