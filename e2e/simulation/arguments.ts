@@ -8,7 +8,7 @@ const names = Object.keys(scenarios) as ScenarioName[];
 
 export const usage = `npm run simulate -- [--scenario ${names.join('|')}] [--from N] [--count N] [--bug NAME] [--histories FILE]   many seeds, from 0 and 100 of them
 npm run simulate -- [--scenario ${names.join('|')}] --seed N [--only FAULT,FAULT] [--bug NAME] [--report FILE]     one seed with its whole trace, or as a timeline in an HTML page
---tikv-version ${tikvVersions.join('|')}   the version that raw and txn run on (default: main)
+--tikv-version ${tikvVersions.join('|')}   the version that raw, txn and feed run on (default: main)
 ${names.map((name) => `bugs put into ${name} on purpose: ${scenarios[name].bugs.join(', ')}`).join('\n')}`;
 
 export interface SimulateArguments {

@@ -4,6 +4,8 @@ import { etcdFaults, etcdScenario } from './etcd/etcd-scenario.js';
 import { faultNamesOf } from './faults/plan-faults.js';
 import type { ScenarioOptions } from './scenario-options.js';
 import { tikvBugs } from './seeded-bugs.js';
+import { feedBugs } from './tikv-feed/feed-bugs.js';
+import { feedScenario } from './tikv-feed/feed-scenario.js';
 import { rawFaults, rawScenario } from './tikv-raw/raw-scenario.js';
 import { clientBugs } from './tikv-txn/client-bugs.js';
 import { txnFaults, txnScenario } from './tikv-txn/txn-scenario.js';
@@ -46,6 +48,21 @@ export const scenarios = {
       'onePhase',
       'flushes',
       'staleReads',
+    ],
+  },
+  feed: {
+    make: feedScenario,
+    bugs: Object.keys(feedBugs),
+    faults: [...txnFaults.always, 'merge', 'partition-store'],
+    felt: [
+      'twoPhase',
+      'asyncCommit',
+      'onePhase',
+      'flushes',
+      'feedChanges',
+      'feedStarts',
+      'feedPauses',
+      'feedsBehindGc',
     ],
   },
   etcd: {

@@ -22,6 +22,10 @@ const counters = [
   'staleReads',
   'changes',
   'rotFound',
+  'feedChanges',
+  'feedStarts',
+  'feedPauses',
+  'feedsBehindGc',
 ] as const;
 
 export type Counter = (typeof counters)[number];
@@ -86,6 +90,14 @@ export class Totals {
     );
   }
 
+  #feeds(): string[] {
+    if (this.get('feedStarts') === 0) return [];
+    return [
+      `${this.get('feedChanges')} changes delivered by ${this.get('feedStarts')} feeds, ${this.get('feedPauses')} times with a ` +
+        `full buffer; ${this.get('feedsBehindGc')} feeds failed behind garbage collection`,
+    ];
+  }
+
   /** A few lines for people. */
   toString(): string {
     const faults = [...this.#faults].toSorted(([a], [b]) => a.localeCompare(b));
@@ -94,6 +106,7 @@ export class Totals {
       `${this.#seeds} seeds, ${this.#operations} operations (least ${this.#leastOperations}; ${this.get('answered')} answered, ` +
         `${this.get('failed')} failed in time), ${(this.get('simulatedMs') / 1000).toFixed(0)} s simulated`,
       `${this.#judged()}, ${this.get('duplicatedRequests')} requests duplicated`,
+      ...this.#feeds(),
       `${sum} faults (least ${this.#leastFaults}): ${faults.map(([kind, count]) => `${kind} ${count}`).join(', ')}`,
     ].join('\n');
   }

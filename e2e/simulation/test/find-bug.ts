@@ -8,7 +8,7 @@ import { testedSeeds } from './run-block.js';
  * Searches the tested seeds for one whose history shows a bug, beginning with `first`; when a change of the workload moves a find, the line
  * that it prints says where it went. Resolves to what the checkers say.
  */
-export async function findBug(name: 'raw' | 'txn', bug: string, first = 0): Promise<string> {
+export async function findBug(name: 'raw' | 'txn' | 'feed', bug: string, first = 0): Promise<string> {
   const scenario = scenarios[name].make({ bug });
   const others = Array.from({ length: testedSeeds }, (_, seed) => seed).filter((seed) => seed !== first);
   for (const seed of [first, ...others]) {

@@ -9,8 +9,8 @@ const openingBalance = 100;
 /** Lists that transactions append to. */
 export const lists: readonly string[] = ['l0', 'l1', 'l1\0', 'l2', 'l3', 'l4'];
 
-/** Registers that are written, deleted and scanned. */
-const registers: readonly string[] = ['r0', 'r1', 'r1\0', 'r2', 'r3', 'r4', 'r5'];
+/** Registers that are written, deleted and scanned. They do not begin with `r`, which a change feed cannot follow. */
+const registers: readonly string[] = ['qr0', 'qr1', 'qr1\0', 'qr2', 'qr3', 'qr4', 'qr5'];
 
 const transfers = bank({ accounts, openingBalance, largestTransfer: 20, records: 'x/' });
 const appends = listAppend({ lists });
@@ -26,7 +26,7 @@ export const workloads: ReadonlyArray<readonly [workload: TransactionWorkload, s
 export const pipelinedWorkloads = [transfers, appends] as const;
 
 /** Where the cluster is split before the sessions begin. */
-export const firstSplits: readonly string[] = ['a2', 'l1', 'r'];
+export const firstSplits: readonly string[] = ['a2', 'l1', 'qr'];
 
 /** Where faults split it later: at keys, right after them, and between. */
 export const laterSplits: readonly string[] = [
@@ -36,9 +36,9 @@ export const laterSplits: readonly string[] = [
   'l0',
   'l1\0',
   'l2',
-  'r1',
-  'r1\0',
-  'r3',
+  'qr1',
+  'qr1\0',
+  'qr3',
   'x/',
   'x/c1',
 ];

@@ -31,6 +31,7 @@ import { runPipelinedSession } from './pipelined-session.js';
 import { commitAfterRollback, lockAfterOnePhaseCommit } from './quiet-steps.js';
 import { ShortCommitSession } from './short-commit-session.js';
 import { StoreCaller } from './store-caller.js';
+import type { TxnCompanion } from './txn-companion.js';
 import { borderOf, firstSplits, laterSplits, workloads } from './txn-keys.js';
 import { runTxnSession } from './txn-session.js';
 import type { TxnSessionParts } from './txn-session.js';
@@ -106,7 +107,14 @@ export function txnScenario(options: ScenarioOptions = {}): Scenario {
   return tikvScenario('txn', options, (world, startCluster) => new TxnRun(world, options).run(startCluster));
 }
 
-class TxnRun {
+/** Whether the imitated version has pipelined transactions. */
+export function hasPipelining(version: string | undefined): boolean {
+  return !versionsWithoutPipelining.includes(version);
+}
+
+/** One seed of the transaction scenario. */
+export class TxnRun {
+  readonly #companion: TxnCompanion | undefined;
   readonly #world: World;
   readonly #options: ScenarioOptions;
   readonly #recorder: TransactionRecorder;
@@ -116,11 +124,12 @@ class TxnRun {
   #openedAt = 0n;
   #broken: InvariantViolation | undefined;
 
-  constructor(world: World, options: ScenarioOptions) {
+  constructor(world: World, options: ScenarioOptions, companion?: TxnCompanion) {
+    this.#companion = companion;
     this.#world = world;
     this.#options = options;
     this.#recorder = new TransactionRecorder({ time: () => world.clock.monotonic() });
-    this.#rewind = new TsoRewind(world.network);
+    this.#rewind = new TsoRewind(companion?.wrap(world.network) ?? world.network);
   }
 
   async run(startCluster: StartCluster): Promise<void> {
@@ -136,7 +145,14 @@ class TxnRun {
       },
     });
     const cluster = await startCluster(
-      { pds, stores, regions: 1, replicationDelay: { minMs: 0.2, maxMs: 3 }, heartbeatMs: 1000 },
+      {
+        pds,
+        stores,
+        regions: 1,
+        replicationDelay: { minMs: 0.2, maxMs: 3 },
+        heartbeatMs: 1000,
+        ...this.#companion?.clusterOptions,
+      },
       {
         clock,
         random: random.fork('cluster'),
@@ -147,6 +163,7 @@ class TxnRun {
     for (const at of firstSplits) await cluster.splitRegion(borderOf(at));
     const hosts = await this.#startHosts(cluster);
     await this.#openBank(hosts);
+    await this.#companion?.start(cluster, hosts);
 
     // The last host is that of the sessions that commit in their own way.
     const callers = hosts.slice(-1).map(({ machine }) => new StoreCaller(machine.network, machine.clock));
@@ -155,7 +172,8 @@ class TxnRun {
       const caller = callers[at - clients];
       return caller === undefined ? this.#sessions(host, at) : this.#shortCommitSessions(host, caller);
     });
-    await Promise.all([this.#disturb(cluster, listener, hosts), ...sessions]);
+    await Promise.all([this.#disturb(cluster, listener, hosts), ...sessions, this.#companion?.work()]);
+    await this.#companion?.settle();
 
     this.#demandUnbroken();
     const opened = await Promise.all(hosts.map((host) => host.client()));
@@ -163,6 +181,7 @@ class TxnRun {
     await this.#cleanUp(cluster, opened);
     await this.#judge(cluster, opened);
     this.#demandUnbroken();
+    await this.#companion?.check();
     totals?.count('simulatedMs', clock.monotonic());
 
     for (const caller of callers) caller.close();
@@ -259,9 +278,9 @@ class TxnRun {
       ...Array.from({ length: sessionsPerClient }, (_, at) =>
         runTxnSession(this.#sessionParts(host, `c${index}s${at}`), callsPerSession),
       ),
-      ...(versionsWithoutPipelining.includes(this.#options.tikvVersion)
-        ? []
-        : [runPipelinedSession(this.#sessionParts(host, `pipelined${index}`), callsPerPipelinedSession)]),
+      ...(hasPipelining(this.#options.tikvVersion)
+        ? [runPipelinedSession(this.#sessionParts(host, `pipelined${index}`), callsPerPipelinedSession)]
+        : []),
     ];
   }
 
