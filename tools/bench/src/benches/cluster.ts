@@ -6,9 +6,9 @@ import { recordCount, valueBytes } from '../measure/settings.js';
 
 const embeddedCli = fileURLToPath(new URL('../../../../packages/embedded-tikv/dist/cli/main.js', import.meta.url));
 
-/** An embedded cluster of 3 stores in a process of its own. */
-export function startCluster(regions = 4): Promise<ServerProcess> {
-  return ServerProcess.start([process.execPath, embeddedCli, '--stores', '3', '--regions', String(regions)]);
+/** An embedded cluster in a separate process. */
+export function startCluster(regions = 4, stores = 3): Promise<ServerProcess> {
+  return ServerProcess.start([process.execPath, embeddedCli, '--stores', String(stores), '--regions', String(regions)]);
 }
 
 export function pdOf(cluster: ServerProcess): string[] {

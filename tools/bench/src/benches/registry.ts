@@ -1,4 +1,5 @@
 import type { Settings } from '../measure/settings.js';
+import { changeFeed } from './change-feed.js';
 import { checkers } from './checkers.js';
 import { rawAndReads, transactionCalls } from './client-go.js';
 import { etcd } from './etcd/etcd.js';
@@ -29,6 +30,7 @@ export const benches: Readonly<Record<string, Bench>> = {
   transactions: { about: 'transactions and their reads beside client-go', ...transactionCalls },
   regions: { about: 'raw gets over 4 regions and over 4,000', inFlights: [64], run: regions },
   'large-values': { about: 'small reads beside those of large values', run: largeValues },
+  'change-feed': { about: 'changes per core, delay and memory of a feed, at two sizes', run: changeFeed },
   checkers: { about: 'verdicts on histories, beside porcupine', run: checkers },
   etcd: { about: 'etcd-raft beside etcd', inFlights: [64], ...etcd },
 };

@@ -13,3 +13,8 @@ export function txnKey(index: number): Buffer {
 function digits(index: number): string {
   return String(index).padStart(8, '0');
 }
+
+/** A key of the change feed benchmark: 14 bytes. */
+export function feedKey(index: number): Buffer {
+  return Buffer.from(`watch/${digits(index)}`);
+}
