@@ -11,7 +11,7 @@ test.each<[unknown, string, string]>([
   [{ services: 3 }, 'services', 'must be an object, got 3'],
   [{ electionMs: 100 }, 'electionMs', 'must be at least 5 times heartbeatMs (100), got 100'],
   [{ heartbeatMs: '50' }, 'heartbeatMs', 'must be an integer of at least 1, got "50"'],
-  [{ logger: {} }, 'logger', 'is no option: it belongs in the second argument'],
+  [{ logger: {} }, 'logger', 'is not an option: pass it in the second argument'],
   [{ keyApi: 'yes' }, 'keyApi', 'must be true or false, got yes'],
   [null, 'options', 'must be an object, got null'],
 ])('%j is refused by name', (options, field, problem) => {
