@@ -106,13 +106,18 @@ export class Sandbox {
     const failures: string[] = [];
     for (const statement of this.#undo.splice(0).toReversed())
       try {
-        await using connection = await this.#parts.server.connect({ name: 'sandbox' });
-        if (statement.startsWith('XA ')) await this.#rollBack(connection, statement);
-        else await connection.query(statement, { timeoutMs: undoTimeoutMs });
+        await this.#runUndo(statement);
       } catch (error) {
         failures.push(describeCleanupFailure(statement, error));
       }
     return failures;
+  }
+
+  /** A separate method, because esbuild compiles `using` inside a loop so that later iterations rethrow an earlier error. */
+  async #runUndo(statement: string): Promise<void> {
+    await using connection = await this.#parts.server.connect({ name: 'sandbox' });
+    if (statement.startsWith('XA ')) await this.#rollBack(connection, statement);
+    else await connection.query(statement, { timeoutMs: undoTimeoutMs });
   }
 
   /** The server releases a prepared transaction a moment after its connection closes. Until then the id is unknown to others. */
