@@ -1,3 +1,4 @@
+// Multi-session SQL schedules: parsing, running, sandboxing and the search for failing interleavings.
 export { anomalies } from './anomalies/anomalies.js';
 export { hermitage } from './isolation/hermitage.js';
 export type { Anomaly } from './isolation/hermitage.js';

@@ -7,8 +7,6 @@ export { inFile, readScheduleFile } from './paste/read-report.js';
 export type { ScheduleFile } from './paste/read-report.js';
 export { withOriginal } from './paste/to-schedule.js';
 export { lineAfterWriting, writeAnswers } from './run/run-schedule.js';
-export { ScheduleError } from './run/schedule-run.js';
-export type { RunScheduleOptions } from './run/schedule-run.js';
 export { parsePermissions } from './sandbox/permissions.js';
 export { assertAllowed } from './sandbox/plan-sandbox.js';
 export { describeOutcome, describeWait } from './syntax/expectation.js';

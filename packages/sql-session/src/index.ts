@@ -1,3 +1,4 @@
+// Connections and named sessions on TiDB, MySQL and MariaDB, with retries, recording and replay.
 export type { ImportJob } from './import-jobs/import-job.js';
 export { watchImportJobs } from './import-jobs/watch-import-jobs.js';
 export type { WatchImportJobsOptions } from './import-jobs/watch-import-jobs.js';

@@ -1,3 +1,4 @@
+// The definition, execution and comparison of SQL tests.
 export { compareRuns } from './differential/compare-runs.js';
 export type { ComparedRun, ResultChange, RunComparison, TestChange } from './differential/compare-runs.js';
 export { goldenTest } from './golden/golden-test.js';

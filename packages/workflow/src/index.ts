@@ -1,3 +1,4 @@
+// State-machine workflows, and the coordination of several that run concurrently.
 export { Barrier, BarrierError } from './barrier.js';
 export type { BarrierOptions } from './barrier.js';
 export { Broadcast } from './broadcast.js';

@@ -1,3 +1,4 @@
+// Store-independent workloads, the interfaces that a store implements for them, and their checks.
 export type { LatencySummary } from './measure/latency-recorder.js';
 export { RunStatistics } from './measure/run-statistics.js';
 export type { Stall } from './measure/run-statistics.js';

@@ -1,3 +1,4 @@
+// The built-in SQL test suites, workloads and test data.
 export { delimitedText } from '../data/delimited-text.js';
 export type { DelimitedOptions, Field } from '../data/delimited-text.js';
 export { employee, employeeColumns, people } from '../data/people.js';

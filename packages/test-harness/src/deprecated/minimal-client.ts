@@ -21,6 +21,7 @@ export interface MinimalTxnTarget extends Pick<TxnTarget, 'snapshot'> {
   runTransaction<T>(mode: TransactionMode, work: (txn: MinimalBody) => Promise<T>): Promise<T>;
 }
 
+/** A client that may omit the operations that only some workloads use. */
 export interface MinimalClient extends Omit<OpenedClient, 'raw' | 'txn'> {
   readonly raw: MinimalRawTarget;
   readonly txn: MinimalTxnTarget;

@@ -1,6 +1,6 @@
 import { planSandbox } from '@tikv-client/sql-schedule';
 import type { Permission, Schedule, ScheduleWarning } from '@tikv-client/sql-schedule';
-import type { RunScheduleOptions, ScheduleError } from '@tikv-client/sql-schedule/internal';
+import type { RunScheduleOptions, ScheduleError } from '@tikv-client/sql-schedule';
 import { ExpectationError } from '../../suite/expectations.js';
 import type { TestContext } from '../../suite/test.js';
 
