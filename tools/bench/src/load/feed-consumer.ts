@@ -12,8 +12,8 @@ import { feedKey } from './keys.js';
 const range = { prefix: 'watch/' };
 const regions = 4;
 const warmUpChanges = 20_000;
-/** Large transactions fill the keys and the stalled feed quickly. */
-const bulkKeysPerTransaction = 500;
+/** Large transactions write quickly. All that are open at once must fit in the buffer of the stalled feed. */
+const bulkKeysPerTransaction = 100;
 const logicalBits = 18n;
 
 const args = process.argv.slice(2);
@@ -64,7 +64,8 @@ async function measureStall(): Promise<number> {
   const before = retainedBytes();
   await write('bulk', changes, bulkKeysPerTransaction);
   const grown = retainedBytes() - before;
-  if (feed.debugSnapshot().bufferedBytes === 0) throw new Error('the stalled feed has received nothing');
+  // A feed that has failed holds no memory, and throws its error here.
+  await feed[Symbol.asyncIterator]().next();
   return grown;
 }
 
