@@ -8,8 +8,11 @@ const names = Object.keys(scenarios) as ScenarioName[];
 
 export const usage = `npm run simulate -- [--scenario ${names.join('|')}] [--from N] [--count N] [--bug NAME] [--histories FILE]   many seeds, from 0 and 100 of them
 npm run simulate -- [--scenario ${names.join('|')}] --seed N [--only FAULT,FAULT] [--bug NAME] [--report FILE]     one seed with its whole trace, or as a timeline in an HTML page
---tikv-version ${tikvVersions.join('|')}   the version that raw, txn and feed run on (default: main)
-${names.map((name) => `bugs put into ${name} on purpose: ${scenarios[name].bugs.join(', ')}`).join('\n')}`;
+--tikv-version ${tikvVersions.join('|')}   the version of TiKV to imitate (default: main)
+${names
+  .filter((name) => scenarios[name].bugs.length > 0)
+  .map((name) => `bugs put into ${name} on purpose: ${scenarios[name].bugs.join(', ')}`)
+  .join('\n')}`;
 
 export interface SimulateArguments {
   readonly scenario: ScenarioName;

@@ -6,6 +6,7 @@ import type { ScenarioOptions } from './scenario-options.js';
 import { tikvBugs } from './seeded-bugs.js';
 import { feedBugs } from './tikv-feed/feed-bugs.js';
 import { feedScenario } from './tikv-feed/feed-scenario.js';
+import { keyspaceFeedFaults, keyspaceFeedScenario } from './tikv-feed/keyspace-scenario.js';
 import { rawFaults, rawScenario } from './tikv-raw/raw-scenario.js';
 import { clientBugs } from './tikv-txn/client-bugs.js';
 import { txnFaults, txnScenario } from './tikv-txn/txn-scenario.js';
@@ -64,6 +65,12 @@ export const scenarios = {
       'feedPauses',
       'feedsBehindGc',
     ],
+  },
+  'feed-v2': {
+    make: keyspaceFeedScenario,
+    bugs: [],
+    faults: [...keyspaceFeedFaults.always, 'merge'],
+    felt: ['feedChanges', 'feedStarts', 'duplicatedRequests'],
   },
   etcd: {
     make: ({ bug, ...options } = {}) => etcdScenario({ ...options, bug: etcdBugNames.find((name) => name === bug) }),

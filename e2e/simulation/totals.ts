@@ -80,6 +80,7 @@ export class Totals {
     if (this.get('changes') > 0) {
       return `${this.get('changes')} changes told by every member and watch alike, ${this.get('rotFound')} members given up for rot`;
     }
+    if (committed === 0 && this.get('feedChanges') > 0) return 'writes to the watched keys';
     if (attempts > 0) return `${attempts} attempts on keys, ${this.get('openAttempts')} left open`;
     return (
       `${committed} transactions committed, ${this.get('rolledBack')} not, ${this.get('undetermined')} undetermined (${this.get('tookPlace')} of ` +

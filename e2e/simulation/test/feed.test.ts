@@ -8,6 +8,10 @@ describe('seeded simulation of change feeds', { timeout: blockTimeoutMs }, () =>
     expect(await runBlock(0, 'feed')).toEqual([]);
   });
 
+  test('in a keyspace, a raw and a transactional feed keep exact copies', async () => {
+    expect(await runBlock(0, 'feed-v2')).toEqual([]);
+  });
+
   test.each(scenarios.feed.bugs)('%s is found within the tested seeds', async (bug) => {
     expect(await findBug('feed', bug)).toMatch(/^violated: /);
   });

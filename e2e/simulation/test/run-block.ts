@@ -15,7 +15,7 @@ const leastFaults = 5;
 const mostFailures = 3;
 
 /** How many seeds one file of each scenario runs. */
-const blockSizes = { raw: 25, txn: 30, feed: 6 } as const;
+const blockSizes = { raw: 25, txn: 30, feed: 5, 'feed-v2': 3 } as const;
 
 /**
  * Runs the seeds of a block and prints what they add up to. What is wrong with them: failed seeds, each with the command that shows

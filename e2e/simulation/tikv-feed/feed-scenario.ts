@@ -182,16 +182,13 @@ class FeedRun implements TxnCompanion {
     return writeBulk({ host: this.#parts.writer, random: this.#random, mayPipeline }, transactions);
   }
 
-  /** After a collection, a change may lack its previous value, so that invariant is not checked. */
   async #checkCopy(consumer: FeedConsumer, all: readonly KnownWrite[], { isCollected = false } = {}): Promise<void> {
     const client = await this.#client();
     const snapshots: FeedEvidence['snapshots'] = await Promise.all(
       consumer.samples.map(async (sample) => ({ ...sample, pairs: await consumer.scanAt(client, sample.timestamp) })),
     );
     const writes = all.filter(({ key }) => consumer.contains(key));
-    const invariants = consumer.copy
-      .check({ snapshots, writes, isComplete: true })
-      .filter(({ name }) => !(isCollected && name.includes('previous value')));
+    const invariants = consumer.copy.check({ snapshots, writes, isComplete: true, hasPreviousValues: !isCollected });
     demandKept(invariants.map((one) => ({ ...one, name: `${one.name} (consumer ${consumer.style.name})` })));
   }
 }

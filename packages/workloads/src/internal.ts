@@ -1,6 +1,7 @@
 // Shared with sibling packages of this workspace. Not public API: it may change in any release.
 export { FeedCopy } from './feed/feed-copy.js';
 export type { CopyState, FeedEvidence, KnownWrite } from './feed/feed-copy.js';
+export { FeedFollower } from './feed/feed-follower.js';
 export { feedWorkload } from './feed/feed-workload.js';
 export { BankPlan, recordOf, stepsOf } from './plans/bank.js';
 export { checkCounter } from './plans/counter.js';

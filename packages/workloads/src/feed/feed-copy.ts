@@ -23,6 +23,8 @@ export interface FeedEvidence {
   readonly writes: readonly KnownWrite[];
   /** Whether `writes` has every write of the range. Only then is a change that is not among them a violation. */
   readonly isComplete: boolean;
+  /** False for raw keys and after a garbage collection, where a change may lack its previous value. @default true */
+  readonly hasPreviousValues?: boolean;
 }
 
 const maxFindings = 5;
@@ -77,7 +79,7 @@ export class FeedCopy {
     this.#batches += 1;
   }
 
-  check({ snapshots, writes, isComplete }: FeedEvidence): Invariant[] {
+  check({ snapshots, writes, isComplete, hasPreviousValues = true }: FeedEvidence): Invariant[] {
     const expected = new Set(
       writes.filter(({ commitTs }) => commitTs > this.#after && commitTs <= this.#timestamp).map(nameOf),
     );
@@ -100,7 +102,15 @@ export class FeedCopy {
         ],
       ),
       invariant('changes arrive in commit order, in whole transactions', `${this.#batches} batches`, this.#disorder),
-      invariant('every previous value is the one that was replaced', `${this.changes} changes`, this.#wrongPrevious),
+      ...(hasPreviousValues
+        ? [
+            invariant(
+              'every previous value is the one that was replaced',
+              `${this.changes} changes`,
+              this.#wrongPrevious,
+            ),
+          ]
+        : []),
     ];
   }
 
