@@ -1,10 +1,10 @@
 import { StorageError } from '@tikv-client/raft-node';
 
-/** What to do with a data directory of etcd itself. */
+/** The remedy for a data directory that etcd itself wrote. */
 const wayFromEtcd =
   'import the data into an empty directory with `etcd-raft snapshot restore ETCD_DIR/member/snap/db --skip-hash-check --data-dir DIR`';
 
-/** What is wrong with a data directory, and the way out where it is one of etcd. */
+/** Returns an error's message, with the remedy if the data directory is etcd's. */
 export function directoryProblem(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const isOfEtcd = error instanceof StorageError && error.code === 'foreign' && error.file === 'member';

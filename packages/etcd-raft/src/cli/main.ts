@@ -4,7 +4,7 @@ import { runServer } from './run-server.js';
 import { writeFreely } from './write-freely.js';
 import type { CommandProcess } from './command-process.js';
 
-/** Longest time between the signal and the end of the process: that of a call that gets no answer, and a little more. */
+/** The maximum time from a signal to the exit: the request timeout plus a margin. */
 const stopMs = 8_000;
 
 let signalled: NodeJS.Signals | undefined;
@@ -26,7 +26,7 @@ const io: CommandProcess = {
   stopped,
   tellReady: () => notifySystemd(process.env, process.getuid?.() === 0),
   onUnexpected(tell) {
-    // Whoever reads the log expects nothing else on either stream.
+    // Log collectors expect only log lines on both streams.
     process.removeAllListeners('warning');
     process.on('warning', (warning) => tell(warning.message, false));
     process.on('uncaughtException', (error) => {
@@ -36,14 +36,17 @@ const io: CommandProcess = {
   },
 };
 
-/** After a signal a process ends by that signal, as etcd does: whoever sent it can tell. The first process of a container cannot. */
+/**
+ * Exits. After a signal the process exits by that signal, as etcd does, so that the sender can tell. PID 1 of a
+ * container cannot.
+ */
 function end(code: number): void {
   if (signalled === undefined || process.pid === 1) process.exit(code);
   process.removeAllListeners(signalled);
   process.kill(process.pid, signalled);
 }
 
-/** Loaded on demand, so that a server does not pay for them. */
+/** Subcommands are loaded on demand, to keep the server's startup fast. */
 const commands = new Map<string, (given: CommandProcess) => Promise<number>>([
   ['snapshot', async (given) => (await import('./run-snapshot.js')).runSnapshot(given)],
   ['migrate', async (given) => (await import('./run-migrate.js')).runMigrate(given)],

@@ -5,21 +5,21 @@ import type { FlagName } from './flags.js';
 
 export { durationMs, isTrue } from './flag-values.js';
 
-/** What was asked for on the command line and in the environment, defaults filled in. */
+/** The flags from the command line and the environment, with defaults filled in. */
 export interface GivenFlags {
   readonly values: Readonly<Record<FlagName, string>>;
-  /** Flags that were given, not defaults. */
+  /** The flags that were set explicitly. */
   readonly given: ReadonlySet<FlagName>;
-  /** Sentences for the log. */
+  /** Warnings to log at startup. */
   readonly warnings: readonly string[];
 }
 
-/** Flags that say what cannot be, each by itself or together. */
+/** An invalid flag value, or an invalid combination of flags. */
 export class FlagError extends Error {
   override readonly name: string = 'FlagError';
 }
 
-/** A command line that cannot be read. */
+/** A command line that cannot be parsed. */
 export class UsageError extends FlagError {
   override readonly name = 'UsageError';
 }
@@ -27,9 +27,11 @@ export class UsageError extends FlagError {
 const oldPrefix = 'experimental-';
 
 /**
- * Reads flags as Go programs do: `--name=value`, `--name value`, one dash or two, a boolean alone or with `=value`; the last of several
- * wins, except that feature gates add up. What is not on the command line is taken from `ETCD_NAME`; an empty variable counts as none, as in etcd.
- * @throws UsageError for a command line, FlagError for an environment that cannot be read
+ * Parses flags as Go programs do: `--name=value` or `--name value`, with one dash or two, and a boolean alone or with
+ * `=value`. The last occurrence wins, except that feature gates accumulate. A flag that is not on the command line is
+ * read from `ETCD_NAME`. As in etcd, an empty variable counts as unset.
+ * @throws UsageError for an invalid command line
+ * @throws FlagError for an invalid environment variable
  */
 export function parseFlags(
   args: readonly string[],
@@ -55,7 +57,7 @@ export function parseFlags(
   };
 
   for (const [variable, value] of Object.entries(environment)) {
-    // Compose files and charts leave settings empty that they do not use.
+    // Compose files and Helm charts leave unused settings empty.
     if (!variable.startsWith('ETCD_') || value === undefined || value === '') continue;
     const name = nameOf(variable.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-'));
     const kind = kindOf(name);
@@ -100,13 +102,13 @@ export function parseFlags(
   return { values, given: new Set(found.keys()), warnings };
 }
 
-/** Flags that have left their trial are known under both names. */
+/** A flag that is no longer experimental is also accepted with the `experimental-` prefix. */
 function nameOf(written: string): string {
   const plain = written.startsWith(oldPrefix) ? written.slice(oldPrefix.length) : written;
   return kindOf(plain) === undefined ? written : plain;
 }
 
-/** How the value of a flag of etcd is written, whether or not it has an effect here; undefined for no flag. */
+/** Returns the value syntax of a flag, including one without effect, or `undefined` for an unknown flag. */
 export function kindOf(name: string): FlagKind | undefined {
   if (isFlag(name)) return flags[name].kind;
   return Object.hasOwn(idleFlags, name) ? idleFlags[name]!.kind : undefined;

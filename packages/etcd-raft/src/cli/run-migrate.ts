@@ -12,7 +12,7 @@ import { clientTlsFlags, withFlagNames } from './tls-hints.js';
 
 const text = { type: 'string' } as const;
 
-/** `etcd-raft migrate …`. Resolves with the exit code: 0 when both are equal. */
+/** Runs `etcd-raft migrate`. Resolves with the exit code, which is 0 if both clusters have the same data. */
 export async function runMigrate(io: CommandProcess): Promise<number> {
   let given;
   try {

@@ -180,7 +180,7 @@ function logOf(values: GivenFlags['values'], io: CommandProcess): ServerLogger {
   const { logger } = values;
   if (logger === 'capnslog') throw new FlagError('--logger=capnslog is removed in v3.5');
   if (logger !== 'zap') throw new FlagError(`unknown logger option ${JSON.stringify(logger)}`);
-  // Units and scripts leave them empty: --log-level=${LEVEL}.
+  // systemd units and scripts can leave them empty: --log-level=${LEVEL}.
   const level = serverLogLevel(values['log-level'] || 'info');
   const format = values['log-format'] || 'json';
   if (level === undefined) throw new FlagError(`unrecognized level: ${JSON.stringify(values['log-level'])}`);
@@ -193,7 +193,7 @@ function logOf(values: GivenFlags['values'], io: CommandProcess): ServerLogger {
   return createServerLog({ write, clock: systemClock, level, format });
 }
 
-/** The first line is what programs read, to know what they talk to. */
+/** Returns the output of `--version`. Other programs parse the first line. */
 function versionText(): string {
   const lines = [
     `etcd Version: ${etcdVersion}`,

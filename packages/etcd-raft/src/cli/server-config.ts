@@ -20,36 +20,36 @@ import { securePorts } from './tls/secure-ports.js';
 import type { SecurePorts } from './tls/secure-ports.js';
 import { hostOf, lacksHost, listOf, requireAddress } from './urls.js';
 
-/** What the command runs. */
+/** The validated configuration of a server. */
 export interface ServerConfig {
   readonly dataDir: string;
-  /** Where the log is, if not there. */
+  /** The WAL directory, if it is not inside `dataDir`. */
   readonly walDir: string | undefined;
   readonly engine: EngineName;
-  /** What kind of tokens users get. */
+  /** The value of `--auth-token`. */
   readonly authToken: string;
   readonly member: EtcdMemberOptions;
-  /** Which of this machine's addresses other members are connected to from. Undefined: the system chooses. */
+  /** The local address of connections to peers, or `undefined` to let the system choose. */
   readonly localAddress: string | undefined;
-  /** How a member that begins finds the others, if no flag names them. */
+  /** The discovery method of a new member, if `--initial-cluster` is not used. */
   readonly discovery: Discovery | undefined;
   /** Whether small WAL appends may run on the event loop. */
   readonly inlineWalWrites: boolean;
   /** Whether the client ports defer acks of BDP pings. */
   readonly deferBdpPingAcks: boolean;
-  /** Others may listen at the same ports. */
+  /** Whether other processes may listen on the same ports. */
   readonly reusePort: boolean;
-  /** How soon a port finds out that a client is gone. */
+  /** The keepalive settings of the client ports. */
   readonly keepalive: Pick<ServerOptions, 'keepaliveTimeMs' | 'keepaliveTimeoutMs'>;
-  /** Undefined: no port of the kind speaks TLS. */
+  /** The TLS settings of the client ports, or `undefined` if none uses TLS. */
   readonly clientTls: SecurePorts | undefined;
   readonly peerTls: SecurePorts | undefined;
   readonly warnings: readonly string[];
-  /** All of it, as the log tells it. */
+  /** All settings, as fields of the startup log line. */
   readonly settings: LogFields;
 }
 
-/** @throws FlagError for values that do not fit, or not together */
+/** Validates the flags and builds the configuration. @throws FlagError for an invalid value or combination */
 export function serverConfig({ values, given, warnings }: GivenFlags): ServerConfig {
   const integer = (name: keyof typeof values): number => Number(values[name]);
   checkUrls(values);
@@ -135,7 +135,7 @@ export function serverConfig({ values, given, warnings }: GivenFlags): ServerCon
         initialElectionTickAdvance: isTrue(values['initial-election-tick-advance']),
         warningApplyMs: durationMs(values['warning-apply-duration']) || 100,
         maxLearners: integer('max-learners'),
-        // The request, and what the log adds to it.
+        // The request plus the overhead of a log entry.
         maxProposalBytes: maxRequestBytes + 64 * 1024,
         forceNewCluster: isTrue(values['force-new-cluster']),
         fsync: !isTrue(values['unsafe-no-fsync']),
@@ -177,7 +177,7 @@ function reusePortOf(values: GivenFlags['values'], warnings: string[]): boolean 
   return false;
 }
 
-/** The first address among the URLs that others can see. */
+/** Returns the first IP address in the URLs that is neither loopback nor a wildcard. */
 function localAddressOf(urls: string, warnings: string[]): string | undefined {
   const address = listOf(urls)
     .map((url) => hostOf(url))
@@ -199,7 +199,7 @@ function corruptionChecksOf(values: GivenFlags['values'], features: ReadonlySet<
   };
 }
 
-/** A cost that bcrypt does not know is etcd's default; it would have a password hashed for days. */
+/** Replaces an out-of-range cost with the default, as etcd does. */
 function bcryptCostOf(cost: number, warnings: string[]): number {
   if (cost >= 4 && cost <= 31) return cost;
   warnings.push(`--bcrypt-cost must be from 4 to 31, got ${cost}; using 10`);
@@ -239,11 +239,11 @@ function retentionOf(mode: string, written: string): Retention | undefined {
     throw new FlagError(`error parsing CompactionRetention: time: invalid duration ${JSON.stringify(written)}`);
   }
   if (ms === 0) return undefined;
-  // etcd takes the nanoseconds of a time for revisions, and so keeps all.
+  // In revision mode, etcd reads a duration's nanoseconds as a number of revisions, and so keeps everything.
   return mode === 'revision' ? { mode, count: ms * 1e6 } : { mode, ms };
 }
 
 function addressesOf(written: string): string[] {
-  // A port that speaks TLS and plain text is named twice.
+  // A port that serves both TLS and plain text is listed twice.
   return Array.from(new Set(listOf(written).map((url) => addressOfUrl(url).address)));
 }

@@ -5,10 +5,10 @@ import type { FlagName } from './flags.js';
 import { isTrue } from './parse-flags.js';
 import { listOf } from './urls.js';
 
-/** What nobody should find in a log. */
+/** The flags that must never be logged. */
 const secret: ReadonlySet<string> = new Set(['discovery-user', 'discovery-password']);
 
-/** The flags that a member runs with, defaults too, under the names that etcd's log has for them: they are the flags'. */
+/** Returns the effective flags, including defaults, as log fields. As in etcd, the fields are named after the flags. */
 export function settingsOf(values: Readonly<Record<FlagName, string>>): LogFields {
   const told = Object.entries(flags)
     .filter(([name]) => !secret.has(name) && values[name as FlagName] !== '')

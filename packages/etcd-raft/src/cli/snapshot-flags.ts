@@ -19,7 +19,7 @@ const defaults = {
   'mark-compacted': 'false',
   'skip-hash-check': 'false',
 };
-/** As etcd's own tool, which takes no value for these but after an equals sign. */
+/** The boolean flags. As in etcdutl, they take a value only after an equals sign. */
 const switches: readonly string[] = ['mark-compacted', 'skip-hash-check'];
 const formats = ['simple', 'json', 'table', 'fields'] as const;
 export type StatusFormat = (typeof formats)[number];
@@ -30,18 +30,18 @@ export type SnapshotOptions = Readonly<Record<keyof typeof defaults, string>> & 
 
 export interface SnapshotFlags {
   readonly file: string;
-  /** Defaults filled in. */
+  /** The flag values, with defaults filled in. */
   readonly options: SnapshotOptions;
-  /** Flags that were given, not defaults. */
+  /** The flags that were set explicitly. */
   readonly given: ReadonlySet<string>;
-  /** What `restore` adds to the newest revision. */
+  /** The amount that `restore` adds to the revision. */
   readonly bump: number;
-  /** The file need not have a checksum. */
+  /** Whether a file without a checksum is accepted. */
   readonly isTrusted: boolean;
 }
 
 /**
- * Reads what follows `snapshot save` and its like: one file, and flags as `--name=value` or `--name value`.
+ * Parses the arguments of a `snapshot` subcommand: one file, and flags as `--name=value` or `--name value`.
  * @throws UsageError
  */
 export function snapshotFlags(args: readonly string[]): SnapshotFlags {
@@ -78,7 +78,7 @@ export function snapshotFlags(args: readonly string[]): SnapshotFlags {
   return { file, options: { ...options, 'write-out': format }, given, bump: bumpOf(options), isTrusted };
 }
 
-/** A revision that is taken up again without a compaction would give old watches what never happened to them. */
+/** A bump requires a compaction. Otherwise old watches would resume in a history that differs from the one they saw. */
 function bumpOf(options: Readonly<typeof defaults>): number {
   const written = options['bump-revision'];
   const bump = /^\d{1,15}$/.test(written) ? Number(written) : undefined;

@@ -5,43 +5,45 @@ import { callMethod, StatusCode, StatusError } from '@tikv-client/transport';
 import type { Channel, Metadata } from '@tikv-client/transport';
 
 export interface EtcdEndOptions {
-  /** What it is called where it does not answer. */
+  /** The cluster's name in error messages. */
   readonly name: string;
-  /** To its members. One that cannot answer is followed by the next. */
+  /** The channels to its members. If one does not respond, the next is tried. */
   readonly channels: readonly Channel[];
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** Hears it once when answers do not come for a while. */
+  /** Called once when the cluster has not responded for a while. */
   readonly tell: (line: string) => void;
   readonly user?: { readonly name: string; readonly password: string } | undefined;
-  /** How long a call is repeated that nobody answers. @default 60000 */
+  /** The milliseconds for which a call without a response is retried. @default 60000 */
   readonly retryTimeoutMs?: number | undefined;
 }
 
-/** Members may elect a leader meanwhile, or be started again. */
+/** Long enough for an election or a restart. */
 const defaultRetryTimeoutMs = 60_000;
 const pauseMs = 300;
 const callMs = 30_000;
-/** After which it is told that there is no answer. */
+/** The time without a response after which `tell` is called. */
 const silenceMs = 1_500;
-/** What is told of tokens that have ended, or were given before users changed. */
+/** The errors for a token that has expired or predates a change of users. */
 const outdated = /invalid auth token|revision of auth store is old/;
-/** What is told of a change that is there already. */
+/** The errors for a change that has already been made. */
 const isMade = /already exists|is not granted/;
-/** What another attempt does not mend, unlike a connection that ended early. */
+/** The TLS errors that a retry cannot fix, unlike a connection that closed early. */
 const isRefusedTls =
   /TLS: (?!.*(?:closed|ECONNRESET|EPIPE))|alert (?:certificate required|unknown ca|bad certificate)/i;
 
 /**
- * One side of a migration. Calls are repeated until somebody answers: none of them does more when it is carried out twice, and one that was
- * carried out without an answer resolves to an empty one. Rejects with a
- * `StatusError` for what is refused, for a server whose certificate is, and for what nobody answered for a minute.
+ * The source or destination of a migration.
+ *
+ * Calls are idempotent, and are retried until a member responds. A call whose earlier attempt was applied without a
+ * response resolves with an empty response. It rejects with a `StatusError` if the server rejects it, if TLS
+ * verification fails, or after a minute without a response.
  */
 export class EtcdEnd {
   readonly #options: EtcdEndOptions;
   #place = 0;
   #metadata: Metadata | undefined;
-  /** Why the last call had no answer, while that is so. */
+  /** The error of the last attempt, until a call succeeds. */
   #lastError: string | undefined;
   #hasTold = false;
 
@@ -106,13 +108,13 @@ export class EtcdEnd {
     return `no response from ${this.#options.name}${this.#lastError === undefined ? '' : ` (${this.#lastError})`}`;
   }
 
-  /** The member that is asked at present, for streams. */
+  /** The channel to the member that is currently in use, for streams. */
   get channel(): Channel {
     const { channels } = this.#options;
     return channels[this.#place % channels.length]!;
   }
 
-  /** With a token, for who has a name. */
+  /** Returns the request metadata, which has an auth token if a user is configured. */
   async metadata(): Promise<Metadata> {
     if (this.user !== undefined && this.#metadata === undefined) {
       const request = etcdserverpb.AuthenticateRequest.fromPartial(this.user);

@@ -6,7 +6,7 @@ export interface Passwords {
   matches(password: string, hash: string): Promise<boolean>;
 }
 
-/** The algorithm would ignore the rest. */
+/** bcrypt would ignore further bytes. */
 const longestPassword = 72;
 
 /** bcrypt on the threads of libuv; `cost` is a power of two, as in etcd's `--bcrypt-cost`. */

@@ -1,9 +1,9 @@
 import type { Caller } from '../store/auth/auth-table.js';
 
-/** Tokens that say themselves whom they stand for, so that no member has to remember them. */
+/** A provider of self-contained tokens, such as JWTs, which members need not store. */
 export interface SignedTokens {
-  /** Rejects where there is no key to sign with. */
+  /** Creates a token. Rejects if there is no signing key. */
   sign(caller: Caller): Promise<string>;
-  /** Undefined for a token that is not good, or no longer. */
+  /** Returns the caller of a token, or `undefined` if it is invalid or has expired. */
   verify(token: string): Promise<Caller | undefined>;
 }

@@ -1,9 +1,9 @@
 import type { Awaitable } from '@tikv-client/engine';
 
-/** Passes a value to `next`: synchronously if it is available, and later if it is a promise. */
+/** Passes a value to `proceed`: synchronously if it is available, and later if it is a promise. */
 export function continueWith<Value, Next>(
   value: Awaitable<Value>,
-  next: (value: Value) => Awaitable<Next>,
+  proceed: (value: Value) => Awaitable<Next>,
 ): Awaitable<Next> {
-  return value instanceof Promise ? value.then(next) : next(value);
+  return value instanceof Promise ? value.then(proceed) : proceed(value);
 }

@@ -1,14 +1,14 @@
 import type { KeyString } from '../key-string.js';
 
-/** From `start` to `end`, which is exclusive; `undefined` is open. */
+/** The keys from `start` to `end`, exclusive. An `undefined` end means no upper bound. */
 interface Interval {
   readonly start: KeyString;
   readonly end: KeyString | undefined;
 }
 
-/** A union of intervals of keys. */
+/** A union of key intervals. */
 export class Intervals {
-  /** Ascending, disjoint and not touching. */
+  /** The intervals in ascending order, disjoint and not adjacent. */
   readonly #merged: Interval[] = [];
 
   constructor(intervals: readonly Interval[]) {
@@ -23,7 +23,7 @@ export class Intervals {
     }
   }
 
-  /** True when all keys from `start` to `end` are inside. */
+  /** Returns whether the union contains the whole interval. */
   covers({ start, end }: Interval): boolean {
     let low = 0;
     let high = this.#merged.length;

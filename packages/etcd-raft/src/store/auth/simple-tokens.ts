@@ -4,8 +4,8 @@ interface Token {
 }
 
 /**
- * Tokens that stand for users, in the memory of one member. They are handed out through the log, so every member knows them; how long
- * they last is each member's own affair. Times are in milliseconds on the monotonic scale.
+ * The simple tokens in one member's memory. They are issued through the log, so every member knows them, but each
+ * member expires them independently. Times are monotonic milliseconds.
  */
 export class SimpleTokens {
   readonly #ttlMs: number;
@@ -17,14 +17,14 @@ export class SimpleTokens {
 
   assign(token: string, user: string, now: number): void {
     for (const [old, { expiresAt }] of this.#tokens) {
-      // Those used last stand at the end.
+      // The map is ordered by last use.
       if (expiresAt > now) break;
       this.#tokens.delete(old);
     }
     this.#tokens.set(token, { user, expiresAt: now + this.#ttlMs });
   }
 
-  /** The user a token stands for; using it makes it last anew. */
+  /** Returns the user of a token, and restarts the token's TTL. */
   user(token: string, now: number): string | undefined {
     const known = this.#tokens.get(token);
     if (known === undefined) return undefined;
@@ -35,7 +35,7 @@ export class SimpleTokens {
     return known.user;
   }
 
-  /** Forgets the tokens of a user, or all. */
+  /** Revokes the tokens of one user, or of all users. */
   revoke(user?: string): void {
     for (const [token, known] of this.#tokens) {
       if (user === undefined || known.user === user) this.#tokens.delete(token);
@@ -43,7 +43,7 @@ export class SimpleTokens {
   }
 }
 
-/** The log index in a token: a member that has not applied it yet cannot know the token. */
+/** Returns the log index in a token. A member that has not applied that index cannot know the token yet. */
 export function tokenIndex(token: string): bigint | undefined {
   const digits = /^[^.]+\.(\d{1,19})$/.exec(token)?.[1];
   return digits === undefined ? undefined : BigInt(digits);

@@ -7,7 +7,7 @@ import { encodeRecord } from './record.js';
 const { RangeRequest_SortOrder: SortOrder, RangeRequest_SortTarget: SortTarget } = etcdserverpb;
 type RangeRequest = etcdserverpb.RangeRequest;
 
-/** A header that says the revision; the member that answers fills in the rest. */
+/** Returns a response header with only the revision. The serving member fills in the rest. */
 export function headerAt(revision: number): etcdserverpb.ResponseHeader {
   return { clusterId: 0n, memberId: 0n, revision: BigInt(revision), raftTerm: 0n };
 }

@@ -11,32 +11,32 @@ export function memoryOf(changes: readonly Change[]): number {
   return bytes;
 }
 
-/** Where the events of watchers go: one stream of one client. */
+/** The destination of watchers' events: one stream of one client. */
 export interface WatchTarget {
-  /** True while the client has not taken what it was sent. Its watchers then wait, and read on from history later. */
+  /** Whether the client's send buffer is full. Its watchers then pause, and later catch up from history. */
   readonly isBlocked: boolean;
-  /** All changes of each revision together, ascending. `revision` is the store's. */
+  /** Sends the changes of complete revisions, in order. `revision` is the store's current revision. */
   sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): void;
-  /** The watcher is gone: what it waited for was compacted. */
+  /** Reports that the watcher was cancelled because its next revision has been compacted. */
   sendCompacted(watcher: Watcher, compactRevision: number): void;
-  /** The watcher is gone: history could not be read. It may be whole at another member. */
+  /** Reports that the watcher was cancelled because history could not be read. Another member may still have it. */
   sendFailure(watcher: Watcher, error: unknown): void;
-  /** The watcher has read all of history and is told of changes as they come from now on. */
+  /** Reports that the watcher has caught up, and now receives changes as they are applied. */
   caughtUp(watcher: Watcher): void;
 }
 
 export interface WatchOptions {
   readonly range: KeyRange;
-  /** First revision wanted; 0: everything after now. */
+  /** The first revision to deliver, or 0 for only future changes. */
   readonly startRevision: number;
   readonly withoutPuts: boolean;
   readonly withoutDeletes: boolean;
 }
 
-/** Somebody who wants the changes of some keys. */
+/** A subscription to the changes of a key or range. */
 export interface Watcher extends WatchOptions {
   readonly target: WatchTarget;
-  /** The next revision it is owed. */
+  /** The next revision to deliver. */
   nextRevision: number;
   isActive: boolean;
   /** Number of the last read of history that included this watcher. */
