@@ -372,6 +372,9 @@ importers:
       '@tikv-client/tidb-import-mock':
         specifier: workspace:^
         version: link:../packages/tidb-import-mock
+      '@tikv-client/tikv-cli':
+        specifier: workspace:^
+        version: link:../packages/tikv-cli
       '@tikv-client/transport':
         specifier: workspace:^
         version: link:../packages/transport
@@ -1050,6 +1053,28 @@ importers:
       '@tikv-client/sql-session':
         specifier: workspace:^
         version: link:../sql-session
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+
+  packages/tikv-cli:
+    dependencies:
+      '@tikv-client/codec':
+        specifier: workspace:^
+        version: link:../codec
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../text-file
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
+      tikv-client:
+        specifier: workspace:^
+        version: link:../tikv-client
+    devDependencies:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

@@ -14,16 +14,24 @@ import { allSettings } from '../../../packages/test-harness/src/config/settings.
 import { faultNames as deprecatedFaults } from '../../../packages/test-harness/src/deprecated/faults.js';
 import { demoOptionsSchema } from '../../../packages/test-harness/src/run/options.js';
 import { workloadNames } from '../../../packages/test-harness/src/run/registry.js';
+import { createProgram } from '../../../packages/tikv-cli/src/cli/program.js';
 import type { Row } from './name-list.js';
 import { keysOfTable, wordsIn } from './source-tables.js';
 
-/** The subcommands, flags, enumerated values, variables and configuration keys of the three programs. */
+/** The subcommands, flags, enumerated values, variables and configuration keys of the programs. */
 export async function flagRows(): Promise<Row[]> {
   const embedded = await commandOf(() => parseCli(['--help'], ''));
   const harness = await commandOf(() =>
     parseCommandLine(['--help'], harnessCommands, { environment: {}, version: '' }),
   );
-  return [...commandRows(embedded, ''), ...commandRows(harness, ''), ...(await harnessRows()), ...etcdRows()];
+  const tikv = createProgram('', {}, () => undefined);
+  return [
+    ...commandRows(embedded, ''),
+    ...commandRows(harness, ''),
+    ...(await harnessRows()),
+    ...etcdRows(),
+    ...commandRows(tikv, ''),
+  ];
 }
 
 /** The programs build their Commander definition inside the function that parses, so it is captured as it is used. */

@@ -52,6 +52,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     'rawkv',
     'txnkv',
   ),
+  'tikv-cli': client('text-file', 'tikv-client'),
   'etcd-client': client('transport', 'etcd-proto'),
 
   engine: { layer: 'server', mayImport: ['runtime'] },

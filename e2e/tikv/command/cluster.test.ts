@@ -1,0 +1,98 @@
+import { createEtcdClient } from '@tikv-client/etcd-client';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { brokenPipe, commandFor, fill, jsonLines, setUp } from './run-command.js';
+
+describe('locks and health', () => {
+  test('locks lists held locks with exact timestamps, and says when there are more', async () => {
+    const { client, tikv } = await setUp();
+    expect(await tikv('locks')).toMatchObject({ code: 0, stdout: '', stderr: 'No locks\n' });
+    await using txn = await client.begin({ mode: 'pessimistic' });
+    await txn.lockKeys(['a', 'b']);
+    expect((await tikv('locks')).stdout).toMatch(new RegExp(`^KEY .*\na +pessimistic +${txn.startTs} .*\nb .* a\n$`));
+    const { stdout, stderr } = await tikv('locks --limit 1 --json');
+    expect(jsonLines(stdout)).toMatchObject([{ key: 'a', primary: 'a', startTs: String(txn.startTs) }]);
+    expect(stderr).toContain('stopped after 1 lock');
+  });
+
+  test('health fails when a store is down, and when PD cannot be reached', async () => {
+    const { cluster, url, tikv } = await setUp({ stores: 3, clusterId: 2n ** 63n + 1n });
+    const healthy = await tikv('health --json');
+    expect([healthy.code, jsonLines(healthy.stdout)]).toMatchObject([0, [{ clusterId: '9223372036854775809' }]]);
+    const idle = cluster.stores.find(({ id }) => cluster.regions().every((region) => region.leaderStoreId !== id))!;
+    await cluster.stopStore(idle.id);
+    const degraded = await tikv('health');
+    expect([degraded.code, degraded.stdout]).toEqual([
+      1,
+      expect.stringMatching(`degraded[^]*store ${idle.id} .* failed`),
+    ]);
+    await cluster.stopPd(0);
+    const down = await commandFor(`${url}?startTimeoutMs=100`)('health');
+    expect(down).toMatchObject({ code: 1, stderr: expect.stringContaining(cluster.pdEndpoints[0]!) });
+  });
+});
+
+describe('gc', () => {
+  test('it keeps the requested history, and names what holds it back', async () => {
+    const { client, tikv } = await setUp();
+    const earliest = (await client.pd.getTimestamp()) - (7_200_000n << 18n);
+    const [{ safePoint } = {}] = jsonLines((await tikv('gc --keep 2h --json')).stdout);
+    const inForce = await client.pd.getGcSafePoint();
+    expect(safePoint).toBe(String(inForce));
+    expect(inForce >= earliest && inForce <= (await client.pd.getTimestamp()) - (7_200_000n << 18n)).toBe(true);
+    await client.pd.updateServiceGcSafePoint({ serviceId: 'backup', safePoint: inForce + 1n, ttlSeconds: 60n });
+    expect((await tikv('gc --keep 1s --force')).stdout).toMatch(/Held back by .*backup/);
+  });
+
+  test('it leaves a cluster to TiDB, and no flag overrides that while one is running', async () => {
+    const { cluster, client, tikv } = await setUp();
+    const etcd = createEtcdClient({ endpoints: cluster.pdEndpoints });
+    onTestFinished(() => etcd.close());
+    await etcd.put('/tidb/ddl/global_schema_version', '58');
+    await etcd.put('/tidb/server/info/0b5c', '{}');
+    expect((await tikv('gc --keep 1h --force --ignore-stopped-tidb')).code).toBe(5);
+    await etcd.delete('/tidb/server/info/0b5c');
+    expect((await tikv('gc --keep 1h --force')).code).toBe(5);
+    expect(await client.pd.getGcSafePoint()).toBe(0n);
+    expect((await tikv('gc --keep 1h --ignore-stopped-tidb')).code).toBe(0);
+    expect(await client.pd.getGcSafePoint()).toBeGreaterThan(0n);
+  });
+});
+
+describe('watch', () => {
+  test('it prints changes in order, and continues from its position without a gap', async () => {
+    const { client, tikv } = await setUp();
+    const start = await client.pd.getTimestamp();
+    for (const change of ['put j/1 a', 'put k x', 'put j/1 b', 'delete j/1']) await tikv(change);
+    const first = await tikv(`watch --prefix j/ --after ${start} --limit 3 --previous --checkpoints --json`);
+    const lines = jsonLines(first.stdout);
+    expect(lines.filter(({ type }) => type !== 'checkpoint')).toMatchObject([
+      { type: 'put', key: 'j/1', value: 'a' },
+      { type: 'put', value: 'b', previous: 'a' },
+      { type: 'delete', previous: 'b' },
+    ]);
+    const position = String(lines.at(-1)!['timestamp']);
+    expect(first.stderr).toContain(`Continue with --after ${position}`);
+    await tikv('put j/2 c');
+    expect((await tikv(`watch j/2 --after ${position} --limit 1`)).stdout).toMatch(/^\d+\tput\tj\/2\tc\n$/);
+  });
+
+  test('an interruption reports the position, and a closed pipe ends it', async () => {
+    const { client, tikv } = await setUp();
+    const interruption = new AbortController();
+    const stopped = await tikv('watch a', { signal: interruption.signal, onStderr: () => interruption.abort() });
+    expect(stopped).toMatchObject({ code: 130, stderr: expect.stringContaining('Continue with --after') });
+    const start = await client.pd.getTimestamp();
+    await fill(client, 'a', 1);
+    expect((await tikv(`watch --prefix a --after ${start}`, { onStdout: brokenPipe })).code).toBe(0);
+  });
+
+  test('under API v1 it sends no registration where raw keys are stored', async () => {
+    const { tikv } = await setUp();
+    await tikv('put z 1 --raw');
+    const rejected = { code: 5, stderr: expect.stringContaining('can crash its store') };
+    expect(await tikv('watch --prefix a')).toMatchObject(rejected);
+    await tikv('put a 1 --force');
+    expect(await tikv('watch --prefix a')).toMatchObject(rejected);
+    expect((await tikv('watch --prefix a --raw')).code).toBe(2);
+  });
+});

@@ -1,0 +1,38 @@
+#!/usr/bin/env node
+// The `tikv` program: the process's streams and signals around `runTikvCommand`.
+import { createRequire } from 'node:module';
+import { exitCodes } from '../command-error.js';
+import type { CommandOutput } from '../context/io.js';
+import { runTikvCommand } from './run.js';
+
+const interruption = new AbortController();
+for (const name of ['SIGINT', 'SIGTERM'] as const) {
+  // The first signal lets the command report its state and release its locks. The second one does not wait for that.
+  process.on(name, () => {
+    if (interruption.signal.aborted) process.exit(exitCodes.interrupted);
+    interruption.abort(new Error('interrupted'));
+  });
+}
+
+const { version } = createRequire(import.meta.url)('../../package.json') as { readonly version: string };
+void runTikvCommand(process.argv.slice(2), {
+  stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
+  stdout: outputOf(process.stdout),
+  stderr: outputOf(process.stderr),
+  env: process.env,
+  signal: interruption.signal,
+  version,
+}).then((exitCode) => {
+  // An open stdin, or a stdout whose reader has stalled, would keep the process alive.
+  process.stderr.write('', () => process.exit(exitCode));
+});
+
+function outputOf(stream: NodeJS.WriteStream): CommandOutput {
+  // The callback of each write receives the error.
+  stream.on('error', () => undefined);
+  return {
+    isTerminal: stream.isTTY,
+    write: (chunk) =>
+      new Promise((resolve, reject) => stream.write(chunk, (error) => (error ? reject(error) : resolve()))),
+  };
+}

@@ -1,0 +1,58 @@
+import { systemClock } from '@tikv-client/runtime';
+import { createTikvClient } from 'tikv-client';
+import type { Clock, TikvClient } from 'tikv-client';
+import { Formats } from '../format/formats.js';
+import type { FormatFlags } from '../format/formats.js';
+import { clientOptions } from './client-options.js';
+import type { ConnectionFlags } from './client-options.js';
+import type { CommandIo } from './io.js';
+import { Printer, untilAborted } from './printer.js';
+
+/** The flags that commands share. */
+export interface CommonFlags extends ConnectionFlags, FormatFlags {
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+/** What one run of a command works with. */
+export class Context {
+  readonly io: CommandIo;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  readonly print: Printer;
+  readonly formats: Formats;
+  /** The options of a client call. */
+  readonly call: { readonly signal: AbortSignal };
+  readonly #flags: CommonFlags;
+  #client: TikvClient | undefined;
+
+  constructor(io: CommandIo, flags: CommonFlags) {
+    this.io = io;
+    this.clock = io.deps?.clock ?? systemClock;
+    this.signal = io.signal ?? new AbortController().signal;
+    this.print = new Printer(io, this.clock, this.signal, flags);
+    this.formats = new Formats(flags);
+    this.call = { signal: this.signal };
+    this.#flags = flags;
+  }
+
+  /** Connects on first use. Commands validate their arguments before they call it. */
+  async connect(): Promise<TikvClient> {
+    this.#client ??= await createTikvClient(clientOptions(this.#flags, this.io.env ?? {}), this.io.deps, this.call);
+    return this.#client;
+  }
+
+  /** The standard input. An interruption ends the wait for more. */
+  async *stdin(): AsyncGenerator<Uint8Array, void> {
+    const chunks = this.io.stdin[Symbol.asyncIterator]();
+    for (;;) {
+      const next = await untilAborted(chunks.next(), this.signal);
+      if (next.done === true) return;
+      yield next.value;
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.#client?.close();
+  }
+}

@@ -1,0 +1,28 @@
+import type { TxnPair } from 'tikv-client';
+import { CommandError } from '../command-error.js';
+import { maxPairBytes } from '../context/client-options.js';
+import { escapeBytes } from '../format/escape.js';
+import { formatSize } from '../format/quantities.js';
+
+/** A block is one line of a dump, and one transaction of a restore. It is full at either limit. */
+const blockKeys = 1024;
+const blockBytes = 2 ** 20;
+
+/** Groups pairs into blocks. The boundaries depend only on the pairs, so a resumed dump equals an uninterrupted one. */
+export async function* inBlocks(pairs: AsyncIterable<TxnPair>): AsyncGenerator<TxnPair[], void> {
+  let block: TxnPair[] = [];
+  let bytes = 0;
+  for await (const pair of pairs) {
+    const size = pair.key.length + pair.value.length;
+    if (size > maxPairBytes) {
+      const limit = formatSize(maxPairBytes);
+      throw new CommandError('failed', `the value of ${escapeBytes(pair.key)} is larger than the limit of ${limit}`);
+    }
+    block.push(pair);
+    bytes += size;
+    if (block.length < blockKeys && bytes < blockBytes) continue;
+    yield block;
+    [block, bytes] = [[], 0];
+  }
+  if (block.length > 0) yield block;
+}

@@ -1,0 +1,102 @@
+import { createReadStream } from 'node:fs';
+import { open, readFile, stat } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { CommandError } from '../command-error.js';
+import { startOfDump } from './dump-format.js';
+import type { DumpPosition } from './dump-format.js';
+import { isTornHeader, readDump } from './read-dump.js';
+
+/** The destination of a dump's lines. */
+export interface DumpSink {
+  write(line: Uint8Array): Promise<void>;
+  /** Makes what was written durable. */
+  sync(): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** The verified beginning of an existing file. */
+export interface ResumePoint {
+  readonly position: DumpPosition;
+  readonly offset: number;
+  /** The bytes after `offset`, which are torn or damaged. */
+  readonly discardedBytes: number;
+}
+
+const maxTornHeaderBytes = 2 ** 16;
+
+/**
+ * Finds where an interrupted dump can continue. It changes nothing.
+ *
+ * @returns undefined if the file does not exist
+ * @throws CommandError if the file is not a dump that this version can continue
+ */
+export async function findResumePoint(path: string, signal: AbortSignal): Promise<ResumePoint | undefined> {
+  const stats = await stat(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
+  });
+  if (stats === undefined) return undefined;
+  if (!stats.isFile()) throw new CommandError('usage', `cannot resume ${path}: it is not a regular file`);
+  let point: ResumePoint = { position: startOfDump, offset: 0, discardedBytes: stats.size };
+  if (stats.size <= maxTornHeaderBytes && isTornHeader(await readFile(path))) return point;
+  try {
+    for await (const { position, endOffset } of readDump(createReadStream(path, { signal }), path)) {
+      const offset = endOffset ?? (position.isComplete ? stats.size : undefined);
+      if (offset !== undefined) point = { position, offset, discardedBytes: stats.size - offset };
+    }
+  } catch (error) {
+    const isPartial = point.position.header !== undefined && !point.position.isComplete;
+    if (!(error instanceof CommandError && isPartial)) throw error;
+  }
+  return point;
+}
+
+/** Creates a new file that only its owner can read, or cuts an existing one back to its resume point. */
+export async function openDumpFile(path: string, resume: ResumePoint | undefined): Promise<DumpSink> {
+  const file = resume === undefined ? await create(path) : await open(path, 'r+');
+  let offset = resume?.offset ?? 0;
+  try {
+    await file.truncate(offset);
+  } catch (error) {
+    await file.close();
+    throw error;
+  }
+  return {
+    async write(line) {
+      for (let done = 0; done < line.length;) {
+        const { bytesWritten } = await file.write(line, done, line.length - done, offset);
+        done += bytesWritten;
+        offset += bytesWritten;
+      }
+    },
+    async sync() {
+      await file.sync();
+      await syncDirectory(dirname(path));
+    },
+    close: () => file.close(),
+  };
+}
+
+async function create(path: string): Promise<FileHandle> {
+  try {
+    return await open(path, 'wx', 0o600);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    const advice = 'Choose another name, delete the file, or add --resume to continue an interrupted dump';
+    throw new CommandError('unsafe', `${path} already exists. ${advice}`, { cause: error });
+  }
+}
+
+async function syncDirectory(path: string): Promise<void> {
+  let directory: FileHandle | undefined;
+  try {
+    directory = await open(path, 'r');
+    await directory.sync();
+  } catch (error) {
+    // Windows and some network file systems cannot sync a directory, and a drop folder cannot be opened.
+    const unsupported = ['EISDIR', 'EPERM', 'EINVAL', 'ENOTSUP', 'EACCES'];
+    if (!unsupported.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+  } finally {
+    await directory?.close();
+  }
+}

@@ -1,0 +1,107 @@
+import fc from 'fast-check';
+import { encodeTuple } from 'tikv-client';
+import { describe, expect, test } from 'vitest';
+import { escapeBytes, escapeMessage, toJson } from './escape.js';
+import { Formats, keyFormats } from './formats.js';
+import { formatSize, parseDuration, parseTimestamp } from './quantities.js';
+
+const pieces = [
+  '\\',
+  'x',
+  '4',
+  '1',
+  '(',
+  '[',
+  '"',
+  '\0',
+  '\x02',
+  '\x15',
+  '\x1b',
+  '\u009b',
+  '\u202e',
+  '\ufeff',
+  '\ufffd',
+  'é',
+  '😀',
+];
+const element = fc.oneof(fc.string(), fc.double(), fc.bigInt(), fc.boolean(), fc.uint8Array(), fc.constant(null));
+const piece = fc.oneof(
+  fc.constantFrom(...pieces).map((text) => Buffer.from(text)),
+  fc.uint8Array({ minLength: 1, maxLength: 3 }),
+  fc
+    .array(
+      element.filter((value) => !Number.isNaN(value)),
+      { minLength: 1, maxLength: 3 },
+    )
+    .map((tuple) => encodeTuple(tuple)),
+);
+const keys = fc.array(piece, { minLength: 1 }).map((parts) => Buffer.concat(parts));
+
+describe('keys and values', () => {
+  test.each(keyFormats)('every key prints safely as %s, and parses back', (keyFormat) => {
+    const formats = new Formats({ keyFormat });
+    fc.assert(
+      fc.property(keys, (key) => {
+        const text = formats.keyText(key);
+        expect(text).not.toMatch(/[\p{Cc}\p{Cf}]/u);
+        expect(Buffer.from(formats.parseKey(text, 'the key'))).toEqual(key);
+      }),
+      { numRuns: 300, seed: 1 },
+    );
+  });
+
+  test('legible text stays as it is', () => {
+    expect(escapeBytes(Buffer.from(String.raw`{"é":"a\nb"}`))).toBe(String.raw`{"é":"a\nb"}`);
+    expect(escapeBytes(Buffer.from([0xc3, 0xa9, 0xc3, 0x09]))).toBe(String.raw`é\xc3\x09`);
+    expect(escapeMessage('a\x1b[2J\nb')).toBe('a\\x1b[2J\nb');
+  });
+
+  test('JSON has exact numbers and no character that a terminal acts on', () => {
+    const text = '\x7f\u009b\u202e\u{e0041}';
+    const json = toJson({ text, number: 2n ** 64n - 1n });
+    expect(json).toMatch(/^[ -~]+$/);
+    expect(JSON.parse(json)).toEqual({ text, number: '18446744073709551615' });
+  });
+
+  test('tuple text distinguishes integers, doubles and bytes', () => {
+    const formats = new Formats({ keyFormat: 'tuple' });
+    const text = '("a,)", 1, 1.0, -2.5e-7, 0x00ff, (true, null))';
+    const key = encodeTuple(['a,)', 1n, 1, -2.5e-7, Uint8Array.of(0, 255), [true, null]]);
+    expect([formats.keyText(key), [...formats.parseKey(text, 'the key')]]).toEqual([text, [...key]]);
+  });
+
+  test.each([
+    ['hex', 'abc', 'not valid hex'],
+    ['hex', '00zz', 'not valid hex'],
+    ['base64', 'a$b=', 'not valid base64'],
+    ['text', 'a\ufffd', 'not UTF-8'],
+    ['tuple', '(ada)', 'double quotes'],
+    ['tuple', '["ada"]', 'parentheses'],
+    ['tuple', '(1 2)', 'comma'],
+    ['tuple', '(1', 'closing parenthesis'],
+    ['tuple', '(1))', 'after the tuple'],
+    ['tuple', '('.repeat(99), 'nested'],
+    ['tuple', '()', 'empty'],
+  ] as const)('the %s key %s is rejected', (keyFormat, text, reason) => {
+    expect(() => new Formats({ keyFormat }).parseKey(text, 'the key')).toThrow(reason);
+  });
+});
+
+describe('quantities', () => {
+  test('durations need a unit', () => {
+    expect(['250ms', '1h30m', '7d'].map(parseDuration)).toEqual([250, 5_400_000, 604_800_000]);
+    for (const text of ['', '10', '0s', '-1h', '1.5h', '1w']) expect(() => parseDuration(text)).toThrow('duration');
+  });
+
+  test('times are exact and unambiguous', () => {
+    expect(parseTimestamp('463856467968000001')).toBe(463_856_467_968_000_001n);
+    expect(parseTimestamp('2026-01-31T13:00+01:00')).toBe(BigInt(Date.UTC(2026, 0, 31, 12)) << 18n);
+    for (const text of ['1769860800000', '2026-01-31', '2026-01-31T12:00:00', '2026-02-30T12:00Z', '9'.repeat(19)]) {
+      expect(() => parseTimestamp(text)).toThrow('PD timestamp');
+    }
+  });
+
+  test('sizes use binary units', () => {
+    expect([0, 1023, 1536, 2 ** 50].map(formatSize)).toEqual(['0 bytes', '1,023 bytes', '1.5 KiB', '1024.0 TiB']);
+  });
+});

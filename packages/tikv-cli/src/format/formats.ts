@@ -1,0 +1,116 @@
+import { isUtf8 } from 'node:buffer';
+import { concatBytes } from '@tikv-client/codec';
+import { CommandError } from '../command-error.js';
+import { asBuffer, escapeBytes, unescapeBytes } from './escape.js';
+import { rangeOfPrefix } from './range.js';
+import type { Range } from './range.js';
+import { formatTupleKey, parseTupleKey } from './tuple-text.js';
+
+export const valueFormats = ['text', 'hex', 'base64'] as const;
+export const keyFormats = [...valueFormats, 'tuple'] as const;
+type ValueFormat = (typeof valueFormats)[number];
+type KeyFormat = (typeof keyFormats)[number];
+
+export interface FormatFlags {
+  readonly keyFormat?: KeyFormat;
+  readonly valueFormat?: ValueFormat;
+}
+
+/** Converts keys and values between bytes and the text of arguments and results. */
+export class Formats {
+  readonly #key: KeyFormat;
+  readonly #value: ValueFormat;
+
+  constructor({ keyFormat = 'text', valueFormat = 'text' }: FormatFlags) {
+    this.#key = keyFormat;
+    this.#value = valueFormat;
+  }
+
+  /** Parses a key or a bound. `what` names it in errors. */
+  parseKey(text: string, what: string): Uint8Array {
+    return this.#parseKey(text, what).key;
+  }
+
+  parsePrefix(text: string): Range {
+    const { key, isTuple } = this.#parseKey(text, '--prefix');
+    // No element starts with 0xff. After a string, that byte would continue the string.
+    return isTuple ? { start: key, end: concatBytes(key, Uint8Array.of(0xff)) } : rangeOfPrefix(key);
+  }
+
+  /** Parses a value argument. Text is literal, so that the backslashes of JSON and paths are stored as they are. */
+  parseValue(text: string): Uint8Array {
+    if (this.#value !== 'text') return decode(text, this.#value, 'the value');
+    checkDecoded(text, 'the value', 'Use --stdin or --value-format');
+    return Buffer.from(text);
+  }
+
+  /** Decodes a value from stdin. In the text format the bytes are the value. */
+  decodeValue(input: Buffer): Uint8Array {
+    return this.#value === 'text' ? input : decode(input.toString(), this.#value, 'the value');
+  }
+
+  keyText(key: Uint8Array): string {
+    return this.#key === 'tuple' ? formatTupleKey(key) : toText(key, this.#key);
+  }
+
+  valueText(value: Uint8Array): string {
+    return toText(value, this.#value);
+  }
+
+  keyJson(field: string, key: Uint8Array): Record<string, string> {
+    return this.#key === 'tuple' ? { [field]: formatTupleKey(key) } : toField(field, key, this.#key);
+  }
+
+  valueJson(field: string, value: Uint8Array): Record<string, string> {
+    return toField(field, value, this.#value);
+  }
+
+  #parseKey(text: string, what: string): { key: Uint8Array; isTuple: boolean } {
+    checkDecoded(text, what, 'Write such bytes as \\xNN');
+    const format = this.#key;
+    const parsed =
+      format === 'tuple'
+        ? parseTuple(text, what)
+        : { key: format === 'text' ? unescapeBytes(text) : decode(text, format, what), isTuple: false };
+    if (parsed.key.length === 0) throw new CommandError('usage', `${what} is empty`);
+    return parsed;
+  }
+}
+
+function parseTuple(text: string, what: string): { key: Uint8Array; isTuple: boolean } {
+  try {
+    return parseTupleKey(text);
+  } catch (error) {
+    throw new CommandError('usage', `${what} is not a valid tuple: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+/** Node replaces the bytes of an argument that are not UTF-8, so the original is lost. */
+function checkDecoded(text: string, what: string, advice: string): void {
+  if (text.includes('\ufffd')) throw new CommandError('usage', `${what} has bytes that are not UTF-8. ${advice}`);
+}
+
+/** Node's decoders skip or stop at bad characters without an error. White space, as in wrapped output, is allowed. */
+function decode(text: string, format: 'hex' | 'base64', what: string): Uint8Array {
+  const digits = text.replace(/\s/g, '');
+  const bytes = Buffer.from(digits, format);
+  const isValid =
+    format === 'hex'
+      ? bytes.toString('hex') === digits.toLowerCase()
+      : [bytes.toString('base64'), bytes.toString('base64').replace(/=+$/, ''), bytes.toString('base64url')].includes(
+          digits,
+        );
+  if (!isValid) throw new CommandError('usage', `${what} is not valid ${format}`);
+  return bytes;
+}
+
+function toText(bytes: Uint8Array, format: ValueFormat): string {
+  return format === 'text' ? escapeBytes(bytes) : asBuffer(bytes).toString(format);
+}
+
+/** JSON cannot hold bytes that are not UTF-8. In the text format they get a field with another name. */
+function toField(field: string, bytes: Uint8Array, format: ValueFormat): Record<string, string> {
+  if (format !== 'text') return { [field]: toText(bytes, format) };
+  const buffer = asBuffer(bytes);
+  return isUtf8(buffer) ? { [field]: buffer.toString() } : { [`${field}Base64`]: buffer.toString('base64') };
+}

@@ -1,0 +1,62 @@
+// Under API v1 nothing in TiKV keeps raw and transactional keys apart, and mixing them corrupts both. Raw scans of the column
+// families show which kind a cluster holds: every committed transaction leaves a record in `write`, and raw keys are in `default`.
+import { decodeBytes, encodeBytes } from '@tikv-client/codec';
+import type { CallOptions, RawRange, TikvClient } from 'tikv-client';
+import { CommandError } from '../command-error.js';
+import type { Range } from '../format/range.js';
+
+const timestampBytes = 8;
+/** A write inspects this many keys of `default`. A watch inspects more, because a miss can crash a store. */
+const sampleKeys = { write: 16, watch: 4096 };
+
+/** Whether a key of the `default` column family holds a transaction's long value: a memcomparable key, then a timestamp. */
+export function isVersionedKey(key: Uint8Array): boolean {
+  try {
+    return decodeBytes(key).next === key.length - timestampBytes;
+  } catch {
+    return false;
+  }
+}
+
+/** Looks for the `expected` kind first, because finding none takes a pass over all regions. */
+async function holdsOnlyOtherKind(client: TikvClient, expected: 'raw' | 'txn', call: CallOptions): Promise<boolean> {
+  const hasRaw = async (): Promise<boolean> => hasRawKeys(client, {}, sampleKeys.write, call);
+  const hasTxn = async (): Promise<boolean> =>
+    (await client.raw.scan({}, { ...call, columnFamily: 'write', keyOnly: true, limit: 1 })).length > 0;
+  return expected === 'raw' ? !(await hasRaw()) && hasTxn() : !(await hasTxn()) && hasRaw();
+}
+
+/** Rejects a write that would be the first to mix the two kinds of keys. */
+export async function checkKindForWrite(client: TikvClient, kind: 'raw' | 'txn', call: CallOptions): Promise<void> {
+  if (client.apiVersion !== 'v1' || !(await holdsOnlyOtherKind(client, kind, call))) return;
+  const [found, advice] = kind === 'raw' ? ['transactional', 'Remove --raw'] : ['raw', 'Use --raw with put and delete'];
+  throw new CommandError(
+    'unsafe',
+    `this API v1 cluster holds ${found} keys, and mixing raw and transactional keys corrupts both. ${advice}, or add --force to write anyway`,
+  );
+}
+
+/** Rejects a watch of regions that hold raw keys. A store decodes raw writes there as transactional ones, and can crash. */
+export async function checkKindForWatch(client: TikvClient, range: Range, call: CallOptions): Promise<void> {
+  if (client.apiVersion !== 'v1') return;
+  if (!(await holdsOnlyOtherKind(client, 'txn', call))) {
+    const regions = await client.admin.regions(range, call);
+    const stored = { start: storedBound(regions[0]?.startKey), end: storedBound(regions.at(-1)?.endKey) };
+    if (!(await hasRawKeys(client, stored, sampleKeys.watch, call))) return;
+  }
+  throw new CommandError(
+    'unsafe',
+    'this API v1 cluster holds raw keys, and watching a region that takes raw writes can crash its store. Raw keys can be watched only under API v2',
+  );
+}
+
+async function hasRawKeys(client: TikvClient, range: RawRange, limit: number, call: CallOptions): Promise<boolean> {
+  for await (const { key } of client.raw.scanIterator(range, { ...call, keyOnly: true, limit })) {
+    if (!isVersionedKey(key)) return true;
+  }
+  return false;
+}
+
+function storedBound(key: Uint8Array | undefined): Uint8Array | undefined {
+  return key === undefined || key.length === 0 ? undefined : encodeBytes(key);
+}
