@@ -29,7 +29,7 @@ interface RawPairs extends PairSource<RawCallOptions> {
 }
 
 /** A typed view of the raw data under a prefix. See `RawClient.prefix`. */
-export class RawPrefix<V, K = string> extends PrefixView<V, RawCallOptions, K> {
+export class RawPrefix<V, K extends string | TupleKey = string> extends PrefixView<V, RawCallOptions, K> {
   readonly #watch: FeedSource['watch'];
   readonly #raw: RawPairs;
 

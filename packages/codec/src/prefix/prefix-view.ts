@@ -42,7 +42,7 @@ export interface TupleLayout<K extends TupleKey, V> {
 export type TuplePrefix = readonly (string | bigint | boolean | Uint8Array)[];
 
 /** A half-open range of a view's keys. With tuple keys, a bound may be just the leading elements of a key. */
-export interface KeyBounds<K = string> {
+export interface KeyBounds<K extends string | TupleKey = string> {
   /** The inclusive lower bound, also in a reverse scan. @default the first key */
   readonly start?: K | TupleHead<K> | undefined;
   /** The exclusive upper bound, also in a reverse scan. Keys that begin with it are excluded too. @default past the last key */
@@ -50,7 +50,7 @@ export interface KeyBounds<K = string> {
 }
 
 /** Selects entries of a view, and their order. */
-export interface EntryRange<K = string> extends KeyBounds<K> {
+export interface EntryRange<K extends string | TupleKey = string> extends KeyBounds<K> {
   /** Continues after this key, which need not exist. Pass the last key of a page to get the next page. */
   readonly after?: K | undefined;
   /** The maximum number of entries. @default all */
@@ -60,7 +60,7 @@ export interface EntryRange<K = string> extends KeyBounds<K> {
 }
 
 /** A key of a view and its decoded value. */
-export interface PrefixEntry<V, K = string> {
+export interface PrefixEntry<V, K extends string | TupleKey = string> {
   /** The key, without the view's prefix. */
   readonly key: K;
   readonly value: V;
@@ -79,7 +79,7 @@ const onePage = 1000;
  * A view of the data under a key prefix. Its keys are relative to the prefix, and are text or tuples. Its values have one type. A view
  * has no state, so any number of views can cover the same data.
  */
-export class PrefixView<V, Options extends object, K = string> {
+export class PrefixView<V, Options extends object, K extends string | TupleKey = string> {
   readonly #source: PairSource<Options>;
   readonly #prefix: Uint8Array;
   readonly #keys: ViewKeys;

@@ -34,7 +34,7 @@ export type TupleTail<K, Head> = Head extends readonly [unknown, ...infer HeadRe
   ? K extends readonly [unknown, ...infer Rest]
     ? TupleTail<readonly [...Rest], HeadRest>
     : never
-  : K;
+  : Extract<K, TupleKey>;
 
 /** An order-preserving codec for tuples of one shape, made by `tuple`. It can also be used as a value codec. */
 export interface TupleCodec<K extends TupleKey> {

@@ -15,7 +15,7 @@ import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 
 /** A typed view of a snapshot's data under a prefix. See `Snapshot.prefix`. */
-export class SnapshotPrefix<V, K = string> extends PrefixView<V, CallOptions, K> {
+export class SnapshotPrefix<V, K extends string | TupleKey = string> extends PrefixView<V, CallOptions, K> {
   readonly #watch: FeedSource['watch'];
   readonly #snapshot: PairSource<CallOptions>;
 

@@ -28,7 +28,7 @@ export interface TxnReader extends Pick<Snapshot, Reads> {
 }
 
 /** A read-only typed view of a transaction or a snapshot. */
-export interface PrefixReader<V, K = string> extends PrefixView<V, CallOptions, K> {
+export interface PrefixReader<V, K extends string | TupleKey = string> extends PrefixView<V, CallOptions, K> {
   /**
    * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
    * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.

@@ -24,7 +24,7 @@ interface TxnPairs extends PairSource<CallOptions> {
 }
 
 /** A typed view of a transaction's data under a prefix. See `Transaction.prefix`. */
-export class TxnPrefix<V, K = string> extends PrefixView<V, CallOptions, K> {
+export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixView<V, CallOptions, K> {
   readonly #txn: TxnPairs;
 
   /** Use `Transaction.prefix`. */
