@@ -1,28 +1,6 @@
-// Old versions stay until somebody says that nobody needs them. TiDB does; without TiDB, your programs take turns.
+// Old versions stay until the GC safe point passes them. Without TiDB, start a collector in each of your processes.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient } from 'tikv-client';
-import type { TikvClient } from 'tikv-client';
-
-const minuteMs = 60_000;
-const text = new TextDecoder();
-
-/** Whether it is this process's turn: nobody has had one for ten minutes. */
-function takeTurn(client: TikvClient, now: number): Promise<boolean> {
-  return client.runTransaction(async (txn) => {
-    const last = Number(text.decode(await txn.get('gc/last-turn')));
-    if (now - last < 10 * minuteMs) return false;
-    txn.put('gc/last-turn', String(now));
-    return true;
-  });
-}
-
-/** Gives up what was overwritten or deleted more than `keepMs` ago, and the transactions that are that old. */
-async function collect(client: TikvClient, keepMs: number): Promise<void> {
-  // Timestamps count milliseconds, and 18 bits within each.
-  const target = (await client.pd.getTimestamp()) - (BigInt(keepMs) << 18n);
-  // This covers the whole cluster: under API v2, every keyspace.
-  await client.admin.collectGarbage(target);
-}
 
 export async function main(print: (line: string) => void): Promise<void> {
   await using cluster = await createEmbeddedCluster({ stores: 3 });
@@ -32,17 +10,24 @@ export async function main(print: (line: string) => void): Promise<void> {
       txn.put('price', price);
     });
   }
+  const written = await client.pd.getTimestamp();
   const versions = async (): Promise<number> => (await client.txn.history('price')).versions.length;
   print(`versions of the price: ${await versions()}`);
 
-  // Every process asks now and then, by a timer; one of them gets the turn.
-  const now = Date.now();
-  const turns = await Promise.all([takeTurn(client, now), takeTurn(client, now)]);
-  print(`turns taken: ${turns.filter(Boolean).length}`);
+  // A real program keeps the defaults. These times let the example finish in a second.
+  await new Promise<void>((resolve, reject) => {
+    client
+      .startGarbageCollector({
+        retentionMs: 1000,
+        intervalMs: 100,
+        graceMs: 0,
+        onCollected: ({ safePoint }) => safePoint > written && resolve(),
+        onError: reject,
+      })
+      .catch(reject);
+  });
 
-  // A program keeps an hour, say. Here the last version is all that is kept, and compaction frees the rest as soon as the
-  // stores have polled the new safe point, which real ones do every 10 s.
-  await collect(client, 0);
+  // Stores drop the old versions as they compact. This makes them do it now.
   await client.admin.compact();
   print(`versions after that: ${await versions()}`);
 }

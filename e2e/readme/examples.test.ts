@@ -6,7 +6,7 @@ const folder = join(import.meta.dirname, '../../examples');
 
 /** What each example prints. */
 const printed: Record<string, readonly string[]> = {
-  'collect-garbage': ['versions of the price: 3', 'turns taken: 1', 'versions after that: 1'],
+  'collect-garbage': ['versions of the price: 3', 'versions after that: 1'],
   'compare-and-swap': ['counter is 20'],
   faults: ['after a split: left, right', 'after every leader moved: left, right', 'with a store down: left, right'],
   'raw-quickstart': [

@@ -1,5 +1,5 @@
 import { ConfigError, InvalidArgumentError, ServerError, TikvError } from '@tikv-client/errors';
-import { createTikvClient } from 'tikv-client';
+import { createTikvClient, json, tuple } from 'tikv-client';
 import type { RawClient, TikvClientOptions } from 'tikv-client';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
@@ -168,6 +168,11 @@ describe('PD: arguments that cannot be', () => {
     ['a signal that is none, for regions', 'signal', () => client.pd.getRegion(empty, { signal: wrong({}) })],
     ['options that are none', 'options', () => client.pd.getAllStores(wrong(null))],
     ['options of safe timestamps that are none', 'options', () => client.minSafeTs(wrong(null))],
+    ['options of a collector that are null', 'options', () => client.startGarbageCollector(wrong(null))],
+    ['a retention in seconds', 'options.retentionMs', () => client.startGarbageCollector({ retentionMs: 600 })],
+    ['a bad flag for findTidb', 'options.allKeyspaces', () => client.admin.findTidb({ allKeyspaces: wrong(1) })],
+    ['a tuple key that is text', 'key', () => client.raw.prefix('p', { key: tuple('string') }).get(wrong('a'))],
+    ['a Map as JSON', 'value', () => client.raw.prefix('p', json()).put('k', new Map())],
     ['no timestamps', 'count', () => client.pd.getTimestamps(0)],
     ['half a timestamp', 'count', () => client.pd.getTimestamps(0.5)],
     ['too many timestamps', 'count', () => client.pd.getTimestamps(1e9)],

@@ -1,6 +1,6 @@
 import { encodeBytes } from '@tikv-client/codec';
 import { SeededRandom } from '@tikv-client/runtime';
-import { KeyExistsError } from 'tikv-client';
+import { KeyExistsError, tuple } from 'tikv-client';
 import type { PdKeyRange, RawClient, RegionInfo, Snapshot, TikvClient, Transaction } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { nextChanges } from '../change-feed/follower.js';
@@ -322,6 +322,32 @@ describe('memory has one owner: arguments are overwritten at once, results overw
           ]);
           await raw.put('c', 'v');
         }
+      })(),
+    );
+  });
+
+  test('tuple keys, prefixes and bounds', async () => {
+    const sim = await Simulated.start({ stores: 1 });
+    const client = await sim.client();
+    const vandal = new Vandal(1);
+    const layout = { key: tuple('bytes', 'bytes') };
+    await sim.run(
+      (async () => {
+        const txn = await client.begin();
+        const raw = vandal.spoil(client.raw.prefix([vandal.give('raw')], layout));
+        const own = vandal.spoil(txn.prefix(vandal.give('txn'), layout));
+        await vandal.spoil(raw.put([vandal.give('a'), vandal.give('b')], vandal.give('v')));
+        vandal.spoil(own.put([vandal.give('a'), vandal.give('b')], vandal.give('v')));
+        for (const view of [raw, own, raw, own]) {
+          expect(vandal.take(await vandal.spoil(view.get([vandal.give('a'), vandal.give('b')])))).toBe('v');
+          const entries = await vandal.spoil(view.scan({ start: [vandal.give('a')], end: [vandal.give('b')] }));
+          expect(entries.map(({ key }) => key.map((part) => vandal.take(part)))).toEqual([['a', 'b']]);
+          const iterator = vandal.spoil(view.scanIterator({ start: [vandal.give('a')] }));
+          expect((await iterator.next()).done).toBe(false);
+          await iterator.return();
+        }
+        expect(await vandal.spoil(raw.prefix([vandal.give('a')])).count()).toBe(1);
+        await txn.rollback();
       })(),
     );
   });

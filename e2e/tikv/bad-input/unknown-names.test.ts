@@ -3,7 +3,7 @@ import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import { createEtcdCluster } from '@tikv-client/etcd-raft';
 import { createPdClient } from '@tikv-client/pd-client';
-import { InvalidArgumentError, createTikvClient, json } from 'tikv-client';
+import { InvalidArgumentError, createTikvClient, json, tuple } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
@@ -57,6 +57,9 @@ describe('a misspelt name is refused, not passed over', () => {
       ),
       health: (options) => client.health(options),
       minSafeTs: (options) => client.minSafeTs(options),
+      startGarbageCollector: (options) => client.startGarbageCollector(options),
+      'admin.findTidb': (options) => client.admin.findTidb(options),
+      'view.scan': (options) => client.raw.prefix('p', { key: tuple('string') }).scan(options),
       'admin.lockWaits': (options) => client.admin.lockWaits(options),
       'raw.get': (options) => client.raw.get(key, options),
       runTransaction: (options) => client.runTransaction(async () => undefined, options),

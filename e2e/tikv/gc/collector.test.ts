@@ -145,6 +145,28 @@ describe('the garbage collector', () => {
     });
   });
 
+  test.each(generations)('keeps the history of a protected feed whose consumer is down: %j', async (kind) => {
+    await simulate(kind, async (world) => {
+      const { client, collector } = await world.start();
+      const consumer = await world.connect();
+      const protect = { id: 'copy' };
+      const feed = await consumer.txn.watch({ prefix: 'k' }, { protect });
+      await feed.close();
+      for (const value of ['1', '2']) await put(client, value);
+      await world.until(() => collector.status().lastResult?.blockedBy?.includes('copy') === true);
+      await client.admin.compact();
+
+      const resumed = await consumer.txn.watch({ prefix: 'k' }, { protect, after: feed.timestamp });
+      const values: (string | undefined)[] = [];
+      for await (const { changes } of resumed) {
+        if (values.push(...changes.map(({ value }) => textOf(value))) >= 2) break;
+      }
+      expect(values).toEqual(['1', '2']);
+      await resumed.unprotect();
+      await world.passes(client, resumed.timestamp);
+    });
+  });
+
   test('stops waiting for a read that is older than maxReadAgeMs', async () => {
     await simulate({}, async (world) => {
       const { client } = await world.start({ maxReadAgeMs: 15_000 });
@@ -327,6 +349,7 @@ describe('the garbage collector', () => {
       await world.sleep(10_000);
       expect(await client.admin.findTidb()).toEqual({ isRunning: false, keyspaceId: undefined });
       expect(careful.collector.status()).toMatchObject({ state: 'tidb', rounds: 0 });
+      expect(careful.log.at(-1)).toContain('is not running');
       await world.start({ ignoreStoppedTidb: true });
       await world.passes(client, snapshot.timestamp);
     });

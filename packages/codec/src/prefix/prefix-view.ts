@@ -16,11 +16,11 @@ interface Pair {
 
 interface Range {
   readonly start: Uint8Array;
-  /** Empty: no end. */
+  /** Empty means unbounded. */
   readonly end: Uint8Array;
 }
 
-/** What a view reads from: raw data, a transaction, a snapshot. */
+/** The data that a view reads: a raw client, a transaction or a snapshot. */
 export interface PairSource<Options extends object> {
   get(key: Uint8Array, options?: Options): Promise<Uint8Array | undefined>;
   batchGet(keys: readonly Uint8Array[], options?: Options): Promise<(Uint8Array | undefined)[]>;
@@ -71,6 +71,14 @@ export type RefuseArgument = (field: string, limit: string, got: unknown) => Err
 
 /** The second argument of `prefix`. */
 export type ViewCodec<V> = ValueCodec<V> | TupleLayout<TupleKey, V>;
+
+/** Validated scan options. `own` are those that the source takes. */
+interface Selection<Options> {
+  readonly range: Range;
+  readonly limit: number;
+  readonly reverse: boolean;
+  readonly own: Options;
+}
 
 /** A `limit` up to this is read with one scan call. More is streamed. */
 const onePage = 1000;
@@ -139,9 +147,15 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
   }
 
   /** Streams the selected entries. Leaving the loop cancels the requests in flight. */
-  async *scanIterator(options?: Options & EntryRange<K>): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
-    for await (const pair of this.#pairs(options, false)) {
-      yield { key: this.decodeKey(pair.key), value: this.decodeValueAt(pair.key, pair.value) as V };
+  scanIterator(options?: Options & EntryRange<K>): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
+    // The caller may change the bounds before the first iteration, so they are encoded now. Errors wait for that iteration.
+    try {
+      const selection = this.#select(options);
+      return this.#entries(() => selection);
+    } catch (error) {
+      return this.#entries(() => {
+        throw error;
+      });
     }
   }
 
@@ -152,7 +166,7 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
   /** Counts the selected entries. It reads every key, but no values. */
   async count(options?: Options & EntryRange<K>): Promise<number> {
     let count = 0;
-    for await (const _pair of this.#pairs(options, true)) count += 1;
+    for await (const _pair of this.#pairs(this.#select(options), true)) count += 1;
     return count;
   }
 
@@ -235,20 +249,32 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
     return { start: compareBytes(start, last) > 0 ? start : nextKey(last), end };
   }
 
-  async *#pairs(
-    options: (Options & EntryRange<K>) | undefined,
-    keyOnly: boolean,
-  ): AsyncGenerator<Pair, void, undefined> {
+  #select(options: (Options & EntryRange<K>) | undefined): Selection<Options> {
     const { start, end, after, limit = Infinity, reverse = false, ...rest } = options ?? ({} as EntryRange<K>);
     if (limit !== Infinity && !(Number.isInteger(limit) && limit >= 0)) {
-      throw this.#refuse('limit', 'a whole number of at least 0', limit);
+      throw this.#refuse('limit', 'an integer of at least 0', limit);
     }
     if ('keyOnly' in rest && rest.keyOnly !== undefined) {
-      throw this.#refuse('options.keyOnly', 'left out: entries have values, and count reads none', rest.keyOnly);
+      throw this.#refuse(
+        'options.keyOnly',
+        'omitted: entries always have values, and count reads only keys',
+        rest.keyOnly,
+      );
     }
-    const range = this.#remaining({ start, end }, after, reverse);
+    return { range: this.#remaining({ start, end }, after, reverse), limit, reverse, own: rest as unknown as Options };
+  }
+
+  async *#entries(select: () => Selection<Options>): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
+    for await (const pair of this.#pairs(select(), false)) {
+      yield { key: this.decodeKey(pair.key), value: this.decodeValueAt(pair.key, pair.value) as V };
+    }
+  }
+
+  async *#pairs(
+    { range, limit, reverse, own }: Selection<Options>,
+    keyOnly: boolean,
+  ): AsyncGenerator<Pair, void, undefined> {
     if (limit === 0 || isEmptyRange({ startKey: range.start, endKey: range.end })) return;
-    const own = rest as unknown as Options;
     if (limit <= onePage && !keyOnly) {
       const page = { ...own, limit };
       yield* await (reverse ? this.#source.reverseScan(range, page) : this.#source.scan(range, page));

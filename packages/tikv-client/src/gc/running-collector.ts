@@ -73,6 +73,7 @@ class RunningCollector implements GarbageCollector {
   #ticking: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   #heldTimestamp: bigint | undefined;
+  #wasTidbRunning = false;
   #rounds = 0;
   #lastResult: ClusterGcResult | undefined;
   #tickError: Error | undefined;
@@ -190,7 +191,8 @@ class RunningCollector implements GarbageCollector {
     const { allKeyspaces, ignoreStoppedTidb } = this.#settings;
     const tidb = await findTidb(pd, (id) => allKeyspaces === true || id === modeParts.keyspaceId, options);
     if (tidb === undefined || (!tidb.isRunning && ignoreStoppedTidb === true)) return false;
-    if (this.#state === 'tidb') return true;
+    if (this.#state === 'tidb' && this.#wasTidbRunning === tidb.isRunning) return true;
+    this.#wasTidbRunning = tidb.isRunning;
     if (tidb.isRunning) logger.info('TiDB uses this cluster, so garbage collection is left to it', { ...tidb });
     else
       logger.warn('no garbage is collected: TiDB has used this cluster but is not running; see ignoreStoppedTidb', {
