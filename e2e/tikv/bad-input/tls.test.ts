@@ -1,9 +1,12 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { TikvError } from '@tikv-client/errors';
 import { createGrpcListener } from '@tikv-client/transport';
 import type { ServerTls } from '@tikv-client/transport';
 import { createTikvClient } from 'tikv-client';
 import type { TikvClientOptions } from 'tikv-client';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { connect, startCluster, timed, timedWithin } from '../hostile/on-sockets.js';
 import { TappingListener } from '../hostile/tapping-listener.js';
 import type { Certificates } from '../../../packages/transport/test/certificates.js';
@@ -32,6 +35,20 @@ describe('TLS between client and cluster', () => {
     expect(Buffer.from((await client.raw.get('key')) ?? []).toString()).toBe('value');
     expect(await client.pd.getTimestamp()).toBeGreaterThan(0n);
     expect((await client.health({ timeoutMs: 60_000 })).status).toBe('ok');
+  });
+
+  test('mutual TLS with the files that a connection URL names', async () => {
+    const { ca, server, client: identity } = certificates;
+    const cluster = await start({ ...server, clientCa: ca });
+    const directory = mkdtempSync(join(tmpdir(), 'tls-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const parameters = Object.entries({ ca, cert: identity.cert, key: identity.key }).map(([name, pem]) => {
+      writeFileSync(join(directory, name), pem);
+      return `${name}=${encodeURIComponent(join(directory, name))}`;
+    });
+    await using client = await createTikvClient(`tikv://${cluster.pdEndpoints.join(',')}?${parameters.join('&')}`);
+    await client.raw.put('key', 'value');
+    expect(await client.raw.get('key')).toHaveLength(5);
   });
 
   test('the API version is asked for over TLS too', async () => {

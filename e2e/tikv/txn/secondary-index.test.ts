@@ -23,8 +23,8 @@ describe('a unique secondary index', () => {
     'matches its records in every snapshot under concurrent %s writers',
     async (mode) => {
       const sim = await Simulated.start({ stores: 1 });
-      await sim.run(sim.cluster.splitRegion('c').then(() => undefined));
       const client = await sim.client();
+ await sim.run(client.admin.splitRegions(['c'], { scatter: false }));
       const counts = { saved: 0, taken: 0 };
       const write = async (): Promise<void> => {
         for (let step = 0; step < 15; step += 1) {

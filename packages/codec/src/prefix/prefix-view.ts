@@ -250,6 +250,7 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
   }
 
   #select(options: (Options & EntryRange<K>) | undefined): Selection<Options> {
+    if (options instanceof AbortSignal) throw this.#refuse('options', 'an object such as { signal }', options);
     const { start, end, after, limit = Infinity, reverse = false, ...rest } = options ?? ({} as EntryRange<K>);
     if (limit !== Infinity && !(Number.isInteger(limit) && limit >= 0)) {
       throw this.#refuse('limit', 'an integer of at least 0', limit);
