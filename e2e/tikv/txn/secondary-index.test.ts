@@ -24,7 +24,7 @@ describe('a unique secondary index', () => {
     async (mode) => {
       const sim = await Simulated.start({ stores: 1 });
       const client = await sim.client();
- await sim.run(client.admin.splitRegions(['c'], { scatter: false }));
+      await sim.run(client.admin.splitRegions(['c'], { scatter: false }));
       const counts = { saved: 0, taken: 0 };
       const write = async (): Promise<void> => {
         for (let step = 0; step < 15; step += 1) {

@@ -56,7 +56,8 @@ export type CollectorSettings = Pick<GarbageCollectorOptions, keyof typeof other
 /** Validates the options and fills in the defaults. `tickMs` is how often a collector renews its hold and reads the election. */
 export function resolveCollectorOptions(options: GarbageCollectorOptions): CollectorSettings {
   checkOptionNames(options, [...Object.keys(durations), ...Object.keys(others)]);
-  if (options instanceof AbortSignal) throw InvalidArgumentError.of('options', 'an object; close() stops a collector', options);
+  if (options instanceof AbortSignal)
+    throw InvalidArgumentError.of('options', 'an object; close() stops a collector', options);
   const settings: Record<string, unknown> = {};
   for (const [name, [byDefault, min]] of Object.entries(durations)) {
     const given: unknown = options[name as keyof typeof durations];
