@@ -46,11 +46,16 @@ async function buffered(client: TikvClient, keys: readonly string[], random: Ran
 /** Flushes each key twice, so that the feed sees two prewrites with different values. */
 async function pipelined(client: TikvClient, keys: readonly string[], random: Random): Promise<void> {
   const txn = await client.beginPipelined({ timeoutMs, flushKeys: 1, flushBytes: 1, maxBufferedBytes: 1 });
-  for (const key of [...keys, ...keys]) {
-    const value = randomValue(random);
-    await (value === undefined ? txn.delete(key) : txn.put(key, value));
+  try {
+    for (const key of [...keys, ...keys]) {
+      const value = randomValue(random);
+      await (value === undefined ? txn.delete(key) : txn.put(key, value));
+    }
+    await txn.commit({ timeoutMs });
+  } finally {
+    // A write that times out leaves the transaction active, and its heartbeats would hold every feed back.
+    if (txn.state === 'active') await txn.rollback();
   }
-  await txn.commit({ timeoutMs });
 }
 
 /** `undefined` stands for a deletion. */

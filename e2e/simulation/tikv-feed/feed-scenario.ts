@@ -161,7 +161,18 @@ class FeedRun implements TxnCompanion {
 
   async #catchUpAll(): Promise<void> {
     const goal = await (await this.#client()).pd.getTimestamp();
-    await Promise.all(this.#parts.consumers.map((consumer) => catchUp(consumer, goal)));
+    try {
+      await Promise.all(this.#parts.consumers.map((consumer) => catchUp(consumer, goal)));
+    } catch (error) {
+      // A lock is the usual reason for a feed that stands still.
+      for (const { key, lock } of this.#parts.cluster.locks()) {
+        const { kind, startTs, ttlMs, primary } = lock;
+        this.#world.note(
+          `${textOf(key)} has a ${kind} lock of ${startTs}, TTL ${ttlMs} ms, primary ${textOf(primary)}`,
+        );
+      }
+      throw error;
+    }
   }
 
   /** Splits, merges and moves the regions of the bulk writer, one step at a time. */
