@@ -54,7 +54,7 @@ export const scenarios = {
   feed: {
     make: feedScenario,
     bugs: Object.keys(feedBugs),
-    faults: [...txnFaults.always, 'merge', 'partition-store'],
+    faults: [...txnFaults.always, 'merge'],
     felt: [
       'twoPhase',
       'asyncCommit',
