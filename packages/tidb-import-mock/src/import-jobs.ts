@@ -41,7 +41,7 @@ export class ImportJobs {
     this.#clock = clock;
   }
 
-  /** Throws ServerError 8258 for a table that a job fills: TiDB lets nobody else at it. */
+  /** Throws ServerError 8258 for a table that is being imported into, which TiDB closes to other statements. */
   checkOpen(table: Table): void {
     if ([...this.#jobs.values()].some((job) => job.table === table && !hasEnded(job)))
       throw new ServerError(8258, `Table ${table.shape.name} is in mode Import`);

@@ -14,7 +14,7 @@ export interface ImportData {
   readonly jobs: ImportJobs;
 }
 
-/** The answer of a statement without rows. */
+/** The result of a statement without rows. */
 export interface Done {
   readonly affectedRows: number;
 }

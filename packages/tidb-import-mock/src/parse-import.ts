@@ -44,7 +44,7 @@ const switches = new Set(['detached', 'disable_precheck', 'disable_tikv_import_m
 const otherOptions = new Set(['cloud_storage_uri', 'group_key', 'on_duplicate_key', 'record_errors']);
 const readable = new Set(['.csv', '.gz', '.gzip', '.parquet', '.snappy', '.sql', '.zst', '.zstd']);
 
-/** What stands after IMPORT INTO. Throws ServerError. */
+/** Parses the text after IMPORT INTO. Throws ServerError. */
 export function parseImport(words: Words): ImportOrder {
   const table = words.name();
   const hasList = words.skip('(');

@@ -13,7 +13,7 @@ const kinds: Readonly<Record<string, Kind>> = {
   DATE: 'date',
 };
 
-/** What stands after CREATE TABLE. CHECK is read and not enforced, as TiDB does by default. Throws ServerError. */
+/** Parses the text after CREATE TABLE. CHECK is parsed but not enforced, as in TiDB by default. Throws ServerError. */
 export function parseTable(words: Words): TableShape {
   const name = words.name();
   const columns: Column[] = [];

@@ -20,7 +20,7 @@ interface WireColumn {
 
 /** The server's side of a connection in mysql2, whose types leave it out. */
 export interface ProtocolConnection extends EventEmitter {
-  /** Of the next packet; each command of the client begins with 0. mysql2 leaves that to whoever answers. */
+  /** The next packet's sequence number, which each command restarts at 0. mysql2 leaves resetting it to the server. */
   sequenceId: number;
   readonly stream: Socket;
   serverHandshake(greeting: object): void;
@@ -34,7 +34,7 @@ export interface ProtocolConnection extends EventEmitter {
 // Protocol 4.1 with a schema at the handshake, transactions, authentication by plugin, long passwords and LOCAL files.
 const capabilities = 0x00000001 | 0x00000008 | 0x00000080 | 0x00000200 | 0x00002000 | 0x00008000 | 0x00080000;
 const utf8mb4 = 45;
-/** What pools send before they lend a connection anew. */
+/** The command that pools send before they reuse a connection. */
 const resetConnection = 31;
 const wireTypes: Readonly<Record<ResultColumn['kind'], number>> = {
   integer: 3,
@@ -44,7 +44,7 @@ const wireTypes: Readonly<Record<ResultColumn['kind'], number>> = {
   date: 10,
 };
 
-/** Greets a client, lets anybody in, and answers its statements in their order. */
+/** Performs the handshake, accepts any login, and responds to statements in order. */
 export function serveConnection(
   connection: ProtocolConnection,
   connectionId: number,

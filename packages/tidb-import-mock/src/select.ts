@@ -14,7 +14,7 @@ export interface ResultSet {
 
 type Item = { readonly name: string; readonly column: string; readonly total?: string };
 
-/** What stands after SELECT: columns or totals of one table or partition, in the order of one column. Throws ServerError. */
+/** Runs a SELECT of columns or aggregates from one table or partition, ordered by one column. Throws ServerError. */
 export function select(words: Words, tableOf: (name: string) => Table): ResultSet {
   const items = words.commas(() => parseItem(words));
   words.expect('FROM');

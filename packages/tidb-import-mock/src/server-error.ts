@@ -1,4 +1,4 @@
-/** A refusal with TiDB's number and text. */
+/** An error with TiDB's number and message. */
 export class ServerError extends Error {
   override readonly name = 'ServerError';
   readonly errno: number;
@@ -9,7 +9,7 @@ export class ServerError extends Error {
   }
 }
 
-/** For what this server does not know: it must never look like an answer of TiDB. */
+/** The error for a feature that the mock lacks. It must never look like a response of TiDB. */
 export function notServed(what: string): ServerError {
   return new ServerError(1105, `the TiDB import mock does not support ${what}`);
 }

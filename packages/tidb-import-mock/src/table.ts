@@ -29,7 +29,7 @@ export interface TableShape {
 
 export type Row = readonly Value[];
 
-/** A value as its column keeps it. Throws ServerError for what strict mode refuses. */
+/** Converts a value to its column's type. Throws ServerError for a value that strict mode rejects. */
 function stored(column: Column, value: Value): Value {
   const { name, kind, length } = column;
   if (value === null) {
@@ -50,7 +50,7 @@ function stored(column: Column, value: Value): Value {
 }
 
 export interface BatchOptions {
-  /** A row whose key is taken is dropped without a word, as an import does. Default false: it is refused. */
+  /** Whether to drop a row with a duplicate key silently, as an import does. Default false, which rejects it. */
   readonly leavesDuplicatesOut?: boolean;
 }
 

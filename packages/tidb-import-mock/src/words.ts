@@ -39,7 +39,7 @@ export class Words {
     return this.#next >= this.#words.length;
   }
 
-  /** Goes past these keywords or signs if they stand here. */
+  /** Consumes these keywords or symbols if they come next. */
   skip(...expected: readonly string[]): boolean {
     const stands = expected.every((each, at) => {
       const word = this.#words[this.#next + at];

@@ -48,7 +48,7 @@ export const alterDatabase = [
       );
       await t.expect.rejects(
         A.query(`ALTER DATABASE ${t.schema} CHARACTER SET latin1 COLLATE utf8mb4_bin`),
-        // TiDB calls them two declarations that contradict each other; in CREATE TABLE it answers 1253, too.
+        // TiDB reports conflicting declarations here, although it returns 1253 for CREATE TABLE.
         t.perProduct({ tidb: 1302, mysql: 1253, mariadb: 1253 }),
         'a collation of another character set',
       );

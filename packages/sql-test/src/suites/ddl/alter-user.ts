@@ -2,8 +2,8 @@ import type { SqlProduct } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
 
 /**
- * What ALTER USER is given, and what SHOW CREATE USER says afterwards on each server. A number is the error that refuses it; a server
- * without an entry is not asked, because nobody has written down what it answers.
+ * Clauses of ALTER USER, and what SHOW CREATE USER prints afterwards on each server. A number is the expected error. A
+ * server without an entry is not tested, because its result has not been recorded.
  */
 interface Change {
   readonly clause: string;

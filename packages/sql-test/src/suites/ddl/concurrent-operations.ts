@@ -5,7 +5,7 @@ import { columnNames, listedTables } from './table-facts.js';
 const suite = 'ddl';
 const tags = ['concurrent'];
 
-/** The error number of a refusal, 0 for an answer. */
+/** Returns the error number, or 0 for a success. */
 async function errnoOf(answer: Promise<unknown>): Promise<number> {
   try {
     await answer;

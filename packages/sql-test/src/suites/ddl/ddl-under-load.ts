@@ -14,7 +14,9 @@ const changes = [
   'DROP COLUMN note',
 ] as const;
 
-/** Writes on keys of its own, drawn before anything runs, so that a recording knows them. */
+/**
+ * Generates one writer's statements, on its own keys. They are generated up front, so that a recording can replay them.
+ */
 function writesOf(t: TestContext, writer: number, count: number): string[] {
   return Array.from({ length: count }, () => {
     const id = writer * keys + t.random.below(keys);

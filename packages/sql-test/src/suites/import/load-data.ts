@@ -7,7 +7,7 @@ const suite = 'import';
 const tags = ['load-data'];
 const needs = ['load-data-local'] as const;
 
-/** Sends lines as they stand. */
+/** Sends the lines unchanged. */
 async function* file(text: string): AsyncGenerator<Uint8Array, void> {
   yield Buffer.from(text);
 }

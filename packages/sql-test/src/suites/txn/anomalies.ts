@@ -47,7 +47,7 @@ export const anomalies: readonly Anomaly[] = [
     prevented: [12, 22],
   },
   {
-    // Aborted read: somebody saw what was rolled back.
+    // Aborted read: a transaction saw a value that was rolled back.
     name: 'G1a',
     play: async (_, A, B) => {
       await begin(A, B);
@@ -61,7 +61,7 @@ export const anomalies: readonly Anomaly[] = [
     prevented: [10],
   },
   {
-    // Intermediate read: somebody saw a value that its own transaction replaced.
+    // Intermediate read: a transaction saw a value that its writer later replaced.
     name: 'G1b',
     play: async (_, A, B) => {
       await begin(A, B);
