@@ -4,7 +4,7 @@ export { watchHealth } from './resilience/watch-health.js';
 export type { Health } from './resilience/watch-health.js';
 export { SessionStep } from './session/step.js';
 export { isCapability } from './sql/capabilities.js';
-export { checkNames, checkServer, checkText } from './sql/check-arguments.js';
+export { checkServer, checkText } from './sql/check-arguments.js';
 export { buildFacts, changedSettings, describeBuild } from './sql/describe-build.js';
 export { errorClasses } from './sql/error-class.js';
 export { interceptServer } from './sql/intercept-server.js';

@@ -13,6 +13,7 @@ const cases: [name: string, before: string, after: string, removed: string[]][] 
   ['a base type', 'interface B { b: 1 } export interface A extends B {}', 'export interface A {}', ['A.b']],
   ['a parameter', 'export function f(a: 1, b?: 2): void', 'export function f(a: 1): void', ['f(argument 2)']],
   ['a union member', "export type A = 'a' | 'b'", "export type A = 'a'", ['A = b']],
+  ['nothing by indentation in a literal', 'export type A = `a\n b`', 'export type A = `a\n    b`', []],
   ['an object input', 'export type A = string | Date', 'export type A = string', ['A = Date']],
   ['a primitive input', 'export type A = string | number', 'export type A = string', ['A = number']],
   [

@@ -102,7 +102,9 @@ class Comparison {
     for (const member of unionMembers(before).map((type) => this.#constraintOf(type))) {
       if (candidates.includes(member)) continue;
       if (member.flags & primitives) {
-        const isKept = candidates.some((candidate) => this.#checker.isTypeAssignableTo(member, candidate));
+        const isKept = candidates.some(
+          (candidate) => this.#checker.isTypeAssignableTo(member, candidate) || isSameText(member, candidate),
+        );
         const name = member.isStringLiteral() ? member.value : this.#checker.typeToString(member);
         if (!isKept) this.#removed.add(`${path} = ${name}`);
       } else if (member.isUnion()) {
@@ -232,4 +234,10 @@ function publicConstructors(type: ts.Type): ts.Signature[] {
 /** The compiler names a symbol-keyed property `__@name@ID`, with an ID that differs between declarations. */
 function propertyName({ name }: ts.Symbol): string {
   return name.replace(/^__@(.*)@\d+$/, '[$1]');
+}
+
+/** API Extractor re-indents multi-line literals, so a report differs from the declaration that it was written from. */
+function isSameText(before: ts.Type, after: ts.Type): boolean {
+  const unindented = (text: string): string => text.replaceAll(/\n +/g, '\n');
+  return before.isStringLiteral() && after.isStringLiteral() && unindented(before.value) === unindented(after.value);
 }
