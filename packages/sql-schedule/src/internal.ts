@@ -6,7 +6,7 @@ export { describeReading } from './paste/describe-reading.js';
 export { inFile, readScheduleFile } from './paste/read-report.js';
 export type { ScheduleFile } from './paste/read-report.js';
 export { withOriginal } from './paste/to-schedule.js';
-export { lineAfterWriting, writeAnswers } from './run/run-schedule.js';
+export { lineAfterWriting, recordParsedSchedule, writeAnswers } from './run/run-schedule.js';
 export { parsePermissions } from './sandbox/permissions.js';
 export { assertAllowed } from './sandbox/plan-sandbox.js';
 export { describeOutcome, describeWait } from './syntax/expectation.js';

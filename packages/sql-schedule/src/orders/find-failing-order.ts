@@ -52,13 +52,13 @@ export interface FoundOrder {
  */
 export async function findFailingOrder(
   server: SqlServer,
-  text: string,
+  text: string | Schedule,
   options: FindFailingOrderOptions = {},
 ): Promise<FoundOrder> {
   checkServer(server);
   const { orders = 100, seed = 1, clock = systemClock } = options;
   const maxRuns = options.maxShrinkRuns ?? options.maxPlays ?? 200;
-  const schedule = parseSchedule(text);
+  const schedule = typeof text === 'object' ? text : parseSchedule(text);
   const written = orderOf(schedule);
   const database = options.database ?? `orders_${Math.trunc(clock.now())}`;
   const plan = planSandbox(schedule, options);

@@ -11,7 +11,9 @@ import { toSchedule } from './to-schedule.js';
 export interface ScheduleFile {
   /** In the schedule syntax. */
   readonly text: string;
-  /** `text`, parsed, with the line numbers of the file. In a paste they need not increase, and can repeat. */
+  /** `text`, parsed, with the line numbers of `text`. */
+  readonly parsed: Schedule;
+  /** `parsed`, with the line numbers of the file. In a paste they need not increase, and can repeat. */
   readonly schedule: Schedule;
   /** The line of the file that a line of `text` came from. */
   readonly lineOf: (line: number) => number;
@@ -32,7 +34,7 @@ export function readScheduleFile(source: string): ScheduleFile {
   }
   return isMisreadAsSchedule(text, schedule)
     ? fromPaste(source, new ScheduleSyntaxError(1, 'the report has no statement'))
-    : { text, schedule, lineOf: (line) => line, paste: undefined };
+    : { text, parsed: schedule, schedule, lineOf: (line) => line, paste: undefined };
 }
 
 /** The text of a schedule or a pasted bug report in the schedule syntax. Throws ScheduleSyntaxError. */
@@ -58,7 +60,8 @@ function fromPaste(source: string, ifEmpty: ScheduleSyntaxError): ScheduleFile {
   const text = lines.map((line) => `${line.text}\n`).join('');
   const lineOf = (line: number): number => lines[line - 1]?.line ?? line;
   try {
-    return { text, schedule: renumbered(parseSchedule(text), lineOf), lineOf, paste };
+    const parsed = parseSchedule(text);
+    return { text, parsed, schedule: renumbered(parsed, lineOf), lineOf, paste };
   } catch (error) {
     throw error instanceof ScheduleSyntaxError ? inFile(error, lineOf) : error;
   }

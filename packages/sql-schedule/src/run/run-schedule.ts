@@ -73,7 +73,16 @@ export async function recordSchedule(
   schedule: string,
   options: RunScheduleOptions = {},
 ): Promise<string> {
-  const parsed = parseSchedule(schedule);
+  return recordParsedSchedule(server, schedule, parseSchedule(schedule), options);
+}
+
+/** As `recordSchedule`, for a caller that has already parsed the text. */
+export async function recordParsedSchedule(
+  server: SqlServer,
+  schedule: string,
+  parsed: Schedule,
+  options: RunScheduleOptions,
+): Promise<string> {
   const open: Variant = { when: [], expected: [{ type: 'anything' }] };
   const opened = <Line extends ScheduleLine | QueryLine>(line: Line): Line =>
     line.variants.length > 0 ? line : { ...line, variants: [open] };

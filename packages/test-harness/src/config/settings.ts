@@ -92,6 +92,17 @@ export const serverSettings = {
   }),
 } as const;
 
+/** `serverSettings`, with help for a command that supports only SQL servers. */
+export const sqlServerSettings = {
+  ...serverSettings,
+  target: {
+    ...serverSettings.target,
+    about:
+      'SQL server to run on: mysql://user@host:port/database (also tidb:// and mariadb://), or replay:FILE for a recording',
+  },
+  'server.user': { ...serverSettings['server.user'], about: 'User name for the SQL server' },
+} as const;
+
 /** Which tests run, and how. */
 export const runSettings = {
   ...inGroup('Test selection', {

@@ -20,8 +20,9 @@ export interface DemoTargetMembers {
 /** @deprecated Use `Target`. */
 export interface DemoTarget extends Target, DemoTargetMembers {}
 
-/** What `runDemo` accepts: a `Target` or a `DemoTarget`, whose clients may lack some methods. */
+/** The target that `runDemo` accepts: a `Target` or a `DemoTarget`, whose clients may lack some methods. */
 export interface MinimalTarget extends Omit<Target, 'connect'>, Partial<DemoTargetMembers> {
+  /** Opens a client. */
   connect(options: Parameters<Target['connect']>[0]): Promise<MinimalClient>;
 }
 

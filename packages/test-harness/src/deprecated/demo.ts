@@ -28,6 +28,18 @@ export function modeOf(options: Parameters<typeof modesOf>[0]): Mode {
 /**
  * Runs the demo's workloads one after another on one target. Failures are reported in the result.
  * @throws RecordError for a bad data file, UnreachableError for a bad address, ServerStartError for a bad start command
+ * @example
+ * ```ts
+ * const options = demoOptionsSchema.parse({ mode: 'txn', workloads: ['bank'], operations: 200 });
+ * const result = await runDemo(options, {
+ *   clock: systemClock,
+ *   openTarget: () => openEmbeddedTarget({ apiVersion: 1, stores: 3, regions: 4 }),
+ *   signal: new AbortController().signal,
+ *   onProgress: () => {},
+ *   onWorkload: () => {},
+ * });
+ * console.log(formatSummary(result));
+ * ```
  */
 export async function runDemo(
   options: DemoOptions,
@@ -50,7 +62,9 @@ export function planFaults(
 
 /** A result with `format: 1`, as found in older `--json` files. */
 export interface Format1Result extends Omit<DemoResult, 'format' | 'replay' | 'workloads'> {
+  /** The version of this format. */
   readonly format: 1;
+  /** The result of each workload. */
   readonly workloads: ReadonlyArray<Omit<WorkloadResult, 'name' | 'stall'> & { readonly workload: string }>;
 }
 

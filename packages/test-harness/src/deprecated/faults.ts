@@ -78,7 +78,8 @@ export function parseFaults(text: string): readonly FaultName[] {
   if (text === 'all') return faultNames;
   return [...new Set(text.split(','))].map((name) => {
     const fault = faultNames.find((known) => known === name.trim());
-    if (fault === undefined) throw new TypeError(`"${name}" is no fault; known: none, all, ${faultNames.join(', ')}`);
+    if (fault === undefined)
+      throw new TypeError(`unknown fault "${name}"; available: none, all, ${faultNames.join(', ')}`);
     return fault;
   });
 }

@@ -17,13 +17,17 @@ export type MinimalRawTarget = WithOptional<RawTarget, 'delete' | 'reverseScan'>
 
 /** A `TxnTarget` whose transactions may lack `batchGetForUpdate` and, inside `runTransaction`, `rollback`. */
 export interface MinimalTxnTarget extends Pick<TxnTarget, 'snapshot'> {
+  /** Starts a transaction. */
   begin(mode: TransactionMode): Promise<WithOptional<TransactionHandle, 'batchGetForUpdate'>>;
+  /** Runs `work` in a transaction and commits it, retrying after conflicts. */
   runTransaction<T>(mode: TransactionMode, work: (txn: MinimalBody) => Promise<T>): Promise<T>;
 }
 
-/** A client that may omit the operations that only some workloads use. */
+/** An `OpenedClient` whose raw and transactional targets may lack some methods. `runDemo` fills them in. */
 export interface MinimalClient extends Omit<OpenedClient, 'raw' | 'txn'> {
+  /** The raw key-value API. */
   readonly raw: MinimalRawTarget;
+  /** The transactional API. */
   readonly txn: MinimalTxnTarget;
 }
 

@@ -31,7 +31,15 @@ export async function openClusterTarget(
   return { ...(await openCurrentClusterTarget({ ...address, modes }, open, random)), stores: 0 };
 }
 
-/** Starts a cluster in this process and opens it as a target that can inject faults. */
+/**
+ * Starts a cluster in this process and opens it as a target that can inject faults.
+ * @example
+ * ```ts
+ * const target = await openEmbeddedTarget({ apiVersion: 2, stores: 3, regions: 4 });
+ * console.log(target.faults?.names);
+ * await target.close();
+ * ```
+ */
 export async function openEmbeddedTarget(
   options: EmbeddedTargetOptions & {
     /** @deprecated Only seeds `perform`. `Target.faults.draw` takes a random source. */

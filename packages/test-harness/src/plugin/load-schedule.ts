@@ -55,7 +55,7 @@ export function loadSchedule(path: string): ScheduleModule {
     checkNesting(source, path, 'sql', maxParentheses);
     return readScheduleFile(source);
   });
-  const { text, schedule, paste, lineOf } = file;
+  const { text, parsed, schedule, paste, lineOf } = file;
   const { lines, finally: last, always } = schedule;
   if (lines.length === 0) throw new ModuleLoadError(`${path} has no session statement, such as "A: SELECT 1"`);
   const expectsNothing = [...lines, ...last, ...always].every(({ variants }) => variants.length === 0);
@@ -84,7 +84,7 @@ export function loadSchedule(path: string): ScheduleModule {
       // `list` has no such setting, and runs nothing.
       const isRun = 'run.writeAnswers' in values;
       if (isRun && !isReplay) loading(path, () => assertAllowed(planSandbox(schedule, { allow })));
-      const origin = { allow, file: path, lineOf };
+      const origin = { allow, file: path, lineOf, parsed };
       const orders = values['run.interleavings'];
       if (typeof orders === 'number') {
         const write = (smallest: string): void => writeFileSync(smallestOf(path), smallest);

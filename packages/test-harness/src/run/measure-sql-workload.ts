@@ -66,7 +66,7 @@ export async function measureSqlWorkload(
         clock,
         // An interrupted run still checks the operations so far.
         until: signal,
-        async beforeJudging() {
+        async beforeCheck() {
           await heal();
           report('verify');
         },

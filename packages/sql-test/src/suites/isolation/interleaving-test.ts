@@ -1,4 +1,5 @@
 import { findFailingOrder, parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
+import type { Schedule } from '@tikv-client/sql-schedule';
 import { orderOf } from '@tikv-client/sql-schedule/internal';
 import { ExpectationError } from '../../suite/expectations.js';
 import { defineTest } from '../../suite/test.js';
@@ -8,6 +9,8 @@ import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface InterleavingTestOptions extends ScheduleSource {
   readonly orders: number;
+  /** The text, if the caller has already parsed it. */
+  readonly parsed?: Schedule | undefined;
   /** Receives the smallest failing schedule. */
   readonly write: (text: string) => void;
 }
@@ -19,9 +22,9 @@ export interface InterleavingTestOptions extends ScheduleSource {
 export function interleavingTest(
   id: string,
   text: string,
-  { orders, write, ...source }: InterleavingTestOptions,
+  { orders, write, parsed, ...source }: InterleavingTestOptions,
 ): Test {
-  const schedule = parseSchedule(text);
+  const schedule = parsed ?? parseSchedule(text);
   orderOf(schedule);
   const { title, needs } = schedule;
   return defineTest({
@@ -37,7 +40,7 @@ export function interleavingTest(
       const database = `${t.schema}_order`;
       options.onUndo?.(`DROP DATABASE IF EXISTS ${database}`);
       const seed = t.random.below(2 ** 32);
-      const { orders: tried, failure } = await findFailingOrder(server, text, {
+      const { orders: tried, failure } = await findFailingOrder(server, schedule, {
         database,
         orders,
         seed,

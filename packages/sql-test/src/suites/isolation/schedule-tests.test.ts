@@ -1,3 +1,4 @@
+import { parseSchedule } from '@tikv-client/sql-schedule';
 import { SqlError } from '@tikv-client/sql-session';
 import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { describe, expect, it } from 'vitest';
@@ -94,4 +95,11 @@ describe('the tests of a schedule', () => {
     const made = server.log.flatMap((line) => /CREATE DATABASE \w+(.*)/.exec(line)?.[1] ?? []);
     expect(made).toEqual([made[0], made[0]]);
   });
+});
+
+it('uses a schedule that the caller has parsed, instead of parsing the text again', () => {
+  const parsed = parseSchedule('# Parsed once\nA: get => 1');
+  expect(scheduleTests('one', 'not a schedule', { suite: 'schedules', parsed })).toMatchObject([
+    { title: 'Parsed once' },
+  ]);
 });

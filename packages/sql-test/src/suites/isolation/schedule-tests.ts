@@ -1,6 +1,6 @@
-import { parseSchedule, recordSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
-import type { RunScheduleOptions, ScheduleWarning } from '@tikv-client/sql-schedule';
-import { lineAfterWriting, writeAnswers } from '@tikv-client/sql-schedule/internal';
+import { parseSchedule, runSchedule, ScheduleError } from '@tikv-client/sql-schedule';
+import type { RunScheduleOptions, Schedule, ScheduleWarning } from '@tikv-client/sql-schedule';
+import { lineAfterWriting, recordParsedSchedule, writeAnswers } from '@tikv-client/sql-schedule/internal';
 import { SqlError } from '@tikv-client/sql-session';
 import { defineTest } from '../../suite/test.js';
 import type { Test, TestContext } from '../../suite/test.js';
@@ -10,6 +10,8 @@ import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface ScheduleTestOptions extends ScheduleSource {
   readonly suite: string;
+  /** The text, if the caller has already parsed it. */
+  readonly parsed?: Schedule | undefined;
   /**
    * Receives the text with results filled in for lines that had none. `isComplete` is false if the run stopped early.
    */
@@ -25,9 +27,9 @@ type Rewrite = (text: string, isComplete: boolean) => void;
 export function scheduleTests(
   id: string,
   text: string,
-  { suite, rewrite, ...source }: ScheduleTestOptions,
+  { suite, rewrite, parsed, ...source }: ScheduleTestOptions,
 ): readonly Test[] {
-  const schedule = parseSchedule(text);
+  const schedule = parsed ?? parseSchedule(text);
   const title = schedule.title === '' ? id : schedule.title;
   const tags = isExclusive(schedule, source) ? ['exclusive'] : [];
   return conditionsOf(schedule)
@@ -42,8 +44,8 @@ export function scheduleTests(
         run: async (t) => {
           const reporter = new ScheduleReporter(t, source);
           if (rewrite === undefined)
-            await runOnce(t, reporter, text, { ...options, database: t.schema, onCheck: counter(t) });
-          else await rerun(t, reporter, await record(t, reporter, text, rewrite));
+            await runOnce(t, reporter, schedule, { ...options, database: t.schema, onCheck: counter(t) });
+          else await rerun(t, reporter, parseSchedule(await record(t, reporter, text, schedule, rewrite)));
         },
       }),
     );
@@ -57,9 +59,8 @@ const playingMs = 10_000;
  * Reruns a schedule that was just recorded, to detect results that depend on a race. A race needs two sessions, one of
  * which waits. Any other schedule is rerun once.
  */
-async function rerun(t: TestContext, reporter: ScheduleReporter, written: string): Promise<void> {
-  const { lines } = parseSchedule(written);
-  const waits = lines.some(({ variants }) =>
+async function rerun(t: TestContext, reporter: ScheduleReporter, written: Schedule): Promise<void> {
+  const waits = written.lines.some(({ variants }) =>
     variants.some(({ expected }) => expected.some(({ type }) => type === 'waits')),
   );
   const end = t.clock.monotonic() + playingMs;
@@ -74,7 +75,13 @@ function counter(t: TestContext): () => void {
   return () => t.expect.holds(true, 'the result matches the schedule');
 }
 
-async function record(t: TestContext, reporter: ScheduleReporter, text: string, rewrite: Rewrite): Promise<string> {
+async function record(
+  t: TestContext,
+  reporter: ScheduleReporter,
+  text: string,
+  schedule: Schedule,
+  rewrite: Rewrite,
+): Promise<string> {
   const warnings: ScheduleWarning[] = [];
   const write = (written: string, isComplete: boolean): void => {
     rewrite(written, isComplete);
@@ -82,7 +89,11 @@ async function record(t: TestContext, reporter: ScheduleReporter, text: string, 
   };
   try {
     const written = await inNewSchema(t, 'first', (database) =>
-      recordSchedule(t.server, text, { ...reporter.options, database, onWarning: (warning) => warnings.push(warning) }),
+      recordParsedSchedule(t.server, text, schedule, {
+        ...reporter.options,
+        database,
+        onWarning: (warning) => warnings.push(warning),
+      }),
     );
     write(written, true);
     return written;
@@ -119,12 +130,12 @@ const notOfSessions: ReadonlySet<number> = new Set([1193, 1229, 1238]);
 async function runOnce(
   t: TestContext,
   reporter: ScheduleReporter,
-  text: string,
+  schedule: Schedule,
   options: RunScheduleOptions,
   when?: string,
 ): Promise<void> {
   try {
-    await runSchedule(t.server, text, {
+    await runSchedule(t.server, schedule, {
       ...options,
       ...reporter.options,
       onWarning: (warning) => reporter.warn(warning),

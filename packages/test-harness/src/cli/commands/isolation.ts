@@ -1,7 +1,7 @@
 import type { Test } from '@tikv-client/sql-test';
 import { anomalyTests } from '@tikv-client/sql-test/internal';
 import type { AnomalyFound } from '@tikv-client/sql-test/internal';
-import { outputSettings, serverSettings } from '../../config/settings.js';
+import { outputSettings, sqlServerSettings } from '../../config/settings.js';
 import { formatIsolationMatrix } from '../../report/isolation-matrix.js';
 import { SelectionError, selectTests } from '../../run/tests/select-tests.js';
 import type { CommandDefinition } from '../command.js';
@@ -10,7 +10,7 @@ import { chooseTarget, planSqlTarget } from '../plan/choose-target.js';
 import { planSqlTests, planTests, testSettings } from '../plan/plan-tests.js';
 import { UsageError } from '../usage-error.js';
 
-const settings = { ...serverSettings, ...testSettings, ...outputSettings } as const;
+const settings = { ...sqlServerSettings, ...testSettings, ...outputSettings } as const;
 
 export const isolationCommand: CommandDefinition<typeof settings> = {
   name: 'isolation',

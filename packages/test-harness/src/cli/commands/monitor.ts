@@ -1,14 +1,18 @@
 import { systemClock } from '@tikv-client/runtime';
 import { SqlError, watchImportJobs } from '@tikv-client/sql-session';
 import type { ImportJob } from '@tikv-client/sql-session';
-import { monitorSettings, serverSettings } from '../../config/settings.js';
+import { monitorSettings, sqlServerSettings } from '../../config/settings.js';
 import type { CommandDefinition, Invocation } from '../command.js';
 import { logIn } from '../execute/log-in.js';
 import { chooseTarget, planSqlTarget } from '../plan/choose-target.js';
 import type { SqlTarget } from '../plan/choose-target.js';
 import { UsageError } from '../usage-error.js';
 
-const settings = { ...serverSettings, ...monitorSettings } as const;
+const settings = {
+  ...sqlServerSettings,
+  target: { ...sqlServerSettings.target, about: 'TiDB server to connect to: tidb://user@host:port' },
+  ...monitorSettings,
+} as const;
 
 export const monitorCommand: CommandDefinition<typeof settings> = {
   name: 'monitor',

@@ -1,4 +1,4 @@
-import { outputSettings, pythonSettings, runSettings, serverSettings } from '../../config/settings.js';
+import { outputSettings, pythonSettings, runSettings, sqlServerSettings } from '../../config/settings.js';
 import { findPythonFiles } from '../../plugin/python/find-python-files.js';
 import type { CommandDefinition, Invocation } from '../command.js';
 import { readBaseline } from '../plan/baseline.js';
@@ -8,7 +8,7 @@ import type { PythonTests, TestsPlan } from '../plan/plan.js';
 import { rejectFlags } from '../plan/reject-flags.js';
 
 const settings = {
-  ...serverSettings,
+  ...sqlServerSettings,
   ...startSetting,
   ...pythonSettings,
   'run.tests': runSettings['run.tests'],

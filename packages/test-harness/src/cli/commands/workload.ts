@@ -16,7 +16,12 @@ import { UsageError } from '../usage-error.js';
 
 const settings = {
   ...serverSettings,
-  target: { ...serverSettings.target, defaultText: 'an embedded TiKV cluster' },
+  target: {
+    ...serverSettings.target,
+    about:
+      'Server to run on: mysql://user@host:port/database (also tidb:// and mariadb://), tikv://pd1,pd2, etcd://user@host:port, or tikv or etcd for an embedded cluster',
+    defaultText: 'an embedded TiKV cluster',
+  },
   ...workloadSettings,
   'run.seed': { ...runSettings['run.seed'], group: 'Workload', about: 'Seed for operations and faults' },
   'output.json': outputSettings['output.json'],

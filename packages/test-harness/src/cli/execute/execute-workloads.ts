@@ -38,6 +38,8 @@ export async function executeClusterWorkloads(
         if (announces) io.print(workloadLine(workload));
       },
     });
+    progress?.clear();
+    if (announces) io.print('');
     return { kind: 'workloads', result };
   } finally {
     progress?.stop();

@@ -7,10 +7,13 @@ import { wirePrefix } from './wire-key.js';
 
 /** The address of a TiKV cluster and the keyspace to use. */
 export interface ClusterAddress {
+  /** The `host:port` addresses of PD. */
   readonly pd: readonly string[];
+  /** TiKV's API version. */
   readonly apiVersion: 1 | 2;
   /** The keyspace, with API version 2. */
   readonly keyspace: string | undefined;
+  /** The TLS options. Without them, connections are in plain text. */
   readonly tls?: ChannelTls | undefined;
 }
 

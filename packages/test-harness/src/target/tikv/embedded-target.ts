@@ -5,9 +5,13 @@ import type { Logger } from '@tikv-client/runtime';
 import { openClient } from './client-target.js';
 import { borderKey, wirePrefix } from './wire-key.js';
 
+/** The shape of an embedded TiKV cluster. */
 export interface EmbeddedTargetOptions {
+  /** TiKV's API version. Only version 2 can hold raw and transactional keys together. */
   readonly apiVersion: 1 | 2;
+  /** The number of stores. */
   readonly stores: number;
+  /** The initial number of regions. */
   readonly regions: number;
 }
 
