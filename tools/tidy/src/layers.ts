@@ -75,9 +75,9 @@ export const layers: Readonly<Record<string, Layer>> = {
   checkers: { layer: 'testing', mayImport: [] },
   simulator: { layer: 'testing', mayImport: ['runtime', 'transport'] },
   workflow: { layer: 'testing', mayImport: ['runtime', 'errors'] },
-  'sql-session': { layer: 'testing', mayImport: ['runtime', 'errors', 'backoff'] },
+  'sql-session': { layer: 'testing', mayImport: ['runtime', 'errors'] },
   'sql-schedule': { layer: 'testing', mayImport: ['runtime', 'errors', 'text-file', 'simulator', 'sql-session'] },
-  workloads: { layer: 'testing', mayImport: ['runtime', 'errors', 'backoff', 'checkers'] },
+  workloads: { layer: 'testing', mayImport: ['runtime', 'checkers'] },
   'tidb-import-mock': { layer: 'testing', mayImport: ['runtime'], testsMayImport: ['sql-session'] },
   'sql-test': {
     layer: 'testing',
