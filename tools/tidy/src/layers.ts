@@ -88,7 +88,6 @@ export const layers: Readonly<Record<string, Layer>> = {
     layer: 'testing',
     mayImport: [
       'runtime',
-      'backoff',
       'errors',
       'backoff',
       'text-file',
