@@ -51,10 +51,10 @@ async function membersOf(server: Command): Promise<readonly string[]> {
 }
 
 test('members find each other through another etcd; one too many is turned away, and so is one without a size', async () => {
-  const [port = 0, a = 0, b = 0, c = 0] = await freePorts(4);
+  const [port = 0, a = 0, b = 0, c = 0, closed = 0] = await freePorts(5);
   const registry = start('registry', port, []);
   const endpoint = await endpointOf(registry);
-  const flags = [`--discovery-endpoints=http://127.0.0.1:1,http://${endpoint}`, '--discovery-token=blue'];
+  const flags = [`--discovery-endpoints=http://127.0.0.1:${closed},http://${endpoint}`, '--discovery-token=blue'];
   const early = start('early', a, flags);
   expect(await early.exitCode).toBe(1);
   expect(early.lines.at(-1)).toContain('failed to join discovery cluster (discovery: size key not found)');
@@ -85,8 +85,12 @@ test('members find each other through another etcd; one too many is turned away,
 });
 
 test('a member that looks for others can be stopped', async () => {
-  const [port = 0] = await freePorts(1);
-  const flags = ['--discovery-endpoints=127.0.0.1:1', '--discovery-token=x', '--discovery-request-timeout=100ms'];
+  const [port = 0, closed = 0] = await freePorts(2);
+  const flags = [
+    `--discovery-endpoints=127.0.0.1:${closed}`,
+    '--discovery-token=x',
+    '--discovery-request-timeout=100ms',
+  ];
   const server = start('one', port, flags);
   await server.line('retry connecting to discovery service');
   server.stop();

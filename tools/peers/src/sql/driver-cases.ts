@@ -1,4 +1,5 @@
 import { deepEqual, equal, ok, rejects } from 'node:assert/strict';
+import { freePorts } from '@tikv-client/simulator';
 import { openSqlServer, SqlError } from '@tikv-client/sql-session';
 import type { SqlCase } from './sql-case.js';
 
@@ -60,7 +61,8 @@ export const driverCases: readonly SqlCase[] = [
     async run({ server }) {
       await using connection = await server.connect();
       await rejects(connection.query('SELECT * FROM nowhere'), { errno: 1146, sqlState: '42S02', class: 'statement' });
-      await rejects(openSqlServer('mysql://root@127.0.0.1:1/test'), { errno: 2003, class: 'connection' });
+      const [closed] = await freePorts(1);
+      await rejects(openSqlServer(`mysql://root@127.0.0.1:${closed}/test`), { errno: 2003, class: 'connection' });
       const stranger = server.address.replace('root@', 'stranger@');
       await rejects(openSqlServer(stranger), { errno: 1045, class: 'statement' });
       await rejects(server.connect({ database: 'nowhere' }), { errno: 1049 });
