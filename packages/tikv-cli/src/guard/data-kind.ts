@@ -10,7 +10,7 @@ const timestampBytes = 8;
 const sampleKeys = { write: 16, watch: 4096 };
 
 /** Whether a key of the `default` column family holds a transaction's long value: a memcomparable key, then a timestamp. */
-export function isVersionedKey(key: Uint8Array): boolean {
+function isVersionedKey(key: Uint8Array): boolean {
   try {
     return decodeBytes(key).next === key.length - timestampBytes;
   } catch {
