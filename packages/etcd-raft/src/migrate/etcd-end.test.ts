@@ -50,7 +50,7 @@ test('a place that does not answer is named soon, and whoever stops waiting for 
 test.each([
   'TLS: self-signed certificate',
   'this port may speak plain text, not TLS: TLS: wrong version number',
-  'the server demands a client certificate: the connection broke: tlsv13 alert certificate required',
+  'the server requires a client certificate: the connection broke: tlsv13 alert certificate required',
 ])('what TLS refuses ends it at once: %s', async (message) => {
   const { clock, outcome } = grant([{ code: StatusCode.UNAVAILABLE, message }]);
   expect(await outcome).toBe(`no response from http://old:2379 (${message})`);
