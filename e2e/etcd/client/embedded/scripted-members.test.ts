@@ -223,6 +223,9 @@ describe('a cluster that is replaced by another one', () => {
     expect(lease.lost.aborted).toBe(false);
     state.header = { clusterId: 2n, revision: 50n };
     await run(clock.sleep(11_000));
-    expect(lease.lost.reason).toMatchObject({ kind: 'leaseLost', message: expect.stringContaining('different cluster') });
+    expect(lease.lost.reason).toMatchObject({
+      kind: 'leaseLost',
+      message: expect.stringContaining('different cluster'),
+    });
   });
 });
