@@ -156,7 +156,7 @@ export interface ServerTls extends TlsLimits {
   readonly clientCa?: string | Uint8Array | undefined;
   /**
    * Checks a client whose certificate is trusted. `chain` is that certificate, followed by at least the intermediates
-   * that lead to a trust anchor. The connection is closed if the promise rejects.
+   * that lead to a trust anchor. `address` is the client's. The connection is closed if the promise rejects.
    */
   readonly checkClient?: ((chain: readonly X509Certificate[], address: string) => Promise<void>) | undefined;
   /**
