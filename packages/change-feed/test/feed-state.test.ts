@@ -112,7 +112,7 @@ describe('FeedState', () => {
     ['the open prewrites', [prewrite('a', 11, big), prewrite('b', 12, big)]],
   ])('fails if %s cannot fit', (_, rows) => {
     const state = stateOf();
-    expect(() => state.accept(ready(state), rows)).toThrow(/too large.*bufferBytes/);
+    expect(() => state.accept(ready(state), rows)).toThrow(/cannot hold .* raise bufferBytes/);
   });
 
   test('delivers every change once and in order, under random registrations, scans and pauses', () => {

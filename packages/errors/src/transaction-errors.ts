@@ -8,14 +8,14 @@ export interface TooLargeFields {
   readonly size: number;
   /** The maximum size, in bytes. */
   readonly limit: number;
-  /** The option that sets the limit, for the message. @default the transaction client's option for `what` */
-  readonly option?: string | undefined;
+  /** Replaces the default message, which names the transaction client's option for `what`. */
+  readonly message?: string | undefined;
 }
 
 /** Options of the transactions of a client. */
 const optionOf = { key: 'maxKeyBytes', entry: 'maxEntryBytes', transaction: 'maxTxnBytes' } as const;
 
-/** A key, entry or transaction exceeds its size limit. The write that threw it had no effect. */
+/** A key, entry or transaction exceeds its size limit. A write that throws it has no effect. */
 export class TooLargeError extends TikvError implements TooLargeFields {
   static readonly codes = ['TOO_LARGE'] as const;
   static {
@@ -27,9 +27,9 @@ export class TooLargeError extends TikvError implements TooLargeFields {
   readonly limit: number;
 
   constructor(fields: TooLargeFields, options?: TikvErrorOptions) {
-    const { what, size, limit, option = `txn.${optionOf[what]}` } = fields;
-    const message = `the ${what} is too large: ${size} bytes, the limit is ${limit} (${option})`;
-    super('TOO_LARGE', message, options);
+    const { what, size, limit } = fields;
+    const message = `the ${what} is too large: ${size} bytes, the limit is ${limit} (txn.${optionOf[what]})`;
+    super('TOO_LARGE', fields.message ?? message, options);
     this.what = what;
     this.size = size;
     this.limit = limit;

@@ -194,7 +194,10 @@ export class FeedState {
       this.#matcherBytes += matcher.bytes;
     }
     if (this.bytes > limit && !(this.isFull && buffer.bytes <= limit)) {
-      throw new TooLargeError({ what: 'transaction', size: this.bytes, limit, option: 'bufferBytes of watch' });
+      const message =
+        `the change feed's buffer of ${limit} bytes cannot hold one commit (${buffer.bytes} bytes) and the ` +
+        `open transactions (${this.#matcherBytes} bytes so far); raise bufferBytes`;
+      throw new TooLargeError({ what: 'transaction', size: this.bytes, limit, message });
     }
   }
 }
