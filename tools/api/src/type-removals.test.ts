@@ -41,6 +41,18 @@ const cases: [name: string, before: string, after: string, removed: string[]][] 
     ['f(argument 1).c'],
   ],
   [
+    'nothing when an overload with a wider first parameter is added',
+    'export function f(a: string[], o: { b: 1 }): 1',
+    'export function f(a: string[] | number[], o: { c: 1 }): 2; export function f(a: string[], o: { b: 1 }): 1 | 3',
+    [],
+  ],
+  [
+    'nothing when a parameter becomes generic and still takes its old type',
+    'export class A { f(a: string): void }',
+    'export class A<K extends string | number[] = string> { f(a: K & string): void }',
+    [],
+  ],
+  [
     'nothing by additions',
     "export type A = 'a'; export function f(a: A): void",
     "export type A = 'a' | 'b'; export function f(a: string, b?: 1): void; export const c: 1;",

@@ -118,7 +118,8 @@ class Comparison {
   }
 
   #constraintOf(type: ts.Type): ts.Type {
-    return type.flags & ts.TypeFlags.TypeParameter ? (this.#checker.getBaseConstraintOfType(type) ?? type) : type;
+    const isGeneric = type.flags & (ts.TypeFlags.TypeParameter | ts.TypeFlags.Intersection);
+    return isGeneric ? (this.#checker.getBaseConstraintOfType(type) ?? type) : type;
   }
 
   /** The union member that corresponds to `type`: equal discriminants count most, then shared names. */
@@ -197,15 +198,18 @@ class Comparison {
   #closestOverload(signature: ts.Signature, overloads: readonly ts.Signature[]): ts.Signature | undefined {
     const membersOf = ({ parameters }: ts.Signature): string[] =>
       parameters.flatMap((parameter, position) =>
-        unionMembers(this.#checker.getTypeOfSymbol(parameter))
+        unionMembers(this.#constraintOf(this.#checker.getTypeOfSymbol(parameter)))
           .flatMap((type) =>
             isObject(type) ? type.getProperties().map(propertyName) : this.#checker.typeToString(type),
           )
           .map((name) => `${position} ${name}`),
       );
     const wanted = new Set(membersOf(signature));
-    const score = (overload: ts.Signature): number => membersOf(overload).filter((name) => wanted.has(name)).length;
-    return overloads.toSorted((a, b) => score(b) - score(a))[0];
+    const shared = (overload: ts.Signature): number =>
+      new Set(membersOf(overload).filter((name) => wanted.has(name))).size;
+    const extra = (overload: ts.Signature): number =>
+      Math.abs(overload.parameters.length - signature.parameters.length);
+    return overloads.toSorted((a, b) => shared(b) - shared(a) || extra(a) - extra(b))[0];
   }
 }
 
