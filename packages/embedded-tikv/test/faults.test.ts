@@ -53,6 +53,8 @@ describe('the catalogue of faults', () => {
     expect(all(5).map(({ details }) => details)).toEqual(all(5).map(({ details }) => details));
     expect(new Set(all(5).map(({ name }) => name)).size).toBe(tikvFaults.length);
     expect(() => tikvFault('kill-store')).toThrow(/^no such fault: kill-store; use one of split, merge, /);
-    expect(() => tikvFault('split').draw(new SeededRandom(1), { ...limits, keys: [] })).toThrow('keys: there is none');
+    expect(() => tikvFault('split').draw(new SeededRandom(1), { ...limits, keys: [] })).toThrow(
+      'keys: there is no target for the fault',
+    );
   });
 });

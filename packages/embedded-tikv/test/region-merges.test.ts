@@ -44,7 +44,7 @@ test('regions that do not touch stay as they are, and go on', async () => {
   const { cluster, run } = await start({ regions: 3 });
   const [first, , last] = cluster.regions();
   const merge = run(cluster.mergeRegions(first?.id ?? 0n, last?.id ?? 0n)).catch((error: unknown) => String(error));
-  expect(await merge).toContain('no neighbours');
+  expect(await merge).toContain('not adjacent');
   expect(cluster.regions()).toHaveLength(3);
   await run(cluster.splitRegion(Buffer.from([1])));
   expect(cluster.regions()).toHaveLength(4);

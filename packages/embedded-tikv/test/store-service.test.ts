@@ -463,7 +463,7 @@ describe('status port: regions and settings', () => {
 describe('createEmbeddedCluster', () => {
   const wrong: readonly [object, RegExp][] = [
     [{ store: 3 }, /^store: is not an option; use one of .*\bstores, /],
-    [{ logger: {} }, /^logger: is no option: it belongs in the second argument/],
+    [{ logger: {} }, /^logger: is not an option: pass it in the second argument/],
     [{ stores: 0 }, /^stores: /],
     [{ stores: 2.5 }, /^stores: /],
     [{ regions: 20_000 }, /^regions: /],

@@ -170,8 +170,8 @@ describe('admin API', () => {
   });
 
   test.each([
-    ['POST', 'nothing', '', 404, 'nothing: no such call'],
-    ['POST', 'constructor', '', 404, 'constructor: no such call'],
+    ['POST', 'nothing', '', 404, 'nothing: unknown operation'],
+    ['POST', 'constructor', '', 404, 'constructor: unknown operation'],
     ['GET', 'split', '', 405, 'split wants POST'],
     ['POST', 'regions', '', 405, 'regions wants GET'],
     ['POST', 'split', 'x', 400, 'the body is not JSON'],

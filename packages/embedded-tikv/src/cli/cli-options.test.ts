@@ -32,9 +32,9 @@ describe('command line', () => {
     ['--stores three', "argument 'three' is invalid"],
     ['--stores -1', "argument '-1' is invalid"],
     ['--stores', 'argument missing'],
-    ['--pd-addr 2379', 'host:port is wanted'],
-    ['--pd-addr 127.0.0.1:99999', 'host:port is wanted'],
-    ['--api-version 3', 'v1, v1ttl or v2 is wanted'],
+    ['--pd-addr 2379', 'Expected host:port'],
+    ['--pd-addr 127.0.0.1:99999', 'Expected host:port'],
+    ['--api-version 3', 'Expected v1, v1ttl or v2'],
     ['--tikv-version 8.5.0', 'Expected one of 6.5, 7.1, 7.5, 8.1, 8.5, main'],
     ['extra', 'too many arguments'],
   ])('%s is refused in one line', (line, text) => {

@@ -166,7 +166,7 @@ describe('GcStates', () => {
     expect(gc.state(1).txnSafePoint).toBe(9n);
     expect(() => gc.advanceTxnSafePoint(1, 8n, nowMs)).toThrow('[PD:gc:ErrDecreasingTxnSafePoint]');
     meta.put(own, Buffer.from('soon'));
-    expect(() => gc.state(1)).toThrow('is no timestamp');
+    expect(() => gc.state(1)).toThrow('is not a timestamp');
   });
 
   test('whatever is called, safe points never go back and the GC safe point never passes the txn safe point', () => {
