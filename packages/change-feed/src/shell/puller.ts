@@ -91,6 +91,10 @@ export class Puller {
 
   #subscribe(region: Region, store: Store): boolean {
     let stream = this.#streams.get(store.id);
+    if (stream !== undefined && stream.address !== store.address) {
+      this.#restart(stream, 'streamEnded', new Error(`store ${store.id} has moved to ${store.address}`));
+      return false;
+    }
     if (stream?.subscriptions.has(region.id) === true) return false;
     const registration = this.#state.register(region);
     if (registration === undefined) return false;
@@ -171,7 +175,12 @@ export class Puller {
     const leader = error.notLeader?.leader;
     if (leader !== undefined) cache.updateLeader(region, leader.id);
     else if (kind !== 'unknown') cache.invalidate(region, kind === 'notLeader' ? 'noLeader' : kind);
+    // A hot region can split again before any resolved timestamp arrives. That is not a failure to register.
+    const hasMoved = reason === 'epochNotMatch' || reason === 'notLeader';
+    if (hasMoved && registration.matcher.isInitialized) registration.part.retry = noRetry;
     const retry = this.#registrar.retryOf([registration.part], reason);
+    // A registration names no store, so another store that has taken over the address rejects it like any follower.
+    if (kind !== 'unknown' && retry.failures > 1) void cache.stores.resolve(stream.store);
     const level = kind === 'unknown' || retry.failures % warnAfterFailures === 0 ? 'warn' : 'debug';
     logger[level]('change feed registers a region again', { reason, failures: retry.failures, ...place });
     this.#note(reason, cause);
