@@ -229,7 +229,13 @@ describe('the demo', () => {
     expect(first!.operations).toBeGreaterThan(120);
     expect(first!.faults).toHaveLength(8);
     expect(first!.invariants).toEqual([
-      { name: 'the data can be read back', result: 'unknown', detail: 'Error: no answer', findings: [] },
+      {
+        name: 'what was written can be read back',
+        title: 'the data can be read back',
+        result: 'unknown',
+        detail: 'Error: no answer',
+        findings: [],
+      },
     ]);
     expect(second!.invariants.map((invariant) => invariant.result)).toEqual(['held', 'held']);
   });
@@ -281,13 +287,13 @@ describe('transactions in the demo', () => {
   });
 
   const bankBugs: ReadonlyArray<readonly [TxnBug, readonly string[]]> = [
-    ['drops an acknowledged commit', ['every acknowledged', 'every reported outcome']],
+    ['drops an acknowledged commit', ['every acknowledged', 'every outcome told']],
     ['drops half of a commit', ['money', 'every acknowledged']],
     ['reads the newest version', ['money']],
     ['checks no conflicts', ['money', 'every acknowledged']],
-    ['calls a commit failed', ['every acknowledged', 'every reported outcome']],
-    ['calls a failure committed', ['every acknowledged', 'every reported outcome']],
-    ['runs a commit of unknown outcome again', ['every acknowledged', 'every reported outcome']],
+    ['calls a commit failed', ['every acknowledged', 'every outcome told']],
+    ['calls a failure committed', ['every acknowledged', 'every outcome told']],
+    ['runs a commit of unknown outcome again', ['every acknowledged', 'every outcome told']],
   ];
   const small = {
     mode: 'txn',
@@ -312,24 +318,24 @@ describe('transactions in the demo', () => {
 
   test.each<[string, TxnBug, string]>([
     ['D', 'drops an acknowledged commit', 'acknowledged writes are in the final snapshot'],
-    ['F', 'drops an acknowledged commit', 'every read matches the state at its timestamp'],
-    ['F', 'reads the newest version', 'every read matches the state at its timestamp'],
-    ['F', 'checks no conflicts', 'every read matches the state at its timestamp'],
-    ['F', 'calls a commit failed', 'every reported outcome matches the versions in the store'],
-    ['append', 'drops an acknowledged commit', 'appends and reads of lists satisfy snapshot isolation'],
-    ['append', 'reads the newest version', 'appends and reads of lists satisfy snapshot isolation'],
-    ['append', 'checks no conflicts', 'appends and reads of lists satisfy snapshot isolation'],
-    ['append', 'drops half of a commit', 'on all of its keys'],
-    ['rw-register', 'checks no conflicts', 'reads and writes of registers satisfy snapshot isolation'],
-    ['rw-register', 'reads the newest version', 'reads and writes of registers satisfy snapshot isolation'],
-    ['set', 'drops an acknowledged commit', 'every acknowledged row is present'],
-    ['sequential', 'drops an acknowledged commit', 'writes become visible in order'],
+    ['F', 'drops an acknowledged commit', 'every read is the one of its timestamp'],
+    ['F', 'reads the newest version', 'every read is the one of its timestamp'],
+    ['F', 'checks no conflicts', 'every read is the one of its timestamp'],
+    ['F', 'calls a commit failed', 'every outcome told agrees with the versions in the store'],
+    ['append', 'drops an acknowledged commit', 'appends and reads of lists are those of snapshot isolation'],
+    ['append', 'reads the newest version', 'appends and reads of lists are those of snapshot isolation'],
+    ['append', 'checks no conflicts', 'appends and reads of lists are those of snapshot isolation'],
+    ['append', 'drops half of a commit', 'on all keys alike'],
+    ['rw-register', 'checks no conflicts', 'reads and writes of registers are those of snapshot isolation'],
+    ['rw-register', 'reads the newest version', 'reads and writes of registers are those of snapshot isolation'],
+    ['set', 'drops an acknowledged commit', 'every acknowledged row is there'],
+    ['sequential', 'drops an acknowledged commit', 'whoever sees a write sees those before it'],
     ['long-fork', 'reads the newest version', 'no two reads see lists grow in different orders'],
     ['monotonic', 'reads the newest version', 'no two reads see lists grow in different orders'],
-    ['counter', 'checks no conflicts', 'every read of the counter is within the possible range'],
+    ['counter', 'checks no conflicts', 'every sum is possible'],
     ['registers', 'reads the newest version', 'every read and scan of registers'],
     ['registers', 'checks no conflicts', 'every read and scan of registers'],
-    ['registers', 'calls a failure committed', 'every reported outcome matches the versions in the store'],
+    ['registers', 'calls a failure committed', 'every outcome told agrees with the versions in the store'],
   ])('workload %s finds a store that %s: %s', async (workload, bug, name) => {
     const { result } = await run(
       { ...small, records: 20, operations: 600, workloads: [workload] },

@@ -32,8 +32,8 @@ test('a server that refuses everything has kept no promise', async () => {
     measureSqlWorkload(server, sqlWorkloads['set']!(), { operations: 50 }, options, deps),
   );
   expect(result?.invariants.map(({ name, result: outcome }) => [name, outcome])).toEqual([
-    ['every acknowledged row is present', 'held'],
-    ['at least one call succeeded', 'unknown'],
+    ['every acknowledged row is there', 'held'],
+    ['something was done', 'unknown'],
   ]);
 });
 
@@ -42,7 +42,8 @@ test('what was done before the server could not be used any more is told, and it
   expect(result.operations).toBeGreaterThan(99);
   expect(result.invariants).toEqual([
     {
-      name: 'the data can be read back',
+      name: 'what was written can be read back',
+      title: 'the data can be read back',
       result: 'unknown',
       detail: expect.stringMatching(/^SqlError: 1146 .*no more/) as string,
       findings: [],

@@ -65,7 +65,7 @@ describe('workloads on whole clusters, while faults happen, find a bug that is p
       'a store forgets what was read when it chooses times for commits',
       { mode: 'txn', workloads: ['F'], records: 30 },
       { maxTsNotRaisedByRead: true },
-      'every read matches the state at its timestamp',
+      'every read is the one of its timestamp',
     ],
   ])('TiKV: %s', async (_, input, seededBugs, promise) => {
     const on =

@@ -47,13 +47,13 @@ describe.each<[string, TransactionWorkload, TxnBug, string]>([
     'listAppend',
     listAppend({ lists: keys }),
     'checks no conflicts',
-    'appends and reads of lists satisfy snapshot isolation',
+    'appends and reads of lists are those of snapshot isolation',
   ],
   [
     'registers',
     registers({ registers: keys }),
     'reads the newest version',
-    'every read and scan of registers matches the state at its timestamp',
+    'every read and scan of registers is the one of its timestamp',
   ],
 ])('%s', (_, workload, bug, invariant) => {
   test('passes on a correct store', async () => {

@@ -77,7 +77,8 @@ export function sqlSequential(): SqlWorkload {
 export function checkChains(reads: readonly ChainRead[]): Invariant {
   const torn = reads.filter(({ there }) => there.includes(true) && there.lastIndexOf(false) > there.indexOf(true));
   return {
-    name: "a client's writes become visible in order",
+    name: 'no link is missing before one that is there',
+    title: "a client's writes become visible in order",
     result: torn.length === 0 ? 'held' : 'violated',
     detail: `${reads.length} chains read`,
     findings: torn

@@ -9,6 +9,8 @@ export interface CliIo {
   readonly printStatus: (line: string) => void;
   /** The stream for live progress. Without it, none is shown. */
   readonly progress?: NodeJS.WriteStream | undefined;
+  /** Standard output as a stream, where `demo` shows its progress. */
+  readonly stdout?: NodeJS.WriteStream | undefined;
   /** The log of `--log-file`. */
   readonly log?: Logger | undefined;
   /** Collects the command's secrets as they become known. */

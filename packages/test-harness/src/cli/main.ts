@@ -27,6 +27,7 @@ async function main(): Promise<void> {
     print: (line) => process.stdout.write(`${line}\n`),
     printStatus: (line) => process.stderr.write(`${line}\n`),
     progress: process.stderr,
+    stdout: process.stdout,
     environment: process.env,
     get signal() {
       return (interruption ??= abortOnSignals());

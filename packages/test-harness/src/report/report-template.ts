@@ -20,7 +20,7 @@ export const reportTemplate = `<!doctype html>
 <% const broken = it.result.workloads.flatMap((row) => row.invariants.filter(({ result }) => result !== 'held').map((invariant) => ({ row, invariant }))); %>
 <% if (broken.length > 0) { %><h2>Invariants that did not hold</h2>
 <ul class="invariants"><% broken.forEach(({ row, invariant }) => { %>
-<li class="<%= invariant.result %>"><b><%= invariant.result %></b> <%= row.mode %> <%= row.name %>: <%= invariant.name %> <small><%= invariant.detail %></small><% invariant.findings.forEach((finding) => { %><pre><%= finding %></pre><% }) %></li><% }) %>
+<li class="<%= invariant.result %>"><b><%= invariant.result %></b> <%= row.mode %> <%= row.name %>: <%= invariant.title ?? invariant.name %> <small><%= invariant.detail %></small><% invariant.findings.forEach((finding) => { %><pre><%= finding %></pre><% }) %></li><% }) %>
 </ul><% } %>
 <h2>Workloads</h2>
 <div class="scroll"><table>
@@ -33,7 +33,7 @@ export const reportTemplate = `<!doctype html>
 <section id="workload-<%= at %>">
 <h2><%= row.mode %> <%= row.name %>: <%= row.title %></h2>
 <ul class="invariants"><% row.invariants.forEach((invariant) => { %>
-<li class="<%= invariant.result %>"><b><%= invariant.result %></b> <%= invariant.name %> <small><%= invariant.detail %></small></li><% }) %>
+<li class="<%= invariant.result %>"><b><%= invariant.result %></b> <%= invariant.title ?? invariant.name %> <small><%= invariant.detail %></small></li><% }) %>
 </ul>
 <div class="chart" id="throughput-<%= at %>" role="img" aria-label="calls per second over time"></div>
 <div class="chart" id="latency-<%= at %>" role="img" aria-label="latency over time, on a logarithmic axis"></div>

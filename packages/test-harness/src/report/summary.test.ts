@@ -42,6 +42,13 @@ describe('summary', () => {
     );
   });
 
+  test('an invariant is shown by its title, if it has one', () => {
+    const invariants = [{ ...broken[0]!, title: 'writes are ordered' }];
+    expect(formatSummary(sampleResult({ ok: false, workloads: [sampleWorkload({ invariants })] }))).toContain(
+      'VIOLATED  raw A: writes are ordered: d',
+    );
+  });
+
   test('a failure and an interruption are named', () => {
     const text = formatSummary(
       sampleResult({ ok: false, interrupted: true, failure: 'PdError: nobody answers', workloads: [] }),

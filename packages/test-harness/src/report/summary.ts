@@ -80,9 +80,9 @@ function tableOf(workloads: readonly WorkloadResult[]): string {
 function failedInvariants(workloads: readonly WorkloadResult[]): string[] {
   const lines: string[] = [];
   for (const row of workloads) {
-    for (const { name, result, detail, findings } of row.invariants) {
+    for (const { name, title = name, result, detail, findings } of row.invariants) {
       if (result === 'held') continue;
-      lines.push(`${result.toUpperCase()}  ${labelOf(row)}: ${name}: ${detail}`);
+      lines.push(`${result.toUpperCase()}  ${labelOf(row)}: ${title}: ${detail}`);
       for (const finding of findings) lines.push(...finding.split('\n').map((line) => `      ${line}`));
     }
   }

@@ -1,12 +1,12 @@
 import type { Logger } from '@tikv-client/runtime';
 import type { WorkloadResult } from './result.js';
 
-/** Logs one line for a workload's result, and one for each invariant. */
+/** Logs one line for a workload's result, and one for each invariant. Log filters match on the messages. */
 export function logWorkload(
   { mode, name, seconds, operations, failedCalls, errors, invariants }: WorkloadResult,
   logger: Logger | undefined,
 ): void {
   const workload = `${mode} ${name}`;
   logger?.info('workload', { workload, seconds, operations, failed: failedCalls, errors });
-  for (const one of invariants) logger?.[one.result === 'held' ? 'info' : 'error']('invariant', { workload, ...one });
+  for (const one of invariants) logger?.[one.result === 'held' ? 'info' : 'error']('promise', { workload, ...one });
 }

@@ -138,7 +138,8 @@ export function resultOf(
 
 /** If no call succeeds, every other invariant holds trivially. */
 const idle: Invariant = {
-  name: 'at least one call succeeded',
+  name: 'something was done',
+  title: 'at least one call succeeded',
   result: 'unknown',
   detail: 'no call succeeded, so the other invariants were not tested',
   findings: [],

@@ -2,7 +2,7 @@ import type { KeyMode } from '@tikv-client/workloads';
 import { minValueBytes } from '@tikv-client/workloads/internal';
 import { z } from 'zod';
 import { maxTxnOperations } from '../target/etcd/transaction-limit.js';
-import { registry, workloadNames } from './registry.js';
+import { builtInWorkloads, workloadNames } from './registry.js';
 
 const address = z.string().regex(/^(\[[0-9a-fA-F:]+\]|[^\s:,/]+):\d{1,5}$/, 'must be host:port');
 
@@ -20,7 +20,7 @@ export const demoOptionsSchema = z
   .strictObject({
     /** The key spaces to use. @default 'both', or 'raw' with `data` or API version 1 */
     mode: z.enum(modeChoices).optional(),
-    /** The names of workloads in `registry`. @default a selection that fits in a minute */
+    /** The names of workloads in `registry`, or `feed`. @default a selection that fits in a minute */
     workloads: z
       .array(z.string().refine((name) => workloadNames.includes(name), `must be one of ${workloadNames.join(', ')}`))
       .min(1)
@@ -105,7 +105,8 @@ export const demoOptionsSchema = z
       reject('workloads', 'cannot be combined with --data');
     const modes = modesOf(options);
     const inOtherMode = (options.workloads ?? []).filter(
-      (name) => workloadNames.includes(name) && !registry.some((row) => row.name === name && modes.includes(row.mode)),
+      (name) =>
+        workloadNames.includes(name) && !builtInWorkloads.some((row) => row.name === name && modes.includes(row.mode)),
     );
     if (inOtherMode.length > 0) {
       reject('workloads', `${inOtherMode.join(', ')}: not available in mode ${modes.join()}; choose another --mode`);

@@ -22,7 +22,7 @@ function numbered(prefix: string, count: number): string[] {
 }
 
 /** The built-in workloads for TiKV and etcd, in the order in which they run. */
-export const registry: readonly Workload[] = [
+export const builtInWorkloads: readonly Workload[] = [
   ...letters.map(rawYcsb),
   rawRegisters,
   transactionsOnTarget('transfers', ({ accounts }) =>
@@ -45,8 +45,11 @@ export const registry: readonly Workload[] = [
   ...letters.map(txnYcsb),
 ];
 
+/** The built-in workloads that run on every `Target`. It omits `feed`, which needs a change feed: use `runDemo` for that. */
+export const registry: readonly Workload[] = builtInWorkloads.filter(({ needsChangeFeed }) => needsChangeFeed !== true);
+
 /** The workloads that the demo runs by default. */
 export const defaultWorkloadNames: readonly string[] = ['A', 'F', 'registers', 'bank', 'append', 'feed'];
 
 /** The distinct names that `--workloads` accepts. */
-export const workloadNames: readonly string[] = [...new Set(registry.map(({ name }) => name))];
+export const workloadNames: readonly string[] = [...new Set(builtInWorkloads.map(({ name }) => name))];

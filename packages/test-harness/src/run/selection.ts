@@ -2,7 +2,7 @@ import type { Workload } from '@tikv-client/workloads';
 import { fileWorkload } from '../data/key-values/file-workload.js';
 import type { DemoOptions } from './options.js';
 import { apiVersionOf, isExplicitSelection, isReal, modesOf } from './options.js';
-import { registry, defaultWorkloadNames } from './registry.js';
+import { builtInWorkloads, defaultWorkloadNames } from './registry.js';
 
 /** The workloads that the options select, in registry order. */
 export function selectWorkloads(
@@ -14,7 +14,7 @@ export function selectWorkloads(
   if (data !== undefined) return modes.map((mode) => fileWorkload(data, mode));
   const names = options.workloads ?? defaultWorkloadNames;
   const includesFeed = isExplicitSelection(options.workloads) || (hasChangeFeed && isFeedSafe(options));
-  return registry.filter(
+  return builtInWorkloads.filter(
     ({ mode, name, needsChangeFeed }) =>
       modes.includes(mode) && names.includes(name) && (includesFeed || needsChangeFeed !== true),
   );

@@ -27,7 +27,13 @@ export async function verifyWorkload(
 /** The inconclusive invariant for data that could not be read back. */
 export function notReadBack(error: unknown): Invariant {
   const detail = describeError(error);
-  return { name: 'the data can be read back', result: 'unknown', detail, findings: [] };
+  return {
+    name: 'what was written can be read back',
+    title: 'the data can be read back',
+    result: 'unknown',
+    detail,
+    findings: [],
+  };
 }
 
 /** After PD's clock is set back, it issues no usable timestamps until it has caught up. */

@@ -1,9 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { PassThrough } from 'node:stream';
+import { startImportServer } from '@tikv-client/tidb-import-mock';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { commands } from '../../src/cli/commands/commands.js';
 import { describeLoginError } from '../../src/cli/execute/log-in.js';
 import { parseCommandLine } from '../../src/cli/parse/parse-command-line.js';
+import { runHarness } from '../../src/cli/run-harness.js';
 import { programInFolder } from './program.js';
 import { testModule } from './test-module.js';
 
@@ -59,7 +62,49 @@ test('the demo prints, logs and writes its results as the other commands do', as
     `json: ${join(folder, 'd.json')}`,
     `report: ${join(folder, 'd.html')}`,
   ]);
-  expect(readFileSync(join(folder, 'd.1.log'), 'utf8')).toContain('"message":"invariant"');
+  expect(readFileSync(join(folder, 'd.1.log'), 'utf8')).toContain('"message":"promise"');
+});
+
+test('the demo shows its progress on standard output, and has a default report name that scripts know', async () => {
+  const [stdout, progress] = [new PassThrough(), new PassThrough()];
+  const lines: string[] = [];
+  const io = {
+    print: (line: string) => void lines.push(line),
+    printStatus: () => undefined,
+    stdout: stdout as unknown as NodeJS.WriteStream,
+    progress: progress as unknown as NodeJS.WriteStream,
+    environment: {},
+    signal: new AbortController().signal,
+    interactive: false,
+  };
+  const cwd = vi.spyOn(process, 'cwd').mockReturnValue(folder);
+  onTestFinished(() => cwd.mockRestore());
+  await runHarness('demo --workloads A --mode raw --records 20 --operations 50 --faults none'.split(' '), io);
+  expect([String(stdout.read()), progress.read()]).toEqual([expect.stringContaining('raw A'), null]);
+  expect(lines.at(-1)).toContain(`report: ${join(folder, 'reports', 'main-job-')}`);
+});
+
+test("the value of a module's flag may look like a built-in flag", async () => {
+  const settings = "{ 'plugin.own.args': { flag: '--client-args <text>', about: '', schema } }";
+  const schema = 'const schema = { safeParse: (data) => ({ success: true, data }) };';
+  write('args.mjs', `${schema}\nexport const settings = ${settings};\nexport const tests = () => [];\n`);
+  const args = ['run', join(folder, 'args.mjs'), '--client-args', '--port=none'];
+  expect(await parseCommandLine(args, commands, { environment: {}, version: '' })).toMatchObject({
+    config: { values: { 'plugin.own.args': '--port=none' } },
+  });
+});
+
+test('results are written even if the recording cannot be saved, and the error is not swallowed', async () => {
+  const gone = JSON.stringify(join(folder, 'gone'));
+  const run = `async run(t) { rmSync(${gone}, { recursive: true }); t.expect.equal(1, 1); }`;
+  const definition = `{ id: 'own', suite: 'own', title: 'own', tags: [], needs: [], ${run} }`;
+  write('removes.mjs', `import { rmSync } from 'node:fs';\nexport const own = ${definition};\n`);
+  const server = await startImportServer();
+  onTestFinished(() => server.close());
+  await expect(
+    call('run @removes.mjs --record @gone/r.jsonl --json @kept.json', { TIDB_URL: server.url }),
+  ).rejects.toThrow('ENOENT');
+  expect(JSON.parse(readFileSync(join(folder, 'kept.json'), 'utf8'))).toMatchObject({ ok: true });
 });
 
 test('an unknown host gets advice', () => {

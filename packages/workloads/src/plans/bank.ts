@@ -85,21 +85,28 @@ const shown = 3;
 
 function invariantsOf(verdict: BankVerdict, accounts: number): Invariant[] {
   const { acknowledged, failed, undetermined } = verdict.transfers;
-  const invariant = (name: string, detail: string, which: readonly BankFindingKind[]): Invariant => {
+  const invariant = (
+    names: Pick<Invariant, 'name' | 'title'>,
+    detail: string,
+    which: readonly BankFindingKind[],
+  ): Invariant => {
     const findings = verdict.findings
       .filter(({ kind }) => which.includes(kind))
       .map(({ kind, text }) => `${kind}: ${text}`);
     const broken = which.some((kind) => (verdict.counts[kind] ?? 0) > 0);
-    return { name, result: broken ? 'violated' : 'held', detail, findings: findings.slice(0, shown) };
+    return { ...names, result: broken ? 'violated' : 'held', detail, findings: findings.slice(0, shown) };
   };
   return [
     invariant(
-      'money is conserved in every snapshot',
+      { name: 'money is conserved in every snapshot' },
       `${verdict.snapshots} snapshots of ${accounts} accounts, ${verdict.replayed} balances compared with those at their timestamps`,
       ['money not conserved', 'read differs from its timestamp'],
     ),
     invariant(
-      'every acknowledged transfer is present exactly once, and no failed one is present',
+      {
+        name: 'every acknowledged transfer is present exactly once, no failed one ever',
+        title: 'every acknowledged transfer is present exactly once, and no failed one is present',
+      },
       `${acknowledged} acknowledged, ${failed} failed, ${undetermined} undetermined of which ${verdict.undeterminedPresent} committed`,
       [
         'acknowledged transfer missing',

@@ -46,7 +46,8 @@ export function checkRevisions(truth: readonly Change[], calls: readonly Revisio
   const findings = [...changes.problems, ...calls.flatMap((call) => problemOf(call, changes) ?? [])];
   findings.push(...sharedRevisions(calls), ...tooOld(calls, changes));
   return {
-    name: 'responses match their revisions, and revisions follow real time',
+    name: 'answers fit to revisions, and revisions to time',
+    title: 'responses match their revisions, and revisions follow real time',
     result: findings.length === 0 ? 'held' : 'violated',
     detail: `${truth.length} changes, ${calls.filter(({ answer }) => answer !== undefined).length} responses`,
     findings: findings.slice(0, shown),

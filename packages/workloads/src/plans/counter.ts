@@ -24,7 +24,8 @@ export function checkCounter(operations: readonly Operation<CounterCall, number>
       findings.push(`a read returned ${output}, expected ${min} to ${max}`);
   }
   return {
-    name: 'every read of the counter is within the possible range',
+    name: 'every sum is possible',
+    title: 'every read of the counter is within the possible range',
     result: findings.length === 0 ? 'held' : 'violated',
     detail: `${reads} reads`,
     findings: findings.slice(0, 3),

@@ -28,7 +28,12 @@ export function checkAppends(
   return {
     invariants: [
       {
-        name: `appends and reads of lists ${options.level === 'serializable' ? 'are serializable' : 'satisfy snapshot isolation'}`,
+        ...(options.level === 'serializable'
+          ? { name: 'appends and reads of lists are serializable' }
+          : {
+              name: 'appends and reads of lists are those of snapshot isolation',
+              title: 'appends and reads of lists satisfy snapshot isolation',
+            }),
         result: anomalies.length > 0 ? 'violated' : result === 'unknown' ? 'unknown' : 'held',
         detail: `${transactions.committed} transactions, ${dependencies} dependencies`,
         findings: describeAnomalies(anomalies, history),

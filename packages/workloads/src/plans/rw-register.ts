@@ -15,7 +15,12 @@ export function checkReadsAndWrites(
   return {
     invariants: [
       {
-        name: `reads and writes of registers ${options.level === 'serializable' ? 'are serializable' : 'satisfy snapshot isolation'}`,
+        ...(options.level === 'serializable'
+          ? { name: 'reads and writes of registers are serializable' }
+          : {
+              name: 'reads and writes of registers are those of snapshot isolation',
+              title: 'reads and writes of registers satisfy snapshot isolation',
+            }),
         result: anomalies.length > 0 ? 'violated' : result === 'unknown' ? 'unknown' : 'held',
         detail: `${transactions.committed} transactions, ${dependencies} dependencies`,
         findings: describeAnomalies(anomalies, history),

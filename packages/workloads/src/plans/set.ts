@@ -28,7 +28,8 @@ export function checkSet<Element extends string | number>(
     found.size === 0 ? [] : [`${found.size} ${what}: ${[...found].slice(0, 5).join(', ')}`];
   const acknowledged = added.reduce((sum, { outcome }) => sum + Number(outcome === 'ok'), 0);
   return {
-    name: 'every acknowledged row is present',
+    name: 'every acknowledged row is there',
+    title: 'every acknowledged row is present',
     result: lost.size + unexpected.size === 0 ? 'held' : 'violated',
     detail: `${acknowledged} acknowledged rows, ${reads} reads`,
     findings: [...describe('acknowledged rows lost', lost), ...describe('rows that were never added', unexpected)],

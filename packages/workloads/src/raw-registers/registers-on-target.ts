@@ -61,7 +61,8 @@ function open({ clock, settings, prefix, random, signal }: WorkloadEnvironment):
       return [
         ...checkRawHistory(recorder, (key) => final.get(key) ?? null),
         {
-          name: 'scans are ordered and respect their range and limit',
+          name: 'scans are in order, inside their range and limit',
+          title: 'scans are ordered and respect their range and limit',
           result: broken.length === 0 ? 'held' : 'violated',
           detail: `${recorder.coverage().attempts} attempts`,
           findings: broken.slice(0, 3),

@@ -127,7 +127,8 @@ async function compareWithStore(
     findings.push(`${id}, started at ${startTs}, ${problem}: committed to ${where.join(', ')}`);
   }
   const invariant: Invariant = {
-    name: 'every reported outcome matches the versions in the store, on all of its keys',
+    name: 'every outcome told agrees with the versions in the store, on all keys alike',
+    title: 'every reported outcome matches the versions in the store, on all of its keys',
     result: findings.length === 0 ? 'held' : 'violated',
     detail: `${truth.size} outcomes`,
     findings: findings.slice(0, shown),

@@ -37,7 +37,8 @@ export function registers({ registers: keys }: RegistersOptions): TransactionWor
       return {
         invariants: [
           {
-            name: 'every read and scan of registers matches the state at its timestamp',
+            name: 'every read and scan of registers is the one of its timestamp',
+            title: 'every read and scan of registers matches the state at its timestamp',
             result: ok ? 'held' : 'violated',
             detail: `${reads} reads of ${transactions} transactions`,
             findings,

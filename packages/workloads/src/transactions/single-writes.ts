@@ -81,7 +81,8 @@ function checkSessions(history: readonly Transaction[]): Invariant {
       }
     }
   return {
-    name: "a client's writes become visible in order",
+    name: 'whoever sees a write sees those before it by the same client',
+    title: "a client's writes become visible in order",
     result: findings.length === 0 ? 'held' : 'violated',
     detail: `${reads} reads, ${sessions.size} writing clients`,
     findings: findings.slice(0, 3),

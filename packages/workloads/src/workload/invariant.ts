@@ -1,7 +1,9 @@
 /** The result of checking one invariant. */
 export interface Invariant {
-  /** The invariant, as a statement. */
+  /** The statement that identifies the invariant. Built-in names never change, so programs can match on them. */
   readonly name: string;
+  /** The wording that summaries and reports show, if it differs from `name`. */
+  readonly title?: string | undefined;
   /** Whether it held. `unknown` means that the check was inconclusive, and does not count as a pass. */
   readonly result: 'held' | 'violated' | 'unknown';
   /** A summary of what was checked. */

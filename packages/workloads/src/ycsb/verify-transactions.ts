@@ -53,7 +53,8 @@ export async function verifyTransactions(
       findings: state.findings,
     },
     {
-      name: 'every read matches the state at its timestamp',
+      name: 'every read is the one of its timestamp',
+      title: 'every read matches the state at its timestamp',
       result: reads.ok ? 'held' : 'violated',
       detail: `${reads.reads} reads of ${reads.transactions} transactions`,
       findings: reads.findings,
@@ -79,7 +80,8 @@ function outcomes(transactions: readonly Transaction[], commits: ReadonlyMap<big
     );
   }
   return {
-    name: 'every reported outcome matches the versions in the store',
+    name: 'every outcome told agrees with the versions in the store',
+    title: 'every reported outcome matches the versions in the store',
     result: findings.length === 0 ? 'held' : 'violated',
     detail: `${compared} outcomes`,
     findings: findings.slice(0, shown),

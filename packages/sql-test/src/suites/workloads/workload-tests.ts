@@ -32,9 +32,9 @@ function workloadTest(name: string, workload: SqlWorkload, durationMs: number | 
         prepare: workload.wantsSnapshots === true ? [settingForSnapshots(t.server)] : [],
       });
       t.note(`${ended.done} operations, ${ended.failed} failed, ${ended.unknown} with unknown outcome`);
-      for (const { name: promise, result, detail, findings } of invariants) {
-        t.note(`${promise}: ${detail}`);
-        t.expect.equal([result, ...findings], ['held'], promise);
+      for (const { name, title = name, result, detail, findings } of invariants) {
+        t.note(`${title}: ${detail}`);
+        t.expect.equal([result, ...findings], ['held'], title);
       }
     },
   });

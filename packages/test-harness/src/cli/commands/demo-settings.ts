@@ -151,6 +151,6 @@ export const demoSettings = {
   'output.report': {
     ...outputSettings['output.report'],
     about: 'Write the HTML report to this file',
-    defaultText: 'reports/demo-TIMESTAMP.html',
+    defaultText: 'reports/main-job-TIMESTAMP.html',
   },
 } as const;

@@ -49,7 +49,7 @@ async function planDemo({ config, io }: Invocation<typeof demoSettings>): Promis
   const json = values['output.json'];
   const outputs = planOutputs({
     'output.json': json && resolve(json),
-    'output.report': resolve(values['output.report'] ?? join('reports', `demo-${stamp}.html`)),
+    'output.report': resolve(values['output.report'] ?? join('reports', `main-job-${stamp}.html`)),
   });
   return {
     kind: 'cluster-workloads',

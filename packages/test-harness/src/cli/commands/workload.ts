@@ -3,7 +3,7 @@ import type { RunLimits } from '@tikv-client/workloads';
 import type { ClusterTarget } from '../../config/cluster-target.js';
 import type { ServerChoice } from '../../config/server-choice.js';
 import { outputSettings, runSettings, serverSettings, workloadSettings } from '../../config/settings.js';
-import { registry, workloadNames } from '../../run/registry.js';
+import { builtInWorkloads, workloadNames } from '../../run/registry.js';
 import type { CommandDefinition, Invocation } from '../command.js';
 import { chooseTarget, planSqlServer } from '../plan/choose-target.js';
 import type { SqlTarget } from '../plan/choose-target.js';
@@ -126,7 +126,7 @@ async function planOnCluster(
   const { config, replay } = invocation;
   const { values } = config;
   rejectFlags(config, settings, { 'workload.prepare': 'applies only to SQL servers' });
-  const workload = registry.findLast((row) => row.name === name);
+  const workload = builtInWorkloads.findLast((row) => row.name === name);
   if (workload === undefined)
     throw new UsageError(`unknown workload ${name} for ${target.kind}; available: ${workloadNames.join(', ')}`);
   const { 'workload.faults': faults, 'workload.start': start } = values;

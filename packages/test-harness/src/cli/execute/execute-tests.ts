@@ -1,6 +1,5 @@
 import { systemClock } from '@tikv-client/runtime';
 import type { TestResult } from '@tikv-client/sql-test';
-import { messageOf } from '../../config/error-text.js';
 import { printedLines, statementLines, testLine } from '../../report/test-summary.js';
 import { dispatchJobs } from '../../run/tests/dispatch-jobs.js';
 import type { Job } from '../../run/tests/job.js';
@@ -20,9 +19,30 @@ import { TestProgress } from './test-progress.js';
 
 /** Runs the tests of a plan, and compares them with its baseline if it has one. */
 export async function executeTests(plan: TestsPlan, io: CliIo): Promise<CommandOutcome> {
+  const opened = await openJobs(plan.source, io);
+  const outcome = await runOpenedJobs(opened, plan, io).catch(async (error: unknown) => {
+    await closeAndSave(opened);
+    throw error;
+  });
+  const closeError = await closeAndSave(opened).catch((error: unknown) => error);
+  return { kind: 'tests', ...outcome, closeError };
+}
+
+async function closeAndSave({ close, save }: OpenedJobs): Promise<void> {
+  try {
+    await close();
+  } finally {
+    save?.();
+  }
+}
+
+async function runOpenedJobs(
+  opened: OpenedJobs,
+  plan: TestsPlan,
+  io: CliIo,
+): Promise<{ readonly run: TestRunResult; readonly findings: string | undefined }> {
   const { workers, repeat, seed, baseline, outputs } = plan;
   const { signal } = io;
-  const opened = await openJobs(plan.source, io);
   const progress = new TestProgress(io, systemClock);
   try {
     const startedAt = systemClock.now();
@@ -56,12 +76,9 @@ export async function executeTests(plan: TestsPlan, io: CliIo): Promise<CommandO
       tests,
       comparison: baseline && (await compareWithBaseline(baseline, { server, tests }, { jobOf, workers, signal })),
     };
-    return { kind: 'tests', run, findings: await opened.findings?.() };
+    return { run, findings: await opened.findings?.() };
   } finally {
     progress.stop();
-    // A failed clean-up must not cost the results, which are reported after it.
-    await opened.close().catch((error: unknown) => io.printStatus(`warning: ${messageOf(error)}`));
-    opened.save?.();
   }
 }
 

@@ -22,7 +22,8 @@ export async function executeClusterWorkloads(
   io: CliIo,
 ): Promise<CommandOutcome> {
   if (announces) io.print(`${announcement(options)}\n`);
-  const progress = io.progress && new WorkloadProgressDisplay(io.progress);
+  const stream = announces ? io.stdout : io.progress;
+  const progress = stream && new WorkloadProgressDisplay(stream);
   try {
     const result = await runDemo(options, {
       clock: systemClock,

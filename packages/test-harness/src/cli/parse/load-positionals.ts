@@ -18,11 +18,8 @@ export async function loadPositionals<Loaded extends { readonly settings: Settin
 ): Promise<readonly Loaded[]> {
   const loaded = new Map<number, Loaded>();
   for (;;) {
-    const rows = [builtIn, logSettings, ...[...loaded.values()].map(({ settings }) => settings)].flatMap(
-      Object.values<Settings[string]>,
-    );
-    const waiting = positionals(args, ['-c, --config <file>', ...rows.map(({ flag }) => flag)]).filter(
-      ({ index }) => isFile(args[index]!) && !loaded.has(index),
+    const waiting = wordsOf(args, [builtIn, ...[...loaded.values()].map(({ settings }) => settings)]).filter(
+      ({ index, isFlag }) => !isFlag && isFile(args[index]!) && !loaded.has(index),
     );
     // Only a module can define the flag in front of it, as in `run --my-switch tests.js`.
     const next = waiting.find(({ isCertain }) => isCertain) ?? waiting.find(({ index }) => isModulePath(args[index]!));
@@ -31,23 +28,35 @@ export async function loadPositionals<Loaded extends { readonly settings: Settin
   }
 }
 
-interface Positional {
+/** Whether a word that looks like a flag follows an unknown flag, whose value it may be: `--client-args --port=1`. */
+export function hasAmbiguousFlag(args: readonly string[], builtIn: Settings): boolean {
+  return wordsOf(args, [builtIn]).some(({ isFlag, isCertain }) => isFlag && !isCertain);
+}
+
+/** A flag or a positional argument, but not the value of a known flag. */
+interface Word {
   readonly index: number;
+  readonly isFlag: boolean;
   /** False if it follows an unknown flag, whose value it may be. */
   readonly isCertain: boolean;
 }
 
-function positionals(args: readonly string[], flags: readonly string[]): Positional[] {
-  const options = flags.map((flag) => new Option(flag));
+function wordsOf(args: readonly string[], known: readonly Settings[]): Word[] {
+  const rows = [...known, logSettings].flatMap(Object.values<Settings[string]>);
+  const options = ['-c, --config <file>', ...rows.map(({ flag }) => flag)].map((flag) => new Option(flag));
   const find = (name: string): Option | undefined => options.find(({ long, short }) => name === long || name === short);
-  const found: Positional[] = [];
+  const found: Word[] = [];
   let isCertain = true;
   for (let index = 0; index < args.length; index++) {
     const word = args[index]!;
     if (word === '--')
-      return [...found, ...[...args.keys()].slice(index + 1).map((at) => ({ index: at, isCertain: true }))];
-    if (!/^-./.test(word)) {
-      found.push({ index, isCertain });
+      return [
+        ...found,
+        ...[...args.keys()].slice(index + 1).map((at) => ({ index: at, isFlag: false, isCertain: true })),
+      ];
+    const isFlag = /^-./.test(word);
+    found.push({ index, isFlag, isCertain });
+    if (!isFlag) {
       isCertain = true;
       continue;
     }

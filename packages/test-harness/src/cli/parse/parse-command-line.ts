@@ -14,7 +14,7 @@ import type { CliIo } from '../io.js';
 import { UsageError } from '../usage-error.js';
 import { buildCommand } from './build-command.js';
 import type { MatchedCommand } from './build-command.js';
-import { loadPositionals } from './load-positionals.js';
+import { hasAmbiguousFlag, loadPositionals } from './load-positionals.js';
 
 /** The text that `--help` or `--version` asked for. */
 export interface HelpRequest {
@@ -43,7 +43,7 @@ Exit codes: 0 success, 1 failed or inconclusive, 2 usage error or server unreach
  * Step 1: turns a command line, the environment and the configuration file into a command with valid settings.
  *
  * A test module can define flags. It is imported only after the built-in flags have been validated, and the command line
- * is then parsed again with the module's flags.
+ * is then parsed again with the module's flags. The first pass is skipped if it cannot tell a flag from a value.
  *
  * @throws UsageError, SettingsError or ModuleLoadError
  */
@@ -54,7 +54,7 @@ export async function parseCommandLine(
 ): Promise<ParsedCommand | HelpRequest> {
   const named = definitions.find(({ name }) => name === args[0]);
   if (named?.takesModules !== true || !args.some(isModulePath)) return parseWith(args, definitions, [], options);
-  await parseWith(args, definitions, 'not loaded', options);
+  if (!hasAmbiguousFlag(args.slice(1), named.settings)) await parseWith(args, definitions, 'not loaded', options);
   const modules = await loadPositionals(args.slice(1), named.settings, isModulePath, loadTestModule);
   const settings = Object.assign({}, named.settings, ...modules.map((module) => module.settings)) as Settings;
   return parseWith(args, [{ ...named, settings }], modules, options);

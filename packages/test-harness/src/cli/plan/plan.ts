@@ -80,7 +80,7 @@ export interface ClusterWorkloadsPlan {
   readonly options: DemoOptions;
   /** Kept apart from `options`, which are written into reports. */
   readonly login: EtcdLogin | undefined;
-  /** Whether to announce the workloads and print a line after each, as `demo` does. */
+  /** Whether to announce the workloads, their progress and each result on standard output, as `demo` does. */
   readonly announces: boolean;
   readonly replay: string;
   readonly outputs: Outputs;

@@ -3,7 +3,7 @@ import type { ResolvedConfig } from '../../config/resolve-config.js';
 import { allSettings } from '../../config/settings.js';
 import type { runSettings, serverSettings } from '../../config/settings.js';
 import { modesOf } from '../../run/options.js';
-import { registry } from '../../run/registry.js';
+import { builtInWorkloads } from '../../run/registry.js';
 import { isFeedSafe } from '../../run/selection.js';
 import { selectTests } from '../../run/tests/select-tests.js';
 import { idOfWorkload } from '../../run/tests/workload-job.js';
@@ -53,7 +53,7 @@ export function planWorkloadSuite(
   });
   const modes = modesOf(options);
   const selected = selectTests(
-    registry
+    builtInWorkloads
       .filter(({ mode, needsChangeFeed }) => modes.includes(mode) && (needsChangeFeed !== true || isFeedSafe(options)))
       .map((row) => ({ id: idOfWorkload(row), suite: 'workloads', title: row.title, tags: [row.mode], row })),
     { tags: values['run.tags'], withoutTags: values['run.withoutTags'], texts: values['run.tests'], ids },

@@ -12,6 +12,7 @@ export async function reportOutcome(outcome: CommandOutcome, outputs: Outputs | 
   if (outcome.kind === 'exit') return outcome.exitCode;
   printSummary(outcome, outputs?.verbose === true, io);
   await writeReports(outcome, outputs ?? {}, io);
+  if (outcome.kind === 'tests' && outcome.closeError !== undefined) throw outcome.closeError;
   return exitCodeOf(outcome);
 }
 

@@ -70,14 +70,25 @@ function open(file: string, mode: KeyMode, environment: WorkloadEnvironment): Wo
       });
     },
     async verify(client) {
-      const during = invariant('every read returns the value in the file', `${reads} reads`, wrong.splice(0));
+      const during = invariant(
+        { name: 'every read returns what the file says', title: 'every read returns the value in the file' },
+        `${reads} reads`,
+        wrong.splice(0),
+      );
       const keys = sample.keys();
       for (let from = 0; from < keys.length; from += maxBatchPairs) {
         const some = keys.slice(from, from + maxBatchPairs);
         compare(some, await access(client).read(some.map(bytesOf)));
       }
       const which = sample.isWhole ? `all ${keys.length} keys` : `a sample of ${keys.length} keys`;
-      return [during, invariant('every record is stored', `${which} of ${records} records`, wrong)];
+      return [
+        during,
+        invariant(
+          { name: 'every record is there', title: 'every record is stored' },
+          `${which} of ${records} records`,
+          wrong,
+        ),
+      ];
     },
   };
 }
@@ -123,6 +134,6 @@ function* parts(pairs: readonly Pair[], limit: number): Iterable<Pair[]> {
   if (part.size > 0) yield [...part.values()];
 }
 
-function invariant(name: string, detail: string, findings: readonly string[]): Invariant {
-  return { name, result: findings.length === 0 ? 'held' : 'violated', detail, findings: findings.slice(0, shown) };
+function invariant(names: Pick<Invariant, 'name' | 'title'>, detail: string, findings: readonly string[]): Invariant {
+  return { ...names, result: findings.length === 0 ? 'held' : 'violated', detail, findings: findings.slice(0, shown) };
 }

@@ -63,7 +63,8 @@ function toTestResult({
 }: WorkloadResult): Pick<TestResult, 'outcome' | 'reason' | 'failure' | 'assertions' | 'steps' | 'notes'> {
   const broken = invariants.filter(({ result }) => result !== 'held');
   const [first] = broken;
-  const message = first === undefined ? '' : [`${first.name}: ${first.result}`, ...first.findings].join('\n');
+  const message =
+    first === undefined ? '' : [`${first.title ?? first.name}: ${first.result}`, ...first.findings].join('\n');
   return {
     outcome: first === undefined ? 'passed' : 'failed',
     ...(first === undefined
@@ -82,7 +83,7 @@ function toTestResult({
     })),
     notes: [
       `${operations} operations in ${seconds.toFixed(1)} s, ${failedCalls} failed`,
-      ...invariants.map(({ name, detail }) => `${name}: ${detail}`),
+      ...invariants.map(({ name, title = name, detail }) => `${title}: ${detail}`),
     ],
   };
 }

@@ -44,7 +44,8 @@ export class LockedCounter {
     const doubled = this.#tokens.find((token, i) => this.#tokens.indexOf(token) !== i);
     if (doubled !== undefined) findings.push(`two clients held the lock with token ${doubled}`);
     return {
-      name: 'the lock is mutually exclusive',
+      name: 'nobody shares the lock',
+      title: 'the lock is mutually exclusive',
       result: findings.length === 0 ? 'held' : 'violated',
       detail: `${this.#increments} acquisitions, the counter is ${count}`,
       findings,

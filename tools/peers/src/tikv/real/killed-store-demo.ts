@@ -32,12 +32,11 @@ export async function runDemoWithKilledStore(
   const target = [`--pd=${cluster.pd.join()}`, '--api-version=2', `--mode=${mode}`, `--workloads=${workload}`];
   const outputs = [`--json=${json}`, `--report=${join(folder, 'report.html')}`];
   const demo = spawn(process.execPath, [harness, 'demo', ...target, ...limits, ...outputs], {
-    stdio: ['ignore', 'ignore', 'pipe'],
+    stdio: ['ignore', 'pipe', 'inherit'],
   });
   let killed: Promise<void> | undefined;
-  createInterface({ input: demo.stderr }).on('line', (line) => {
+  createInterface({ input: demo.stdout }).on('line', (line) => {
     if (working.test(line)) killed ??= cluster.killStore(victim);
-    else process.stderr.write(`${line}\n`);
   });
   try {
     const [exitCode] = (await once(demo, 'close')) as [number | null];
