@@ -48,6 +48,9 @@ export interface RaftConfig {
   readonly applied?: bigint | undefined;
   /**
    * Whether storage is driven by messages instead of `advance`, so that writing, replicating and applying overlap.
+   *
+   * Hold each `MsgVote` until the `MsgStorageAppend` of the same `Ready` is durable. As in etcd's Raft, a candidate can
+   * win without its own vote, and one that crashes before its term is stored could then win that term a second time.
    * @default false
    */
   readonly asyncStorageWrites?: boolean | undefined;

@@ -12,6 +12,7 @@ import { RaftDriver } from '../replication/raft-driver.js';
 import { MemberChanges } from './member-changes.js';
 import { peerHandlers } from './peer-service.js';
 import { Ticker } from './ticker.js';
+import { chooseTransferee } from './transferee.js';
 
 /** Why a node stopped: it was closed, or it was removed from the cluster. */
 export type StopReason = 'closed' | 'removed';
@@ -212,15 +213,11 @@ export class RaftNode<Result> implements Replicator<Result> {
   async handOver(): Promise<void> {
     const driver = this.#driver;
     if (!driver.isRunning || driver.leader.id !== driver.id) return;
-    const match = ({ id }: Member): bigint => driver.matchOf(id) ?? 0n;
-    const [transferee] = this.members
-      .filter(({ id, isLearner }) => id !== driver.id && !isLearner && driver.peers.isConnected(id))
-      // Writes pause until the transferee has the whole log.
-      .sort((one, other) => Number(match(other) - match(one)));
+    const transferee = chooseTransferee(driver);
     if (transferee === undefined) return;
     const deadline = this.#deps.clock.monotonic() + this.#options.electionMs;
     // If the transfer fails, the others hold an election.
-    await this.transferLeadership(transferee.id, { deadline }).catch(() => undefined);
+    await this.transferLeadership(transferee, { deadline }).catch(() => undefined);
   }
 
   /** Transfers leadership, then stops. Idempotent. */

@@ -2,10 +2,12 @@ import type { Clock, Timer } from '@tikv-client/runtime';
 import type { ResolvedNodeOptions } from '../model/node-options.js';
 import { electionTicks } from '../replication/create-raw-node.js';
 import type { RaftDriver } from '../replication/raft-driver.js';
+import { StallWatchdog } from './stall-watchdog.js';
 
 /** Ticks the driver once per heartbeat interval, until it stops or fails. */
 export class Ticker {
   readonly #driver: RaftDriver;
+  readonly #watchdog: StallWatchdog;
   readonly #clock: Clock;
   readonly #heartbeatMs: number;
   /** The ticks that `initialElectionTickAdvance` has yet to add. */
@@ -15,6 +17,7 @@ export class Ticker {
 
   constructor(driver: RaftDriver, options: ResolvedNodeOptions, clock: Clock) {
     this.#driver = driver;
+    this.#watchdog = new StallWatchdog(driver, options);
     this.#clock = clock;
     this.#heartbeatMs = options.heartbeatMs;
     this.#advanceTicks = options.initialElectionTickAdvance ? electionTicks(options) - 2 : 0;
@@ -36,6 +39,7 @@ export class Ticker {
     this.#timer = this.#clock.setTimer(this.#heartbeatMs, () => this.#tick());
     if (this.#advanceTicks > 0) this.#advanceElectionTimeout();
     this.#driver.tick(now);
+    this.#watchdog.tick();
   }
 
   /** A member that has just started and is connected to a peer need not wait a whole timeout for its first election. */

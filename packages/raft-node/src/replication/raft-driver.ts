@@ -144,6 +144,11 @@ export class RaftDriver
     return this.leader.id === this.id && this.#appended > this.#applied;
   }
 
+  /** The ticks since the WAL write in progress started, or 0 if there is none. */
+  get walWriteTicks(): number {
+    return this.#wal.writeTicks;
+  }
+
   /** The last index that a member is known to have. Undefined unless this member is the leader. */
   matchOf(member: bigint): bigint | undefined {
     return this.#raft.status().progress.get(member)?.match;
@@ -333,9 +338,21 @@ export class RaftDriver
     if (hardState !== undefined) this.#committed = hardState.commit;
     const lead = softState?.lead ?? this.leader.id;
     const term = hardState?.term ?? this.leader.term;
-    if (lead !== this.leader.id || term !== this.leader.term) this.#onLeaderChange(lead, term);
+    const isNewTerm = term !== this.leader.term;
+    if (isNewTerm || lead !== this.leader.id) this.#onLeaderChange(lead, term);
     for (const { requestContext, index } of readStates) this.reads.onResponse(requestContext, index);
-    this.route(messages);
+    if (isNewTerm) this.#routeNewTerm(messages);
+    else this.route(messages);
+  }
+
+  /**
+   * Holds vote requests until the term is durable. The core sends them at once, and can win without its own vote. After
+   * a crash this member could then win the same term again, and append different entries at the same indexes.
+   */
+  #routeNewTerm(messages: readonly Message[]): void {
+    this.route(messages.filter(({ type }) => type !== MessageType.MsgVote));
+    const responses = messages.filter(({ type }) => type === MessageType.MsgVote);
+    this.#wal.push(createMessage({ type: MessageType.MsgStorageAppend, responses }));
   }
 
   #onLeaderChange(lead: bigint, term: bigint): void {

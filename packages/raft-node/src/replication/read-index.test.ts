@@ -1,5 +1,5 @@
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createNodeStats } from '../model/node-stats.js';
 import { PendingCalls } from '../model/pending-calls.js';
 import type { ReadCall } from '../model/replicator.js';
@@ -22,7 +22,7 @@ function create() {
     void call.promise.then(() => resolved.push(name));
     reads.add(call, options);
   };
-  return { clock, reads, requests, read, resolved };
+  return { clock, calls, reads, requests, read, resolved };
 }
 
 test('reads that arrive while a request is in flight share the next one', async () => {
@@ -68,4 +68,23 @@ test('a leader change repeats the request, and the old response is ignored', asy
   reads.onResponse(requests[1]!, 1n);
   await clock.advance(0);
   expect(resolved).toEqual(['a']);
+});
+
+test('confirmed reads that time out are freed while nothing is applied', async () => {
+  const { clock, calls, reads, requests, read, resolved } = create();
+  const expired = calls.begin<void>({ deadline: clock.monotonic() + 50 });
+  expired.promise.catch(() => undefined);
+  reads.add(expired, {});
+  await clock.advance(0);
+  reads.onResponse(requests[0]!, 2n);
+  read('waiting');
+  await clock.advance(0);
+  reads.onResponse(requests[1]!, 2n);
+  await clock.advance(200);
+  reads.tick();
+  const resolveExpired = vi.spyOn(expired, 'resolve');
+  reads.onApplied(2n);
+  await clock.advance(0);
+  expect(resolveExpired).not.toHaveBeenCalled();
+  expect(resolved).toEqual(['waiting']);
 });

@@ -87,6 +87,9 @@ export class ReadIndex {
   }
 
   tick(): void {
+    // While the disk or the state machine stalls, confirmed reads time out and `onApplied` does not free them.
+    const waiting = this.#confirmed.findIndex(({ reads }) => reads.some(({ call }) => !call.isSettled));
+    this.#confirmed.splice(0, waiting === -1 ? this.#confirmed.length : waiting);
     const round = this.#round;
     if (round === undefined || this.#dropAbandonedRound() || ++round.ticks < retryTicks) return;
     this.#driver.stats.slowReads += 1;

@@ -85,3 +85,19 @@ test('a commit index that comes while something is written is on disk after drai
   await writer.drain();
   expect(written.at(-1)?.at(-1)?.hardState?.commit).toBe(1n);
 });
+
+test('the responses that wait for a stalled write are bounded, and the latest is kept', async () => {
+  let resume!: () => void;
+  const resumed = new Promise<void>((resolve) => (resume = resolve));
+  const { push, written, delivered } = create(() => resumed);
+  push({ entries: [entry(1n)], responses: [response(1n)] });
+  for (let count = 0; count < 5_000; count++) push({ responses: [response(1n)] });
+  push({ entries: [entry(2n)], responses: [response(2n)] });
+  for (let count = 0; count < 5_000; count++) push({ responses: [response(3n)] });
+  push({ responses: [response(4n)] });
+  resume();
+  await settled();
+  expect(written.flat().flatMap(({ entries }) => entries.map(({ index }) => index))).toEqual([1n, 2n]);
+  expect(delivered.length).toBeLessThan(1_100);
+  expect(delivered.slice(-3)).toEqual([1n, 2n, 4n]);
+});

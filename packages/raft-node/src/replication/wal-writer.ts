@@ -17,6 +17,12 @@ interface Work {
 }
 
 /**
+ * The queue length from which a message that writes nothing replaces the one before it. A follower acknowledges an empty
+ * append after every heartbeat, also while its disk is stalled. Raft tolerates the loss of the earlier responses.
+ */
+const maxQueuedResponses = 1_024;
+
+/**
  * Raft's append thread. It writes entries and hard state to the write-ahead log in order, and releases the attached
  * responses once they are durable. Everything that is queued during one write shares the next write and its sync.
  *
@@ -30,6 +36,8 @@ export class WalWriter {
   #queue: Work[] = [];
   #running: Promise<void> | undefined;
   #hasFailed = false;
+  /** Undefined unless the log is being written. */
+  #writeTicks: number | undefined;
   /** The newest hard state that is written or queued. */
   #hardState: HardState | undefined;
   /** A commit index that is not on disk yet. Losing it is harmless, so it waits for the next write or an idle tick. */
@@ -40,6 +48,11 @@ export class WalWriter {
     this.#driver = driver;
     this.#log = log;
     this.#storage = storage;
+  }
+
+  /** The ticks since the write in progress started, or 0 if there is none. */
+  get writeTicks(): number {
+    return this.#writeTicks ?? 0;
   }
 
   /** Takes a `MsgStorageAppend`. */
@@ -53,12 +66,15 @@ export class WalWriter {
     if (!needsWrite && message.responses.length === 0) return;
     // For example, the acknowledgement of an append that only advances the commit index.
     if (!needsWrite && this.#running === undefined && !this.#hasFailed) return this.#driver.route(message.responses);
+    if (!needsWrite && this.#queue.length >= maxQueuedResponses && this.#queue.at(-1)!.batch === undefined)
+      this.#queue.pop();
     this.#queue.push({ message, batch: needsWrite ? batch : undefined });
     this.#start();
   }
 
   /** Writes the commit index if no write has carried it for a whole tick. */
   tick(): void {
+    if (this.#writeTicks !== undefined) this.#writeTicks += 1;
     if (this.#unwritten !== undefined && this.#unwritten === this.#unwrittenAtTick) this.#start();
     this.#unwrittenAtTick = this.#unwritten;
   }
@@ -99,7 +115,11 @@ export class WalWriter {
       batches.push({ entries: [], hardState: this.#unwritten });
       this.#unwritten = undefined;
     }
-    if (batches.length > 0) await this.#log.append(batches);
+    if (batches.length > 0) {
+      this.#writeTicks = 0;
+      await this.#log.append(batches);
+      this.#writeTicks = undefined;
+    }
     for (const { message } of work) {
       const { snapshot, entries } = message;
       if (snapshot !== undefined) {
