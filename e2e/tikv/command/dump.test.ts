@@ -158,6 +158,20 @@ describe('dump', () => {
     expect(await collectEverything(client)).toBeUndefined();
   });
 
+  test('it fails, and damages nothing, if another dump takes over its file', async () => {
+    const { client, tikv } = await setUp();
+    const file = scratchFile();
+    await fill(client, 'k/', 3);
+    const deps = afterRequest('KvScan', 1, async () => {
+      // The second run found the file before its header was written, and so chooses its own timestamp.
+      writeFileSync(file, '');
+      await tikv(['dump', file, '--resume']);
+    });
+    const failed = { code: 1, stderr: expect.stringContaining('another process is writing') };
+    expect(await tikv(['dump', file, '--resume'], { deps })).toMatchObject(failed);
+    expect((await tikv(['restore', file, '--check'])).code).toBe(0);
+  });
+
   test('a closed pipe is a failure, and a future timestamp creates no file', async () => {
     const { client, tikv } = await setUp();
     expect((await tikv('dump -', { onStdout: brokenPipe })).code).toBe(1);

@@ -122,6 +122,16 @@ describe('safety checks', () => {
     expect((await tikv(`put c 1${second} --force`)).code).toBe(0);
   });
 
+  test('under API v1, deleting a range of raw keys keeps the long values of transactions', async () => {
+    const { tikv } = await setUp();
+    const long = 'x'.repeat(300);
+    await tikv(`put a ${long}`);
+    await tikv('put b stray --raw --force');
+    expect((await tikv('delete --raw --all')).stderr).toContain('holds 1 key;');
+    expect((await tikv('delete --raw --all --yes')).stdout).toBe('Deleted 1 key\n');
+    expect((await tikv('get a')).stdout).toBe(`${long}\n`);
+  });
+
   test("writes to TiDB's keys are rejected only where TiDB has stored its metadata", async () => {
     const { client, tikv } = await setUp();
     const file = scratchFile();

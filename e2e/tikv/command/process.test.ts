@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { buffer, text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { fill, setUp } from './run-command.js';
+import { fill, scratchFile, setUp } from './run-command.js';
 
 const program = fileURLToPath(new URL('../../../packages/tikv-cli/dist/cli/main.js', import.meta.url));
 
@@ -29,4 +29,14 @@ test('the built program pipes bytes, and handles a closed pipe and SIGINT', asyn
   dump.child.kill('SIGINT');
   // Windows terminates a process without running its handlers.
   expect(await dump.code).toBe(process.platform === 'win32' ? null : 130);
+});
+
+test('a redirected result that does not fit on the disk is a failure', async () => {
+  const { client, url } = await setUp();
+  await fill(client, 'k', 1, 'x'.repeat(5000));
+  const args = [process.execPath, program, 'get', 'k00000', '--url', url];
+  // A limit on the size of files causes a short write, as a full disk does.
+  const child = spawn('sh', ['-c', 'ulimit -f 1; exec "$@" > "$0"', scratchFile(), ...args]);
+  const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'close')]);
+  expect([code, stderr]).toEqual([1, 'error: cannot write: file too large\n']);
 });

@@ -17,6 +17,14 @@ export function flag(syntax: string, help: string, parse?: (text: string) => unk
   });
 }
 
+/** Defines a flag that cannot be repeated. If the last one won, a dump with two prefixes would silently lack the first. */
+function singleFlag(syntax: string, help: string): Option {
+  return new Option(syntax, help).argParser((text, previous: string | undefined) => {
+    if (previous !== undefined) throw new InvalidArgumentError('The flag is given twice. Run one command per range.');
+    return text;
+  });
+}
+
 export function rawFlag(verb: string): Option {
   return flag('--raw', `${verb} raw keys instead of transactional keys`);
 }
@@ -33,9 +41,9 @@ export function forceFlag(): Option {
 /** `byDefault` describes what the command does without a range. */
 export function rangeFlags(byDefault: string, ...more: Option[]): Option[] {
   return inGroup(`Key range (${byDefault}):`, [
-    flag('--prefix <key>', 'Select the keys that start with this prefix').conflicts(['start', 'end']),
-    flag('--start <key>', 'Select the keys from this key on, including it'),
-    flag('--end <key>', 'Select the keys before this key, excluding it'),
+    singleFlag('--prefix <key>', 'Select the keys that start with this prefix').conflicts(['start', 'end']),
+    singleFlag('--start <key>', 'Select the keys from this key on, including it'),
+    singleFlag('--end <key>', 'Select the keys before this key, excluding it'),
     ...more,
   ]);
 }

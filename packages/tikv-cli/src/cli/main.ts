@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 // The `tikv` program: the process's streams and signals around `runTikvCommand`.
+import { fstatSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { exitCodes } from '../command-error.js';
 import type { CommandOutput } from '../context/io.js';
@@ -27,7 +28,9 @@ void runTikvCommand(process.argv.slice(2), {
   process.stderr.write('', () => process.exit(exitCode));
 });
 
-function outputOf(stream: NodeJS.WriteStream): CommandOutput {
+function outputOf(stream: NodeJS.WriteStream & { readonly fd: number }): CommandOutput {
+  // Node's stream for a file ignores a short write, so a full disk would truncate the last chunk without an error.
+  if (fstatSync(stream.fd).isFile()) return { write: (chunk) => writeFileSync(stream.fd, chunk) };
   // The callback of each write receives the error.
   stream.on('error', () => undefined);
   return {

@@ -46,6 +46,7 @@ test.each([
   [['watch', 'a', '--prefix', 'b'], 'not both'],
   [['gc'], "'--keep <duration>' not specified"],
   [['dump', '-', '--resume'], 'needs a file'],
+  [['dump', 'f', '--prefix', 'a', '--prefix', 'b'], 'given twice'],
   [['dump', 'f', '--raw'], 'unknown option'],
   [['restore', 'f', '--resume', '--overwrite'], 'cannot be used with'],
 ])('%j is a usage error', async (args, message) => {

@@ -10,6 +10,7 @@ import { parseRange } from '../format/range.js';
 import type { Range, RangeFlags } from '../format/range.js';
 import { connectForWrite } from '../guard/check-write.js';
 import type { WriteFlags } from '../guard/check-write.js';
+import { withoutTxnValues } from '../guard/data-kind.js';
 
 export interface PutFlags extends WriteFlags {
   readonly stdin?: boolean;
@@ -73,15 +74,18 @@ async function removeRange(context: Context, range: Range, flags: DeleteFlags): 
   }
   const client = await connectForWrite(context, range, flags);
   const reader = flags.raw === true ? client.raw : await client.snapshot({ ...call, cache: false });
+  const stored = reader.scanIterator(range, { ...call, keyOnly: true });
+  const pairs = flags.raw === true ? withoutTxnValues(client, stored, call) : stored;
   if (flags.yes !== true) {
-    const { length } = await reader.scan(range, { ...call, keyOnly: true, limit: previewKeys + 1 });
+    let length = 0;
+    for await (const _pair of pairs) if ((length += 1) > previewKeys) break;
     const found = length > previewKeys ? `more than ${formatCount(previewKeys, 'key')}` : formatCount(length, 'key');
     throw new CommandError('unsafe', `nothing was deleted. The range holds ${found}; add --yes to delete the range`);
   }
   // TiKV's own range deletion bypasses open snapshots and watches, so the keys are deleted in batches.
   let deleted = 0;
   try {
-    for await (const block of inBlocks(reader.scanIterator(range, { ...call, keyOnly: true }))) {
+    for await (const block of inBlocks(pairs)) {
       const keys = block.map(({ key }) => key);
       await (flags.raw === true
         ? rawWrite(context, async () => client.raw.batchDelete(keys, call))

@@ -55,7 +55,13 @@ export async function findResumePoint(path: string, signal: AbortSignal): Promis
 export async function openDumpFile(path: string, resume: ResumePoint | undefined): Promise<DumpSink> {
   const file = resume === undefined ? await create(path) : await open(path, 'r+');
   let offset = resume?.offset ?? 0;
+  // Node has no file locks. A second dump into the file shows as a size that this one did not cause.
+  const assertSize = async (expected: number): Promise<void> => {
+    if ((await file.stat()).size === expected) return;
+    throw new CommandError('failed', `another process is writing ${path}. Run only one dump per file at a time`);
+  };
   try {
+    await assertSize(offset + (resume?.discardedBytes ?? 0));
     await file.truncate(offset);
   } catch (error) {
     await file.close();
@@ -63,6 +69,7 @@ export async function openDumpFile(path: string, resume: ResumePoint | undefined
   }
   return {
     async write(line) {
+      await assertSize(offset);
       for (let done = 0; done < line.length;) {
         const { bytesWritten } = await file.write(line, done, line.length - done, offset);
         done += bytesWritten;
@@ -71,6 +78,7 @@ export async function openDumpFile(path: string, resume: ResumePoint | undefined
     },
     async sync() {
       await file.sync();
+      await assertSize(offset);
       await syncDirectory(dirname(path));
     },
     close: () => file.close(),

@@ -1,7 +1,7 @@
 // Under API v1 nothing in TiKV keeps raw and transactional keys apart, and mixing them corrupts both. Raw scans of the column
 // families show which kind a cluster holds: every committed transaction leaves a record in `write`, and raw keys are in `default`.
 import { decodeBytes, encodeBytes } from '@tikv-client/codec';
-import type { CallOptions, RawRange, TikvClient } from 'tikv-client';
+import type { CallOptions, RawRange, TikvClient, TxnPair } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Range } from '../format/range.js';
 
@@ -21,8 +21,7 @@ function isVersionedKey(key: Uint8Array): boolean {
 /** Looks for the `expected` kind first, because finding none takes a pass over all regions. */
 async function holdsOnlyOtherKind(client: TikvClient, expected: 'raw' | 'txn', call: CallOptions): Promise<boolean> {
   const hasRaw = async (): Promise<boolean> => hasRawKeys(client, {}, sampleKeys.write, call);
-  const hasTxn = async (): Promise<boolean> =>
-    (await client.raw.scan({}, { ...call, columnFamily: 'write', keyOnly: true, limit: 1 })).length > 0;
+  const hasTxn = async (): Promise<boolean> => hasTxnKeys(client, call);
   return expected === 'raw' ? !(await hasRaw()) && hasTxn() : !(await hasTxn()) && hasRaw();
 }
 
@@ -48,6 +47,26 @@ export async function checkKindForWatch(client: TikvClient, range: Range, call: 
     'unsafe',
     'this API v1 cluster holds raw keys, and watching a region that takes raw writes can crash its store. Raw keys can be watched only under API v2',
   );
+}
+
+/**
+ * Drops the long values of transactions from a raw scan. Under API v1 such a scan returns them among the raw keys, and deleting one
+ * makes its transactional key unreadable.
+ */
+export async function* withoutTxnValues(
+  client: TikvClient,
+  pairs: AsyncIterable<TxnPair>,
+  call: CallOptions,
+): AsyncGenerator<TxnPair, void> {
+  let isMixed: boolean | undefined;
+  for await (const pair of pairs) {
+    const isSuspect = client.apiVersion === 'v1' && isVersionedKey(pair.key);
+    if (!isSuspect || !(isMixed ??= await hasTxnKeys(client, call))) yield pair;
+  }
+}
+
+async function hasTxnKeys(client: TikvClient, call: CallOptions): Promise<boolean> {
+  return (await client.raw.scan({}, { ...call, columnFamily: 'write', keyOnly: true, limit: 1 })).length > 0;
 }
 
 async function hasRawKeys(client: TikvClient, range: RawRange, limit: number, call: CallOptions): Promise<boolean> {
