@@ -32,6 +32,12 @@ describe('gcSafePoint', () => {
     ]);
   });
 
+  test('a GC safe point from before an upgrade counts if it is above the transaction safe point', async () => {
+    const pd = new FakePd();
+    pd.getGcState = async () => Promise.resolve(pdpb.GCState.fromPartial({ txnSafePoint: 0n, gcSafePoint: 9n }));
+    expect(await gcSafePoint(pd, undefined).txnSafePoint()).toBe(9n);
+  });
+
   test.each([
     [3n, 5n],
     [7n, 7n],

@@ -15,10 +15,13 @@ export function gcSafePoint(
   let hasStates = true;
   const fromState: SafePointSource['txnSafePoint'] = async (options) => {
     const state = await pd.getGcState(keyspaceId, options);
-    if (keyspaceId === undefined || state?.isKeyspaceLevelGc !== true) return state?.txnSafePoint;
+    if (state === undefined) return undefined;
+    // After an upgrade from 8.5, the GC safe point is the higher one if the last collector did not announce it.
+    const own = state.gcSafePoint > state.txnSafePoint ? state.gcSafePoint : state.txnSafePoint;
+    if (keyspaceId === undefined || !state.isKeyspaceLevelGc) return own;
     // Stores apply the cluster's safe point to every keyspace, and its collector may ignore the safe point of this one.
     const ofCluster = await pd.getGcSafePoint(options);
-    return ofCluster > state.txnSafePoint ? ofCluster : state.txnSafePoint;
+    return ofCluster > own ? ofCluster : own;
   };
   const etcd = pdEtcdOf(pd);
   const announced = async (options: Parameters<SafePointSource['txnSafePoint']>[0]): Promise<bigint> => {
