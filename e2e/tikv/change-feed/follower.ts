@@ -1,5 +1,6 @@
 import type { Change, ChangeBatch, ChangeFeed, TikvClient } from 'tikv-client';
-import { text } from '../txn/txn-setup.js';
+import { expect } from 'vitest';
+import { failure, text } from '../txn/txn-setup.js';
 
 /** `key=value` or `key deleted`. */
 export function describeChange({ key, value }: Change): string {
@@ -26,4 +27,26 @@ export async function catchUp(feed: ChangeFeed, client: TikvClient): Promise<str
   const changes: Change[] = [];
   while (feed.timestamp < now) changes.push(...(await nextBatch(feed)).changes);
   return changes.map(describeChange);
+}
+
+/**
+ * Commits `secondary=first` and `conflicting=second`. Then a transaction that started at the first commit's timestamp
+ * fails. Its rollback of `secondary` finds that commit in its place, so it writes no record. `conflicting` must be in
+ * another region than the other two keys.
+ */
+export async function rollBackWithoutRecord(
+  client: TikvClient,
+  primary: string,
+  secondary: string,
+  conflicting: string,
+): Promise<void> {
+  const first = await client.begin();
+  first.put(secondary, 'first');
+  const { commitTs } = await first.commit();
+  // PD may not have issued `commitTs` yet, and the next transaction must not get it.
+  await client.pd.getTimestamp();
+  await client.runTransaction(async (txn) => txn.put(conflicting, 'second'));
+  const loser = await client.begin({ startTs: commitTs });
+  for (const key of [primary, secondary, conflicting]) loser.put(key, 'lost');
+  expect(await failure(loser.commit())).toMatchObject({ code: 'KEY_WRITE_CONFLICT' });
 }

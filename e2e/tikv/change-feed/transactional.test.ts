@@ -3,9 +3,10 @@ import { StatusCode } from '@tikv-client/transport';
 import { json, tuple } from 'tikv-client';
 import type { ChangeFeed } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
+import { ForeignTxn } from '../txn/foreign-txn.js';
 import { failure, put, withTxn } from '../txn/txn-setup.js';
 import type { Started } from '../txn/txn-setup.js';
-import { catchUp, describeChange, nextBatch, nextChanges } from './follower.js';
+import { catchUp, describeChange, nextBatch, nextChanges, rollBackWithoutRecord } from './follower.js';
 
 const range = { start: 'a', end: 'd' };
 const small = { bufferBytes: 64 * 1024 };
@@ -191,6 +192,39 @@ describe('a transactional feed', () => {
       cluster.setPdLeaderless(false);
       expect(await catchUp(feed, client)).toEqual(['a9=1']);
       expect(setup.warnings).toContain('change feed could not query PD');
+    }));
+
+  test('passes locks that a range deletion has removed', () =>
+    withTxn(async ({ client, other, setup }) => {
+      const feed = await client.txn.watch(range, { progress: true });
+      await (await ForeignTxn.begin(setup, other, 'a1')).prewrite({ a1: '1', a2: '2' });
+      await other.txn.deleteRange({ start: 'a', end: 'b' });
+      await put(other, { c: '1' });
+      expect(await catchUp(feed, client)).toEqual(['c=1']);
+      expect([feed.debugSnapshot().bufferedBytes, setup.warnings]).toEqual([0, []]);
+    }));
+
+  test('registers again if a vanished lock outside its range holds it back', () =>
+    withTxn(async ({ client, other, setup }) => {
+      // A store ignores a range without an end.
+      const feed = await client.txn.watch({ start: 'x' }, { progress: true });
+      await rollBackWithoutRecord(other, 'w1', 'w2', 'a');
+      await put(other, { x: '1' });
+      expect(await catchUp(feed, client)).toEqual(['x=1']);
+      expect(setup.warnings).toEqual(['change feed reopens a stream']);
+    }));
+
+  test('warns about a long transaction, and waits for it without scanning again', () =>
+    withTxn(async ({ client, other, setup }) => {
+      const feed = await client.txn.watch(range, { progress: true });
+      const { registrations } = feed.debugSnapshot();
+      const long = await ForeignTxn.begin(setup, other, 'a1');
+      await long.prewrite({ a1: '1', a2: '2' }, { lockTtl: 600_000n });
+      await setup.sleep(70_000);
+      expect(await long.commit(['a1', 'a2'], await other.pd.getTimestamp())).toBeUndefined();
+      expect(await catchUp(feed, client)).toEqual(['a1=1', 'a2=2']);
+      expect(new Set(setup.warnings)).toEqual(new Set(['change feed is held back']));
+      expect(feed.debugSnapshot().registrations).toBe(registrations);
     }));
 
   test('reports why it could not start', () =>

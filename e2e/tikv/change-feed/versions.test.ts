@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ForeignTxn } from '../txn/foreign-txn.js';
 import { failure, put, text } from '../txn/txn-setup.js';
 import { onVersion } from '../versions/on-version.js';
-import { catchUp, nextBatch } from './follower.js';
+import { catchUp, nextBatch, rollBackWithoutRecord } from './follower.js';
 
 const range = { start: 'a', end: 'd' };
 const long = 'x'.repeat(300);
@@ -76,6 +76,16 @@ describe.each(tikvVersions)('a change feed on TiKV %s', (version) => {
       expect([feed.debugSnapshot().resolvedTs, setup.locks().includes('b')]).toEqual([live.startTs, true]);
       expect(await live.commit(['b'], await other.pd.getTimestamp())).toBeUndefined();
       expect(await catchUp(feed, client)).toEqual(['a1=secondary', 'b=live']);
+    }));
+
+  test('passes a rollback that leaves no record, and forgets its prewrite', () =>
+    onVersion(version, async ({ client, other, setup }) => {
+      const feed = await client.txn.watch(range, { progress: true });
+      const { registrations } = feed.debugSnapshot();
+      await rollBackWithoutRecord(other, 'a1', 'a2', 'c');
+      await setup.sleep(35_000);
+      expect(await catchUp(feed, client)).toEqual(['a2=first', 'c=second']);
+      expect(feed.debugSnapshot()).toMatchObject({ bufferedBytes: 0, registrations });
     }));
 
   test('protects the last finished batch from garbage collection, until it is unprotected', () =>

@@ -1,6 +1,6 @@
 import { text as textCodec } from 'tikv-client';
 import { describe, expect, it } from 'vitest';
-import { catchUp, describeChange, nextChanges } from '../change-feed/follower.js';
+import { catchUp, describeChange, nextChanges, rollBackWithoutRecord } from '../change-feed/follower.js';
 import { put } from '../txn/txn-setup.js';
 import { clusterUnderTest, until } from './cluster-under-test.js';
 
@@ -45,6 +45,23 @@ describe('a change feed', () => {
     await until('the feed has paused', () => feed.debugSnapshot().paused);
     expect(await catchUp(feed, client)).toEqual(pairs.map((pair) => pair.join('=')));
   });
+
+  it(
+    'passes a rollback that leaves no record, also while another feed watches the region',
+    { timeout: 60_000 },
+    async () => {
+      const cluster = await clusterUnderTest({ embedded });
+      const client = await cluster.connect();
+      await cluster.split(client, cluster.key('m'));
+      const watch = () => client.txn.watch({ prefix: cluster.prefix }, { progress: true });
+      const feeds = [await watch(), await watch()];
+      await rollBackWithoutRecord(client, cluster.key('a'), cluster.key('b'), cluster.key('z'));
+      for (const feed of feeds) {
+        expect(await catchUp(feed, client)).toEqual([`${cluster.key('b')}=first`, `${cluster.key('z')}=second`]);
+        expect(feed.debugSnapshot()).toMatchObject({ bufferedBytes: 0 });
+      }
+    },
+  );
 
   it("sees only its keyspace's transactions, also keys that begin with r", async () => {
     const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded });

@@ -6,7 +6,7 @@ import type { ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from './api/change
 import { FeedState } from './core/feed-state.js';
 import type { Span } from './core/range-table.js';
 import { toText } from './core/stored-change.js';
-import type { FeedDeps, ResolveLocks } from './api/feed-deps.js';
+import type { FeedDeps, FeedLocks } from './api/feed-deps.js';
 import { OpenFeed } from './shell/open-feed.js';
 import { Protection } from './shell/protection.js';
 import type { WatchOptions } from './api/watch-options.js';
@@ -23,7 +23,7 @@ export interface FeedRequest<K, V> {
   /** The default of the option `after`. @default now */
   readonly after?: bigint | undefined;
   /** Without it, an abandoned lock holds a transactional feed back until another client resolves it. */
-  readonly resolveLocks?: ResolveLocks | undefined;
+  readonly locks?: FeedLocks | undefined;
 }
 
 /** Opens the feeds of one kind of data. */
@@ -69,12 +69,12 @@ async function watch<K, V>(
     await protection?.store(limits);
     signal.throwIfAborted();
     const state = new FeedState({ range, prefix: codec.prefix, after, bufferBytes });
-    const { decoder = asBytes as ChangeDecoder<K, V>, resolveLocks } = request;
+    const { decoder = asBytes as ChangeDecoder<K, V>, locks } = request;
     const onEnd = (): void => {
       release();
       open.delete(feed);
     };
-    const feed = new OpenFeed({ state, decoder, progress, protection, resolveLocks, signal, onEnd }, deps);
+    const feed = new OpenFeed({ state, decoder, progress, protection, locks, signal, onEnd }, deps);
     open.add(feed);
     // Stores stamp raw writes with timestamps fetched seconds ago. Until they have resolved past the start, a write
     // made after this call returns could be stamped before the start and never be delivered.

@@ -2,5 +2,5 @@
 export type { Change, ChangeBatch, ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from './api/change-feed.js';
 export { createFeedSource } from './feed-source.js';
 export type { FeedRequest, FeedSource } from './feed-source.js';
-export type { FeedDeps, FeedGc, FeedObserver, FeedRetryReason, ResolveLocks } from './api/feed-deps.js';
+export type { FeedDeps, FeedGc, FeedLocks, FeedObserver, FeedRetryReason } from './api/feed-deps.js';
 export type { FeedProtection, WatchOptions } from './api/watch-options.js';

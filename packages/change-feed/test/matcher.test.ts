@@ -35,6 +35,16 @@ describe('Matcher', () => {
       [initialized, prewrite('k', 11, 'v'), rollback('k', 9), commit('k', 11, 12, '')],
       ['k=v'],
     ],
+    [
+      'a prewrite replaces one whose rollback was not reported',
+      [initialized, prewrite('k', 12, 'lost'), prewrite('k', 11, 'v'), commit('k', 11, 13, '')],
+      ['k=v'],
+    ],
+    [
+      'a prewrite replaces such a one that the scan brings later',
+      [prewrite('k', 12, 'v'), prewrite('k', 11, 'lost'), initialized, commit('k', 12, 13, '')],
+      ['k=v'],
+    ],
     ['an empty row', [initialized, cdcpb.Event_Row.fromPartial({})], []],
     [
       'a repeated prewrite replaces the value',

@@ -13,11 +13,22 @@ export interface FeedGc {
   unprotect(id: string, limits: CallLimits): Promise<void>;
 }
 
-/** Resolves the locks of finished and expired transactions in a range. It must leave live transactions alone. */
-export type ResolveLocks = (
-  range: { readonly start: Uint8Array; readonly end: Uint8Array },
-  limits: CallLimits,
-) => Promise<void>;
+/** The requests with which a transactional feed removes what holds its resolved timestamp back. */
+export interface FeedLocks {
+  /**
+   * Resolves the locks of finished and expired transactions in a range, and leaves live transactions alone. Resolves to
+   * whether the range had any prewritten lock that could hold a feed back.
+   */
+  resolveAbandoned(
+    range: { readonly start: Uint8Array; readonly end: Uint8Array },
+    limits: CallLimits,
+  ): Promise<boolean>;
+  /**
+   * Resolves to whether a key that a transaction has prewritten is still locked. If the lock is gone without a commit or
+   * rollback record, the store writes a rollback record, which every feed of the region then receives.
+   */
+  checkPrewrite(key: Uint8Array, startTs: bigint, limits: CallLimits): Promise<boolean>;
+}
 
 /** Why a feed registers a region again. */
 export type FeedRetryReason =

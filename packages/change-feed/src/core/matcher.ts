@@ -23,6 +23,7 @@ export interface MatchScope extends Span {
 }
 
 interface Prewrite {
+  readonly key: string;
   readonly startTs: bigint;
   readonly value: string;
   readonly previous: string;
@@ -46,8 +47,8 @@ interface Commit {
   readonly value: string;
 }
 
-/** What V8 needs beside the bytes of a prewrite or a held outcome, including its entry in a `Map`. */
-const overheadBytes = 352;
+/** What V8 needs beside the bytes of a prewrite or a held outcome, including its id and its entry in a `Map`. */
+const overheadBytes = 384;
 
 /**
  * Turns the rows of one registration into changes. A `COMMIT` row lacks long values and the old value, so it is matched
@@ -57,6 +58,7 @@ const overheadBytes = 352;
 export class Matcher {
   readonly #scope: MatchScope;
   readonly #sink: ChangeSink;
+  /** By `#idOf`. */
   readonly #prewrites = new Map<string, Prewrite>();
   #held: Outcome[] = [];
   #bytes = 0;
@@ -116,6 +118,24 @@ export class Matcher {
     this.#held = this.#held.filter(({ startTs }) => startTs < ceiling);
   }
 
+  /** The prewrites without an outcome whose transactions started up to `maxTs`. Rows may be accepted between two steps. */
+  *openPrewrites(maxTs: bigint): Generator<{ readonly key: string; readonly startTs: bigint }, void> {
+    for (const prewrite of this.#prewrites.values()) if (prewrite.startTs <= maxTs) yield prewrite;
+  }
+
+  /**
+   * After the scan, rows arrive in order and a key has one lock at a time. A new prewrite then replaces one whose rollback
+   * the store has not reported.
+   */
+  #idOf(startTs: bigint, key: string): string {
+    return this.#isInitialized ? key : `${startTs.toString(16)}:${key}`;
+  }
+
+  #find(id: string, startTs: bigint): Prewrite | undefined {
+    const prewrite = this.#prewrites.get(id);
+    return prewrite?.startTs === startTs ? prewrite : undefined;
+  }
+
   #wants(commitTs: bigint): boolean {
     return commitTs > this.#scope.checkpointTs && commitTs <= this.#sink.ceiling;
   }
@@ -123,8 +143,8 @@ export class Matcher {
   #prewrite(key: string, row: cdcpb.Event_Row): void {
     const { startTs, generation } = row;
     if (startTs >= this.#sink.ceiling) return;
-    const id = idOf(startTs, key);
-    const known = this.#prewrites.get(id);
+    const id = this.#idOf(startTs, key);
+    const known = this.#find(id, startTs);
     const value = toText(row.value);
     let isAmbiguous = false;
     if (known !== undefined) {
@@ -132,20 +152,17 @@ export class Matcher {
       if (value === '' || generation < known.generation) return;
       const conflicts = known.isAmbiguous || (known.value !== '' && known.value !== value);
       isAmbiguous = !this.#isInitialized && generation === known.generation && conflicts;
-      this.#forget(id);
     }
     const previous = toText(row.oldValue) || (known?.previous ?? '');
-    const prewrite = { startTs, value, previous, generation, isAmbiguous };
-    this.#prewrites.set(id, prewrite);
-    this.#bytes += prewriteSize(id, prewrite);
+    this.#keep(id, { key, startTs, value, previous, generation, isAmbiguous });
   }
 
   #finish(outcome: Outcome): void {
     const { startTs, key, commit } = outcome;
-    const id = idOf(startTs, key);
-    const prewrite = this.#prewrites.get(id);
+    const id = this.#idOf(startTs, key);
+    const prewrite = this.#find(id, startTs);
     if (this.#isInitialized) {
-      this.#forget(id);
+      if (prewrite !== undefined) this.#forget(id);
       if (commit !== undefined) this.#commit(outcome, commit, prewrite);
     } else if (commit !== undefined && prewrite !== undefined && (commit.isDelete || prewrite.value !== '')) {
       // Live rows are in order, so the scan cannot bring a newer value. Matching now keeps a long scan from piling up
@@ -176,33 +193,42 @@ export class Matcher {
   }
 
   #initialize(): void {
-    this.#isInitialized = true;
     const held = this.#held;
     this.#held = [];
     for (const outcome of held) {
       this.#bytes -= outcomeSize(outcome);
-      const prewrite = this.#prewrites.get(idOf(outcome.startTs, outcome.key));
+      const prewrite = this.#prewrites.get(this.#idOf(outcome.startTs, outcome.key));
       // Without a prewrite, the scan has delivered the commit as a `COMMITTED` row.
       if (outcome.commit !== undefined && prewrite !== undefined) this.#commit(outcome, outcome.commit, prewrite);
     }
-    for (const { startTs, key } of held) this.#forget(idOf(startTs, key));
+    for (const { startTs, key } of held) this.#forget(this.#idOf(startTs, key));
+    this.#isInitialized = true;
+    const open = [...this.#prewrites.values()];
+    this.#prewrites.clear();
+    this.#bytes = 0;
+    // If the wrong one of a key's prewrites is kept, the other's commit causes a new registration.
+    for (const prewrite of open) {
+      if (prewrite.startTs > (this.#prewrites.get(prewrite.key)?.startTs ?? -1n)) this.#keep(prewrite.key, prewrite);
+    }
+  }
+
+  #keep(id: string, prewrite: Prewrite): void {
+    this.#forget(id);
+    this.#prewrites.set(id, prewrite);
+    this.#bytes += prewriteSize(prewrite);
   }
 
   #forget(id: string): void {
     const prewrite = this.#prewrites.get(id);
     if (prewrite === undefined) return;
     this.#prewrites.delete(id);
-    this.#bytes -= prewriteSize(id, prewrite);
+    this.#bytes -= prewriteSize(prewrite);
   }
 }
 
-function idOf(startTs: bigint, key: string): string {
-  return `${startTs.toString(16)}:${key}`;
-}
-
-function prewriteSize(id: string, { value, previous }: Prewrite): number {
-  // A concatenated string can keep its parts alive.
-  return overheadBytes + 2 * id.length + value.length + previous.length;
+function prewriteSize({ key, value, previous }: Prewrite): number {
+  // During the scan, the id holds a second copy of the key.
+  return overheadBytes + 2 * key.length + value.length + previous.length;
 }
 
 function outcomeSize({ key, commit }: Outcome): number {

@@ -4,7 +4,7 @@ import { EndableIterator, jsonReady, resolveCall, waitWithin } from '@tikv-clien
 import type { ChangeBatch, ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from '../api/change-feed.js';
 import type { FeedState } from '../core/feed-state.js';
 import { toChange } from '../core/stored-change.js';
-import type { FeedDeps, ResolveLocks } from '../api/feed-deps.js';
+import type { FeedDeps, FeedLocks } from '../api/feed-deps.js';
 import { callOptionNames, checkNames } from '../api/watch-options.js';
 import type { Protection } from './protection.js';
 import { Puller } from './puller.js';
@@ -14,7 +14,7 @@ export interface OpenFeedParts<K, V> {
   readonly decoder: ChangeDecoder<K, V>;
   readonly progress: boolean;
   readonly protection: Protection | undefined;
-  readonly resolveLocks: ResolveLocks | undefined;
+  readonly locks: FeedLocks | undefined;
   /** Fails the feed with its reason. It must not be aborted yet. */
   readonly signal: AbortSignal;
   readonly onEnd: () => void;
@@ -40,7 +40,7 @@ export class OpenFeed<K, V> implements ChangeFeed<K, V> {
     this.#deps = deps;
     this.#timestamp = state.resolvedTs;
     const listener = { onProgress: () => this.#wake?.(), fail: (error: unknown) => this.#fail(error) };
-    this.#puller = new Puller(state, deps, this.#stop.signal, listener, parts.resolveLocks);
+    this.#puller = new Puller(state, deps, this.#stop.signal, listener, parts.locks);
     parts.protection?.keepRenewing();
     signal.addEventListener('abort', () => this.#end({ error: signal.reason }), { once: true });
   }

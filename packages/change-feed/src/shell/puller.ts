@@ -9,7 +9,7 @@ import { errorVerdict } from '../core/error-verdict.js';
 import type { FeedState } from '../core/feed-state.js';
 import type { Retry } from '../core/range-table.js';
 import { noRetry } from '../core/range-table.js';
-import type { FeedDeps, FeedRetryReason, ResolveLocks } from '../api/feed-deps.js';
+import type { FeedDeps, FeedLocks, FeedRetryReason } from '../api/feed-deps.js';
 import { Registrar } from './registrar.js';
 import { ScanVerifier } from './scan-verifier.js';
 import type { Subscription } from './store-stream.js';
@@ -45,7 +45,7 @@ export class Puller {
     deps: FeedDeps,
     signal: AbortSignal,
     listener: PullerListener,
-    resolveLocks: ResolveLocks | undefined,
+    locks: FeedLocks | undefined,
   ) {
     this.#state = state;
     this.#deps = deps;
@@ -72,7 +72,7 @@ export class Puller {
       streams: () => this.#streams.values(),
       onSilence: (stream: StoreStream, error: Error) => this.#restart(stream, 'silence', error),
     };
-    void new Watchdog(deps, signal, watched, resolveLocks);
+    void new Watchdog(deps, signal, watched, locks);
     signal.addEventListener('abort', () => this.#closeStreams(), { once: true });
     this.#registrar.schedule(-Infinity);
   }
@@ -104,7 +104,7 @@ export class Puller {
     });
     this.#streams.set(store.id, stream);
     this.#registrations += 1;
-    stream.add({ registration, region, requestId: BigInt(this.#registrations), heardAt: 0, movedAt: 0 });
+    stream.add({ registration, region, requestId: BigInt(this.#registrations), heardAt: 0, movedAt: 0, checkedAt: 0 });
     return true;
   }
 
@@ -142,7 +142,7 @@ export class Puller {
     } else if (matcher.isIncomplete) {
       this.#restart(stream, 'unmatchedCommit', new Error(`region ${region.id} sent a commit without its value`));
     } else if (wasScanning && matcher.isInitialized) {
-      subscription.heardAt = subscription.movedAt = now;
+      subscription.heardAt = subscription.movedAt = subscription.checkedAt = now;
       stream.onScanEnded(subscription);
       this.#verifier.add(registration);
     }

@@ -12,8 +12,10 @@ export interface Subscription {
   readonly requestId: bigint;
   /** When the scan ended or the last resolved timestamp arrived. */
   heardAt: number;
-  /** When the resolved timestamp last advanced, or its locks were last looked at. */
+  /** When the resolved timestamp last advanced. */
   movedAt: number;
+  /** When the region's locks were last looked at. */
+  checkedAt: number;
 }
 
 export interface StreamListener {
@@ -70,6 +72,11 @@ export class StoreStream {
 
   get isScanning(): boolean {
     return this.#scanning.size > 0;
+  }
+
+  /** Whether the stream is open and the subscription has not ended. */
+  has(subscription: Subscription): boolean {
+    return !this.#isClosed && this.subscriptions.get(subscription.region.id) === subscription;
   }
 
   add(subscription: Subscription): void {

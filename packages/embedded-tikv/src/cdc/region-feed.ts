@@ -7,6 +7,7 @@ import type { StoreOptions } from '../store/store.js';
 import { feedErrors } from './feed-errors.js';
 import { liveRows } from './live-rows.js';
 import type { Registration } from './registration.js';
+import { TrackedLocks } from './tracked-locks.js';
 
 export interface RegionFeedHost {
   /** The region's last registration has ended. */
@@ -21,6 +22,7 @@ export class RegionFeed implements RegionObserver {
   readonly #options: Pick<StoreOptions, 'mode' | 'release'>;
   readonly #host: RegionFeedHost;
   readonly #registrations = new Set<Registration>();
+  readonly #tracked = new TrackedLocks();
 
   constructor(peer: RegionPeer, options: Pick<StoreOptions, 'mode' | 'release'>, host: RegionFeedHost) {
     this.#peer = peer;
@@ -45,6 +47,7 @@ export class RegionFeed implements RegionObserver {
     const live = liveRows(data, batch, mode, release);
     if (live.kind === 'panic') return this.#host.onPanic(live.cause);
     if (live.kind === 'undecodable') return this.#endAll(feedErrors.regionNotFound(region.id));
+    if (release.feedIgnoresLockDeletions) this.#tracked.apply(live.rows);
     for (const registration of this.#registrations) {
       if (registration.isRaw !== live.isRaw) continue;
       const rows = live.rows.filter((row) => registration.filter.passesLive(row));
@@ -71,7 +74,7 @@ export class RegionFeed implements RegionObserver {
     const initialized = [...this.#registrations].filter(({ isInitialized }) => isInitialized);
     for (const registration of initialized) {
       const range = this.#options.release.resolvesFeedByRange ? registration.filter.range : {};
-      const ts = resolvedTsOf(this.#peer.data, range, bound);
+      const ts = resolvedTsOf(this.#peer.data, range, this.#tracked.resolvedTs(range, bound));
       if (ts > registration.resolvedTs) registration.resolvedTs = ts;
     }
     return initialized;

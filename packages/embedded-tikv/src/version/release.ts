@@ -57,6 +57,8 @@ export interface Release {
   readonly filtersFeedByRange: boolean;
   /** Only locks in a registration's range hold back its resolved timestamp. Otherwise all locks in the region do. */
   readonly resolvesFeedByRange: boolean;
+  /** For the CDC service, a lock ends only with a commit or rollback record, not when it is deleted. */
+  readonly feedIgnoresLockDeletions: boolean;
   /** The CDC service sends an empty row for the commit of a key that was only locked. */
   readonly sendsEmptyFeedRows: boolean;
   /** The CDC service reports an exhausted memory quota as `congested`. Otherwise it reports `region_not_found`. */
@@ -125,6 +127,7 @@ const v6_5: Release = {
   hasEventFeedV2: false,
   filtersFeedByRange: false,
   resolvesFeedByRange: false,
+  feedIgnoresLockDeletions: false,
   sendsEmptyFeedRows: false,
   reportsCongestion: false,
   limitsPendingScans: false,
@@ -207,6 +210,7 @@ const v8_5: Release = {
   heartbeatPushesMinCommitTs: true,
   onInvalidMaxTs: 'error',
   resolvesFeedByRange: true,
+  feedIgnoresLockDeletions: true,
   sendsEmptyFeedRows: true,
   reportsCongestion: true,
   hasBatchedRegionQueries: true,

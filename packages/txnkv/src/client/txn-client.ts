@@ -39,7 +39,7 @@ import type { CollectedGarbage, GcControl, TxnKeyspace } from '../gc/collect-gar
 import { collectGarbage } from '../gc/collect-garbage.js';
 import { deleteRange } from '../gc/delete-range.js';
 import { describeKey } from '../gc/describe-key.js';
-import { resolveAbandonedLocks } from '../gc/resolve-abandoned.js';
+import { checkPrewrite, resolveAbandonedLocks } from '../gc/resolve-abandoned.js';
 import type { ResolvedLocks } from '../gc/resolve-locks.js';
 import { resolveLocks } from '../gc/resolve-locks.js';
 import type { HeldLock } from '../gc/scan-locks.js';
@@ -136,7 +136,10 @@ export class TxnClient {
       splitRegions: deps.splitRegions,
       demandSharedLocks: deps.demandSharedLocks,
       feeds: deps.feeds,
-      resolveAbandonedLocks: async (range, limits) => resolveAbandonedLocks(this.#components, range, limits),
+      feedLocks: {
+        resolveAbandoned: async (range, limits) => resolveAbandonedLocks(this.#components, range, limits),
+        checkPrewrite: async (key, startTs, limits) => checkPrewrite(this.#components, key, startTs, limits),
+      },
     };
     this.#open = new OpenTransactions(clock, logger, settings.warnOnLeak);
   }

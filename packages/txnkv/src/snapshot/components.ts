@@ -1,4 +1,4 @@
-import type { FeedSource, ResolveLocks } from '@tikv-client/change-feed';
+import type { FeedLocks, FeedSource } from '@tikv-client/change-feed';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { LockComponents } from '../lock/components.js';
 import type { LockResolver } from '../lock/lock-resolver.js';
@@ -12,7 +12,7 @@ export interface ReadComponents extends LockComponents {
   readonly safePoint: SafePoint;
   readonly holdRead?: ((timestamp: bigint) => ReadHold) | undefined;
   readonly feeds?: FeedSource | undefined;
-  readonly resolveAbandonedLocks?: ResolveLocks | undefined;
+  readonly feedLocks?: FeedLocks | undefined;
   readonly borrowed?: BorrowedTimestamps | undefined;
   /** Set for a transaction whose start timestamp the caller chose. */
   readonly startTsCheck?: StartTsCheck | undefined;

@@ -1,0 +1,94 @@
+import type { FeedDeps, FeedLocks } from '../api/feed-deps.js';
+import { toBytes } from '../core/stored-change.js';
+import type { StoreStream, Subscription } from './store-stream.js';
+
+/** Longer than the 3 s that a small transaction's locks live. */
+const stalledMs = 4000;
+/** How often the open prewrites of a region that advances are checked. */
+const checkIntervalMs = 30_000;
+/** A region that stands still for this long is worth a warning, and a new registration if no lock explains it. */
+const stuckMs = 60_000;
+const timeoutMs = 30_000;
+
+/**
+ * Removes what holds a transactional feed back: abandoned locks, and prewrites whose end the store never reports.
+ *
+ * A store derives rows from the records that it writes. It removes a lock without writing one in a range deletion, and
+ * when it rolls back a secondary key that has another transaction's commit at the lock's start timestamp. That is common
+ * with one-phase and async commit. Until the key is prewritten again, the matcher keeps such a prewrite. From TiKV 8.5 on,
+ * the store's CDC service keeps the lock too, and stops the region's resolved timestamp.
+ */
+export class LockSweeper {
+  readonly #deps: FeedDeps;
+  readonly #signal: AbortSignal;
+  readonly #locks: FeedLocks;
+  readonly #reopen: (stream: StoreStream, error: Error) => void;
+  /** When a lock or a failed request last gave a reason to stand still. Stores report regions in groups, so any region's counts. */
+  #explainedAt = -Infinity;
+  #isRunning = false;
+
+  constructor(
+    deps: FeedDeps,
+    signal: AbortSignal,
+    locks: FeedLocks,
+    reopen: (stream: StoreStream, error: Error) => void,
+  ) {
+    this.#deps = deps;
+    this.#signal = signal;
+    this.#locks = locks;
+    this.#reopen = reopen;
+  }
+
+  /** Looks at the initialized subscriptions that are due, unless the previous sweep is still running. Never rejects. */
+  async sweep(streaming: ReadonlyMap<StoreStream, readonly Subscription[]>): Promise<void> {
+    if (this.#isRunning) return;
+    const { clock, logger } = this.#deps;
+    const stuck = new Map<StoreStream, Subscription>();
+    this.#isRunning = true;
+    for (const [stream, subscriptions] of streaming) {
+      for (const subscription of subscriptions) {
+        const now = clock.monotonic();
+        const isStalled = now - subscription.movedAt >= stalledMs;
+        const isDue = now - subscription.checkedAt >= (isStalled ? stalledMs : checkIntervalMs);
+        if (!isDue || !stream.has(subscription)) continue;
+        await this.#check(stream, subscription, isStalled);
+        subscription.checkedAt = clock.monotonic();
+        if (now - subscription.movedAt >= stuckMs) stuck.set(stream, subscription);
+      }
+    }
+    this.#isRunning = false;
+    for (const [stream, subscription] of stuck) {
+      const { region, registration, movedAt } = subscription;
+      const now = clock.monotonic();
+      if (!stream.has(subscription) || now - movedAt < stuckMs) continue;
+      if (now - this.#explainedAt < stuckMs) {
+        logger.warn('change feed is held back', { regionId: region.id, resolvedTs: registration.reportedTs });
+      } else {
+        // The key may be outside the range. The store reads its locks again once the region has no subscriber.
+        this.#reopen(stream, new Error(`region ${region.id} has stood still for ${stuckMs} ms without a lock`));
+      }
+    }
+  }
+
+  async #check(stream: StoreStream, subscription: Subscription, isStalled: boolean): Promise<void> {
+    const { clock, logger } = this.#deps;
+    const { id: regionId, startKey: start, endKey: end } = subscription.region;
+    const { matcher, reportedTs: resolvedTs } = subscription.registration;
+    const limits = { deadline: clock.monotonic() + timeoutMs, signal: this.#signal };
+    try {
+      if (isStalled) {
+        logger.debug('change feed resolves the locks of a region that stands still', { regionId, resolvedTs });
+        // The whole region: up to TiKV 7.5, locks outside the watched range hold the timestamp back too.
+        if (await this.#locks.resolveAbandoned({ start, end }, limits)) this.#explainedAt = clock.monotonic();
+      }
+      const open = new Set<bigint>();
+      for (const { key, startTs } of matcher.openPrewrites(resolvedTs)) {
+        if (!stream.has(subscription)) return;
+        if (!open.has(startTs) && (await this.#locks.checkPrewrite(toBytes(key), startTs, limits))) open.add(startTs);
+      }
+    } catch (error) {
+      this.#explainedAt = clock.monotonic();
+      if (!this.#signal.aborted) logger.warn('change feed could not resolve locks', { regionId, error });
+    }
+  }
+}

@@ -1,0 +1,38 @@
+import { encodeBytes } from '@tikv-client/codec';
+import type { EngineRange } from '@tikv-client/engine';
+import { cdcpb } from '@tikv-client/kvproto';
+
+const { PREWRITE, COMMIT, ROLLBACK } = cdcpb.Event_LogType;
+
+/**
+ * The locks that the live rows of a region have announced and not ended. From 8.5 on, TiKV's CDC service ignores the
+ * deletion of a lock. A lock that is removed without a commit or rollback record therefore holds the resolved timestamp
+ * back until its key is prewritten again, a record is written, or the region has no registration left.
+ */
+export class TrackedLocks {
+  /** Start timestamps by encoded key, as a latin1 string. */
+  readonly #locks = new Map<string, bigint>();
+
+  apply(rows: readonly cdcpb.Event_Row[]): void {
+    for (const { type, key, startTs } of rows) {
+      if (type !== PREWRITE && type !== COMMIT && type !== ROLLBACK) continue;
+      const name = nameOf(encodeBytes(key));
+      if (type === PREWRITE) this.#locks.set(name, startTs);
+      else if (this.#locks.get(name) === startTs) this.#locks.delete(name);
+    }
+  }
+
+  /** The lower of `bound` and the start timestamp of the oldest lock in a range of encoded keys. */
+  resolvedTs(range: EngineRange, bound: bigint): bigint {
+    const [start, end] = [range.start && nameOf(range.start), range.end && nameOf(range.end)];
+    let resolved = bound;
+    for (const [name, startTs] of this.#locks) {
+      if (startTs < resolved && name >= (start ?? '') && (end === undefined || name < end)) resolved = startTs;
+    }
+    return resolved;
+  }
+}
+
+function nameOf(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
+}
