@@ -8,11 +8,18 @@ export type { EtcdClusterDeps } from './cluster/create-etcd-cluster.js';
 export type { Beginning, QuestionHandler } from './deprecated.js';
 export { EtcdMember } from './member/etcd-member.js';
 export type { EtcdMemberDeps, EtcdMemberOptions, EtcdMemberSeams } from './member/etcd-member.js';
-export { clusterId, memberId, openRaftNode, ReplicationError, StorageError } from '@tikv-client/raft-node';
-export { InitialClusterError } from '@tikv-client/raft-node/internal';
+export {
+  clusterId,
+  InitialClusterError,
+  memberId,
+  openRaftNode,
+  ReplicationError,
+  StorageError,
+} from '@tikv-client/raft-node';
 export type {
   CommittedEntry,
   Identity,
+  InitialCluster,
   Member,
   RaftNode,
   RaftNodeDeps,
@@ -26,7 +33,6 @@ export type {
   StopReason,
   StorageErrorCode,
 } from '@tikv-client/raft-node';
-export type { InitialCluster } from '@tikv-client/raft-node/internal';
 export { createEtcdServices } from './server/etcd-services.js';
 export type { EtcdServices, EtcdServicesDeps } from './server/etcd-services.js';
 export type { Passwords } from './server/passwords.js';

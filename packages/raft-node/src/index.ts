@@ -12,4 +12,6 @@ export { StorageError } from './model/storage-error.js';
 export type { StorageErrorCode } from './model/storage-error.js';
 export type { RaftNode, StopReason } from './node/raft-node.js';
 export type { BootstrapPlan } from './startup/bootstrap-member.js';
+export { InitialClusterError } from './startup/initial-cluster.js';
+export type { InitialCluster } from './startup/initial-cluster.js';
 export { openRaftNode } from './startup/open-raft-node.js';

@@ -7,7 +7,5 @@ export type { AddressOf } from './membership/compare-urls.js';
 export { resolveNodeOptions } from './model/node-options.js';
 export { decodeAddressing, encodeAddressing, isDataStream, peerPaths } from './peers/peer-protocol.js';
 export { packChunks } from './snapshot/pack-chunks.js';
-// `@tikv-client/etcd-raft` exports `InitialCluster` and `InitialClusterError` publicly, so those two must stay compatible.
-export { InitialClusterError, ownPeerUrls, planBootstrap } from './startup/initial-cluster.js';
-export type { InitialCluster } from './startup/initial-cluster.js';
+export { ownPeerUrls, planBootstrap } from './startup/initial-cluster.js';
 export { restoreMember } from './startup/restore-member.js';

@@ -1,4 +1,4 @@
-import type { InitialCluster } from '@tikv-client/raft-node/internal';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import { sameUrls } from '@tikv-client/raft-node/internal';
 import { FlagError } from './parse-flags.js';
 import { urlProblem } from './url-problem.js';

@@ -1,5 +1,5 @@
 import { ClosedError, ConfigError, describeValue } from '@tikv-client/errors';
-import type { InitialCluster } from '@tikv-client/raft-node/internal';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Disk } from '@tikv-client/runtime';
 import type { Listener } from '@tikv-client/transport';
 import { EtcdMember } from '../member/etcd-member.js';

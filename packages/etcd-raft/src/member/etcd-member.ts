@@ -1,8 +1,8 @@
 import type { OrderedEngine } from '@tikv-client/engine';
 import { openRaftNode } from '@tikv-client/raft-node';
-import type { RaftNode, RaftNodeOptions, Replicator, StateMachine } from '@tikv-client/raft-node';
+import type { InitialCluster, RaftNode, RaftNodeOptions, Replicator, StateMachine } from '@tikv-client/raft-node';
 import { ownPeerUrls, planBootstrap } from '@tikv-client/raft-node/internal';
-import type { AddressOf, InitialCluster } from '@tikv-client/raft-node/internal';
+import type { AddressOf } from '@tikv-client/raft-node/internal';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Handlers, Listener, Server, StreamHandler, Transport, UnaryHandler } from '@tikv-client/transport';

@@ -1,5 +1,5 @@
-import { InitialClusterError } from '@tikv-client/raft-node/internal';
-import type { InitialCluster } from '@tikv-client/raft-node/internal';
+import { InitialClusterError } from '@tikv-client/raft-node';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { createGrpcTransport, parseEndpoint } from '@tikv-client/transport';
 import type { Channel, ChannelOptions } from '@tikv-client/transport';

@@ -1,6 +1,6 @@
 import { kvMethods } from '@tikv-client/etcd-proto';
 import { memberId } from '@tikv-client/raft-node';
-import type { InitialCluster } from '@tikv-client/raft-node/internal';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { EtcdEnd } from '../../migrate/etcd-end.js';

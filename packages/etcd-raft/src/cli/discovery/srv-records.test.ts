@@ -1,4 +1,4 @@
-import type { InitialCluster } from '@tikv-client/raft-node/internal';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import { silentLogger } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { findSrvMembers } from './srv-records.js';

@@ -1,5 +1,5 @@
-import { InitialClusterError } from '@tikv-client/raft-node/internal';
-import type { InitialCluster } from '@tikv-client/raft-node/internal';
+import { InitialClusterError } from '@tikv-client/raft-node';
+import type { InitialCluster } from '@tikv-client/raft-node';
 import type { Logger } from '@tikv-client/runtime';
 import { membersOf } from '../initial-cluster-flags.js';
 import type { SrvDiscovery } from './discovery-flags.js';
