@@ -59,14 +59,14 @@ export class RawPrefix<V, K extends string | TupleKey = string> extends PrefixVi
     const stored = await this.#raw.update(
       storedKey,
       (value) => {
-        const changed = change(this.decodeValueAt(storedKey, value));
+        const changed = change(this.decodeValueAt(key, storedKey, value));
         // As JSON a promise would be an empty object.
         if (changed instanceof Promise) throw new InvalidArgumentError('change', 'a synchronous function');
         return changed === undefined ? undefined : this.encodeValue(changed);
       },
       options,
     );
-    return this.decodeValueAt(storedKey, stored);
+    return this.decodeValueAt(key, storedKey, stored);
   }
 
   /** Deletes a key. */

@@ -159,6 +159,21 @@ describe('how a view reads', () => {
     ]);
   });
 
+  test('a subclass decides how text keys are stored and how the values of point reads are decoded', async () => {
+    class Custom extends PrefixView<string, object> {
+      protected override keyOf(key: string): Uint8Array {
+        return super.keyOf(key.replace('#', ''));
+      }
+
+      protected override decodeValue(key: string, value: Uint8Array | undefined): string {
+        return super.decodeValue(key, value) ?? `no ${key}`;
+      }
+    }
+    const view = new Custom(sourceOf(stored), bytes('p/'), text(), refuse);
+    expect([await view.get('#9'), await view.batchGet(['#1', '#8'])]).toEqual(['no #9', ['1', 'no #8']]);
+    expect([await view.count({ after: '#2' }), await view.count({ start: '#1', end: '#4' })]).toEqual([2, 3]);
+  });
+
   test("its range is the caller's own", () => {
     const { view } = watched();
     view.range.start.fill(0);

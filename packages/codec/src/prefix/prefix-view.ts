@@ -129,14 +129,15 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
   /** Reads the value of a key. Resolves to undefined if the key is absent. */
   async get(key: K, options?: Options): Promise<V | undefined> {
     const stored = this.keyOf(key);
-    return this.decodeValueAt(stored, await this.#source.get(stored, options));
+    return this.decodeValueAt(key, stored, await this.#source.get(stored, options));
   }
 
   /** Reads one value per key, in the order of `keys`. */
   async batchGet(keys: readonly K[], options?: Options): Promise<(V | undefined)[]> {
-    const stored = Array.from(keys, (key) => this.keyOf(key));
+    const given = Array.from(keys);
+    const stored = given.map((key) => this.keyOf(key));
     const values = await this.#source.batchGet(stored, options);
-    return stored.map((key, index) => this.decodeValueAt(key, values[index]));
+    return given.map((key, index) => this.decodeValueAt(key, stored[index] as Uint8Array, values[index]));
   }
 
   /** Reads the selected entries into an array, in the order of their keys. */
@@ -184,8 +185,9 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
   protected rangeOf({ start, end }: KeyBounds<K>): Range {
     const all = this.range;
     return {
-      start: start === undefined ? all.start : this.#stored(() => this.#keys.encodeBound(start, 'options.start')),
-      end: end === undefined ? all.end : this.#stored(() => this.#keys.encodeBound(end, 'options.end')),
+      start:
+        start === undefined ? all.start : this.#position(start, () => this.#keys.encodeBound(start, 'options.start')),
+      end: end === undefined ? all.end : this.#position(end, () => this.#keys.encodeBound(end, 'options.end')),
     };
   }
 
@@ -199,14 +201,14 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
     return this.#decode(value, () => key);
   }
 
-  /** As `decodeValue`, for a stored key. Callers can change an array that they passed as a key, so reads keep the stored form. */
-  protected decodeValueAt(stored: Uint8Array, value: Uint8Array | undefined): V | undefined {
-    return this.#decode(value, () => this.decodeKey(stored));
+  /** As `decodeValue`, after a read. The caller may have changed a tuple key meanwhile, so errors name it from its stored form. */
+  protected decodeValueAt(key: K, stored: Uint8Array, value: Uint8Array | undefined): V | undefined {
+    return typeof key === 'string' ? this.decodeValue(key, value) : this.#decode(value, () => this.decodeKey(stored));
   }
 
   /** The stored prefix of a nested view. */
   protected longerPrefix(more: string | TupleKey): Uint8Array {
-    return this.#stored(() => this.#keys.encodePrefix(more));
+    return this.#position(more, () => this.#keys.encodePrefix(more));
   }
 
   /** The codecs of the view nested under `more`, which `longerPrefix` has accepted. */
@@ -218,6 +220,12 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
 
   #stored(encode: () => Uint8Array): Uint8Array {
     return concatBytes(this.#prefix, this.#encoding(encode));
+  }
+
+  /** The stored form of a bound or a nested prefix. `encode` validates it. Text goes through `keyOf`, which a subclass may override. */
+  #position(given: unknown, encode: () => Uint8Array): Uint8Array {
+    const stored = this.#stored(encode);
+    return typeof given === 'string' ? this.keyOf(given as K) : stored;
   }
 
   #encoding<T>(encode: () => T): T {
@@ -244,7 +252,7 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
   #remaining(bounds: KeyBounds<K>, after: K | undefined, reverse: boolean): Range {
     const { start, end } = this.rangeOf(bounds);
     if (after === undefined) return { start, end };
-    const last = this.#stored(() => this.#keys.encode(after, 'options.after'));
+    const last = this.#position(after, () => this.#keys.encode(after, 'options.after'));
     if (reverse) return { start, end: end.length > 0 && compareBytes(end, last) < 0 ? end : last };
     return { start: compareBytes(start, last) > 0 ? start : nextKey(last), end };
   }
@@ -267,7 +275,8 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
 
   async *#entries(select: () => Selection<Options>): AsyncGenerator<PrefixEntry<V, K>, void, undefined> {
     for await (const pair of this.#pairs(select(), false)) {
-      yield { key: this.decodeKey(pair.key), value: this.decodeValueAt(pair.key, pair.value) as V };
+      const key = this.decodeKey(pair.key);
+      yield { key, value: this.#decode(pair.value, () => key) as V };
     }
   }
 

@@ -57,7 +57,7 @@ export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixVi
   /** Locks a key and reads its newest value. The transaction must be pessimistic. */
   async getForUpdate(key: K, options?: LockWaitOptions): Promise<V | undefined> {
     const stored = this.keyOf(key);
-    return this.decodeValueAt(stored, await this.#txn.getForUpdate(stored, options));
+    return this.decodeValueAt(key, stored, await this.#txn.getForUpdate(stored, options));
   }
 
   /** Deletes every key that the transaction sees under the prefix, one by one: each counts towards its size. */
