@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { ConfigError } from '@tikv-client/errors';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parseConnectionUrl } from './connection-url.js';
 import { resolveTikvClientOptions } from './options.js';
 
@@ -74,6 +74,19 @@ describe('a connection URL', () => {
 
   test.each(['tikv:2379', 'a:1,http://tikv:2', 'unix:///run/pd.sock'])('leaves the address %s alone', (pd) => {
     expect(resolveTikvClientOptions({ pd }).pd).toBe(pd);
+  });
+
+  test('resolves a relative path once, against the current working directory', () => {
+    const directory = mkdtempSync(join(tmpdir(), 'url-'));
+    const cwd = vi.spyOn(process, 'cwd').mockReturnValue(directory);
+    onTestFinished(() => {
+      cwd.mockRestore();
+      rmSync(directory, { recursive: true });
+    });
+    writeFileSync(join(directory, 'ca.pem'), '-----BEGIN here');
+    const { tls } = parseConnectionUrl('tikv://a?ca=ca.pem');
+    cwd.mockRestore();
+    expect(tls?.ca).toBe('-----BEGIN here');
   });
 
   test('reads certificate files again on each use, and rejects other files', () => {

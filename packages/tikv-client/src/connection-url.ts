@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { ConfigError, isRecord } from '@tikv-client/errors';
 import { readTextFile } from '@tikv-client/text-file';
 import type { TextFileError } from '@tikv-client/text-file';
@@ -156,8 +157,10 @@ function toTls(parameters: ReadonlyMap<string, string>): ChannelTls | undefined 
   }
   if (parameters.has('cert') !== parameters.has('key')) throw new ConfigError('url', 'needs cert and key together');
   const tls: ChannelTls = serverName === undefined ? {} : { serverName };
-  for (const [name, path] of parameters) {
+  for (const [name, given] of parameters) {
     if (!fileNames.includes(name)) continue;
+    // The working directory may change before the next connection.
+    const path = resolve(given);
     readPem(name, path);
     // A getter, so that new connections use renewed certificates.
     Object.defineProperty(tls, name, { enumerable: true, get: () => readPem(name, path) });
