@@ -4,10 +4,11 @@ import type { TikvClient } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import { inBlocks } from '../dump/blocks.js';
-import { findResumePoint, openDumpFile } from '../dump/dump-file.js';
+import { assertAbsent, findResumePoint, openDumpFile } from '../dump/dump-file.js';
 import type { DumpSink, ResumePoint } from '../dump/dump-file.js';
 import { encodeLine, startOfDump } from '../dump/dump-format.js';
 import type { DumpHeader, DumpPosition, DumpRecord } from '../dump/dump-format.js';
+import { isNamedPipe, openPipeSink } from '../dump/named-pipe.js';
 import { SnapshotProtection } from '../dump/protect-snapshot.js';
 import { describeContents, summaryOf } from '../dump/summary.js';
 import { escapeMessage } from '../format/escape.js';
@@ -22,15 +23,19 @@ export interface DumpFlags extends RangeFlags {
   readonly keepSnapshot: number;
 }
 
-/** Writes a range at one timestamp to a file, or to stdout if `path` is `-`. */
-export async function dump(context: Context, path: string, flags: DumpFlags): Promise<void> {
+/** Writes a range at one timestamp to a file or a named pipe, or to stdout if `name` is `-`. */
+export async function dump(context: Context, name: string, flags: DumpFlags): Promise<void> {
   const { print } = context;
+  const path = name === '/dev/stdout' ? '-' : name;
+  const isPipe = path === '-' || (await isNamedPipe(path));
   const range = parseRange(flags, context.formats);
-  if (path === '-' && flags.resume === true) throw new CommandError('usage', '--resume needs a file, not stdout');
+  if (isPipe && flags.resume === true) throw new CommandError('usage', '--resume needs a file, not stdout or a pipe');
   if (path === '-' && context.io.stdout.isTerminal === true) {
     throw new CommandError('usage', 'stdout is a terminal: redirect it, or name a file');
   }
   const resume = flags.resume === true ? await findResumePoint(path, context.signal) : undefined;
+  // With --at, the dump in the file can have the same protection, which a later failure would remove.
+  if (!isPipe && resume === undefined) await assertAbsent(path);
   const client = await context.connect();
   const begun = resume?.position.header;
   if (begun !== undefined) checkSameDump(path, begun, client, range, flags.at);
@@ -39,10 +44,10 @@ export async function dump(context: Context, path: string, flags: DumpFlags): Pr
     print.note(`${path} is already complete`);
   } else {
     const header = begun ?? (await newHeader(context, client, range ?? allKeys, flags.at));
-    position = await writeProtected(context, client, header, { path, resume, keepMs: flags.keepSnapshot });
+    position = await writeProtected(context, client, header, { path, isPipe, resume, keepMs: flags.keepSnapshot });
   }
   const summary = `Dumped ${describeContents(position)}`;
-  if (path === '-') return print.note(summary);
+  if (isPipe) return print.note(summary);
   await print.result(
     () => `${summary} to ${escapeMessage(path)}`,
     () => ({ file: path, ...summaryOf(position) }),
@@ -69,6 +74,7 @@ function checkSameDump(path: string, header: DumpHeader, client: TikvClient, ran
 
 interface Destination {
   readonly path: string;
+  readonly isPipe: boolean;
   readonly resume: ResumePoint | undefined;
   readonly keepMs: number;
 }
@@ -77,7 +83,7 @@ async function writeProtected(
   context: Context,
   client: TikvClient,
   header: DumpHeader,
-  { path, resume, keepMs }: Destination,
+  { path, isPipe, resume, keepMs }: Destination,
 ): Promise<DumpPosition> {
   const { print } = context;
   const protection = new SnapshotProtection(client, context, header, keepMs);
@@ -86,13 +92,13 @@ async function writeProtected(
   try {
     await checkNotCollected(context, client, header);
     await protection.start();
-    sink = path === '-' ? stdoutSink(context) : await openDumpFile(path, resume);
+    sink = isPipe ? await pipeSink(context, path) : await openDumpFile(path, resume);
     if (resume !== undefined && isResumable) {
       const discarded =
         resume.discardedBytes === 0 ? '' : `; discarded ${formatSize(resume.discardedBytes)} after them`;
       print.note(`Resuming after ${formatCount(resume.position.keys, 'verified key')}${discarded}`);
     }
-    isResumable = path !== '-';
+    isResumable = !isPipe;
     const position = await writeRecords(context, client, header, resume?.position ?? startOfDump, sink);
     isResumable = false;
     return position;
@@ -152,15 +158,20 @@ async function checkNotCollected(context: Context, client: TikvClient, { timesta
   await client.snapshot({ ...context.call, timestamp });
 }
 
-function stdoutSink({ print }: Context): DumpSink {
+async function pipeSink(context: Context, path: string): Promise<DumpSink> {
+  const sink = path === '-' ? stdoutSink(context) : await openPipeSink(path, context);
   return {
+    ...sink,
     write: async (line) =>
-      print.write(line).catch((error: NodeJS.ErrnoException) => {
+      sink.write(line).catch((error: NodeJS.ErrnoException) => {
         // A scan may be cut short by `head`. A dump that is cut short has failed.
         if (error.code !== 'EPIPE') throw error;
-        throw new CommandError('failed', 'stdout was closed before the dump was complete', { cause: error });
+        const name = path === '-' ? 'stdout' : path;
+        throw new CommandError('failed', `${name} was closed before the dump was complete`, { cause: error });
       }),
-    sync: () => Promise.resolve(),
-    close: () => Promise.resolve(),
   };
+}
+
+function stdoutSink({ print }: Context): DumpSink {
+  return { write: async (line) => print.write(line), sync: () => Promise.resolve(), close: () => Promise.resolve() };
 }

@@ -1,11 +1,12 @@
-import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { TextFileError, transcodeToUtf8 } from '@tikv-client/text-file';
-import type { TikvClient, TxnPair } from 'tikv-client';
+import type { TxnPair } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
+import { scanCurrent } from '../context/scan-current.js';
 import { startOfDump } from '../dump/dump-format.js';
 import type { DumpHeader, DumpPosition } from '../dump/dump-format.js';
+import { openSource } from '../dump/named-pipe.js';
 import { readDump } from '../dump/read-dump.js';
 import type { DumpEntry } from '../dump/read-dump.js';
 import { RemainingPairs } from '../dump/remaining-pairs.js';
@@ -22,7 +23,8 @@ export interface RestoreFlags {
 }
 
 /** Verifies a dump and writes its pairs, one transaction per block. */
-export async function restore(context: Context, path: string, flags: RestoreFlags): Promise<void> {
+export async function restore(context: Context, name: string, flags: RestoreFlags): Promise<void> {
+  const path = name === '/dev/stdin' ? '-' : name;
   if (flags.check === true) {
     const position = await verify(context, path);
     return context.print.result(
@@ -66,8 +68,8 @@ async function write(
     for await (const { record, position } of entriesOf(context, path)) {
       outcome.position = position;
       if (record.kind === 'header') {
-        const client = await connectForWrite(context, record.header, flags);
-        if (flags.overwrite !== true) remaining = await compareWithTarget(context, client, record.header, flags);
+        await connectForWrite(context, record.header, flags);
+        if (flags.overwrite !== true) remaining = await compareWithTarget(context, record.header, flags);
       } else if (record.kind === 'block') {
         const pairs = record.pairs.filter(hasValue);
         const missing = (await remaining?.of(pairs)) ?? pairs;
@@ -103,13 +105,11 @@ async function write(
 }
 
 async function compareWithTarget(
-  { call }: Context,
-  client: TikvClient,
-  { start, end }: DumpHeader,
+  context: Context,
+  range: DumpHeader,
   { resume }: RestoreFlags,
 ): Promise<RemainingPairs> {
-  const snapshot = await client.snapshot({ ...call, cache: false, notFillCache: true });
-  const remaining = new RemainingPairs(withValues(snapshot.scanIterator({ start, end }, call)), (key) => {
+  const remaining = new RemainingPairs(withValues(scanCurrent(context, range)), (key) => {
     const problem =
       resume === true
         ? `cannot resume: the target range is not a partial restore of this dump, as it differs at ${escapeBytes(key)}. Add`
@@ -122,7 +122,7 @@ async function compareWithTarget(
 
 async function* entriesOf(context: Context, path: string): AsyncGenerator<DumpEntry, void> {
   if (path !== '-' && (await stat(path)).isDirectory()) throw new CommandError('usage', `${path} is a directory`);
-  const source = path === '-' ? context.stdin() : createReadStream(path, { signal: context.signal });
+  const source = path === '-' ? context.stdin() : await openSource(path, context.signal);
   try {
     // Windows PowerShell saves redirected output as UTF-16.
     yield* readDump(transcodeToUtf8(source, nameOf(path)), nameOf(path));

@@ -4,6 +4,7 @@ import type { TikvClient, Transaction } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import { maxPairBytes } from '../context/client-options.js';
 import type { Context } from '../context/context.js';
+import { scanCurrent } from '../context/scan-current.js';
 import { inBlocks } from '../dump/blocks.js';
 import { formatCount, formatSize } from '../format/quantities.js';
 import { parseRange } from '../format/range.js';
@@ -73,9 +74,10 @@ async function removeRange(context: Context, range: Range, flags: DeleteFlags): 
     throw new CommandError('usage', 'deleting a range needs both --start and --end');
   }
   const client = await connectForWrite(context, range, flags);
-  const reader = flags.raw === true ? client.raw : await client.snapshot({ ...call, cache: false });
-  const stored = reader.scanIterator(range, { ...call, keyOnly: true });
-  const pairs = flags.raw === true ? withoutTxnValues(client, stored, call) : stored;
+  const pairs =
+    flags.raw === true
+      ? withoutTxnValues(client, client.raw.scanIterator(range, { ...call, keyOnly: true }), call)
+      : scanCurrent(context, range, { keyOnly: true });
   if (flags.yes !== true) {
     let length = 0;
     for await (const _pair of pairs) if ((length += 1) > previewKeys) break;

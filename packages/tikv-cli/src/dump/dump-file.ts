@@ -89,10 +89,18 @@ async function create(path: string): Promise<FileHandle> {
   try {
     return await open(path, 'wx', 0o600);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    const advice = 'Choose another name, delete the file, or add --resume to continue an interrupted dump';
-    throw new CommandError('unsafe', `${path} already exists. ${advice}`, { cause: error });
+    throw (error as NodeJS.ErrnoException).code === 'EEXIST' ? alreadyExists(path) : error;
   }
+}
+
+/** Throws `CommandError` if a new dump cannot be created because the path exists. */
+export async function assertAbsent(path: string): Promise<void> {
+  if ((await stat(path).catch(() => undefined)) !== undefined) throw alreadyExists(path);
+}
+
+function alreadyExists(path: string): CommandError {
+  const advice = 'Choose another name, delete the file, or add --resume to continue an interrupted dump';
+  return new CommandError('unsafe', `${path} already exists. ${advice}`);
 }
 
 async function syncDirectory(path: string): Promise<void> {
