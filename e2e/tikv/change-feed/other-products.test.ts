@@ -34,6 +34,25 @@ test('a feed keeps up with a region that splits several times between resolved t
     expect(await catchUp(feed, other)).toEqual(keys.map((key) => `${key}=1`));
   }));
 
+test('a feed leaves a store that hangs during its scans', () =>
+  withTxn(async ({ client, other, cluster, setup }) => {
+    const after = await client.pd.getTimestamp();
+    await put(other, { a: '1', b: '1', c: '1' });
+    expect(cluster.regions().map(({ leaderStoreId }) => leaderStoreId)).toEqual([1n, 1n, 1n, 1n]);
+    cluster.slowStore(1n, 500);
+    const opening = client.txn.watch(range, { progress: true, after, timeoutMs: 30_000 });
+    await setup.sleep(700);
+    cluster.partitionStore(1n);
+    expect(await catchUp(await opening, other)).toEqual(['a=1', 'b=1', 'c=1']);
+  }));
+
+test('a feed waits for slow scans while their store leads the regions', () =>
+  withTxn(async ({ client, cluster }) => {
+    cluster.slowStore(1n, 25_000);
+    const feed = await client.txn.watch(range, { timeoutMs: 120_000 });
+    expect(feed.debugSnapshot().registrations).toBe(3);
+  }));
+
 test('a feed continues after every PD member and store was down', () =>
   withTxn(
     async ({ client, other, cluster, setup }) => {

@@ -79,6 +79,11 @@ export class StoreStream {
     return !this.#isClosed && this.subscriptions.get(subscription.region.id) === subscription;
   }
 
+  /** The subscription that has waited longest for the end of its scan. */
+  get oldestScan(): Subscription | undefined {
+    return this.#scanning.values().next().value;
+  }
+
   add(subscription: Subscription): void {
     this.subscriptions.set(subscription.region.id, subscription);
     this.#queued.add(subscription);

@@ -1,5 +1,6 @@
 import type { Timer } from '@tikv-client/runtime';
 import type { FeedDeps, FeedLocks } from '../api/feed-deps.js';
+import { toBytes } from '../core/stored-change.js';
 import { LockSweeper } from './lock-sweeper.js';
 import type { StoreStream, Subscription } from './store-stream.js';
 
@@ -13,11 +14,15 @@ const tickMs = 1000;
 const maxSilenceMs = 20_000;
 /** A scan can wait long behind those of other subscribers, and starting again would put it last. */
 const maxScanSilenceMs = 300_000;
+const lookupTimeoutMs = 10_000;
 
 /** Finds streams that have gone silent, and lets the lock sweeper look at the others. */
 export class Watchdog {
   readonly #deps: FeedDeps;
+  readonly #signal: AbortSignal;
   readonly #watched: Watched;
+  /** When PD was last asked about a stream's silent scan. */
+  readonly #askedAt = new WeakMap<StoreStream, number>();
   readonly #sweeper: LockSweeper | undefined;
   #timer: Timer;
   #tickedAt: number;
@@ -26,6 +31,7 @@ export class Watchdog {
 
   constructor(deps: FeedDeps, signal: AbortSignal, watched: Watched, locks: FeedLocks | undefined) {
     this.#deps = deps;
+    this.#signal = signal;
     this.#watched = watched;
     this.#sweeper = locks && new LockSweeper(deps, signal, locks, (stream, error) => watched.onSilence(stream, error));
     this.#tickedAt = deps.clock.monotonic();
@@ -47,7 +53,28 @@ export class Watchdog {
       if (silence !== undefined) this.#watched.onSilence(stream, new Error(silence));
       else streaming.set(stream, live);
     }
+    for (const stream of streaming.keys()) void this.#checkLeader(stream, now);
     void this.#sweeper?.sweep(streaming);
+  }
+
+  /** A store that hangs can still answer pings. Unlike one with a long queue of scans, it loses its leaders. */
+  async #checkLeader(stream: StoreStream, now: number): Promise<void> {
+    const scan = stream.oldestScan;
+    const since = Math.max(stream.scanHeardAt, this.#awakeSince, this.#askedAt.get(stream) ?? -Infinity);
+    if (scan === undefined || now - since < maxSilenceMs) return;
+    this.#askedAt.set(stream, now);
+    const { cache, logger } = this.#deps;
+    const limits = { deadline: now + lookupTimeoutMs, signal: this.#signal };
+    try {
+      cache.invalidate(scan.region, 'other');
+      const leader = (await cache.locateForScan(toBytes(scan.registration.part.start), limits)).leaderReplica?.store;
+      if (leader === undefined || leader.id === stream.store.id || stream.isClosed || stream.oldestScan !== scan)
+        return;
+      const message = `the scan of region ${scan.region.id} is silent, and its leader has moved to store ${leader.id}`;
+      this.#watched.onSilence(stream, new Error(message));
+    } catch (error) {
+      if (!this.#signal.aborted) logger.warn('change feed could not query PD', { error });
+    }
   }
 
   #silenceOf(stream: StoreStream, live: readonly Subscription[], now: number): string | undefined {
