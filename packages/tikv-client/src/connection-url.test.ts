@@ -1,3 +1,4 @@
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -87,6 +88,20 @@ describe('a connection URL', () => {
     const { tls } = parseConnectionUrl('tikv://a?ca=ca.pem');
     cwd.mockRestore();
     expect(tls?.ca).toBe('-----BEGIN here');
+  });
+
+  test('reads a pipe only once', () => {
+    const directory = mkdtempSync(join(tmpdir(), 'url-'));
+    const path = join(directory, 'pipe');
+    execFileSync('mkfifo', [path]);
+    const writer = spawn('sh', ['-c', 'printf %s "-----BEGIN once" > "$0"', path]);
+    onTestFinished(() => {
+      writer.kill();
+      rmSync(directory, { recursive: true });
+    });
+    const { tls } = parseConnectionUrl(`tikv://a?ca=${encodeURIComponent(path)}`);
+    rmSync(path);
+    expect(tls?.ca).toBe('-----BEGIN once');
   });
 
   test('reads certificate files again on each use, and rejects other files', () => {

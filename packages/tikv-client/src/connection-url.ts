@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ConfigError, isRecord } from '@tikv-client/errors';
 import { readTextFile } from '@tikv-client/text-file';
@@ -161,9 +162,10 @@ function toTls(parameters: ReadonlyMap<string, string>): ChannelTls | undefined 
     if (!fileNames.includes(name)) continue;
     // The working directory may change before the next connection.
     const path = resolve(given);
-    readPem(name, path);
-    // A getter, so that new connections use renewed certificates.
-    Object.defineProperty(tls, name, { enumerable: true, get: () => readPem(name, path) });
+    const pem = readPem(name, path);
+    // A getter, so that new connections use renewed certificates. A pipe, as from `<(command)`, can be read only once.
+    const isPipe = statSync(path, { throwIfNoEntry: false })?.isFIFO() === true;
+    Object.defineProperty(tls, name, { enumerable: true, get: () => (isPipe ? pem : readPem(name, path)) });
   }
   return tls;
 }
