@@ -140,3 +140,28 @@ describe('a view with tuple keys', () => {
     expect([...view.range.start]).toEqual([0x70]);
   });
 });
+
+test('a value codec selects text keys, also if it is untyped or its values are arrays', async () => {
+  const simulated = await Simulated.start({ stores: 1 });
+  const client = await simulated.client();
+  const [snapshot, txn] = await simulated.run(Promise.all([client.snapshot(), client.begin()]));
+  const reader: TxnReader = txn;
+  const untyped = Object.create(text()) as ReturnType<typeof JSON.parse>;
+  const views = [
+    client.raw.prefix<string[]>('a', json()).prefix<number[]>('b', json()),
+    snapshot.prefix<string[]>('a', json()).prefix<number[]>('b', json()),
+    txn.prefix<string[]>('a', json()).prefix<number[]>('b', json()),
+    reader.prefix<string[]>('a', json()).prefix<number[]>('b', json()),
+    // oxlint-disable-next-line typescript/no-unsafe-argument -- a codec from an untyped module
+    txn.prefix('a', untyped).prefix('b', untyped),
+  ] as const;
+  for (const view of views) {
+    expectTypeOf<Parameters<typeof view.get>[0]>().toEqualTypeOf<string>();
+    expect(Buffer.from(view.range.start).toString()).toBe('ab');
+  }
+  const inline = txn.prefix('a', {
+    key: tuple('string'),
+    value: { encode: (n: number) => `${n}`, decode: (bytes) => bytes.length },
+  });
+  expectTypeOf(await simulated.run(inline.get(['k']))).toEqualTypeOf<number | undefined>();
+});

@@ -337,7 +337,9 @@ export class RawClient {
    * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
   prefix(prefix: Bytes): RawPrefix<Uint8Array>;
+  prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;
   prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): RawPrefix<V, K>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): RawPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
     return new RawPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec, this.#watch);

@@ -97,10 +97,12 @@ export class RawPrefix<V, K extends string | TupleKey = string> extends PrefixVi
    * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
    * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
    */
+  prefix(prefix: K & string): RawPrefix<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): RawPrefix<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): RawPrefix<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): RawPrefix<W, TupleTail<K, Head>>;
   prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): RawPrefix<W, L>;
-  prefix(prefix: K & string): RawPrefix<V>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): RawPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
     return new RawPrefix(this.#raw, this.longerPrefix(prefix), this.nestedCodec(prefix, codec), this.#watch);

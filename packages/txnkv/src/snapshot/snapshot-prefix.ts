@@ -50,10 +50,12 @@ export class SnapshotPrefix<V, K extends string | TupleKey = string> extends Pre
    * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
    * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
    */
+  prefix(prefix: K & string): SnapshotPrefix<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): SnapshotPrefix<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): SnapshotPrefix<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): SnapshotPrefix<W, TupleTail<K, Head>>;
   prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): SnapshotPrefix<W, L>;
-  prefix(prefix: K & string): SnapshotPrefix<V>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): SnapshotPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
     return new SnapshotPrefix(this.#snapshot, this.longerPrefix(prefix), this.nestedCodec(prefix, codec), this.#watch);

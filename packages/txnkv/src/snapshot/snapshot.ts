@@ -59,10 +59,12 @@ export class Snapshot {
    * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
   prefix(prefix: Bytes): SnapshotPrefix<Uint8Array>;
+  prefix<V>(prefix: Bytes, codec: ValueCodec<V>): SnapshotPrefix<V>;
   prefix<K extends TupleKey, V = Uint8Array>(
     prefix: Bytes | TuplePrefix,
     layout: TupleLayout<K, V>,
   ): SnapshotPrefix<V, K>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): SnapshotPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
     const start = Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix');

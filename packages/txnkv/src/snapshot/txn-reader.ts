@@ -20,10 +20,12 @@ type Reads = 'get' | 'batchGet' | 'scan' | 'reverseScan' | 'scanIterator' | 'rev
  */
 export interface TxnReader extends Pick<Snapshot, Reads> {
   prefix(prefix: Bytes): PrefixReader<Uint8Array>;
+  prefix<V>(prefix: Bytes, codec: ValueCodec<V>): PrefixReader<V>;
   prefix<K extends TupleKey, V = Uint8Array>(
     prefix: Bytes | TuplePrefix,
     layout: TupleLayout<K, V>,
   ): PrefixReader<V, K>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): PrefixReader<V>;
 }
 
@@ -33,9 +35,11 @@ export interface PrefixReader<V, K extends string | TupleKey = string> extends P
    * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
    * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
    */
+  prefix(prefix: K & string): PrefixReader<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): PrefixReader<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): PrefixReader<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): PrefixReader<W, TupleTail<K, Head>>;
   prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): PrefixReader<W, L>;
-  prefix(prefix: K & string): PrefixReader<V>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): PrefixReader<W>;
 }

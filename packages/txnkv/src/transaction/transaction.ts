@@ -154,7 +154,9 @@ export class Transaction {
    * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
    */
   prefix(prefix: Bytes): TxnPrefix<Uint8Array>;
+  prefix<V>(prefix: Bytes, codec: ValueCodec<V>): TxnPrefix<V>;
   prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): TxnPrefix<V, K>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): TxnPrefix<V>;
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
     return new TxnPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);

@@ -71,10 +71,12 @@ export class TxnPrefix<V, K extends string | TupleKey = string> extends PrefixVi
    * Returns a view nested in this one. With text keys, `prefix` is appended to this view's prefix. With tuple keys, it fixes their leading
    * elements, and the nested view's keys are the remaining ones. Without `codec`, values keep this view's codec.
    */
+  prefix(prefix: K & string): TxnPrefix<V>;
+  prefix<W>(prefix: K & string, codec: ValueCodec<W>): TxnPrefix<W>;
   prefix<const Head extends TupleHead<K>>(prefix: Head): TxnPrefix<V, TupleTail<K, Head>>;
   prefix<const Head extends TupleHead<K>, W>(prefix: Head, codec: ValueCodec<W>): TxnPrefix<W, TupleTail<K, Head>>;
   prefix<L extends TupleKey, W = Uint8Array>(prefix: K & string, layout: TupleLayout<L, W>): TxnPrefix<W, L>;
-  prefix(prefix: K & string): TxnPrefix<V>;
+  // Repeated, because a call takes the first overload that fits, and `Parameters` and `ReturnType` take the last.
   prefix<W>(prefix: K & string, codec: ValueCodec<W>): TxnPrefix<W>;
   prefix(prefix: string | TupleKey, codec?: ViewCodec<unknown>): unknown {
     return new TxnPrefix(this.#txn, this.longerPrefix(prefix), this.nestedCodec(prefix, codec));
