@@ -152,7 +152,6 @@ test('a value codec selects text keys, also if it is untyped or its values are a
     snapshot.prefix<string[]>('a', json()).prefix<number[]>('b', json()),
     txn.prefix<string[]>('a', json()).prefix<number[]>('b', json()),
     reader.prefix<string[]>('a', json()).prefix<number[]>('b', json()),
-    // oxlint-disable-next-line typescript/no-unsafe-argument -- a codec from an untyped module
     txn.prefix('a', untyped).prefix('b', untyped),
   ] as const;
   for (const view of views) {
