@@ -2,8 +2,8 @@ import { node, pnpm } from '../commands.mjs';
 
 const rocksDb = '@tikv-client/engine-rocksdb';
 
-/** The harness depends on both clients and both servers. */
-const defaultSelection = ['@tikv-client/test-harness'];
+/** Every package is one of these or their dependency. */
+const defaultSelection = ['@tikv-client/test-harness', '@tikv-client/tikv-cli'];
 
 /** The commands that write tarballs to `folder`, by step name. `args` are package names and, optionally, `--no-rocksdb`. */
 export function packCommands(folder, args) {
