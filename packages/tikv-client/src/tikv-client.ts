@@ -49,7 +49,7 @@ import { scatterRegions, splitRegionsAt } from './regions/split-regions.js';
 import { safeTsSource } from './safe-ts/safe-ts-source.js';
 import { rowStores } from './stores/row-stores.js';
 import { Telemetry } from './telemetry/telemetry.js';
-import { askApiVersion, settleApiVersion } from './server-config/api-version.js';
+import { askApiVersion, resolveApiVersion } from './server-config/api-version.js';
 import { mappedHttpGet, systemHttpGet } from './server-config/http-get.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
 import { gcSafePoint } from './txn/gc-safe-point.js';
@@ -463,7 +463,7 @@ export async function createTikvClient(
       const limitMs = Math.min(versionCheckTimeoutMs, Math.max(0, deadline - clock.monotonic()));
       running = await askApiVersion(stores, http, limitMs, { clock, logger, tls: tls !== undefined, signal });
     }
-    const apiVersion = settleApiVersion(resolved.apiVersion, running);
+    const apiVersion = resolveApiVersion(resolved, running);
     const keyspace =
       apiVersion === 'v2'
         ? await useKeyspace(pd, resolved.keyspace ?? defaultKeyspaceName, { deadline, signal })

@@ -2,7 +2,7 @@ import { ConfigError } from '@tikv-client/errors';
 import { metapb } from '@tikv-client/kvproto';
 import { SimulatedClock, silentLogger } from '@tikv-client/runtime';
 import { describe, expect, test } from 'vitest';
-import { apiVersionOf, askApiVersion, settleApiVersion } from './api-version.js';
+import { apiVersionOf, askApiVersion, resolveApiVersion } from './api-version.js';
 import type { HttpGet } from './http-get.js';
 
 const config = (version: unknown, ttl?: boolean): string =>
@@ -60,7 +60,7 @@ describe('askApiVersion', () => {
   });
 });
 
-describe('settleApiVersion', () => {
+describe('resolveApiVersion', () => {
   test.each([
     [undefined, undefined, 'v1'],
     [undefined, 'v1ttl', 'v1ttl'],
@@ -70,7 +70,7 @@ describe('settleApiVersion', () => {
     ['v2', undefined, 'v2'],
     [undefined, 'v2', 'v2'],
   ] as const)('wanted %s, running %s: %s', (wanted, running, expected) => {
-    expect(settleApiVersion(wanted, running)).toBe(expected);
+    expect(resolveApiVersion({ apiVersion: wanted }, running)).toBe(expected);
   });
 
   test.each([
@@ -80,6 +80,10 @@ describe('settleApiVersion', () => {
     ['v2', 'v1'],
     ['v2', 'v1ttl'],
   ] as const)('wanted %s, running %s: refused', (wanted, running) => {
-    expect(() => settleApiVersion(wanted, running)).toThrow(ConfigError);
+    expect(() => resolveApiVersion({ apiVersion: wanted }, running)).toThrow(ConfigError);
+  });
+
+  test('a mismatch names the keyspace as its cause', () => {
+    expect(() => resolveApiVersion({ apiVersion: 'v2', keyspace: 'shop' }, 'v1')).toThrow('omit the keyspace');
   });
 });

@@ -65,9 +65,17 @@ export async function askApiVersion(
 }
 
 /** The version to use. Throws `ConfigError` when it is not the one that the cluster runs. */
-export function settleApiVersion(wanted: ApiVersion | undefined, running: ApiVersion | undefined): ApiVersion {
+export function resolveApiVersion(
+  {
+    apiVersion: wanted,
+    keyspace,
+  }: { readonly apiVersion?: ApiVersion | undefined; readonly keyspace?: string | undefined },
+  running: ApiVersion | undefined,
+): ApiVersion {
   if (wanted !== undefined && running !== undefined && wanted !== running) {
-    throw new ConfigError('apiVersion', `is '${wanted}', but the cluster runs '${running}'`);
+    // A keyspace in a connection URL implies API v2, so the user may never have set `apiVersion`.
+    const hint = keyspace === undefined ? '' : ', which has no keyspaces; omit the keyspace, or use an API v2 cluster';
+    throw new ConfigError('apiVersion', `is '${wanted}', but the cluster runs '${running}'${hint}`);
   }
   return wanted ?? running ?? 'v1';
 }
