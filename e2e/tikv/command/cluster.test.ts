@@ -1,3 +1,4 @@
+import { StatusCode } from '@tikv-client/transport';
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { brokenPipe, commandFor, fill, jsonLines, setUp } from './run-command.js';
@@ -76,11 +77,23 @@ describe('watch', () => {
     expect((await tikv(`watch j/2 --after ${position} --limit 1`)).stdout).toMatch(/^\d+\tput\tj\/2\tc\n$/);
   });
 
+  test('it warns when its stream breaks', async () => {
+    const { cluster, tikv } = await setUp();
+    cluster.addFault({ method: 'EventFeed', on: 'request', action: 'error', code: StatusCode.UNAVAILABLE });
+    const interruption = new AbortController();
+    const broken = await tikv('watch --prefix a', {
+      signal: interruption.signal,
+      onStderr: () => interruption.abort(),
+    });
+    expect(broken.stderr).toMatch(/^warning: change feed reopens a stream: the stream to .* ended/);
+  });
+
   test('an interruption reports the position, and a closed pipe ends it', async () => {
     const { client, tikv } = await setUp();
     const interruption = new AbortController();
     const stopped = await tikv('watch a', { signal: interruption.signal, onStderr: () => interruption.abort() });
     expect(stopped).toMatchObject({ code: 130, stderr: expect.stringContaining('Continue with --after') });
+    expect(stopped.stderr).toContain('Only the key a is watched');
     const start = await client.pd.getTimestamp();
     await fill(client, 'a', 1);
     expect((await tikv(`watch --prefix a --after ${start}`, { onStdout: brokenPipe })).code).toBe(0);

@@ -19,6 +19,8 @@ export interface Invocation {
 
 interface Definition {
   readonly name: string;
+  /** The name of the same command in etcdctl or redis-cli. */
+  readonly alias?: string;
   readonly group: string;
   readonly summary: string;
   readonly details: string;
@@ -62,11 +64,14 @@ export function createProgram(
   // Shared flags are also accepted before the command's name. A flag there is parsed wherever it appears.
   for (const option of commonFlags()) program.addOption(option.hideHelp());
   for (const definition of [...keyCommands(), ...clusterCommands(), ...dumpCommands()]) {
-    const { name, group, summary, details, args = {}, flags, examples } = definition;
+    const { name, alias, group, summary, details, args = {}, flags, examples } = definition;
     const command = program.command(name).helpGroup(group).summary(summary).description(`${summary}. ${details}`);
     for (const [syntax, help] of Object.entries(args)) command.argument(syntax, help);
     for (const option of [...flags, ...commonFlags()]) command.addOption(option);
-    command.addHelpText('after', `\nExamples:\n${examples.map((line) => `  ${line}`).join('\n')}`);
+    if (alias !== undefined) command.alias(alias);
+    const exampleText = `Examples:\n${examples.map((line) => `  ${line}`).join('\n')}`;
+    command.addHelpText('after', `\n${exampleText}`);
+    command.showHelpAfterError(`Run tikv ${name} --help for its usage. ${exampleText}`);
     command.action(() =>
       onParsed({ flags: command.optsWithGlobals(), run: (context) => definition.run(context, command) }),
     );
@@ -94,6 +99,7 @@ function keyCommands(): Definition[] {
     },
     {
       name: 'put',
+      alias: 'set',
       group,
       summary: 'Write a key',
       details: 'It replaces any existing value. Put -- before a key or value that starts with a dash.',
@@ -114,6 +120,7 @@ function keyCommands(): Definition[] {
     },
     {
       name: 'delete',
+      alias: 'del',
       group,
       summary: 'Delete a key or a range',
       details: 'Deleting an absent key succeeds. A range is deleted in batches of 1,024 keys, not atomically.',

@@ -1,7 +1,10 @@
 import { nextKey } from '@tikv-client/codec';
+import { silentLogger } from '@tikv-client/runtime';
+import type { LogFields, Logger } from '@tikv-client/runtime';
 import type { Change } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
+import type { Printer } from '../context/printer.js';
 import type { Formats } from '../format/formats.js';
 import { formatTimestamp } from '../format/quantities.js';
 import { allKeys, parseRange } from '../format/range.js';
@@ -20,13 +23,15 @@ export interface WatchFlags extends RangeFlags {
 export async function watch(context: Context, keyText: string | undefined, flags: WatchFlags): Promise<void> {
   const { call, formats, print } = context;
   const range = watchedRange(keyText, flags, formats);
-  const client = await context.connect();
+  const client = await context.connect({ logger: warningsTo(print) });
   if (flags.raw !== true) await checkKindForWatch(client, range, call);
   const source = flags.raw === true ? client.raw : client.txn;
   const feed = await source.watch(range, { ...call, after: flags.after, progress: true });
   let printedUpTo = feed.timestamp;
   let count = 0;
   print.note(`Watching changes after ${formatTimestamp(printedUpTo)}`);
+  if (keyText !== undefined)
+    print.note(`Only the key ${formats.keyText(range.start)} is watched. Use --prefix for a range`);
   try {
     for await (const { changes, timestamp } of feed) {
       for (const change of changes) {
@@ -50,6 +55,15 @@ export async function watch(context: Context, keyText: string | undefined, flags
     await feed.close();
     print.note(`Printed all changes up to ${printedUpTo}. Continue with --after ${printedUpTo}`);
   }
+}
+
+/** A feed retries without a limit, so only its warnings distinguish an outage from a quiet range. */
+function warningsTo(print: Printer): Logger {
+  const warn = (message: string, fields?: LogFields): void => {
+    const cause = fields?.['error'];
+    print.warn(cause instanceof Error ? `${message}: ${cause.message}` : message);
+  };
+  return { ...silentLogger, warn, error: warn };
 }
 
 function watchedRange(keyText: string | undefined, flags: WatchFlags, formats: Formats): Range {

@@ -1,6 +1,6 @@
 import { systemClock } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
-import type { Clock, TikvClient } from 'tikv-client';
+import type { Clock, TikvClient, TikvClientDeps } from 'tikv-client';
 import { Formats } from '../format/formats.js';
 import type { FormatFlags } from '../format/formats.js';
 import { clientOptions } from './client-options.js';
@@ -36,9 +36,10 @@ export class Context {
     this.#flags = flags;
   }
 
-  /** Connects on first use. Commands validate their arguments before they call it. */
-  async connect(): Promise<TikvClient> {
-    this.#client ??= await createTikvClient(clientOptions(this.#flags, this.io.env ?? {}), this.io.deps, this.call);
+  /** Connects on first use. Commands validate their arguments before they call it. `io.deps` overrides `defaults`. */
+  async connect(defaults?: TikvClientDeps): Promise<TikvClient> {
+    const deps = { ...defaults, ...this.io.deps };
+    this.#client ??= await createTikvClient(clientOptions(this.#flags, this.io.env ?? {}), deps, this.call);
     return this.#client;
   }
 
