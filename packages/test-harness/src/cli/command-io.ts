@@ -2,16 +2,18 @@ import { Secrets } from '@tikv-client/sql-session/internal';
 import { forTerminal } from '../report/printable.js';
 import type { ParsedCommand } from './command.js';
 import type { CliIo } from './io.js';
+import { maskCommand } from './mask-result.js';
 import { openLog } from './open-log.js';
 
 /**
  * Calls `work` with the I/O of a command. Its output is masked and escaped for a terminal, and it has a log if
- * `--log-file` is set. The log records the command line and the exit code.
+ * `--log-file` is set. The log records the command line and the exit code. `work` calls `logCommand` once it has read
+ * the login's password, which the command line may repeat.
  */
 export async function withCommandIo(
   { definition, config, replay, log: settings }: ParsedCommand,
   processIo: CliIo,
-  work: (io: CliIo) => Promise<number>,
+  work: (io: CliIo, logCommand: () => void) => Promise<number>,
 ): Promise<number> {
   const secrets = new Secrets();
   // The login's password is added when the target is chosen.
@@ -24,12 +26,12 @@ export async function withCommandIo(
     secrets,
   };
   const { 'log.file': file, 'log.level': level, 'log.size': size } = settings;
-  if (file === undefined) return work(io);
+  if (file === undefined) return work(io, () => undefined);
   const log = await openLog({ file, level, size }, secrets);
   const { logger } = log;
-  logger.info('begin', { command: replay });
+  const logCommand = (): void => logger.info('begin', { command: maskCommand(replay, secrets) });
   try {
-    const exitCode = await work({ ...io, log: logger });
+    const exitCode = await work({ ...io, log: logger }, logCommand);
     logger.info('end', { exitCode });
     return exitCode;
   } catch (error) {

@@ -19,8 +19,8 @@ export async function runHarness(args: readonly string[], processIo: CliIo, vers
     processIo.print(command.text);
     return 0;
   }
-  return withCommandIo(command, processIo, async (io) => {
-    const plan = await planCommand(command, io);
+  return withCommandIo(command, processIo, async (io, logCommand) => {
+    const plan = await planCommand(command, io).finally(logCommand);
     const outcome = await executePlan(plan, io);
     return reportOutcome(outcome, plan.outputs, io);
   });

@@ -57,6 +57,23 @@ class Chatty(PyStateHandler):
   for (const text of outputs('plugin', lines)) expect(text).not.toContain('Sesame');
 });
 
+test.each(['Sesame-3', "Sesame'4", 'counter'])('the password %s in --prepare reaches no output', async (password) => {
+  const name = `prepare${password.at(-1)}`;
+  write('password', password);
+  await using server = await startImportServer();
+  const { lines } = await call(
+    `workload counter --operations 5 --clients 1 --prepare FLUSH/*<${password}>*/ --password-file @password --json @${name}.json --report @${name}.html --log-file @${name}.log --log-level debug`,
+    { TIDB_URL: server.url },
+  );
+  const files = readdirSync(folder).filter((file) => file.startsWith(`${name}.`));
+  expect(files).toHaveLength(3);
+  for (const text of [lines.join('\n'), ...files.map((file) => readFileSync(join(folder, file), 'utf8'))]) {
+    expect(text).toContain('tikv-harness workload counter');
+    expect(text).toMatch(/FLUSH\/\*(?:<|&lt;)\*{3}/);
+    expect(text).not.toMatch(/Sesame|(?:<|&lt;)counter/);
+  }
+});
+
 test.each([
   'mysql://root:Sesame/1@127.0.0.1:1',
   'mysql://root:1/Sesame@127.0.0.1:1',

@@ -2,6 +2,7 @@ import { formatComparison } from '../../report/comparison.js';
 import { formatSummary } from '../../report/summary.js';
 import { formatTestSummary } from '../../report/test-summary.js';
 import type { CliIo } from '../io.js';
+import { maskCommand, maskWorkloads } from '../mask-result.js';
 import type { CommandOutcome } from '../outcome.js';
 import type { Outputs } from '../plan/outputs.js';
 import { writeReports } from './write-reports.js';
@@ -10,10 +11,18 @@ import type { ResultOutcome } from './write-reports.js';
 /** Step 4: prints the summary, writes the JSON, JUnit and HTML files, and returns the exit code. */
 export async function reportOutcome(outcome: CommandOutcome, outputs: Outputs | undefined, io: CliIo): Promise<number> {
   if (outcome.kind === 'exit') return outcome.exitCode;
-  printSummary(outcome, outputs?.verbose === true, io);
-  await writeReports(outcome, outputs ?? {}, io);
+  const masked = maskOutcome(outcome, io);
+  printSummary(masked, outputs?.verbose === true, io);
+  await writeReports(masked, outputs ?? {}, io);
   if (outcome.kind === 'tests' && outcome.closeError !== undefined) throw outcome.closeError;
   return exitCodeOf(outcome);
+}
+
+/** The results of single tests were masked as they arrived. */
+function maskOutcome(outcome: ResultOutcome, { secrets }: CliIo): ResultOutcome {
+  if (outcome.kind === 'comparison') return outcome;
+  if (outcome.kind === 'workloads') return { ...outcome, result: maskWorkloads(outcome.result, secrets) };
+  return { ...outcome, run: { ...outcome.run, replay: maskCommand(outcome.run.replay, secrets) } };
 }
 
 function printSummary(outcome: ResultOutcome, all: boolean, io: CliIo): void {

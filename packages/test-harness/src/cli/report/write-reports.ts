@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { Secrets } from '@tikv-client/sql-session/internal';
 import { renderReport } from '../../report/render-report.js';
 import type { DemoResult } from '../../run/result.js';
 import type { TestRunResult } from '../../run/tests/run-result.js';
@@ -14,7 +13,7 @@ export type ResultOutcome = Exclude<CommandOutcome, { kind: 'exit' }>;
 const formats = ['json', 'junit', 'report'] as const;
 type Renderers = Partial<Record<(typeof formats)[number], () => string | Promise<string>>>;
 
-/** Writes each requested file and prints its path. */
+/** Writes each requested file and prints its path. The outcome must be masked already. */
 export async function writeReports(outcome: ResultOutcome, outputs: Outputs, io: CliIo): Promise<void> {
   const renderers = outcome.kind === 'workloads' ? workloadRenderers(outcome.result) : testRenderers(outcome.run);
   for (const format of formats) {
@@ -25,7 +24,6 @@ export async function writeReports(outcome: ResultOutcome, outputs: Outputs, io:
   }
 }
 
-/** The results of tests were masked as they arrived. */
 function testRenderers(run: TestRunResult): Renderers {
   return {
     json: () => toJson(run),
@@ -40,8 +38,7 @@ function testRenderers(run: TestRunResult): Renderers {
   };
 }
 
-function workloadRenderers(unmasked: DemoResult): Renderers {
-  const result = new Secrets().maskFields(unmasked);
+function workloadRenderers(result: DemoResult): Renderers {
   const { resolve: locate } = createRequire(import.meta.url);
   const asset = (name: string): string => readFileSync(locate(`uplot/dist/${name}`), 'utf8');
   return {
