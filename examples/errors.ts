@@ -12,7 +12,7 @@ import {
 /** What a service would answer its own caller. */
 function advice(error: unknown): string {
   if (error instanceof InvalidArgumentError) return `400: ${error.field} must be ${error.limit}`;
-  if (error instanceof KeyExistsError) return '409: it is there already';
+  if (error instanceof KeyExistsError) return '409: it already exists';
   // It may have been written, or may be written later: reading tells, writing again may do it twice.
   if (error instanceof UndeterminedError) return `502: the outcome of ${error.operation} is not known`;
   if (error instanceof DeadlineExceededError) return '503: try again later';

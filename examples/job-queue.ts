@@ -54,7 +54,7 @@ export async function main(print: (line: string) => void): Promise<void> {
   const slow = holder === 'a' ? 'b' : 'a';
   print(`taken over: ${await claim(client, 'c', start + 60_000, 30_000)}`);
   print(
-    `finished by the slow one: ${await finish(client, slow, second)}, by the new one: ${await finish(client, 'c', second)}`,
+    `finished by the slow worker: ${await finish(client, slow, second)}, by the new worker: ${await finish(client, 'c', second)}`,
   );
 
   await client.close();

@@ -134,7 +134,7 @@ export async function main(print: (line: string) => void): Promise<void> {
 
   const again = new CounterNode(2n, folder, ports);
   await again.add(10_000);
-  print(`the third has come back, from its log: ${again.value}`);
+  print(`the third node has recovered from its log: ${again.value}`);
 
   for (const node of [one, again, three]) node.stop();
   rmSync(folder, { recursive: true });

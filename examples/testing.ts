@@ -33,7 +33,7 @@ export async function main(print: (line: string) => void): Promise<void> {
   const snapshot = await client.snapshot();
   const [a, b] = await snapshot.batchGet(['a', 'b']);
   assert.deepEqual([String(Buffer.from(a!)), String(Buffer.from(b!))], ['94', '106']);
-  print('94 and 106, although two answers were lost');
+  print('94 and 106, although two responses were lost');
 
   await client.close();
   await cluster.close();

@@ -33,9 +33,7 @@ function collect(name) {
     const text = readFileSync(join(from, file), 'utf8');
     // Inferred, where a declaration leaves out the type. Before TypeScript 5.7 it is an error in the program of whoever uses the package.
     if (/\b(?:Uint8Array|Buffer|DataView)</.test(text)) {
-      console.error(
-        `packages/${name}/src/${file}: an array of bytes has a type parameter, which older compilers refuse`,
-      );
+      console.error(`packages/${name}/src/${file}: a byte array has a type parameter, which older compilers reject`);
       process.exitCode = 1;
     }
     write(join(esm, file), text);

@@ -53,7 +53,7 @@ function staleRanges(after) {
   for (const [name, { dependencies = {} }] of after) {
     for (const [dependency, range] of Object.entries(dependencies)) {
       if (after.has(dependency) && range !== 'workspace:^')
-        problems.push(`${name} asks for ${dependency} ${range} instead of workspace:^`);
+        problems.push(`${name} depends on ${dependency} ${range} instead of workspace:^`);
     }
   }
   return problems;
@@ -81,7 +81,7 @@ function commit() {
     'commit',
     '--quiet',
     '--message',
-    'as it is',
+    'unchanged',
   ];
 }
 

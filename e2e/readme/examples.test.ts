@@ -20,21 +20,21 @@ const printed: Record<string, readonly string[]> = {
   'replicated-counter': [
     'three nodes have added',
     'with two nodes left: 1111',
-    'the third has come back, from its log: 11111',
+    'the third node has recovered from its log: 11111',
   ],
   transactions: ['10 accounts hold 1000'],
-  errors: ['200', '409: it is there already', '400: key must be at least 1 byte long', '503: try again later'],
+  errors: ['200', '409: it already exists', '400: key must be at least 1 byte long', '503: try again later'],
   'from-ioredis': ['GET hello, TTL 60', 'MGET hello,', 'SET NX true, false', 'HGETALL ada 36', 'HGETALL grace 85'],
   'import-file': ['imported 20000 lines', 'page 1: city 0, city 1, city 2', 'page 2: city 3, city 4, city 5'],
   'job-queue': [
     'taken: 0, 1',
     'finished by its worker: true',
     'taken over: 1',
-    'finished by the slow one: false, by the new one: true',
+    'finished by the slow worker: false, by the new worker: true',
   ],
   service: ['/livez 200 alive', '/readyz 200 ok', '/readyz 503 down'],
   sessions: ['session of Ada, 3600 s left', '5 of 8 calls allowed'],
-  testing: ['94 and 106, although two answers were lost'],
+  testing: ['94 and 106, although two responses were lost'],
 };
 
 describe('examples', () => {

@@ -6,8 +6,8 @@ import type { ScenarioName, ScenarioRow } from './scenarios.js';
 
 const names = Object.keys(scenarios) as ScenarioName[];
 
-export const usage = `npm run simulate -- [--scenario ${names.join('|')}] [--from N] [--count N] [--bug NAME] [--histories FILE]   many seeds, from 0 and 100 of them
-npm run simulate -- [--scenario ${names.join('|')}] --seed N [--only FAULT,FAULT] [--bug NAME] [--report FILE]     one seed with its whole trace, or as a timeline in an HTML page
+export const usage = `npm run simulate -- [--scenario ${names.join('|')}] [--from N] [--count N] [--bug NAME] [--histories FILE]   run many seeds (default: 100, starting at 0)
+npm run simulate -- [--scenario ${names.join('|')}] --seed N [--only FAULT,FAULT] [--bug NAME] [--report FILE]     run one seed and print its trace, or write an HTML timeline
 --tikv-version ${tikvVersions.join('|')}   the version of TiKV to imitate (default: main)
 ${names
   .filter((name) => scenarios[name].bugs.length > 0)
@@ -51,7 +51,8 @@ export function readArguments(args: readonly string[]): SimulateArguments {
   if (scenario === undefined) throw new RangeError(`there is no scenario ${values.scenario}`);
   const tikvVersion = versionOf(scenario, values['tikv-version']);
   const { bugs }: ScenarioRow = scenarios[scenario];
-  if (bug !== undefined && !bugs.includes(bug)) throw new RangeError(`there is no bug ${bug} of ${scenario}`);
+  if (bug !== undefined && !bugs.includes(bug))
+    throw new RangeError(`the scenario ${scenario} has no bug named ${bug}`);
   if (values.seed !== undefined) {
     const faults = values.only === '' ? [] : values.only?.split(',');
     const only = faults?.map((number) => wholeNumber('only', number));
@@ -59,7 +60,7 @@ export function readArguments(args: readonly string[]): SimulateArguments {
     return { scenario, tikvVersion, bug, seeds, traced: report === undefined, only, histories, report };
   }
   if (report !== undefined) throw new RangeError('--report shows one seed: it needs --seed');
-  if (values.only !== undefined) throw new RangeError('--only names faults of one seed: it needs --seed');
+  if (values.only !== undefined) throw new RangeError('--only selects faults of one seed: it needs --seed');
   const from = wholeNumber('from', values.from);
   const seeds = Array.from({ length: wholeNumber('count', values.count) }, (_, at) => from + at);
   return { scenario, tikvVersion, bug, seeds, traced: false, only: undefined, histories, report };

@@ -36,13 +36,13 @@ for (const seed of seeds) {
 }
 const seconds = (performance.now() - started - shrinkingMs) / 1000;
 console.log(totals.toString());
-console.log(`${failures} failed, ${seconds.toFixed(1)} s, ${((seconds * 1000) / seeds.length).toFixed(0)} ms a seed`);
+console.log(`${failures} failed, ${seconds.toFixed(1)} s, ${((seconds * 1000) / seeds.length).toFixed(0)} ms per seed`);
 process.exitCode = failures > 0 ? 1 : 0;
 
 /** Which of a failure's faults it takes: the others only make it harder to read. Resolves with how long it took, in ms. */
 async function showNeededFaults(failed: SeedResult): Promise<number> {
   const begin = performance.now();
-  console.log(`looking for the faults that it takes among ${failed.played.length}, in at most 40 runs ...`);
+  console.log(`minimizing ${failed.played.length} faults, in at most 40 runs ...`);
   const isSame = (error: unknown, first: unknown): boolean =>
     error instanceof Error && first instanceof Error && error.name === first.name;
   const { played, replay: command } = await shrinkSeed(failed, make({ tikvVersion, bug }), {
@@ -50,9 +50,9 @@ async function showNeededFaults(failed: SeedResult): Promise<number> {
     replay,
     isSame,
   });
-  console.log(`it takes ${played.length === 0 ? 'none' : played.length}:`);
+  console.log(`faults needed to reproduce the failure: ${played.length === 0 ? 'none' : played.length}`);
   for (const { number, atMs, action } of played) console.log(`  ${number} at ${atMs} ms: ${JSON.stringify(action)}`);
-  console.log(`with these alone: ${command}`);
+  console.log(`replay with only these faults: ${command}`);
   return performance.now() - begin;
 }
 

@@ -12,7 +12,7 @@ export function simulationTimeline(scenario: string, result: SeedResult, lines: 
   const { lanes, events } = story.end(result.elapsedMs);
   return {
     title: `Simulation ${scenario}, seed ${seed}`,
-    verdict: ok ? 'OK: nothing was found wrong' : `FAILED: ${said.split('\n')[0] ?? ''}`,
+    verdict: ok ? 'OK: all invariants held' : `FAILED: ${said.split('\n')[0] ?? ''}`,
     ok,
     facts: [
       ['operations', String(result.operations)],

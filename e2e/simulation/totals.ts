@@ -78,15 +78,15 @@ export class Totals {
   #judged(): string {
     const [attempts, committed] = [this.get('attempts'), this.get('committed')];
     if (this.get('changes') > 0) {
-      return `${this.get('changes')} changes told by every member and watch alike, ${this.get('rotFound')} members given up for rot`;
+      return `${this.get('changes')} changes reported identically by every member and watch, ${this.get('rotFound')} members lost to data corruption`;
     }
     if (committed === 0 && this.get('feedChanges') > 0) return 'writes to the watched keys';
     if (attempts > 0) return `${attempts} attempts on keys, ${this.get('openAttempts')} left open`;
     return (
-      `${committed} transactions committed, ${this.get('rolledBack')} not, ${this.get('undetermined')} undetermined (${this.get('tookPlace')} of ` +
-      `them took place), ${this.get('snapshots')} sums of the bank, ${this.get('reads')} reads compared with their time, ` +
-      `${this.get('dependencies')} dependencies, ${this.get('locksLeft')} locks left to clean up; ${this.get('onePhase')} prewrites of one ` +
-      `phase, ${this.get('asyncCommit')} of async commits, ${this.get('twoPhase')} of two phases, ${this.get('flushes')} flushes of ` +
+      `${committed} transactions committed, ${this.get('rolledBack')} rolled back, ${this.get('undetermined')} undetermined (${this.get('tookPlace')} of ` +
+      `them committed), ${this.get('snapshots')} bank totals checked, ${this.get('reads')} reads checked against their timestamps, ` +
+      `${this.get('dependencies')} dependencies, ${this.get('locksLeft')} locks left to clean up; prewrites: ${this.get('onePhase')} 1PC, ` +
+      `${this.get('asyncCommit')} async commit, ${this.get('twoPhase')} 2PC; ${this.get('flushes')} flushes of ` +
       `pipelined transactions; ${this.get('staleReads')} stale snapshots`
     );
   }
@@ -104,11 +104,11 @@ export class Totals {
     const faults = [...this.#faults].toSorted(([a], [b]) => a.localeCompare(b));
     const sum = faults.reduce((total, [, count]) => total + count, 0);
     return [
-      `${this.#seeds} seeds, ${this.#operations} operations (least ${this.#leastOperations}; ${this.get('answered')} answered, ` +
-        `${this.get('failed')} failed in time), ${(this.get('simulatedMs') / 1000).toFixed(0)} s simulated`,
+      `${this.#seeds} seeds, ${this.#operations} operations (min ${this.#leastOperations}; ${this.get('answered')} succeeded, ` +
+        `${this.get('failed')} failed within their deadline), ${(this.get('simulatedMs') / 1000).toFixed(0)} s simulated`,
       `${this.#judged()}, ${this.get('duplicatedRequests')} requests duplicated`,
       ...this.#feeds(),
-      `${sum} faults (least ${this.#leastFaults}): ${faults.map(([kind, count]) => `${kind} ${count}`).join(', ')}`,
+      `${sum} faults (min ${this.#leastFaults}): ${faults.map(([kind, count]) => `${kind} ${count}`).join(', ')}`,
     ].join('\n');
   }
 }

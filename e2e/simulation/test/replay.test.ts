@@ -44,15 +44,17 @@ describe(
       const { code, output } = await simulate('--seed', '1', '--bug', 'stale-region-reads');
       expect(output).toContain('not linearizable');
       expect(output).toContain('replay: npm run simulate -- --seed 1 --bug stale-region-reads');
-      expect(output).toMatch(/it takes \d:\n {2}\d+ at \d+ ms: "[a-z-]+ for/);
-      expect(output).toMatch(/with these alone: npm run simulate -- --seed 1 --only [\d,]+ --bug stale-region-reads/);
+      expect(output).toMatch(/faults needed to reproduce the failure: \d\n {2}\d+ at \d+ ms: "[a-z-]+ for/);
+      expect(output).toMatch(
+        /replay with only these faults: npm run simulate -- --seed 1 --only [\d,]+ --bug stale-region-reads/,
+      );
       expect(code).toBe(1);
     });
 
     test('what does not exist, or is none of this scenario, is refused by name', () => {
-      expect(() => readArguments(['--bug', 'none-such'])).toThrow('there is no bug none-such of raw');
+      expect(() => readArguments(['--bug', 'none-such'])).toThrow('the scenario raw has no bug named none-such');
       const other = ['--scenario', 'txn', '--bug', 'stale-region-reads'];
-      expect(() => readArguments(other)).toThrow('there is no bug stale-region-reads of txn');
+      expect(() => readArguments(other)).toThrow('the scenario txn has no bug named stale-region-reads');
       expect(() => readArguments(['--scenario', 'both'])).toThrow('there is no scenario both');
       expect(() => readArguments(['--tikv-version', '5.4'])).toThrow('must be one of 6.5, 7.1');
       expect(() => readArguments(['--scenario', 'etcd', '--tikv-version', '7.5'])).toThrow('does not apply');

@@ -5,7 +5,7 @@ import { openServer } from '../server.cjs';
 
 const tables = ['CREATE TABLE purse (id INT PRIMARY KEY, coins INT)', 'INSERT INTO purse VALUES (1, 10), (2, 10)'];
 
-test('two transfers crosswise: one of them is refused', async () => {
+test('two transfers in opposite order deadlock, and one is rolled back', async () => {
   const server = await openServer('deadlock', ...tables);
   const { A, B } = await openSessions(server, ['A', 'B'], { database: 'deadlock' });
   const take = (id) => `UPDATE purse SET coins = coins - 1 WHERE id = ${id}`;

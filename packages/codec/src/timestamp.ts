@@ -43,7 +43,9 @@ export function lowerLimitStartTimestamp(date: Date, maxTransactionMs: number): 
   return composeTimestamp(date.getTime() - maxTransactionMs, 0);
 }
 
-/** Milliseconds until a lock with this start and TTL expires, seen at `current`; negative when it has. */
+/**
+ * Milliseconds from the timestamp `current` until a lock with this start and TTL expires. Negative if it has expired.
+ */
 export function untilExpiredMs(lockTimestamp: bigint, ttlMs: number, current: bigint): number {
   return extractPhysical(lockTimestamp) + ttlMs - extractPhysical(current);
 }

@@ -13,12 +13,12 @@ export const kvMethods = {
   Compact: method('unary', '/etcdserverpb.KV/Compact', rpc.CompactionRequest, rpc.CompactionResponse),
 } as const;
 
-/** RPCs of `etcdserverpb.Watch`: events of keys. */
+/** RPCs of `etcdserverpb.Watch`: streams of key events. */
 export const watchMethods = {
   Watch: method('bidi', '/etcdserverpb.Watch/Watch', rpc.WatchRequest, rpc.WatchResponse),
 } as const;
 
-/** RPCs of `etcdserverpb.Lease`: keys that live as long as somebody cares. */
+/** RPCs of `etcdserverpb.Lease`: leases, whose keys expire unless a client renews them. */
 export const leaseMethods = {
   LeaseGrant: method('unary', '/etcdserverpb.Lease/LeaseGrant', rpc.LeaseGrantRequest, rpc.LeaseGrantResponse),
   LeaseRevoke: method('unary', '/etcdserverpb.Lease/LeaseRevoke', rpc.LeaseRevokeRequest, rpc.LeaseRevokeResponse),
@@ -37,7 +37,7 @@ export const leaseMethods = {
   LeaseLeases: method('unary', '/etcdserverpb.Lease/LeaseLeases', rpc.LeaseLeasesRequest, rpc.LeaseLeasesResponse),
 } as const;
 
-/** RPCs of `etcdserverpb.Cluster`: who is in it. */
+/** RPCs of `etcdserverpb.Cluster`: membership. */
 export const clusterMethods = {
   MemberAdd: method('unary', '/etcdserverpb.Cluster/MemberAdd', rpc.MemberAddRequest, rpc.MemberAddResponse),
   MemberRemove: method(
@@ -119,7 +119,7 @@ export const authMethods = {
   ),
 } as const;
 
-/** RPCs of `v3electionpb.Election`: leaders by name. */
+/** RPCs of `v3electionpb.Election`: named leader elections. */
 export const electionMethods = {
   Campaign: method('unary', '/v3electionpb.Election/Campaign', election.CampaignRequest, election.CampaignResponse),
   Proclaim: method('unary', '/v3electionpb.Election/Proclaim', election.ProclaimRequest, election.ProclaimResponse),
@@ -128,7 +128,7 @@ export const electionMethods = {
   Resign: method('unary', '/v3electionpb.Election/Resign', election.ResignRequest, election.ResignResponse),
 } as const;
 
-/** RPCs of `v3lockpb.Lock`: locks by name. */
+/** RPCs of `v3lockpb.Lock`: named distributed locks. */
 export const lockMethods = {
   Lock: method('unary', '/v3lockpb.Lock/Lock', lock.LockRequest, lock.LockResponse),
   Unlock: method('unary', '/v3lockpb.Lock/Unlock', lock.UnlockRequest, lock.UnlockResponse),

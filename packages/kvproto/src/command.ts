@@ -4,10 +4,13 @@ import type { HotCodec } from './hot/hot-codec.js';
 import { keyFields } from './key-field.js';
 import type { KeyField, KeyFields } from './key-field.js';
 
-/** One RPC of a store: all that client and server need to encode, batch, map, meter and dispatch it. */
+/** One RPC of a store, with everything that clients and servers need to encode, batch, map, meter and dispatch it. */
 export interface Command<Req, Res> extends Method<Req, Res> {
   readonly name: string;
-  /** Field number in the oneof of BatchCommandsRequest.Request and BatchCommandsResponse.Response; absent: unary only. */
+  /**
+   * The field number in the oneofs of `BatchCommandsRequest.Request` and `BatchCommandsResponse.Response`. Absent if
+   * the RPC is unary only.
+   */
   readonly batch?: number | undefined;
   readonly access: 'read' | 'write';
   /** @deprecated Use `access`. */
@@ -15,10 +18,10 @@ export interface Command<Req, Res> extends Method<Req, Res> {
   readonly family: 'raw' | 'txn' | 'store';
   /** Whether a response can carry `regionError`. */
   readonly regionError: boolean;
-  /** How the request's keys travel through a keyspace codec. */
+  /** The request's key fields, which a keyspace codec encodes. */
   readonly requestKeys: readonly KeyField[];
   readonly responseKeys: readonly KeyField[];
-  /** Hand-written writers for batches; absent: the generated code is used. */
+  /** A hand-written codec for batches. Without it, the generated code is used. */
   readonly hotRequest?: HotCodec<Req> | undefined;
   readonly hotResponse?: HotCodec<Res> | undefined;
 }
@@ -29,6 +32,7 @@ export interface TableCommand<Req, Res> extends Command<Req, Res> {
   readonly mode: 'read' | 'write';
 }
 
+/** A command with any request and response type. */
 export type AnyCommand = Command<object, object>;
 
 /** What a row of the table says beyond its name and its two messages. */

@@ -495,7 +495,7 @@ export const commands = {
   ),
 } as const;
 
-/** A probe that only batches know: no RPC of its own, no keys, no region. */
+/** An empty probe that exists only in batches. It has no unary RPC, keys or region. */
 export const emptyCommand = command('Empty', tikvpb.BatchCommandsEmptyRequest, tikvpb.BatchCommandsEmptyResponse, {
   batch: 255,
   access: 'read',
@@ -511,7 +511,7 @@ const byBatchTag: readonly (AnyCommand | undefined)[] = [...all, emptyCommand].r
   Array.from({ length: 256 }),
 );
 
-/** The command with this field number in the oneofs of BatchCommands; `undefined`: none of ours. */
+/** Returns the command with this field number in the oneofs of BatchCommands, or `undefined` if there is none. */
 export function commandByBatchTag(tag: number): AnyCommand | undefined {
   return byBatchTag[tag];
 }

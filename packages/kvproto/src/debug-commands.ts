@@ -3,7 +3,10 @@ import * as debugpb from './gen/debugpb.js';
 
 const service = 'debugpb.Debug';
 
-/** RPCs of `debugpb.Debug`: what stores answer to whoever looks after them. Errors are those of gRPC. Keys are as the engine has them. */
+/**
+ * RPCs of `debugpb.Debug`, the administrative service of a store. Errors are gRPC statuses. Keys are in the storage
+ * engine's encoding.
+ */
 export const debugCommands = {
   Compact: command('Compact', debugpb.CompactRequest, debugpb.CompactResponse, {
     service,

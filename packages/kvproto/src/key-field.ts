@@ -1,28 +1,29 @@
-/** What a field that holds keys, or a message with keys inside, means to a keyspace codec. */
+/** How a keyspace codec treats a field that holds keys, or a message that contains keys. */
 export type KeyKind =
-  /** One key. In a response it may be empty: then it stays so. */
+  /** One key. An empty key in a response stays empty. */
   | 'key'
-  /** One key of a request that may be left out: empty stays empty. */
+  /** An optional key of a request. An empty key stays empty. */
   | 'optionalKey'
   /**
-   * Border of a range of keys; empty means unbounded. Start comes before end in the table. When the request has `reverse`
-   * set, start is the upper border and end the lower one.
+   * A bound of a key range; empty means unbounded. The table lists the start before the end. If the request has
+   * `reverse` set, the start is the upper bound and the end is the lower bound.
    */
   | 'rangeStart'
   | 'rangeEnd'
-  /** Border of a region, memcomparable where region borders are; empty means unbounded. */
+  /** A region boundary, memcomparable-encoded in modes that encode boundaries; empty means unbounded. */
   | 'regionStart'
   | 'regionEnd'
-  /** Borders of the buckets of a region, both of its own borders included; coded as those. */
+  /** A region's bucket boundaries, including its start and end. They are encoded like region boundaries. */
   | 'bucketKeys'
-  /** Bytes with the name of a key that clients leave alone. */
+  /** A field that is named like a key, but that clients pass through unchanged. */
   | 'opaque'
   /** A message whose own key fields are in `keysInside`. */
   | CompositeKind;
 
+/** The kinds of message that contain key fields. `keysInside` lists those fields. */
 export type CompositeKind = 'lockInfo' | 'keyError' | 'mvccInfo' | 'pair' | 'region' | 'regionError';
 
-/** How one field travels through a keyspace codec. */
+/** A field that a keyspace codec encodes or decodes. */
 export interface KeyField {
   /** Dotted names of the TypeScript fields; `[]` marks a repeated one: `mutations[].key`. */
   readonly path: string;
@@ -36,8 +37,8 @@ export function keyFields(fields: KeyFields): readonly KeyField[] {
 }
 
 /**
- * The key fields of messages that many responses share. `lockInfo` contains itself, so resolve lazily. In `regionError`,
- * regions of `epochNotMatch` that lie outside a keyspace are dropped, not errors.
+ * The key fields of messages that many responses share. `lockInfo` is recursive, so resolve it lazily. In
+ * `regionError`, regions of `epochNotMatch` that lie outside the keyspace are dropped without an error.
  */
 export const keysInside: Readonly<Record<CompositeKind, readonly KeyField[]>> = {
   lockInfo: keyFields({

@@ -175,7 +175,7 @@ export const pdMethods = {
   GetMinTS: method('unary', '/pdpb.PD/GetMinTS', pdpb.GetMinTSRequest, pdpb.GetMinTSResponse),
 } as const;
 
-/** RPCs of `tsopb.TSO`: the timestamp service that runs apart. */
+/** RPCs of `tsopb.TSO`: the standalone timestamp service. */
 export const tsoMethods = {
   Tso: method('bidi', '/tsopb.TSO/Tso', tsopb.TsoRequest, tsopb.TsoResponse),
   FindGroupByKeyspaceID: method(
@@ -227,7 +227,7 @@ export const keyspaceMethods = {
   ),
 } as const;
 
-/** RPCs of `meta_storagepb.MetaStorage`: the store inside the placement driver. */
+/** RPCs of `meta_storagepb.MetaStorage`: the key-value store inside the placement driver. */
 export const metaStorageMethods = {
   Watch: method(
     'serverStream',
@@ -285,7 +285,7 @@ export const resourceManagerMethods = {
   ),
 } as const;
 
-/** RPCs of `routerpb.Router`: the region service that runs apart. */
+/** RPCs of `routerpb.Router`: the standalone region lookup service. */
 export const routerMethods = {
   GetRegion: method('unary', '/routerpb.Router/GetRegion', pdpb.GetRegionRequest, pdpb.GetRegionResponse),
   GetPrevRegion: method('unary', '/routerpb.Router/GetPrevRegion', pdpb.GetRegionRequest, pdpb.GetRegionResponse),

@@ -5,7 +5,10 @@ import { StoreConnection } from './store-connection.js';
 import { UnaryCalls } from './unary-calls.js';
 import type { FeedbackListener, StoreFeedback, StorePoolSnapshot } from './store-rpc.js';
 
-/** Longest answer on the connection for large ones, in bytes: a longer one is refused when it begins. */
+/**
+ * The maximum size of a response on the connection for large responses, in bytes. A larger one is rejected as it
+ * begins.
+ */
 export const largestAnswerBytes = 32 * 1024 * 1024;
 
 /**

@@ -16,7 +16,7 @@ export type DeepPartial<T> = T extends bigint
           ? { [K in Exclude<keyof T, '$case'>]?: DeepPartial<T[K]> | undefined } & { $case: T['$case'] }
           : { [K in keyof T]?: DeepPartial<T[K]> | undefined };
 
-/** What generated code offers for a message type. */
+/** The functions that generated code provides for a message type. */
 export interface MessageFns<T> {
   /** Takes a complete message: build it with `fromPartial`. */
   encode(message: T, writer?: BinaryWriter): BinaryWriter;

@@ -5,7 +5,7 @@ import type { MessageFns } from './message-fns.js';
 /** Whether an RPC streams its requests, its responses, both or neither. */
 export type MethodKind = 'unary' | 'serverStream' | 'clientStream' | 'bidi';
 
-/** One RPC of a service: what client and server need to speak it. */
+/** One RPC of a service: its path, kind and message codecs. */
 export interface Method<Req, Res> {
   readonly kind: MethodKind;
   /** Full gRPC path, such as `/pdpb.PD/GetRegion`. */

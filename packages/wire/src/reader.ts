@@ -17,8 +17,8 @@ const shortString = 24;
 const oneByte: readonly bigint[] = Array.from({ length: 128 }, (_, value) => BigInt(value));
 
 /**
- * Reads fields one after another from `input`. Nothing is allocated before its bytes are known to be there.
- * `bytes()` gives views into `input`: copy what outlives it, or ask for copies.
+ * Reads fields in order from `input`. It checks that a field's bytes are present before allocating for it. By default
+ * `bytes()` returns views into `input`, so copy values that must outlive it, or set `copies`.
  */
 export class BinaryReader {
   readonly buf: Uint8Array;
@@ -43,7 +43,7 @@ export class BinaryReader {
     }
   }
 
-  /** Begins a message of `length` bytes (default: all that is left) and gives the position of its end. */
+  /** Begins a message of `length` bytes, by default the rest of the input, and returns the position of its end. */
   open(length?: number): number {
     const end = length === undefined ? this.len : this.pos + length;
     if (end > this.len) throw this.truncated();
@@ -60,7 +60,7 @@ export class BinaryReader {
     this.depth--;
   }
 
-  /** Reads a length and gives the position where what it counts ends. */
+  /** Reads a length prefix, and returns the position at which the prefixed data ends. */
   delimited(): number {
     const length = this.uint32();
     const end = this.pos + length;
@@ -163,7 +163,7 @@ export class BinaryReader {
     return BigInt.asIntN(64, (value >> 1n) ^ -(value & 1n));
   }
 
-  /** A uint64 that is mostly small: a number up to 2^53 - 1, above that a bigint. */
+  /** Reads a uint64 that is usually small, as a number up to 2^53 - 1 and otherwise as a bigint. */
   compactUint64(): number | bigint {
     this.varint64();
     const high = words[highWord]!;

@@ -21,7 +21,7 @@ const flags = {
 
 export const usage = `npm run bench [name...] [-- --seconds 3 --rounds 3 --in-flight 1,64,256 --operations get,scan]
 
-Measures ours and peers side by side; without a name, everything.
+Measures these packages and comparable programs side by side. Without a name, runs every benchmark.
 
 ${Object.entries(benches)
   .map(([name, { about, operations }]) => {
@@ -30,14 +30,14 @@ ${Object.entries(benches)
   })
   .join('\n')}
 
-  --seconds N       measured time of one contender in one round (3)
-  --rounds N        rounds, of which medians are shown (3)
-  --in-flight N,…   calls kept under way, 1 to 256 (client-go, regions, etcd: 64; others: 1,64,256)
-  --connections N,… over how many connections etcd's tool asks, at most one for each call in flight (8)
-  --value-bytes N   length of values that client-go and transactions write and read (100)
-  --operations X,…  only these operations of the benchmarks that have some
+  --seconds N       Seconds to measure each contender in each round (default: 3)
+  --rounds N        Number of rounds; the tables show medians (default: 3)
+  --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for client-go, regions and etcd; otherwise 1,64,256)
+  --connections N,… Connections of etcd's benchmark tool, at most one per call in flight (default: 8)
+  --value-bytes N   Value size in the client-go and transactions benchmarks (default: 100)
+  --operations X,…  Run only these operations, in benchmarks that list operations
 
-etcd in full, about an hour:
+The full etcd benchmark takes about an hour:
   npm run bench etcd -- --in-flight 1,64,256 --connections 1,8
 `;
 
@@ -73,7 +73,7 @@ function wholeNumbers(flag: string, text: string | undefined, most: number): num
 function wholeNumber(flag: string, text: string, most = 10_000): number {
   const value = Number(text);
   if (!Number.isInteger(value) || value < 1 || value > most) {
-    throw new Error(`${flag}: ${JSON.stringify(text)} is not a whole number from 1 to ${most}`);
+    throw new Error(`${flag}: ${JSON.stringify(text)} is not an integer from 1 to ${most}`);
   }
   return value;
 }

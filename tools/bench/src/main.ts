@@ -19,7 +19,7 @@ async function run({ names, inFlights, ...settings }: CommandLine): Promise<void
     await bench?.run({ ...settings, inFlights: inFlights ?? bench.inFlights ?? [1, 64, 256] });
   }
   say(
-    `load average at the end ${load()}: what is above 2 are other programs, and ops/s, p50 and p99 suffer from them first`,
+    `load average at the end ${load()}: anything above 2 comes from other programs, which mainly affect ops/s, p50 and p99`,
   );
 }
 

@@ -34,7 +34,7 @@ export async function instrument(folder: string, globs: readonly string[]): Prom
     .toSorted()
     .map((name) => resolve(folder, name))
     .map((name) => ({ name, mutate: true, content: readFileSync(name, 'utf8') }));
-  if (files.length === 0) throw new Error(`no sources in ${folder} are called ${globs.join(' or ')}`);
+  if (files.length === 0) throw new Error(`no sources in ${folder} match ${globs.join(' or ')}`);
   const result = await new Instrumenter(logger).instrument(files, {
     plugins: null,
     ignorers: [],

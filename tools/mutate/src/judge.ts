@@ -46,7 +46,7 @@ export async function judge(folder: string, { sources, mutants }: Instrumented):
         continue;
       }
       const last = told.at(-1);
-      if (last?.kind !== 'try') throw new Error('the tests ended before their end, and under no mutant');
+      if (last?.kind !== 'try') throw new Error('the test process exited early while no mutant was active');
       hanging.add(last.mutant);
     }
     return verdicts(mutants, events, hanging);

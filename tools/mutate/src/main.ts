@@ -28,7 +28,8 @@ for (const core of name === undefined ? Object.keys(cores) : [name]) {
   const { judged, spoilt } = await judge(folder, await instrument(folder, globs));
   const unnoticed = judged.filter(({ verdict }) => verdict === 'survived' || verdict === 'not tested');
   for (const one of unnoticed) process.stdout.write(`${textOf(folder, one)}\n`);
-  for (const test of spoilt) process.stdout.write(`fails by itself, maybe after mutants: ${test}\n`);
+  for (const test of spoilt)
+    process.stdout.write(`fails without an active mutant, possibly because of an earlier one: ${test}\n`);
   process.stdout.write(`${core}: ${summaryOf(judged)}\n`);
 }
 
@@ -36,9 +37,9 @@ for (const core of name === undefined ? Object.keys(cores) : [name]) {
 function mistakeIn(core: string, named: readonly string[]): string | undefined {
   if (!existsSync(`${packages}/${core}`)) return `there is no package ${core}`;
   if (named.length === 0 && !Object.hasOwn(cores, core))
-    return `name files of ${core}, as in src/index.ts; whole are ${Object.keys(cores).join(', ')}`;
+    return `name files of ${core}, as in src/index.ts; only these packages can be mutated whole: ${Object.keys(cores).join(', ')}`;
   const missing = named.find((file) => !/[*{]/.test(file) && !existsSync(`${packages}/${core}/${file}`));
-  return missing && `${core} has no file ${missing}; files are named from its folder, as in src/index.ts`;
+  return missing && `${core} has no file ${missing}; paths are relative to the package, as in src/index.ts`;
 }
 
 function textOf(folder: string, { mutant, verdict }: Judged): string {
@@ -53,6 +54,6 @@ function summaryOf(judged: readonly Judged[]): string {
   const tried = judged.length - count('constant');
   const share = ((100 * found) / tried).toFixed(1);
   const rest = `${count('survived')} survived, ${count('not tested')} not tested`;
-  const constant = `${count('constant')} in what modules make while they load, not judged`;
-  return `${found} of ${tried} noticed (${share} %), ${rest}; ${constant}`;
+  const constant = `${count('constant')} in code that runs at module load, not checked`;
+  return `${found} of ${tried} detected (${share} %), ${rest}; ${constant}`;
 }

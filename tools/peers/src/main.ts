@@ -11,7 +11,7 @@ const groups = [...new Set(jobs.flatMap(({ group }) => group ?? []))];
 
 if (process.argv.includes('--help')) {
   const usage =
-    'npm run peers [NAME…] [--long]   all that are not marked with *, or those that are named; --long in full size';
+    'npm run peers [NAME…] [--long]   Run the named checks, or all that are not marked with *. --long runs them at full size.';
   const groupRows = groups.map((name) => {
     const members = jobs.filter(({ group }) => group === name);
     const about = `all of ${members.map((job) => job.name).join(', ')}`;

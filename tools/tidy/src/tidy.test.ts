@@ -503,7 +503,7 @@ describe('floors', () => {
       'a neighbour',
       'packages/runtime/src/wheel/wheel.ts',
       "export { pool } from '../pool/pool.js';\n",
-      'wheel may not import pool, which stands beside it',
+      'wheel may not import pool, which is on the same level',
     ],
     [
       'a file inside that points up to its own folder',
@@ -517,7 +517,7 @@ describe('floors', () => {
       "export const load = () => import('../start.js');\n",
       'wheel may not import ., which is above it',
     ],
-    ['a new folder', 'packages/runtime/src/new/x.ts', 'export {};\n', 'packages/runtime/src/new has no place in it'],
+    ['a new folder', 'packages/runtime/src/new/x.ts', 'export {};\n', 'packages/runtime/src/new is not listed'],
     [
       'a folder that is gone',
       folders,
@@ -525,7 +525,7 @@ describe('floors', () => {
       'there is no packages/runtime/src/old',
     ],
     ['a name twice', folders, '["call", ["pool", "wheel"], "pool", "clock.ts"]', 'pool is listed twice'],
-    ['something else', folders, '[1]', 'it is a list of names'],
+    ['something else', folders, '[1]', 'it must be a list of names'],
   ])('%s', (_what, file, text, finding) => {
     expect(findings({ ...floors, [file]: text }).join('\n')).toContain(finding);
   });
@@ -613,10 +613,10 @@ describe('text', () => {
   const slash = '/';
   const join = (...parts: string[]) => parts.join('');
   caught([
-    ['a home folder', 'packages/codec/notes.md', `see ${slash}home/someone/x`, 'a path of one machine'],
-    ['a mount', 'docs/x.md', `cd ${slash}work/main`, 'a path of one machine'],
-    ['a user folder', 'docs/x.md', `${slash}Users/someone`, 'a path of one machine'],
-    ['a drive', 'docs/x.md', join('C:', '\\Users\\someone'), 'a path of one machine'],
+    ['a home folder', 'packages/codec/notes.md', `see ${slash}home/someone/x`, 'a machine-specific path'],
+    ['a mount', 'docs/x.md', `cd ${slash}work/main`, 'a machine-specific path'],
+    ['a user folder', 'docs/x.md', `${slash}Users/someone`, 'a machine-specific path'],
+    ['a drive', 'docs/x.md', join('C:', '\\Users\\someone'), 'a machine-specific path'],
     ['a folder outside', 'docs/x.md', join('..', slash, 'shared', slash, 'x'), 'a path outside the repository'],
     ['a registry', '.npmrc', join('registry=https://registry.', 'npmjs.org'), 'a registry host'],
     ['a mirror', 'docs/x.md', join('https://mirror.example/', 'artifactory/api/npm'), 'a registry host'],

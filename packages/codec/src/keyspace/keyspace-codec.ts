@@ -17,9 +17,12 @@ export interface KeyspaceCodec {
   encodeKey(key: Uint8Array): Uint8Array;
   /** Removes the prefix. The result is a view of `encoded`, or `encoded` itself if there is no prefix. */
   decodeKey(encoded: Uint8Array): Uint8Array;
-  /** An empty end becomes the end of the keyspace. `reverse`: the range is given as a reverse scan does, `startKey` above `endKey`. */
+  /**
+   * Encodes a range. An empty end becomes the end of the keyspace. Set `reverse` if `startKey` is above `endKey`, as in
+   * a reverse scan.
+   */
   encodeRange(range: KeyRange, reverse?: boolean): KeyRange;
-  /** Cuts a range to the keyspace; an end beyond it becomes empty. */
+  /** Decodes a range and clips it to the keyspace. A bound outside the keyspace becomes empty. */
   decodeRange(encoded: KeyRange): KeyRange;
 
   encodeRegionKey(key: Uint8Array): Uint8Array;

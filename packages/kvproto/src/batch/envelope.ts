@@ -3,7 +3,7 @@ import type { AnyCommand } from '../command.js';
 import { HealthFeedback } from '../gen/kvrpcpb.js';
 import { ReverseWriter } from '../hot/reverse-writer.js';
 
-/** Names a request on its stream, a uint64: a number below 2^53, above that a bigint. */
+/** The uint64 id of a request on its stream: a number below 2^53, and otherwise a bigint. */
 export type BatchId = number | bigint;
 
 /** One request of a batch. */
@@ -11,27 +11,28 @@ export interface BatchRequestEntry {
   readonly id: BatchId;
   readonly command: AnyCommand;
   readonly request: object;
-  /** The bytes of the request are added to `sent` once the batch is made. */
+  /** A byte counter. Encoding the batch adds the size of this request to `sent`. */
   readonly traffic?: { sent: number } | undefined;
 }
 
-/** One answer of a batch; `id` is that of its request. */
+/** One response in a batch. `id` is the id of its request. */
 export interface BatchResponseEntry {
   readonly id: BatchId;
   readonly command: AnyCommand;
   readonly response: object;
 }
 
-/** What a store says about itself beside its answers. */
+/** The load and health information that a store sends along with a batch of responses. */
 export interface BatchResponseTrailer {
-  /** Percent of CPU that the store's gRPC threads use; 0: not told. */
+  /** The CPU usage of the store's gRPC threads, in percent. 0 if the store does not report it. */
   readonly transportLayerLoad: bigint;
   readonly healthFeedback: HealthFeedback | undefined;
 }
 
 /**
- * Gets each part of a batch: its id, the field number of its message in the oneof (0: none was set) and the bytes of the
- * message, a view into the batch. `commandByBatchTag(tag)` tells what to decode them with, now or later.
+ * A callback for each message in a batch. It receives the id, the message's field number in the oneof (0 if none was
+ * set), and the message's bytes as a view into the batch. `commandByBatchTag(tag)` returns the command that decodes
+ * them, now or later.
  */
 export type BatchVisitor = (id: BatchId, tag: number, body: Uint8Array) => void;
 
@@ -40,8 +41,8 @@ const part = 0x0a;
 const partHint = 96;
 
 /**
- * A `tikvpb.BatchCommandsRequest` in one buffer.
- * @throws WireError when an id is no uint64, or a command has no number in batches
+ * Encodes a `tikvpb.BatchCommandsRequest` into one buffer.
+ * @throws WireError if an id is not a uint64, or a command cannot be batched
  */
 export function encodeBatchRequest(entries: readonly BatchRequestEntry[]): Uint8Array {
   const writer = new ReverseWriter(partHint * entries.length + 64);
@@ -59,7 +60,7 @@ export function encodeBatchRequest(entries: readonly BatchRequestEntry[]): Uint8
   return writer.finish();
 }
 
-/** A `tikvpb.BatchCommandsResponse` in one buffer. Throws as `encodeBatchRequest` does. */
+/** Encodes a `tikvpb.BatchCommandsResponse` into one buffer. Throws as `encodeBatchRequest` does. */
 export function encodeBatchResponse(
   entries: readonly BatchResponseEntry[],
   trailer: Partial<BatchResponseTrailer> = {},
@@ -75,12 +76,18 @@ export function encodeBatchResponse(
   return writer.finish();
 }
 
-/** @throws WireError on malformed input, perhaps after some parts were visited */
+/**
+ * Calls `visit` for each request in a `tikvpb.BatchCommandsRequest`.
+ * @throws WireError on malformed input, possibly after some requests were visited
+ */
 export function decodeBatchRequest(input: Uint8Array, visit: BatchVisitor): void {
   decodeEnvelope(input, visit);
 }
 
-/** Gives what stands beside the answers. @throws WireError on malformed input, perhaps after some parts were visited */
+/**
+ * Calls `visit` for each response in a `tikvpb.BatchCommandsResponse`, and returns the batch's other fields.
+ * @throws WireError on malformed input, possibly after some responses were visited
+ */
 export function decodeBatchResponse(input: Uint8Array, visit: BatchVisitor): BatchResponseTrailer {
   return decodeEnvelope(input, visit);
 }

@@ -43,7 +43,10 @@ export function findAllLocks(view: MvccView, range: EngineRange, accept: AcceptL
   return gather(view, range, accept, limit);
 }
 
-/** The pessimistic locks, in memory and in the lock family, that a KVPessimisticRollback without keys is about. */
+/**
+ * Finds the pessimistic locks, in memory and in the lock column family, that a KVPessimisticRollback without keys
+ * applies to.
+ */
 export function findPessimisticLocks(
   view: MvccView,
   range: EngineRange,

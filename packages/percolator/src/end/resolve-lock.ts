@@ -9,7 +9,7 @@ import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { rollBackKeys } from './batch-rollback.js';
 import type { AcceptLock, FoundLock } from './find-locks.js';
 
-/** Locks that a region form of KvResolveLock takes on at a time. */
+/** The number of locks that a region-wide KvResolveLock handles in one step. */
 export const resolveBatchLocks = 256;
 const resolveBatchBytes = 32 * 1024;
 
@@ -19,7 +19,10 @@ export interface ResolvedBatch extends ActionResult<kvrpcpb.ResolveLockResponse>
   readonly resolved: number;
 }
 
-/** KvResolveLock of the keys given, all or none: to be committed if there is a `commitVersion`, else rolled back. */
+/**
+ * KvResolveLock with keys: commits them if there is a `commitVersion`, and otherwise rolls them back. It resolves all
+ * keys or none.
+ */
 export function resolveLock(
   view: MvccView,
   request: kvrpcpb.ResolveLockRequest,
@@ -38,15 +41,15 @@ export function resolveLock(
   return writer.result(replyOf(undefined));
 }
 
-/** For `findLocks`: the locks of the region that a request without keys is about. */
+/** Returns the `findLocks` filter for the locks that a KvResolveLock without keys applies to. */
 export function resolvableBy(request: kvrpcpb.ResolveLockRequest): AcceptLock {
   const outcomes = outcomesOf(request);
   return ({ startTs }) => outcomes.has(startTs);
 }
 
 /**
- * A step of a KvResolveLock without keys, over locks found with `findLocks`. Steps are applied one by one: when one fails, those before
- * it have happened.
+ * One step of a KvResolveLock without keys, over locks found with `findLocks`. Steps are applied one by one, so if one
+ * fails, the earlier ones have taken effect.
  */
 export function resolveLockBatch(
   view: MvccView,

@@ -6,12 +6,12 @@ import type { MvccView } from '../mvcc/mvcc-view.js';
 import { decodeWriteRecord, isWriteRecord } from '../mvcc/write-record.js';
 import type { WriteRecord } from '../mvcc/write-record.js';
 
-/** A step of the collection of a range. */
+/** One step of the garbage collection of a range. */
 export interface GcStep {
   readonly batch: WriteBatch;
   /** Records that the batch removes. */
   readonly removed: number;
-  /** The encoded key to go on from when the batch is applied; undefined: the range is done. */
+  /** The encoded key at which to continue once the batch is applied, or `undefined` if the range is complete. */
   readonly next: Uint8Array | undefined;
 }
 

@@ -22,7 +22,10 @@ export interface KeyVersions {
   readonly values: readonly { readonly startTs: bigint; readonly value: Uint8Array }[];
 }
 
-/** Everything under the first `limit` (0: all) keys of a range of encoded keys, decoded. For debugging: it reads all it passes. */
+/**
+ * Decodes the locks, records and values of the first `limit` keys in a range of encoded keys, or of all keys with 0. It
+ * reads every record of those keys, so use it only for debugging.
+ */
 export function keysAndLocks(view: MvccView, range: EngineRange, limit: number): KeyVersions[] {
   const { reader, memoryLocks } = view;
   const mvcc = new MvccReader(view);

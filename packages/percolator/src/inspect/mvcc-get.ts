@@ -10,7 +10,10 @@ export function mvccGetByKey(view: MvccView, { key }: kvrpcpb.MvccGetByKeyReques
   return { regionError: undefined, error: '', info: infoOf(view, new MvccKey(key)) };
 }
 
-/** MvccGetByStartTs: the first key that has a record of the transaction. One that is only locked has none: then all is empty. */
+/**
+ * MvccGetByStartTs: returns the first key that has a record of the transaction. The response is empty if the
+ * transaction has only locks.
+ */
 export function mvccGetByStartTs(
   view: MvccView,
   { startTs }: kvrpcpb.MvccGetByStartTsRequest,

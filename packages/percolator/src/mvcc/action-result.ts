@@ -17,7 +17,7 @@ export interface AcquiredLock {
   readonly bundle?: SharedLocks | undefined;
 }
 
-/** A lock that readers must meet from now until the batch is applied: those of async and one-phase commits. */
+/** A lock that readers must see from now until the batch is applied. Async and one-phase commits set these. */
 export type GuardedLock = AcquiredLock;
 
 /** The locks that block a pessimistic request. It may wait until all are released, and then run again. */

@@ -85,7 +85,7 @@ export const keyErrors = {
   pessimisticLockNotFound: (startTs: bigint, key: Uint8Array, reason: PessimisticLockNotFoundReason): KeyError =>
     abort(inMvcc(`PessimisticLockNotFound { start_ts: ${ts(startTs)}, key: ${bytes(key)}, reason: ${reason} }`)),
 
-  /** `pessimistic`: what the request wanted the lock to be. */
+  /** The error for a lock of the wrong type. `pessimistic` is the type that the request expected. */
   lockTypeNotMatch: (startTs: bigint, key: Uint8Array, pessimistic: boolean): KeyError =>
     abort(inMvcc(`LockTypeNotMatch { start_ts: ${ts(startTs)}, key: ${bytes(key)}, pessimistic: ${pessimistic} }`)),
 

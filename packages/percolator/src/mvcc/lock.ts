@@ -38,5 +38,5 @@ export interface SharedLocks {
   readonly locks: readonly Lock[];
 }
 
-/** What the lock family holds under a key. */
+/** The value of a key in the lock column family. */
 export type LockRecord = Lock | SharedLocks;

@@ -5,7 +5,7 @@ import { lockInfoOf } from './lock-info.js';
 import type { Lock } from './lock.js';
 import { maxTs } from './uint64.js';
 
-/** What a read is allowed to see. */
+/** The timestamp and known transaction outcomes that determine what a read sees. */
 export interface ReadScope {
   readonly version: bigint;
   readonly isolation: kvrpcpb.IsolationLevel;
@@ -25,7 +25,7 @@ export function judgeLock(lock: Lock, key: Uint8Array, scope: ReadScope): LockVe
   return scope.access.includes(lock.startTs) ? 'readThrough' : 'blocks';
 }
 
-/** The error of a read that a lock blocks, undefined if it does not. */
+/** Returns the error for a read that a lock blocks, or `undefined` if the lock does not block it. */
 export function readConflict(lock: Lock, key: Uint8Array, scope: ReadScope): kvrpcpb.KeyError | undefined {
   return judgeLock(lock, key, scope) === 'blocks' ? lockError(lock, key, scope) : undefined;
 }

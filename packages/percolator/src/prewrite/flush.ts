@@ -9,7 +9,7 @@ import { MvccWriter, unchanged } from '../mvcc/mvcc-writer.js';
 import { maxTs } from '../mvcc/uint64.js';
 import { PrewriteRun } from './prewrite-run.js';
 
-/** KvFlush: an optimistic two-phase prewrite that may come again for the same keys, with a higher generation. */
+/** KvFlush: an optimistic two-phase prewrite that can be repeated for the same keys with a higher generation. */
 export function flush(view: MvccView, request: kvrpcpb.FlushRequest): ActionResult<kvrpcpb.FlushResponse> {
   const { generation, startTs, primaryKey, lockTtl, assertionLevel, mutations, context } = request;
   if (generation === 0n) {
@@ -43,7 +43,10 @@ export function flush(view: MvccView, request: kvrpcpb.FlushRequest): ActionResu
   return end.state === 'committed' ? unchanged(reply([])) : writer.result(reply([]));
 }
 
-/** KvBufferBatchGet: what the transaction itself has flushed. A deleted key is there with an empty value, foreign locks are not seen. */
+/**
+ * KvBufferBatchGet: reads the transaction's own flushed writes. A deleted key is returned with an empty value. Locks of
+ * other transactions are ignored.
+ */
 export function bufferBatchGet(
   view: MvccView,
   { keys, version }: kvrpcpb.BufferBatchGetRequest,

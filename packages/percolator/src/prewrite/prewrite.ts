@@ -10,7 +10,7 @@ import { PrewriteRun } from './prewrite-run.js';
 import type { PrewriteEnd } from './prewrite-run.js';
 import type { Check, PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
 
-/** What the store knows besides its data. */
+/** The store's state that a prewrite needs besides the data. */
 export interface PrewriteState {
   /** The highest timestamp at which the store has served a read of any key. */
   readonly maxTs: bigint;

@@ -21,7 +21,10 @@ export function get(view: MvccView, request: kvrpcpb.GetRequest): kvrpcpb.GetRes
   };
 }
 
-/** KvBatchGet: keys that exist, in request order. A key that fails gives a pair of nothing but its error. */
+/**
+ * KvBatchGet: returns the keys that exist, in request order. A key that fails is returned as a pair with only its
+ * error.
+ */
 export function batchGet(view: MvccView, request: kvrpcpb.BatchGetRequest): kvrpcpb.BatchGetResponse {
   const { keys, needCommitTs } = request;
   const reader = new MvccReader(view);

@@ -25,9 +25,9 @@ interface MetLock {
 const maxChunk = 4096;
 
 /**
- * KvScan. Forward from `startKey` to before `endKey`, an empty `endKey` open; in reverse from below `startKey` down to `endKey`, which
- * is included. A blocked key is a pair of nothing but its error and counts against the limit; any other error is the whole reply.
- * The range is taken as it is: clipping it to the region is the caller's.
+ * KvScan. A forward scan reads from `startKey` to before `endKey`, where an empty `endKey` is open. A reverse scan
+ * reads from below `startKey` down to and including `endKey`. A blocked key is returned as a pair with only its error,
+ * and counts against the limit. Any other error fails the whole request. The caller must clip the range to the region.
  */
 export function scan(view: MvccView, request: kvrpcpb.ScanRequest): kvrpcpb.ScanResponse {
   const { reverse, limit, startKey, endKey, sampleStep } = request;
@@ -88,7 +88,7 @@ function cutBehind(
   return { covered: { start: range.start, end: next }, left: { start: next, end: range.end } };
 }
 
-/** The locks that matter to the read, in the scan's order, up to so many that block. */
+/** Finds the locks that affect the read, in the scan's order. It stops at the limit on blocking locks. */
 function findLocks(
   reader: SyncEngineReader,
   range: EncodedRange,

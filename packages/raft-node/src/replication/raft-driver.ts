@@ -236,7 +236,7 @@ export class RaftDriver
   onMembersChanged(): void {
     this.peers.update(this.members);
     if (!this.#isRemoved || this.#removalTimer !== undefined) return;
-    this.#deps.logger.warn('this member was removed from the cluster, and stops');
+    this.#deps.logger.warn('this member was removed from the cluster and is stopping');
     this.#removalTimer = this.#deps.clock.setTimer(removalGraceMs, this.#onRemoved);
   }
 
@@ -292,7 +292,7 @@ export class RaftDriver
     if (!this.#isRunning) return;
     const cause = failureOf(reason);
     this.#failure = cause;
-    this.#deps.logger.error('this member takes no more writes until it is started again', { reason: cause.message });
+    this.#deps.logger.error('this member accepts no more writes until it is restarted', { reason: cause.message });
     this.calls.close('storage-failed', `the member takes no more writes: ${cause.message}`, cause);
     this.#halt();
     this.leader.update(0n, this.leader.term, this.#deps.clock.monotonic());

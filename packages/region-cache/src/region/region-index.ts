@@ -47,7 +47,7 @@ export class RegionIndex {
     return this.#byStart.size;
   }
 
-  /** The usable region that holds `key` (latin1). A hit prolongs the entry's life. */
+  /** The usable region that holds `key` (latin1). A hit extends the entry's TTL. */
   locate(key: string, now: number): Region | undefined {
     const last = this.#last;
     const region = last !== undefined && last.contains(key) ? last : this.peek(key);
@@ -111,7 +111,7 @@ export class RegionIndex {
     return { inserted: true, displaced: known === undefined ? overlapping : [...new Set([known, ...overlapping])] };
   }
 
-  /** Entries that meet [start, end), ascending, usable or not. */
+  /** The entries that overlap [start, end), in ascending order, whether or not they are usable. */
   overlapping(start: string, end: string, limit = Infinity): Region[] {
     const found: Region[] = [];
     const below = this.#floor(start);
@@ -137,8 +137,8 @@ export class RegionIndex {
   }
 
   /**
-   * One round of the collector over at most `limit` entries in key order: drops expired and invalid ones, lets entries
-   * whose stores have failed run out, and makes delayed reloads ready. Returns the number of entries dropped.
+   * Runs one eviction round over at most `limit` entries in key order. It drops expired and invalid entries, lets
+   * entries whose stores have failed expire, and marks delayed reloads as ready. Returns the number of entries dropped.
    */
   collect(now: number, limit: number): number {
     let dropped = 0;

@@ -18,11 +18,11 @@ export interface Replica {
   readonly storeEpoch: number;
 }
 
-/** What the next access has to do with a cached region (client-go: "sync flags"). */
+/** Flags that control when a cached region is reloaded ("sync flags" in client-go). */
 export interface SyncFlags {
   /** The next access reloads the region. */
   reloadOnAccess: boolean;
-  /** Accesses do not extend the life of the entry. */
+  /** Accesses do not extend the entry's TTL. */
   expireAfterTtl: boolean;
   /** The next round of the collector turns this into `reloadReady`. */
   delayedReload: boolean;
@@ -125,7 +125,7 @@ export class Region {
     return key > this.start && (this.end === '' || key <= this.end);
   }
 
-  /** Whether [start, end) of this region and of the other meet. */
+  /** Whether the key ranges of this region and the other overlap. */
   overlaps(start: string, end: string): boolean {
     return (this.end === '' || start < this.end) && (end === '' || this.start < end);
   }

@@ -14,8 +14,8 @@ export type RegionBackoff =
   | 'isWitness';
 
 /**
- * What happens to the attempt: `retryHere` sends to the same replica again, `nextReplica` lets the selector choose,
- * `handUp` looks the key up anew (the caller of a batch regroups), `fail` ends the call.
+ * The next step after a region error. `retryHere` sends to the same replica again, `nextReplica` lets the selector
+ * choose, `handUp` looks the key up again (the caller of a batch regroups its keys), and `fail` fails the call.
  */
 export type Action = 'retryHere' | 'nextReplica' | 'handUp' | 'fail';
 
@@ -49,7 +49,7 @@ export interface Verdict {
   readonly effects?: readonly Effect[] | undefined;
 }
 
-/** What the table looks at besides the kind of error. */
+/** The facts, besides the kind of error, that select a row of the verdict table. */
 export interface VerdictFacts {
   /** NotLeader's hint: absent, a replica on a reachable store, a replica on another store, or a peer the region does not have. */
   readonly hint: 'none' | 'usable' | 'unreachable' | 'unknownPeer';

@@ -23,7 +23,7 @@ export function sqlBank({ accounts = 8, locks = true }: SqlBankOptions = {}): Sq
   const plan = new BankPlan({ accounts: ids, openingBalance, largestTransfer: openingBalance / 2, overdraft: false });
   return {
     name: 'bank',
-    title: 'all the money is there in every snapshot, and every transfer happens once or never',
+    title: 'money is conserved in every snapshot, and every transfer happens at most once',
     tables: [
       'CREATE TABLE accounts (id INT PRIMARY KEY, balance INT NOT NULL)',
       `INSERT INTO accounts VALUES ${ids.map((id) => `(${id}, ${openingBalance})`).join(', ')}`,

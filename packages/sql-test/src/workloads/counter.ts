@@ -7,7 +7,7 @@ import type { SqlWorkload } from './sql-workload.js';
 export function sqlCounter(): SqlWorkload {
   return {
     name: 'counter',
-    title: 'a sum is never less than what was acknowledged, nor more than what was asked for',
+    title: 'a sum is at least the acknowledged increments and at most the attempted ones',
     tables: ['CREATE TABLE counter (id INT PRIMARY KEY, v INT NOT NULL)', 'INSERT INTO counter VALUES (1, 0)'],
     begin() {
       const recorder = new OperationRecorder<CounterCall, number>();

@@ -35,7 +35,7 @@ export function sqlAppend(): SqlWorkload {
     name: 'append',
     judge: async (history, session) =>
       checkAppends(history, { realTime: true, level: await guaranteedLevel(session) }).invariants,
-    title: 'appends and reads of lists are those of snapshot isolation, or serializable',
+    title: 'appends and reads of lists satisfy snapshot isolation, or are serializable',
     wantsSnapshots: true,
     tables: [
       'CREATE TABLE lists (id INT PRIMARY KEY, elements TEXT NOT NULL)',

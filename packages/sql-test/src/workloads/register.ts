@@ -10,7 +10,7 @@ const registers = Array.from({ length: 16 }, (_, id) => String(id));
 export function sqlRegister(): SqlWorkload {
   return {
     name: 'register',
-    title: 'reads, writes and compare-and-swaps of a row take place one after the other',
+    title: 'reads, writes and compare-and-swaps of a row are linearizable',
     tables: [
       'CREATE TABLE registers (id INT PRIMARY KEY, v VARCHAR(20))',
       `INSERT INTO registers VALUES ${registers.map((id) => `(${id}, NULL)`).join(', ')}`,

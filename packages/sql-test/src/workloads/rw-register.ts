@@ -10,7 +10,7 @@ const ids = Array.from({ length: 16 }, (_, id) => String(id));
 export function sqlReadWriteRegister(): SqlWorkload {
   return {
     name: 'rw-register',
-    title: 'reads and writes of rows are those of snapshot isolation, or serializable',
+    title: 'reads and writes of rows satisfy snapshot isolation, or are serializable',
     wantsSnapshots: true,
     tables: [
       'CREATE TABLE registers (id INT PRIMARY KEY, v VARCHAR(20))',

@@ -20,7 +20,7 @@ interface Chain {
 export function sqlSequential(): SqlWorkload {
   return {
     name: 'sequential',
-    title: 'whoever sees a write sees those before it by the same client',
+    title: "a reader that sees a write also sees the same client's earlier writes",
     tables: Array.from(
       { length: tables },
       (_, table) => `CREATE TABLE links_${table} (chain INT, link INT, PRIMARY KEY (chain, link))`,

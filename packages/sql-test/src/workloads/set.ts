@@ -10,7 +10,7 @@ import type { SqlWorkload } from './sql-workload.js';
 export function sqlSet(): SqlWorkload {
   return {
     name: 'set',
-    title: 'a row that was acknowledged is there from then on',
+    title: 'an acknowledged row is present in every later read',
     tables: ['CREATE TABLE numbers (id INT PRIMARY KEY)'],
     begin() {
       const recorder = new OperationRecorder<SetCall, readonly number[]>();

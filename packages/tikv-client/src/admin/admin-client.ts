@@ -147,15 +147,17 @@ export class AdminClient {
   }
 
   /**
-   * Collects the garbage of the whole cluster, all keyspaces included: under API v2 the only collection that frees space. It
-   * forbids reads below `target` (after PD 8.5; up to that, readers learn of it with the stores), resolves all locks below it, and then moves the cluster's GC safe point. Stores drop the old
-   * versions as they compact; `compact` makes them do it at once.
+   * Collects garbage in the whole cluster, including all keyspaces. Under API v2, only this collection frees space. It
+   * forbids reads below `target`, resolves all locks below it, and then advances the cluster's GC safe point. With PD
+   * 8.5 or earlier, readers learn of the limit only when the stores do. Stores drop the old versions as they compact,
+   * and `compact` makes them do it immediately.
    *
-   * The safe point stops at GC barriers, at service safe points, and at the safe points of other keyspaces that have their own. The
-   * result names what stopped it. **Keyspaces without their own safe point lose their old versions too.** Do not call it on a cluster
-   * that TiDB uses: TiDB runs the collection there.
+   * The safe point stops at GC barriers, at service safe points, and at the safe points of other keyspaces that have
+   * their own. The result names what stopped it. **Keyspaces without their own safe point lose their old versions
+   * too.** Do not call it on a cluster that TiDB uses: TiDB runs the collection there.
    *
-   * Rejects with `FutureTimestampError` for a target that PD has not reached. @default timeoutMs 3600000
+   * Rejects with `FutureTimestampError` for a target that PD has not reached.
+   * @default timeoutMs 3600000
    */
   async collectGarbage(target: bigint, options: CollectGarbageOptions = {}): Promise<ClusterGcResult> {
     checkOptionNames(options, ['allKeyspaces', ...callOptionNames]);

@@ -16,7 +16,7 @@ export interface GarbageCollectorStatus {
   /** The name of its hold in PD. It appears in `blockedBy` when this process holds the safe point back. */
   readonly id: string;
   readonly state: GarbageCollectorState;
-  /** The timestamp from which on this process keeps history. Undefined once it is closed. */
+  /** The oldest timestamp whose history this process protects. Undefined once the collector is closed. */
   readonly heldTimestamp: bigint | undefined;
   /** The number of rounds that this collector has completed. */
   readonly rounds: number;

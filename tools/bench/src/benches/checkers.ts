@@ -31,8 +31,8 @@ export async function checkers(): Promise<void> {
   say(`  checkLinearizability ${ours.result} in ${ours.seconds} s, checkModel ${model.result} in ${model.seconds} s`);
   say(
     theirs === undefined
-      ? '  porcupine: skipped, there is no Go tool chain'
-      : `  porcupine ${theirs.result} after ${theirs.seconds} s by the clock, reading included`,
+      ? '  porcupine: skipped, Go is not installed'
+      : `  porcupine ${theirs.result} in ${theirs.seconds} s of wall-clock time, including reading the history`,
   );
 }
 

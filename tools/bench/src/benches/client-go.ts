@@ -79,7 +79,7 @@ async function compare(
   const { operation, title, cpuGoal, p50Goal, otherWays, readsMany, contended } = comparison;
   const binary = buildGo('go');
   if (binary === undefined) {
-    return say(`${title}: skipped, no Go tool chain here`);
+    return say(`${title}: skipped, Go is not installed`);
   }
   for (const inFlight of contended === true && inFlights.includes(64) ? [64] : inFlights) {
     const cluster = await startCluster();
@@ -110,11 +110,11 @@ async function compare(
       const p50 = ratio(own.p50, theirs.p50) + goal(inFlight === 1 ? p50Goal : undefined);
       say(`client CPU ${cpu}, server CPU ${ratio(own.serverMicros, theirs.serverMicros)}, p50 ${p50}`);
       if (twoPhases !== undefined) {
-        say(`client CPU ${ratio(own.clientMicros, twoPhases.clientMicros)} of that in two phases (goal < 1)`);
+        say(`client CPU ${ratio(own.clientMicros, twoPhases.clientMicros)} of that with two-phase commit (goal < 1)`);
       }
       if (theirShorterWays !== undefined) {
         const alike = ratio(own.clientMicros, theirShorterWays.clientMicros) + goal(inFlight === 64 ? 0.6 : undefined);
-        say(`client CPU ${alike} of client-go's with async commit and 1PC, which ours has by default`);
+        say(`client CPU ${alike} of client-go's with async commit and 1PC, which this client uses by default`);
       }
     } finally {
       await cluster.stop();

@@ -23,7 +23,7 @@ export async function largeValues({ seconds, rounds }: Settings): Promise<void> 
       [
         { name: 'alone', measure: async () => client('get') },
         {
-          name: 'beside a client that reads values of 1 MiB, ten at a time',
+          name: 'while another client reads values of 1 MiB, ten at a time',
           measure: async () => (await Promise.all([client('get'), client('large-scan')]))[0],
         },
       ],
@@ -31,7 +31,7 @@ export async function largeValues({ seconds, rounds }: Settings): Promise<void> 
     );
     printTable('raw get, 1 in flight', results);
     const [alone, beside] = results as [Result, Result];
-    say(`p99 ${ratio(beside.p99, alone.p99)} of that alone`);
+    say(`p99 ${ratio(beside.p99, alone.p99)} of that without the other client`);
   } finally {
     await cluster.stop();
   }

@@ -23,14 +23,14 @@ interface Bench {
 /** Every benchmark by the name that the command line takes, in the order in which they run. */
 export const benches: Readonly<Record<string, Bench>> = {
   startup: { about: 'first and later starts of an embedded cluster', run: startup },
-  imports: { about: 'CPU of importing tikv-client, beside grpc-js', run: imports },
+  imports: { about: 'CPU time to import tikv-client, compared with grpc-js', run: imports },
   grpc: { about: 'unary echo: our HTTP/2, grpc-js, node:http2, grpc-go', run: grpc },
-  transport: { about: 'batched gets beside plain grpc-js', run: transport },
-  'client-go': { about: 'raw calls, scans and batch gets beside client-go', inFlights: [64], ...rawAndReads },
-  transactions: { about: 'transactions and their reads beside client-go', ...transactionCalls },
+  transport: { about: 'batched gets, compared with plain grpc-js', run: transport },
+  'client-go': { about: 'raw calls, scans and batch gets, compared with client-go', inFlights: [64], ...rawAndReads },
+  transactions: { about: 'transactions and snapshot reads, compared with client-go', ...transactionCalls },
   regions: { about: 'raw gets over 4 regions and over 4,000', inFlights: [64], run: regions },
-  'large-values': { about: 'small reads beside those of large values', run: largeValues },
+  'large-values': { about: 'small reads while large values are being read', run: largeValues },
   'change-feed': { about: 'changes per core, delay and memory of a feed, at two sizes', run: changeFeed },
-  checkers: { about: 'verdicts on histories, beside porcupine', run: checkers },
-  etcd: { about: 'etcd-raft beside etcd', inFlights: [64], ...etcd },
+  checkers: { about: 'checking histories, compared with porcupine', run: checkers },
+  etcd: { about: 'etcd-raft compared with etcd', inFlights: [64], ...etcd },
 };

@@ -27,7 +27,7 @@ await warmUp(() => frames * Number(perFrame));
 const before = frames;
 const used = await measured(Number(seconds));
 const operations = (frames - before) * Number(perFrame);
-if (operations === 0) throw failure ?? new Error('no frame came back');
+if (operations === 0) throw failure ?? new Error('no frame was received');
 process.stdout.write(`${JSON.stringify({ operations, ...used, p50: 0, p99: 0, packed: Number(perFrame) })}\n`);
 stream.cancel();
 client.close();

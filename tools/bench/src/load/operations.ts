@@ -43,7 +43,7 @@ export const operations: Readonly<Record<string, (client: TikvClient, load: Load
       ({ raw }) =>
       async () => {
         const pairs = await raw.scan({ start: 'large/', end: 'large0' }, { limit: 10 });
-        if (pairs.some(({ value }) => value.length !== 1024 * 1024)) throw new Error('a large value came back cut');
+        if (pairs.some(({ value }) => value.length !== 1024 * 1024)) throw new Error('a large value was truncated');
       },
     async 'snapshot-get'(client, { keys }) {
       const names = Array.from({ length: keys }, (_, index) => txnKey(index));

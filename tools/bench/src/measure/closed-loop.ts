@@ -26,7 +26,7 @@ export async function closedLoop(
   measuring = false;
   stopping = true;
   await Promise.all(workers);
-  if (latencies.length === 0) throw new Error('no operation ended while it was measured');
+  if (latencies.length === 0) throw new Error('no operation completed during the measurement');
   const sorted = Float64Array.from(latencies).sort();
   const quantile = (part: number): number => (sorted[Math.floor(sorted.length * part)] ?? 0) * 1000;
   return { operations: sorted.length, ...window, p50: quantile(0.5), p99: quantile(0.99) };

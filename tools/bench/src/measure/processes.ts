@@ -27,7 +27,7 @@ export class ServerProcess {
     const child = spawn(program as string, args, { cwd: benchFolder, stdio: ['ignore', 'pipe', 'inherit'] });
     const firstLine = await new Promise<string>((resolve, reject) => {
       child.once('error', reject);
-      child.once('exit', (code) => reject(new Error(`${command.join(' ')} ended with ${code}`)));
+      child.once('exit', (code) => reject(new Error(`${command.join(' ')} exited with ${code}`)));
       createInterface({ input: child.stdout }).once('line', resolve);
     });
     return new ServerProcess(child, firstLine);
@@ -67,7 +67,7 @@ export async function runClient<T>(
     child.once('error', reject);
     child.once('exit', resolve);
   });
-  if (code !== 0) throw new Error(`${command.join(' ')} ended with ${code}`);
+  if (code !== 0) throw new Error(`${command.join(' ')} exited with ${code}`);
   // The Go client writes its log to the same place.
   const result = output.split('\n').findLast((line) => line.startsWith('{'));
   if (result === undefined) throw new Error(`${command.join(' ')} printed no result`);

@@ -24,7 +24,7 @@ const rows = draw(
 );
 const drawn = rows.map((row) => ({ row, removal: removals.findIndex(({ of }) => of === caseOf(row)) }));
 const missing = drawn.filter(({ removal }) => removal < 0).map(({ row }) => caseOf(row));
-if (missing.length > 0) throw new Error(`removals.ts does not say what to take out for ${missing.join(', ')}`);
+if (missing.length > 0) throw new Error(`removals.ts does not specify what to remove for ${missing.join(', ')}`);
 
 const sources = withSwitches();
 const kept = await run(() => -1);
@@ -38,7 +38,9 @@ for (const { row, removal } of drawn) {
   const verdict = !fine ? 'fails anyway' : noticed ? 'noticed' : 'NOT NOTICED';
   process.stdout.write(`${verdict.padEnd(12)} ${caseOf(row)}: ${removals[removal]?.what}\n`);
 }
-process.stdout.write(`${count - unnoticed} of ${count} rows drawn by seed ${seed} have tests that notice\n`);
+process.stdout.write(
+  `${count - unnoticed} of ${count} rows sampled with seed ${seed} have tests that detect the removal\n`,
+);
 process.exitCode = unnoticed === 0 ? 0 : 1;
 
 /** Each behaviour stays in its source, behind a switch. */
@@ -48,7 +50,10 @@ function withSwitches(): Record<string, string> {
     const path = join(root, source);
     const code = changed[path] ?? readFileSync(path, 'utf8');
     const parts = code.split(from);
-    if (parts.length !== 2) throw new Error(`${source} has ${parts.length - 1} times what removals.ts names: ${from}`);
+    if (parts.length !== 2)
+      throw new Error(
+        `${source} must contain this text from removals.ts once, but has it ${parts.length - 1} times: ${from}`,
+      );
     changed[path] = parts.join(`(globalThis.${switchName} === ${index} ? (${to}) : (${from}))`);
   }
   return changed;

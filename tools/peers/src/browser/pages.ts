@@ -12,7 +12,7 @@ function run(program: string, flags: readonly string[], exitCode: number): void 
   const command = ['--conditions=source', '--import', 'tsx', program, ...flags];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
   if (status !== exitCode)
-    throw new Error(`${program} ended with ${status}, not ${exitCode}: ${`${stdout}${stderr}`.slice(-800)}`);
+    throw new Error(`${program} exited with ${status}, not ${exitCode}: ${`${stdout}${stderr}`.slice(-800)}`);
 }
 
 /** A run of tests on a server that loses an update: T21 fails, others pass. */

@@ -34,10 +34,10 @@ async function judge(browser: Browser, { id, write, use }: BrowserCase, folder: 
   page.setDefaultTimeout(10_000);
   page.on('pageerror', (error) => problems.push(`the page's script failed: ${error.message}`));
   page.on('console', (message) => {
-    if (message.type() === 'error') problems.push(`the page complained: ${message.text()}`);
+    if (message.type() === 'error') problems.push(`the page logged an error: ${message.text()}`);
   });
   page.on('request', (request) => {
-    if (!request.url().startsWith('file:')) problems.push(`the page asked the network for ${request.url()}`);
+    if (!request.url().startsWith('file:')) problems.push(`the page made a network request for ${request.url()}`);
   });
   try {
     await page.goto(pathToFileURL(write(folder)).href);

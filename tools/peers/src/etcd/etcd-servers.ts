@@ -155,7 +155,7 @@ export function untilReady(child: ChildProcess, name: string): Promise<void> {
     child.stdout?.on('data', read);
     child.stderr?.on('data', read);
     child.once('error', reject);
-    child.once('exit', (code) => reject(new Error(`${name} ended with ${code}: ${log.slice(-800)}`)));
+    child.once('exit', (code) => reject(new Error(`${name} exited with ${code}: ${log.slice(-800)}`)));
   });
 }
 
@@ -166,7 +166,7 @@ async function untilVersionKnown(endpoint: string): Promise<void> {
     if (storage !== 'unknown') return;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
-  throw new Error(`${endpoint} does not say the version of its storage`);
+  throw new Error(`${endpoint} does not report its storage version`);
 }
 
 export async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {

@@ -30,7 +30,7 @@ async function until(endpoints: readonly string[], look: () => Promise<string | 
     if (found !== undefined) return found;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
-  throw new Error(`nobody leads ${endpoints.join(', ')}`);
+  throw new Error(`no leader among ${endpoints.join(', ')}`);
 }
 
 async function leaderNow(etcdctl: string, endpoints: readonly string[]): Promise<string | undefined> {

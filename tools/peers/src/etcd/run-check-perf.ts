@@ -21,7 +21,7 @@ export async function runCheckPerf(length: 'short' | 'long'): Promise<PeerResult
   const chosen = loads
     .map((load) => ({ load, engines: engineNames.filter((engine) => `${load}/${engine}`.startsWith(only ?? load)) }))
     .filter(({ load, engines }) => engines.length > 0 && (load !== 'xl' || length === 'long' || only !== undefined));
-  if (chosen.length === 0) throw new Error(`PEERS_CASES=${only} is no load; loads: ${loads.join(', ')}`);
+  if (chosen.length === 0) throw new Error(`PEERS_CASES=${only} is not a load; loads: ${loads.join(', ')}`);
   const { etcd, etcdctl } = buildEtcd();
   const verdicts: Verdict[] = [];
   const notes: string[] = [];
@@ -35,7 +35,7 @@ export async function runCheckPerf(length: 'short' | 'long'): Promise<PeerResult
     }
     if (theirs.passed) continue;
     const most = describeCheckPerf(await checkPerfOfNothing(etcdctl, load));
-    notes.push(`${load}: a server that stores nothing and answers at once ${most}`);
+    notes.push(`${load}: a server that stores nothing and responds immediately ${most}`);
   }
   return { ...summary({ name: '', about: '' }, '3.7.1', verdicts), notes };
 }

@@ -38,5 +38,8 @@ export async function runEtcdClient(): Promise<PeerResult> {
     }
     notes.push(`${results.length} tests on ${name}`);
   }
-  return { ...summary({ name: 'etcd-client', about: 'its own tests on etcd and on ours' }, version, verdicts), notes };
+  return {
+    ...summary({ name: 'etcd-client', about: 'its own tests, on etcd and on etcd-raft' }, version, verdicts),
+    notes,
+  };
 }

@@ -41,7 +41,10 @@ export async function runEtcd(size: 1 | 3): Promise<PeerResult> {
   }
   return {
     name: size === 1 ? 'etcd' : 'etcd-3',
-    about: size === 1 ? 'etcdctl and clientv3, beside etcd' : 'the same on three members, the leader killed',
+    about:
+      size === 1
+        ? 'etcdctl and clientv3, compared with etcd'
+        : 'etcdctl and clientv3 on three members, with the leader killed',
     version: '3.7.1',
     cases: theirs.size * engineNames.length,
     passed: theirs.size * engineNames.length - failed.length,

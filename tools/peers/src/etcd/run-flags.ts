@@ -39,7 +39,7 @@ export async function runFlags(): Promise<PeerResult> {
     failed.push(...refused.map(({ method, answer }) => ({ id: `${exchanged}, ${method}`, detail: answer })));
     return {
       name: 'etcd-flags',
-      about: 'flags, certificates and tokens, beside etcd',
+      about: 'flags, certificates and tokens, compared with etcd',
       version: '3.7.1',
       cases: theirs.size + exchanges.length,
       passed: theirs.size + exchanges.length - failed.length,

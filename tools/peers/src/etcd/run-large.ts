@@ -25,7 +25,7 @@ export async function runLarge(length: 'short' | 'long'): Promise<PeerResult> {
     notes.push(...outcome.notes);
     if (outcome.failure !== undefined) failed.push({ id: outcome.id, detail: outcome.failure });
   }
-  if (cases === 0) failed.push({ id: 'start', detail: 'the program told nothing' });
+  if (cases === 0) failed.push({ id: 'start', detail: 'the program printed nothing' });
   const passed = cases - failed.length;
   return {
     name: 'etcd-large',

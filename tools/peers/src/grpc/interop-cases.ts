@@ -33,7 +33,7 @@ async function echo(channel: Channel, size: number): Promise<void> {
   const request = Buffer.alloc(size, 7);
   const { failure, response } = await call(channel, 'Echo', request);
   if (failure !== undefined) throw new Error(`${failure.code}: ${failure.message}`);
-  if (response === undefined || !request.equals(response)) throw new Error('another answer than the request');
+  if (response === undefined || !request.equals(response)) throw new Error('the response differs from the request');
 }
 
 function expectCode({ failure }: Outcome, code: StatusCode): void {

@@ -53,7 +53,7 @@ async function theirClient(peer: string, certificates: Certificates | undefined,
       const id = `grpc-go's client${args.length > 0 ? ' over TLS' : ''}: ${name}`;
       verdicts.push(error === undefined ? { id, outcome: 'passed' } : { id, outcome: 'failed', detail: error });
     }
-    if (verdicts.length === 0) throw new Error("grpc-go's client said nothing");
+    if (verdicts.length === 0) throw new Error("grpc-go's client printed nothing");
     return verdicts;
   } finally {
     await server.close();

@@ -40,7 +40,7 @@ function verdictsOf(report: string, known: Readonly<Record<string, string>>): Ve
       if (reason !== undefined) return { id, outcome: 'skipped', reason };
       return { id, outcome: 'failed', detail: body.replaceAll(/<[^>]*>|\s+/g, ' ').trim() };
     }
-    if (body.includes('<skipped')) return { id, outcome: 'skipped', reason: 'h2spec itself passes it over' };
+    if (body.includes('<skipped')) return { id, outcome: 'skipped', reason: 'skipped by h2spec itself' };
     return { id, outcome: 'passed' };
   });
 }

@@ -43,7 +43,7 @@ const kv: Model<string | null, JudgedInput, JudgedOutput> = {
       case 'compareAndSwap':
         return conditional(state !== null && state === expected, value);
       default:
-        throw new TypeError(`${op} is no operation of a key`);
+        throw new TypeError(`${op} is not an operation on a key`);
     }
   },
 };

@@ -38,7 +38,7 @@ export class Porcupine {
   async judge(history: JudgedHistory): Promise<Judgement> {
     this.#child.stdin.write(`${JSON.stringify(history)}\n`);
     const { value, done } = await this.#answers.next();
-    if (done === true) throw new Error('porcupine has ended');
+    if (done === true) throw new Error('porcupine has exited');
     return judgements[JSON.parse(value) as string] ?? 'unknown';
   }
 

@@ -22,7 +22,8 @@ export async function runPorcupine(): Promise<PeerResult> {
     const { judgement, problem } = await difference(porcupine, history);
     counts[judgement] += 1;
     if (problem !== undefined) failed.push({ id, detail: problem });
-    else if (isRight && judgement !== 'ok') failed.push({ id, detail: `both say ${judgement} of a right one` });
+    else if (isRight && judgement !== 'ok')
+      failed.push({ id, detail: `both checkers report ${judgement} for a correct history` });
   };
   try {
     for (let seed = 0; seed < generated; seed += 1) {

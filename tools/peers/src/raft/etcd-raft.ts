@@ -25,7 +25,7 @@ export class EtcdRaft {
   async perform(script: readonly ScriptLine[]): Promise<readonly Outcome[]> {
     this.#child.stdin.write(`${JSON.stringify(script)}\n`);
     const { value, done } = await this.#answers.next();
-    if (done === true) throw new Error("etcd's raft has ended");
+    if (done === true) throw new Error("the process of etcd's raft has exited");
     return (JSON.parse(value) as { output?: string; aborted?: string }[]).map(({ output = '', aborted }) =>
       aborted === undefined ? { output: oneBlank(output) } : { aborted },
     );

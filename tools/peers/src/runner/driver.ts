@@ -52,9 +52,9 @@ export class Driver {
       child.once('error', reject);
       child.once('exit', (code) => {
         clearTimeout(limit);
-        reject(new Error(`${command} ended with ${code}: ${errors.join('').slice(-2000)}`));
+        reject(new Error(`${command} exited with ${code}: ${errors.join('').slice(-2000)}`));
         for (const done of waiting.values())
-          done({ ok: false, error: `the driver ended with ${code}: ${errors.join('').slice(-500)}` });
+          done({ ok: false, error: `the driver exited with ${code}: ${errors.join('').slice(-500)}` });
         waiting.clear();
       });
       createInterface({ input: child.stdout }).on('line', (line) => {

@@ -4,11 +4,11 @@ const pauseMs = 200;
 
 /** Repeats what fails, or answers false, until it does not. Rejects with the last reason when that takes too long. */
 export async function eventually(what: string, attempt: () => Promise<boolean>): Promise<void> {
-  let reason = 'never so';
+  let reason = 'the condition never held';
   for (const end = Date.now() + patienceMs; Date.now() < end;) {
     try {
       if (await attempt()) return;
-      reason = 'never so';
+      reason = 'the condition never held';
     } catch (error) {
       reason = String(error);
     }

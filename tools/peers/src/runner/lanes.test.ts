@@ -45,7 +45,7 @@ test('a job that ends its process fails, and the jobs after it still run', async
   const { results } = await run([{ name: 'first' }, { name: 'crash' }, { name: 'last' }]);
   expect(results.map(({ name, failed }) => [name, failed])).toEqual([
     ['first', []],
-    ['crash', [{ id: 'start', detail: 'its process ended with exit code 3' }]],
+    ['crash', [{ id: 'start', detail: 'its process exited with exit code 3' }]],
     ['last', []],
   ]);
 });

@@ -31,7 +31,7 @@ export async function runInLanes(
       const exit = await runWorker(worker, left, record);
       // A job that ends its worker fails alone, and a new worker runs the jobs after it.
       const [crashed, ...rest] = left.filter(({ name }) => !results.has(name));
-      if (crashed !== undefined) record(notRun(crashed, `its process ended with ${exit}`));
+      if (crashed !== undefined) record(notRun(crashed, `its process exited with ${exit}`));
       left = rest;
     }
   };

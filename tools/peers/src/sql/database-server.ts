@@ -177,7 +177,8 @@ export class DatabaseServer implements AsyncDisposable {
     writeFileSync(join(this.#folder, 'init.sql'), firstStatements);
     const flags = ['--no-defaults', ...asRoot(), `--datadir=${join(this.#folder, 'data')}`, ...own];
     const { status, stdout, stderr } = spawnSync(program, flags, { encoding: 'utf8', env: environment });
-    if (status !== 0) throw new Error(`${program} made no data folder: ${`${stdout}${stderr}`.slice(-800)}`);
+    if (status !== 0)
+      throw new Error(`${program} did not create a data directory: ${`${stdout}${stderr}`.slice(-800)}`);
   }
 
   async #end(signal: NodeJS.Signals): Promise<void> {

@@ -57,7 +57,7 @@ export async function runSuitesOnTidb(): Promise<PeerResult> {
   const url = process.env['TIDB_URL'];
   const about = { name: 'tidb', about: '' };
   if (url === undefined)
-    return summary(about, '-', [{ id: 'tidb', outcome: 'skipped', reason: 'TIDB_URL names no TiDB' }]);
+    return summary(about, '-', [{ id: 'tidb', outcome: 'skipped', reason: 'TIDB_URL does not name a TiDB' }]);
   await using server = await openSqlServer(url);
   const results = await runAll(server);
   return {
@@ -68,7 +68,7 @@ export async function runSuitesOnTidb(): Promise<PeerResult> {
       results.map((result) => judge(result)),
     ),
     notes: [
-      `what the sessions of a test asked: tikv-harness run --tests ID --target ${server.address} --report tidb.html`,
+      `to see the statements of a test: tikv-harness run --tests ID --target ${server.address} --report tidb.html`,
     ],
   };
 }
@@ -77,8 +77,8 @@ export async function runSuitesOnTidb(): Promise<PeerResult> {
 function describeComparison({ changes, answers }: RunComparison): string {
   const bare = (answer: string): string => answer.replaceAll('waits, then ', '');
   const others = changes.filter((change) => change.answers.some(({ before, now }) => bare(before) !== bare(now)));
-  if (others.length === 0) return `each of ${answers} answers is the recorded one`;
-  return `answers that are not the recorded ones: ${others.map(({ id }) => id).join(', ')}`;
+  if (others.length === 0) return `all ${answers} responses match the recording`;
+  return `responses that differ from the recording: ${others.map(({ id }) => id).join(', ')}`;
 }
 
 async function runAll(server: SqlServer): Promise<TestResult[]> {
@@ -95,6 +95,6 @@ function judge(result: TestResult, expected?: Expected): Verdict {
   const { id, outcome, reason = '' } = result;
   if (outcome === 'failed') return { id, outcome, detail: reason };
   if (expected !== undefined && cameTo(result) !== expected[id])
-    return { id, outcome: 'failed', detail: `came to ${cameTo(result)}, expected ${expected[id]}` };
+    return { id, outcome: 'failed', detail: `got ${cameTo(result)}, expected ${expected[id]}` };
   return outcome === 'skipped' ? { id, outcome, reason } : { id, outcome };
 }

@@ -70,7 +70,7 @@ export const workloadCases = (product: DatabaseProduct): readonly SqlCase[] => [
     async run() {
       const result = await killed(product, 1);
       equal(findingsOf(result), '');
-      ok(result.operations.unknown > 0, 'nobody was interrupted');
+      ok(result.operations.unknown > 0, 'no client was interrupted');
     },
   },
 ];

@@ -36,7 +36,7 @@ export class Cluster {
     disconnections.follow(child.stderr);
     const ready = await new Promise<string>((resolve, reject) => {
       child.once('error', reject);
-      child.once('exit', (code) => reject(new Error(`embedded-tikv ended with ${code}`)));
+      child.once('exit', (code) => reject(new Error(`embedded-tikv exited with ${code}`)));
       createInterface({ input: child.stdout }).once('line', resolve);
     });
     return new Cluster(

@@ -65,7 +65,7 @@ export async function runLargeValues(): Promise<PeerResult> {
           const found = await read(client, values).catch((error: unknown) => String(error));
           const seconds = (performance.now() - begin) / 1000;
           const { reads, failures, p99 } = await bystander.stop();
-          notes.push(`${id}: ${seconds.toFixed(1)} s; ${reads} small reads beside it, p99 ${p99.toFixed(1)} ms`);
+          notes.push(`${id}: ${seconds.toFixed(1)} s; ${reads} concurrent small reads, p99 ${p99.toFixed(1)} ms`);
           if (found !== values.count) failed.push({ id, detail: `${found} came back` });
           else if (failures.length > 0) failed.push({ id, detail: `small reads failed: ${String(failures[0])}` });
         }
@@ -78,7 +78,7 @@ export async function runLargeValues(): Promise<PeerResult> {
   }
   return {
     name: 'large-values',
-    about: 'ours, values that no single answer could carry',
+    about: 'ours, values too large for a single response',
     version: '-',
     cases,
     passed: cases - failed.length,

@@ -26,7 +26,7 @@ export function checkFloors(repository: Repository, sources: readonly Source[]):
     const text = repository.files.get(file);
     if (text === undefined) return [];
     const floors = parseFloors(text);
-    if (floors === undefined) return [{ rule, file, message: 'it is a list of names and of lists of names' }];
+    if (floors === undefined) return [{ rule, file, message: 'it must be a list of names and of lists of names' }];
     const own = sources.filter(({ path }) => memberOf(repository, path) === member && isOrdered(member, path));
     return [...checkEntries(repository, member, file, floors), ...checkArrows(repository, member, floors, own)];
   });
@@ -66,7 +66,7 @@ function checkEntries(repository: Repository, member: Member, file: string, floo
   return [
     ...gone.map((name) => ({ rule, file, message: `there is no ${root}${name}` })),
     ...twice.map((name) => ({ rule, file, message: `${name} is listed twice` })),
-    ...[...missing].map((name) => ({ rule, file, message: `${root}${name} has no place in it` })),
+    ...[...missing].map((name) => ({ rule, file, message: `${root}${name} is not listed` })),
   ];
 }
 
@@ -86,7 +86,7 @@ function checkArrows(
       if (target === undefined || !target.startsWith(root)) continue;
       const to = placeOf(floors, target.slice(root.length));
       if (to.entry === from.entry || to.floor > from.floor) continue;
-      const how = to.floor === from.floor ? 'stands beside it' : 'is above it';
+      const how = to.floor === from.floor ? 'is on the same level' : 'is above it';
       const message = `${from.entry} may not import ${to.entry}, which ${how} in ${member.folder}/folders.json`;
       problems.push({ rule, file: source.path, line, message });
     }

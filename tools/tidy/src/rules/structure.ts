@@ -31,7 +31,7 @@ function nameProblem(path: string): string | undefined {
   const file = names.pop() ?? '';
   const stem = file.replace(/(\.test|\.config|\.d)?\.[^.]+$/, '');
   const vague = [...names, stem].find((name) => vagueNames.test(name));
-  if (isSource(path) && vague !== undefined) return `"${vague}" says nothing: name it for what is inside`;
+  if (isSource(path) && vague !== undefined) return `"${vague}" is too vague: name it for what is inside`;
   if (!isSource(path)) return undefined;
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(stem) && !stem.startsWith('.')) return 'file names are kebab-case';
   return undefined;

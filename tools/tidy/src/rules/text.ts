@@ -16,9 +16,9 @@ const bans: readonly TextBan[] = [
     pattern: new RegExp(
       `(?<![\\w.~$)}*-])(${any(`${slash}work`, `${slash}home`, `${slash}Users`, `${slash}root`)})${slash}[\\w.-]`,
     ),
-    message: 'a path of one machine',
+    message: 'a machine-specific path',
   },
-  { pattern: /(?<!\w)[A-Z]:\\{1,2}Users\\/, message: 'a path of one machine' },
+  { pattern: /(?<!\w)[A-Z]:\\{1,2}Users\\/, message: 'a machine-specific path' },
   { pattern: new RegExp(`\\.\\.${slash}shared${slash}`), message: 'a path outside the repository' },
   {
     pattern: new RegExp(

@@ -38,7 +38,7 @@ export interface AnswerHeads {
   readonly ok: HeaderTemplate;
 }
 
-/** The stream of one gRPC call, at the server: turns messages into calls to the handler, and its answers into frames. */
+/** The server's stream for one gRPC call. It passes messages to the handler, and writes the responses as frames. */
 export class ServerCall extends MessageStream implements ServerWire {
   readonly #session: ServerCallHost;
   #block: HeaderBlock | undefined;
@@ -124,13 +124,16 @@ export class ServerCall extends MessageStream implements ServerWire {
     if (!hasEnded) this.#served?.onCancel();
   }
 
-  /** The stream is gone, however it ended: with an answer only once the client has had room for all of it. */
+  /**
+   * Called when the stream has closed, for any reason. With a response, that is only once all of it has passed flow
+   * control.
+   */
   onClosed(): void {
     if (this.#timer !== undefined) this.#session.unwatch(this.#timer);
     this.#timer = undefined;
   }
 
-  /** Runs a unary call's handler, which had to wait for the peer to read what it was answered before. */
+  /** Runs a unary handler that was delayed until the peer had read earlier responses. */
   handle(): void {
     if (!this.#isOver) this.#served?.onHalfClose();
     else this.#session.handlerEnded();

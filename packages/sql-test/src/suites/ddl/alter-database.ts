@@ -17,7 +17,7 @@ export const alterDatabase = [
   defineTest({
     id: 'D17',
     suite: 'ddl',
-    title: 'ALTER DATABASE and ALTER SCHEMA change character set and collation, and new tables take them',
+    title: 'ALTER DATABASE and ALTER SCHEMA change the character set and collation, and new tables inherit them',
     tags: ['schema'],
     run: async (t) => {
       const { A } = await t.sessions('A');

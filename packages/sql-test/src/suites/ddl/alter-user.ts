@@ -67,7 +67,7 @@ export const alterUser = [
   defineTest({
     id: 'D20',
     suite: 'ddl',
-    title: 'ALTER USER changes passwords, locks, expiry, TLS and limits as far as the server has them',
+    title: 'ALTER USER changes passwords, locks, expiry, TLS and limits, where the server supports them',
     // Passwords are kept with a salt.
     tags: ['user', 'exclusive', 'nondeterministic'],
     run: async (t) => {
@@ -100,7 +100,7 @@ export const alterUser = [
       t.expect.holds((await shown(user)).includes('ACCOUNT LOCK'), 'a new password leaves the account locked');
       await t.expect.rejects(A.query("ALTER USER 'nobody_at_all'@'%' ACCOUNT LOCK"), 1396, 'altering a missing user');
       const { warnings } = await A.query("ALTER USER IF EXISTS 'nobody_at_all'@'%' ACCOUNT LOCK");
-      t.expect.holds(warnings > 0, 'ALTER USER IF EXISTS warns of it');
+      t.expect.holds(warnings > 0, 'ALTER USER IF EXISTS warns about a missing user');
     },
   }),
 ];

@@ -98,7 +98,7 @@ export const alterView = [
   defineTest({
     id: 'D21',
     suite: 'ddl',
-    title: `a view is redefined ${definitions.length} ways, and shows what its last definition finds`,
+    title: `a view is redefined in ${definitions.length} ways, and returns the rows of its latest definition`,
     tags: ['view'],
     run: async (t) => {
       const { A } = await t.sessions('A');

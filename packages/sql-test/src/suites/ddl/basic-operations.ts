@@ -8,7 +8,7 @@ export const basicOperations = [
   defineTest({
     id: 'D01',
     suite,
-    title: 'a new table is listed, counts its keys and refuses NULL where it says so',
+    title: 'a new table is listed, generates its keys and rejects NULL in a NOT NULL column',
     tags,
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -23,7 +23,7 @@ export const basicOperations = [
   defineTest({
     id: 'D02',
     suite,
-    title: 'a dropped table is no longer listed, and nobody can read it',
+    title: 'a dropped table is no longer listed and cannot be read',
     tags,
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -37,7 +37,7 @@ export const basicOperations = [
   defineTest({
     id: 'D03',
     suite,
-    title: 'a new secondary index stands once in SHOW INDEX',
+    title: 'a new secondary index appears once in SHOW INDEX',
     tags: ['index'],
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -94,7 +94,7 @@ export const basicOperations = [
   defineTest({
     id: 'D07',
     suite,
-    title: 'truncating takes all rows and begins the keys anew',
+    title: 'truncating a table removes all rows and resets its auto-increment keys',
     tags,
     run: async (t) => {
       const { A } = await t.sessions('A');

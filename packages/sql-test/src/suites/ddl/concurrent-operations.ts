@@ -20,7 +20,7 @@ export const concurrentOperations = [
   defineTest({
     id: 'D08',
     suite,
-    title: 'a table that is created and dropped at once is there afterwards only if the drop came first',
+    title: 'a table that is created and dropped concurrently exists afterwards only if the drop came first',
     tags: [...tags, 'nondeterministic'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -40,7 +40,7 @@ export const concurrentOperations = [
   defineTest({
     id: 'D09',
     suite,
-    title: 'ADD COLUMN waits for the transaction that has inserted, and its row survives',
+    title: 'ADD COLUMN waits for a transaction that has inserted a row, and the row survives',
     tags,
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -57,7 +57,7 @@ export const concurrentOperations = [
   defineTest({
     id: 'D10',
     suite,
-    title: 'rows that are inserted while a column is added are all there, and all have it',
+    title: 'rows that are inserted while a column is added are all kept, and all have the column',
     tags,
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -76,7 +76,7 @@ export const concurrentOperations = [
   defineTest({
     id: 'D11',
     suite,
-    title: 'two columns that are added at once both stay',
+    title: 'two columns that are added concurrently both exist afterwards',
     tags: [...tags, 'nondeterministic'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');

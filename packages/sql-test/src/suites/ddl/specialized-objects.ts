@@ -7,7 +7,7 @@ export const specializedObjects = [
   defineTest({
     id: 'D12',
     suite,
-    title: 'a view is listed as one and shows what its query finds',
+    title: 'a view is listed as a view and returns the rows of its query',
     tags: ['view'],
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -22,7 +22,7 @@ export const specializedObjects = [
   defineTest({
     id: 'D13',
     suite,
-    title: 'a temporary table is there for its session alone, and SHOW TABLES leaves it out',
+    title: 'a temporary table is visible only to its session, and SHOW TABLES omits it',
     tags: ['table', 'temporary'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -36,7 +36,7 @@ export const specializedObjects = [
   defineTest({
     id: 'D14',
     suite,
-    title: 'a procedure is listed and does its work; a server without procedures refuses it',
+    title: 'a procedure is listed and can be called; a server without procedures rejects it',
     tags: ['procedure'],
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -56,7 +56,7 @@ export const specializedObjects = [
   defineTest({
     id: 'D15',
     suite,
-    title: 'a granted right is listed by SHOW GRANTS, and gone when it is revoked',
+    title: 'a granted privilege is listed by SHOW GRANTS until it is revoked',
     tags: ['user', 'exclusive'],
     run: async (t) => {
       const { A } = await t.sessions('A');

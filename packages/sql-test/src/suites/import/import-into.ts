@@ -60,7 +60,7 @@ export const importInto = [
   defineTest({
     id: 'I01',
     suite,
-    title: 'IMPORT INTO takes every line of a file, and answers with its job',
+    title: 'IMPORT INTO imports every line of a file and returns its job',
     tags,
     needs,
     run: async (t) => {
@@ -87,7 +87,7 @@ export const importInto = [
   defineTest({
     id: 'I02',
     suite,
-    title: '\\N is NULL, an empty text stays one, and an option makes empty fields NULL',
+    title: '\\N is NULL, empty text stays empty, and an option makes empty fields NULL',
     tags,
     needs,
     run: async (t) => {
@@ -115,7 +115,7 @@ export const importInto = [
   defineTest({
     id: 'I03',
     suite,
-    title: 'a table that holds rows is refused, and takes the file when it is empty',
+    title: 'an import is rejected if the table has rows, and loads the file once it is empty',
     tags,
     needs,
     run: async (t) => {
@@ -143,7 +143,7 @@ export const importInto = [
   defineTest({
     id: 'I04',
     suite,
-    title: 'a list of columns says which field goes where, a variable leaves one out, SET computes one',
+    title: 'a list of columns maps fields to columns, a variable skips a field, and SET computes a column',
     tags,
     needs,
     run: async (t) => {
@@ -167,7 +167,7 @@ export const importInto = [
   defineTest({
     id: 'I05',
     suite,
-    title: 'text outside ASCII arrives as it was written',
+    title: 'non-ASCII text is imported unchanged',
     tags: [...tags, 'charset'],
     needs,
     run: async (t) => {
@@ -186,7 +186,7 @@ export const importInto = [
   defineTest({
     id: 'I06',
     suite,
-    title: 'rows find their range partitions; the key has to hold the column that they go by',
+    title: 'rows go to their range partitions; the primary key must include the partitioning column',
     tags: [...tags, 'partition'],
     needs,
     run: async (t) => {
@@ -218,7 +218,7 @@ export const importInto = [
   defineTest({
     id: 'I07',
     suite,
-    title: 'rows that keep the constraints are imported; one without a name fails the job',
+    title: 'rows that satisfy the constraints are imported; a row without a name fails the job',
     tags: [...tags, 'constraint'],
     needs,
     run: async (t) => {
@@ -247,7 +247,7 @@ export const importInto = [
   defineTest({
     id: 'I08',
     suite,
-    title: 'rows without a key get one each',
+    title: 'rows without a key each get a generated key',
     tags,
     needs,
     run: async (t) => {
@@ -264,7 +264,7 @@ export const importInto = [
   defineTest({
     id: 'I09',
     suite,
-    title: 'a line whose key is no number fails the job, and no line is kept',
+    title: 'a line whose key is not a number fails the job, and no line is kept',
     tags,
     needs,
     run: async (t) => {
@@ -284,7 +284,7 @@ export const importInto = [
   defineTest({
     id: 'I10',
     suite,
-    title: 'fields between tabs are CSV with another separator',
+    title: 'fields separated by tabs are imported as CSV with another separator',
     tags,
     needs,
     run: async (t) => {
@@ -313,7 +313,7 @@ export const importInto = [
   defineTest({
     id: 'I11',
     suite,
-    title: 'quotes, escapes, line ends and a header are as the options say',
+    title: 'the options for quotes, escapes, line ends and a header are honored',
     tags,
     needs,
     run: async (t) => {

@@ -66,7 +66,7 @@ export const largeImports = [
   defineTest({
     id: 'B03',
     suite,
-    title: 'five million rows between tabs',
+    title: 'five million rows with fields separated by tabs',
     tags,
     needs,
     run: async (t) => {
@@ -107,7 +107,7 @@ export const largeImports = [
   defineTest({
     id: 'B05',
     suite,
-    title: 'a million rows are refused over two that are there, and taken without them',
+    title: 'a million rows are rejected while the table has two rows, and imported once it is empty',
     tags,
     needs,
     run: async (t) => {
@@ -126,7 +126,7 @@ export const largeImports = [
   defineTest({
     id: 'B06',
     suite,
-    title: 'twenty million rows, with how many came in a second',
+    title: 'twenty million rows, reporting rows per second',
     tags: [...tags, 'time'],
     needs,
     run: async (t) => {
@@ -144,7 +144,7 @@ export const largeImports = [
   defineTest({
     id: 'B07',
     suite,
-    title: 'one bad line in a million fails the job; without it all lines are taken',
+    title: 'one bad line in a million fails the job; without it, all lines are imported',
     tags,
     needs,
     run: async (t) => {

@@ -28,7 +28,7 @@ export const loadData = [
   defineTest({
     id: 'L01',
     suite,
-    title: 'LOAD DATA LOCAL takes every line of a file',
+    title: 'LOAD DATA LOCAL loads every line of a file',
     tags,
     needs,
     run: async (t) => {
@@ -59,7 +59,7 @@ export const loadData = [
   defineTest({
     id: 'L02',
     suite,
-    title: 'an empty field is an empty text or 0, \\N is NULL, and none of them takes the default',
+    title: 'an empty field becomes empty text or 0, \\N becomes NULL, and neither uses the default',
     tags,
     needs,
     run: async (t) => {
@@ -75,7 +75,7 @@ export const loadData = [
   defineTest({
     id: 'L03',
     suite,
-    title: 'REPLACE overwrites the row that has the key already',
+    title: 'REPLACE overwrites an existing row with the same key',
     tags,
     needs,
     run: async (t) => {
@@ -105,7 +105,7 @@ export const loadData = [
   defineTest({
     id: 'L04',
     suite,
-    title: 'a list of columns says which field goes where, and which one is left out',
+    title: 'a list of columns maps fields to columns and can skip a field',
     tags,
     needs,
     run: async (t) => {
@@ -133,7 +133,7 @@ export const loadData = [
   defineTest({
     id: 'L05',
     suite,
-    title: 'text outside ASCII arrives as it was sent',
+    title: 'non-ASCII text is loaded unchanged',
     tags: [...tags, 'charset'],
     needs,
     run: async (t) => {
@@ -152,7 +152,7 @@ export const loadData = [
   defineTest({
     id: 'L06',
     suite,
-    title: 'rows of a file find their hash partitions',
+    title: 'rows of a file go to their hash partitions',
     tags: [...tags, 'partition'],
     needs,
     run: async (t) => {
@@ -175,7 +175,7 @@ export const loadData = [
   defineTest({
     id: 'L07',
     suite,
-    title: 'rows with a parent load, and their parent cannot go',
+    title: 'rows that reference a parent load, and the parent cannot be deleted',
     tags: [...tags, 'constraint'],
     needs: [...needs, 'foreign-keys'],
     run: async (t) => {
@@ -202,7 +202,7 @@ export const loadData = [
   defineTest({
     id: 'L08',
     suite,
-    title: 'rows without a key get one',
+    title: 'rows without a key get a generated key',
     tags,
     needs,
     run: async (t) => {
@@ -231,7 +231,7 @@ export const loadData = [
   defineTest({
     id: 'L09',
     suite,
-    title: 'a duplicate key in the file is a warning, and its line is left out',
+    title: 'a duplicate key in the file causes a warning, and its line is skipped',
     tags,
     needs,
     run: async (t) => {

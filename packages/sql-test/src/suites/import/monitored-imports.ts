@@ -41,7 +41,7 @@ export const monitoredImports = [
   defineTest({
     id: 'M01',
     suite,
-    title: 'a second session follows an import to its end',
+    title: 'a second session follows an import until it finishes',
     tags,
     needs,
     run: async (t) => {
@@ -58,7 +58,7 @@ export const monitoredImports = [
   defineTest({
     id: 'M02',
     suite,
-    title: 'three imports at once all finish, each with its rows',
+    title: 'three concurrent imports all finish with their own rows',
     tags: [...tags, 'concurrent'],
     needs,
     run: async (t) => {
@@ -87,7 +87,7 @@ export const monitoredImports = [
   defineTest({
     id: 'M03',
     suite,
-    title: 'a large import says when it began and ended, and cannot be cancelled any more',
+    title: 'a large import reports its start and end times, and cannot be cancelled once it has finished',
     tags,
     needs,
     run: async (t) => {

@@ -8,7 +8,7 @@ export const deadlockDetection = [
   defineTest({
     id: 'T19',
     suite,
-    title: 'locks taken crosswise on two tables end one transaction, and the other goes on',
+    title: 'locks taken in opposite order on two tables abort one transaction, and the other continues',
     tags: ['deadlock'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');

@@ -12,7 +12,7 @@ export const isolationLevels = [
   defineTest({
     id: 'T31',
     suite,
-    title: 'READ UNCOMMITTED shows what is not committed, or is refused',
+    title: 'READ UNCOMMITTED shows uncommitted writes, or the level is rejected',
     tags,
     run: async (t) => {
       const { reader, writer } = await t.sessions('reader', 'writer');
@@ -51,7 +51,7 @@ export const isolationLevels = [
   defineTest({
     id: 'T33',
     suite,
-    title: 'REPEATABLE READ gives one answer to the end, writes of its own aside',
+    title: 'REPEATABLE READ returns the same result throughout a transaction, except for its own writes',
     tags,
     run: async (t) => {
       const { reader, writer } = await t.sessions('reader', 'writer');
@@ -70,7 +70,7 @@ export const isolationLevels = [
   defineTest({
     id: 'T34',
     suite,
-    title: 'SERIALIZABLE keeps a writer waiting for the reader, or is refused',
+    title: 'SERIALIZABLE makes a writer wait for the reader, or the level is rejected',
     tags,
     run: async (t) => {
       const { reader, writer } = await t.sessions('reader', 'writer');
@@ -112,7 +112,7 @@ export const isolationLevels = [
   defineTest({
     id: 'T36',
     suite,
-    title: 'REPEATABLE READ counts no phantoms in plain reads; a locking read counts what is there now',
+    title: 'REPEATABLE READ counts no phantoms in plain reads; a locking read counts the latest rows',
     tags: [...tags, 'phantom'],
     run: async (t) => {
       const { reader, writer } = await t.sessions('reader', 'writer');
@@ -169,7 +169,7 @@ export const isolationLevels = [
   defineTest({
     id: 'T38',
     suite,
-    title: 'each isolation level lets through exactly the anomalies that it allows',
+    title: 'each isolation level shows exactly the anomalies that it allows',
     tags,
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');

@@ -59,7 +59,7 @@ export const jobQueue = [
   goldenTest({
     id: 'T39',
     suite: 'txn',
-    title: 'two workers take jobs from a queue, as written down',
+    title: 'two workers take jobs from a queue, matching a golden transcript',
     tags: ['golden'],
     text,
   }),

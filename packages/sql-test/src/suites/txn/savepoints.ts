@@ -19,7 +19,7 @@ export const savepoints = [
   defineTest({
     id: 'T02',
     suite,
-    title: 'rolling back to a savepoint takes the rows after it, and no others',
+    title: 'rolling back to a savepoint undoes only the rows written after it',
     tags,
     needs,
     run: async (t) => {
@@ -90,7 +90,7 @@ export const savepoints = [
   defineTest({
     id: 'T05',
     suite,
-    title: 'a refused statement leaves savepoint and rows as they were',
+    title: 'a rejected statement leaves the savepoint and rows unchanged',
     tags,
     needs,
     run: async (t) => {

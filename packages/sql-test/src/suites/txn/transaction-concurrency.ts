@@ -29,7 +29,7 @@ export const transactionConcurrency = [
   defineTest({
     id: 'T25',
     suite,
-    title: 'who asks for a locked row waits until the commit; other rows are free',
+    title: 'a request for a locked row waits until the commit; other rows are not blocked',
     tags: [...tags, 'lock'],
     run: async (t) => {
       const { A, B, C } = await t.sessions('A', 'B', 'C');
@@ -57,7 +57,7 @@ export const transactionConcurrency = [
   defineTest({
     id: 'T26',
     suite,
-    title: 'two increments by the server add two; two that write what they read before lose one',
+    title: 'two increments by the server both count; two read-modify-writes lose an update',
     tags: [...tags, 'lost-update'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -95,7 +95,7 @@ export const transactionConcurrency = [
   defineTest({
     id: 'T27',
     suite,
-    title: 'of updates at once that all name the same version, exactly one wins',
+    title: 'exactly one of several concurrent updates of the same version wins',
     tags: [...tags, 'nondeterministic'],
     run: async (t) => {
       const { A, B, C } = await t.sessions('A', 'B', 'C');
@@ -121,7 +121,7 @@ export const transactionConcurrency = [
   defineTest({
     id: 'T28',
     suite,
-    title: 'a value that is rolled back was never seen by others, who may write afterwards',
+    title: 'a value that is rolled back is never visible to other sessions, which can write afterwards',
     tags: [...tags, 'rollback'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');

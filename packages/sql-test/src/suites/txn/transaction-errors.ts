@@ -9,7 +9,7 @@ export const transactionErrors = [
   defineTest({
     id: 'T08',
     suite,
-    title: 'each kind of constraint refuses its row, and the transaction goes on',
+    title: 'each kind of constraint rejects its row, and the transaction continues',
     tags: ['constraint'],
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -42,7 +42,7 @@ export const transactionErrors = [
   defineTest({
     id: 'T09',
     suite,
-    title: 'the victim of a deadlock repeats its transaction, and both changes are there',
+    title: 'the victim of a deadlock retries its transaction, and both changes are committed',
     tags: ['deadlock'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -86,7 +86,7 @@ export const transactionErrors = [
   defineTest({
     id: 'T10',
     suite,
-    title: 'a session that waits too long for a lock is refused, and its transaction stays open',
+    title: 'a session that waits too long for a lock gets an error, and its transaction stays open',
     tags: ['lock'],
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -122,7 +122,7 @@ export const transactionErrors = [
   defineTest({
     id: 'T11',
     suite,
-    title: 'a rollback brings back count and values, and the next transaction commits',
+    title: 'a rollback restores the row count and values, and the next transaction commits',
     tags: ['rollback'],
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -149,7 +149,7 @@ export const transactionErrors = [
   defineTest({
     id: 'T12',
     suite,
-    title: 'refused inserts and updates leave the good rows and their values',
+    title: 'rejected inserts and updates leave the valid rows and their values unchanged',
     tags: ['constraint'],
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -178,7 +178,7 @@ export const transactionErrors = [
   defineTest({
     id: 'T13',
     suite,
-    title: 'after a duplicate key a transaction goes back to its savepoint, goes on and commits',
+    title: 'after a duplicate key, a transaction rolls back to its savepoint, continues and commits',
     tags: ['savepoint', 'constraint'],
     needs: ['savepoints'],
     run: async (t) => {

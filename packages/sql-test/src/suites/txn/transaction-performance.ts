@@ -7,7 +7,7 @@ export const transactionPerformance = [
   defineTest({
     id: 'T14',
     suite,
-    title: 'many inserts in one transaction are all there',
+    title: 'many inserts in one transaction are all committed',
     tags,
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -24,7 +24,7 @@ export const transactionPerformance = [
   defineTest({
     id: 'T15',
     suite,
-    title: 'one update changes half of the rows, and tells how many',
+    title: 'one update changes half of the rows and reports the count',
     tags,
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -48,7 +48,7 @@ export const transactionPerformance = [
   defineTest({
     id: 'T16',
     suite,
-    title: 'a transaction of many inserts and updates commits as one',
+    title: 'a transaction of many inserts and updates commits atomically',
     tags,
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -69,7 +69,7 @@ export const transactionPerformance = [
   defineTest({
     id: 'T17',
     suite,
-    title: 'the server times a row of inserts by its own clock',
+    title: 'the server times a series of inserts with its own clock',
     tags: ['time'],
     run: async (t) => {
       const { A } = await t.sessions('A');
@@ -86,7 +86,7 @@ export const transactionPerformance = [
   defineTest({
     id: 'T18',
     suite,
-    title: 'long values are kept whole up to their limit, and refused beyond it',
+    title: 'long values are stored intact up to their limit, and rejected beyond it',
     tags: ['limit'],
     run: async (t) => {
       const { A } = await t.sessions('A');

@@ -15,7 +15,7 @@ export const versionChains = [
   defineTest({
     id: 'T21',
     suite,
-    title: 'of two updates of one version the first wins, and the second changes nothing',
+    title: 'the first of two updates of the same version wins, and the second changes nothing',
     tags,
     run: async (t) => {
       const { A, B } = await t.sessions('A', 'B');
@@ -35,7 +35,7 @@ export const versionChains = [
   defineTest({
     id: 'T22',
     suite,
-    title: 'a count over a range stays as it was in a transaction, whatever others insert and commit',
+    title: 'a count over a range is stable within a transaction while others insert and commit',
     tags: [...tags, 'phantom'],
     run: async (t) => {
       const { reader, writer } = await t.sessions('reader', 'writer');
@@ -58,7 +58,7 @@ export const versionChains = [
   defineTest({
     id: 'T23',
     suite,
-    title: 'an old snapshot stays while versions grow, and an update of a stale version does nothing',
+    title: 'an old snapshot is stable while new versions are written, and an update of a stale version does nothing',
     tags,
     run: async (t) => {
       const { reader, writer, late } = await t.sessions('reader', 'writer', 'late');

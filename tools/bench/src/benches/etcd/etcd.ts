@@ -36,7 +36,7 @@ export const etcd = {
   operations: [...loads, ...probes].map(({ operation }) => operation),
   async run({ operations, inFlights, connections = [8], ...settings }: Settings): Promise<void> {
     if (!hasGo()) {
-      say('etcd: skipped, no Go tool chain here');
+      say('etcd: skipped, Go is not installed');
       return;
     }
     const isChosen = ({ operation }: { readonly operation: string }): boolean => operations?.has(operation) !== false;

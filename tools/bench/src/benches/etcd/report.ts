@@ -22,7 +22,7 @@ export function printCompared({ load, width, results, verdicts }: Compared): voi
       'least–most',
       'p50 µs',
       'p99 µs',
-      'puts a sync',
+      'puts per sync',
       'RSS MB',
     ],
     results.map((result) => [

@@ -12,7 +12,8 @@ export interface ToolReport {
 export function readToolReport(text: string): ToolReport {
   const seconds = (pattern: RegExp): number => {
     const [, digits] = pattern.exec(text) ?? [];
-    if (digits === undefined) throw new Error(`etcd's benchmark tool gives no ${pattern.source}: ${text.slice(-500)}`);
+    if (digits === undefined)
+      throw new Error(`the output of etcd's benchmark tool does not match ${pattern.source}: ${text.slice(-500)}`);
     return Number(digits);
   };
   const [, errors = ''] = text.split('Error distribution:');

@@ -61,7 +61,7 @@ async function putInPlace(api: KubeApi, servers: EtcdServers, etcdctl: string): 
   );
   await create(api, 'after');
   await Promise.race([watching, new Promise((resolve) => setTimeout(resolve, 30_000).unref())]);
-  return seen.get('after') === 1 ? undefined : `the watch told ${seen.get('after') ?? 0} times of a new object`;
+  return seen.get('after') === 1 ? undefined : `the watch reported a new object ${seen.get('after') ?? 0} times`;
 }
 
 /** Each answers what is wrong. */
@@ -119,7 +119,7 @@ const cases: Readonly<Record<string, (api: KubeApi, servers: EtcdServers) => Pro
     const missed = made.filter((name) => seen.get(name) !== 1);
     return lost.length + missed.length === 0 && made.length > 0
       ? undefined
-      : `of ${made.length} objects ${lost.length} are lost, ${missed.length} were not told of once: ${missed.slice(0, 3).join()}`;
+      : `of ${made.length} objects, ${lost.length} are lost and ${missed.length} were not reported exactly once: ${missed.slice(0, 3).join()}`;
   },
   'it compacts, and says what is too old': async (api) => {
     const { body } = await api.call('GET', path);

@@ -51,7 +51,7 @@ export async function runProgram(
     for (const [name, deed] of Object.entries(deeds)) {
       const id = `${stage}: ${name}`;
       if (hasFailed()) {
-        verdicts.push({ id, outcome: 'skipped', reason: 'something failed before' });
+        verdicts.push({ id, outcome: 'skipped', reason: 'an earlier step failed' });
         continue;
       }
       const begin = Date.now();

@@ -51,7 +51,7 @@ export async function runMixed(): Promise<PeerResult> {
       .filter(({ result }) => result !== 'held')
       .map(({ name, findings }) => [name, ...findings].join('\n'));
     // A client that is killed at work leaves calls open; none open would mean that the kill came too late to count.
-    if (open === 0 || sides.some(({ killed }) => !killed)) problems.push('no client was killed at work');
+    if (open === 0 || sides.some(({ killed }) => !killed)) problems.push('no client was killed during a call');
     return {
       name: 'mixed',
       about: 'client-go and ours on the same keys',

@@ -84,7 +84,7 @@ export async function runMixedBank(): Promise<PeerResult> {
       failed: problems.length === 0 ? [] : [{ id: 'bank', detail: problems.join('\n') }],
       skipped: new Map(),
       notes: [
-        `${committed} transactions committed, ${rolledBack} not, ${undetermined} without an answer, ${splits} splits`,
+        `${committed} transactions committed, ${rolledBack} rolled back, ${undetermined} undetermined, ${splits} splits`,
         ...invariants.map(({ name, detail }) => `${name}: ${detail}`),
         work.join('; '),
       ],

@@ -55,7 +55,7 @@ export async function runTxnCase(
   const missing = missingFeature(steps, arena.client.driver.greeting.ops);
   if (missing !== undefined) return { id, outcome: 'skipped', reason: `the client has no ${missing}` };
   if (arena.other === undefined && steps.some(needsOther))
-    return { id, outcome: 'skipped', reason: 'needs client-go beside it' };
+    return { id, outcome: 'skipped', reason: 'needs client-go as a second client' };
   const run = new CaseRun(prefixOf(testCase as unknown as Case), arena);
   for (const [index, step] of steps.entries()) {
     let problem: string | undefined;
