@@ -28,6 +28,14 @@ test.each([
   expect(explainBreak(true, reason, 2000).startsWith(told)).toBe(true);
 });
 
+test("OpenSSL's code and source location are left out", () => {
+  const reason =
+    'the connection broke: 807CED38357F0000:error:0A00045C:SSL routines:ssl3_read_bytes:tlsv13 alert certificate required:../deps/openssl/openssl/ssl/record/rec_layer_s3.c:1601:SSL alert number 116\n';
+  expect(explainBreak(true, reason, 2000)).toBe(
+    'the server requires a client certificate: set tls.cert and tls.key: the connection broke: tlsv13 alert certificate required',
+  );
+});
+
 test('in plain text a server that has sent a frame speaks no TLS', () => {
   expect(explainBreak(false, 'closed', 7)).toBe('this port may speak TLS, not plain text: closed');
   expect(explainBreak(false, 'closed', 9)).toBe('closed');

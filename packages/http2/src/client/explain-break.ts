@@ -1,6 +1,9 @@
 const frameHeaderBytes = 9;
 
-/** What OpenSSL and Node say, and what the user can do about it. */
+/** An OpenSSL error. It captures the reason, which is surrounded by a thread id, a code and a source location. */
+const opensslError = /(?:[\dA-F]+:)?error:[\dA-F]{8}:SSL routines:[^:]*:([^:]+):.*/;
+
+/** Errors of OpenSSL and Node, each with its probable cause or remedy. */
 const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
   // With TLS 1.3 it comes after the handshake.
   [/alert certificate required/i, 'the server requires a client certificate: set tls.cert and tls.key'],
@@ -33,7 +36,7 @@ const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
  * certificate. `bytesRead` is the total received from the server.
  */
 export function explainBreak(isSecure: boolean, reason: string, bytesRead: number): string {
-  const told = reason.trim();
+  const told = reason.trim().replace(opensslError, '$1');
   // A TLS server closes when it is spoken to in plain text, with an alert of 7 bytes or without a word.
   const meaning = isSecure
     ? meanings.find(([words]) => words.test(told))?.[1]
