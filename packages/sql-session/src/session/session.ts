@@ -1,3 +1,4 @@
+import { InvalidArgumentError } from '@tikv-client/errors';
 import type { Clock } from '@tikv-client/runtime';
 import type { QueryOptions, SqlConnection, SqlResult, SqlServer } from '../sql/connection.js';
 import { checkText } from '../sql/check-arguments.js';
@@ -108,6 +109,12 @@ export class SqlSession implements Session {
     const { server, clock, options } = this.#parts;
     const { maxQueued = 1_000 } = options;
     checkText('statement', statement);
+    if (Array.isArray(stepOptions))
+      throw InvalidArgumentError.of(
+        'options',
+        'an object (placeholders are not supported: write the values into the statement)',
+        stepOptions,
+      );
     if (this.#ended !== undefined) throw new SessionError(this.name, this.#ended);
     if (this.#queued >= maxQueued)
       throw new SessionError(this.name, `${maxQueued} statements are already queued (maxQueued)`);

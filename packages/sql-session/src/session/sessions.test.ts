@@ -68,6 +68,12 @@ describe('sessions', () => {
     await expect(openSessions(server, ['A', 'A'])).rejects.toThrow(/duplicate session name/);
   });
 
+  it('reject an array of placeholder values', async () => {
+    await using s = await openSessions(new ScriptedServer(), ['A']);
+    // @ts-expect-error -- the call of a JavaScript user who knows mysql2
+    expect(() => s.A.start('SELECT ?', [1])).toThrow('placeholders are not supported');
+  });
+
   it('lose an answer on purpose, and come back', async () => {
     const server = new ScriptedServer();
     await using s = await openSessions(server, ['A']);
