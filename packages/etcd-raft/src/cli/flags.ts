@@ -17,7 +17,11 @@ const member = {
 } satisfies Record<string, Flag>;
 
 const storage = {
-  engine: text('ENGINE', 'Storage engine: "memory", or "rocksdb" for data that does not fit in memory.', 'memory'),
+  engine: text(
+    'ENGINE',
+    'Storage engine: "memory", or "rocksdb" for data that does not fit in memory. Both are durable: every write is in the write-ahead log before it is acknowledged.',
+    'memory',
+  ),
   'wal-dir': text(
     'DIR',
     'Directory for the write-ahead log (WAL), such as one on a dedicated disk. Default: inside the data directory',
