@@ -147,6 +147,10 @@ describe('how a view reads', () => {
     expect(calls).toEqual([[name, passed]]);
   });
 
+  test('a scan with a prefix option is directed to a nested view', async () => {
+    await expect(watched().view.scan({ prefix: 'a' } as never)).rejects.toThrow('call view.prefix()');
+  });
+
   test('a count asks for keys alone, and no more than it needs; nothing at all asks for nothing', async () => {
     const { view, calls } = watched();
     expect(await view.count({ limit: 2 })).toBe(2);

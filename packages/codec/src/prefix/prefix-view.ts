@@ -1,6 +1,6 @@
 import { concatBytes, copyBytes, compareBytes } from '../bytes.js';
 import { DecodeError } from '../decode-error.js';
-import { EncodeError } from '../encode-error.js';
+import { EncodeError, typeName } from '../encode-error.js';
 import { isEmptyRange, nextKey } from '../key-range.js';
 import { areTupleTypes, tupleCodec } from '../tuple/tuple-codec.js';
 import type { TupleCodec, TupleHead, TupleKey } from '../tuple/tuple-codec.js';
@@ -262,6 +262,13 @@ export class PrefixView<V, Options extends object, K extends string | TupleKey =
     const { start, end, after, limit = Infinity, reverse = false, ...rest } = options ?? ({} as EntryRange<K>);
     if (limit !== Infinity && !(Number.isInteger(limit) && limit >= 0)) {
       throw this.#refuse('limit', 'an integer of at least 0', limit);
+    }
+    if ('prefix' in rest && rest.prefix !== undefined) {
+      throw this.#refuse(
+        'options.prefix',
+        'omitted: call view.prefix() for a narrower view, or use start and end',
+        typeName(rest.prefix),
+      );
     }
     if ('keyOnly' in rest && rest.keyOnly !== undefined) {
       throw this.#refuse(
