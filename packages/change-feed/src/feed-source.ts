@@ -4,6 +4,7 @@ import type { CallLimits } from '@tikv-client/runtime';
 import { followSignals, resolveCall } from '@tikv-client/runtime';
 import type { ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from './api/change-feed.js';
 import { FeedState } from './core/feed-state.js';
+import { includesRKeys } from './core/range-table.js';
 import type { Span } from './core/range-table.js';
 import { toText } from './core/stored-change.js';
 import type { FeedDeps, FeedLocks } from './api/feed-deps.js';
@@ -98,7 +99,7 @@ function checkWatchable({ start, end }: Span, { apiVersion, mode }: KeyspaceCode
       "'v2' to watch raw keys: under API v1, a raw write to a watched region crashes the store",
     );
   }
-  if (start < 's' && (end === '' || end > 'r')) {
+  if (includesRKeys({ start, end })) {
     const limit =
       "without keys that begin with 'r' (0x72), which TiKV's CDC service takes for raw keys under API v1; " +
       'watch a narrower range, or use API v2';

@@ -81,6 +81,11 @@ export class RangeTable {
   }
 }
 
+/** Whether a span includes keys that begin with `r`, which the CDC service takes for raw keys under API v1. */
+export function includesRKeys({ start, end }: Span): boolean {
+  return start < 's' && (end === '' || end > 'r');
+}
+
 function endsBefore(a: string, b: string): boolean {
   return a !== '' && (b === '' || a < b);
 }

@@ -8,7 +8,7 @@ import type { Status } from '@tikv-client/transport';
 import { errorVerdict } from '../core/error-verdict.js';
 import type { FeedState } from '../core/feed-state.js';
 import type { Retry } from '../core/range-table.js';
-import { noRetry } from '../core/range-table.js';
+import { includesRKeys, noRetry } from '../core/range-table.js';
 import type { FeedDeps, FeedLocks, FeedRetryReason } from '../api/feed-deps.js';
 import { Registrar } from './registrar.js';
 import { ScanVerifier } from './scan-verifier.js';
@@ -25,6 +25,9 @@ export interface PullerListener {
 const keptAttempts = 3;
 /** Region errors are routine. This many in a row are worth a warning. */
 const warnAfterFailures = 10;
+const rKeysWarning =
+  "change feed is stalled, probably by writes to keys that begin with 'r' in the same region, which end its " +
+  "registration under API v1; rename those keys, split the region at 'r' and 's', or use API v2";
 
 /** Keeps every part of a feed's range registered at its leader, and passes what the stores send to the feed's state. */
 export class Puller {
@@ -183,6 +186,10 @@ export class Puller {
     if (kind !== 'unknown' && retry.failures > 1) void cache.stores.resolve(stream.store);
     const level = kind === 'unknown' || retry.failures % warnAfterFailures === 0 ? 'warn' : 'debug';
     logger[level]('change feed registers a region again', { reason, failures: retry.failures, ...place });
+    const mayHaveRKeys = this.#deps.codec.apiVersion !== 'v2' && includesRKeys(region);
+    if (reason === 'regionNotFound' && mayHaveRKeys && registration.matcher.isInitialized && retry.failures > 2) {
+      logger.warn(rKeysWarning, place);
+    }
     this.#note(reason, cause);
     stream.remove(subscription);
     this.#release(subscription, retry);
