@@ -106,6 +106,19 @@ describe('a transactional feed', () => {
       expect((await nextBatch(resumed)).changes).toHaveLength(2);
     }));
 
+  test('starts over the locks of a transaction that is larger than its buffer once they have expired', () =>
+    withTxn(async ({ client, other, setup }) => {
+      const dead = await ForeignTxn.begin(setup, other, 'a1');
+      await dead.prewrite({ a1: 'x'.repeat(40_000), a2: 'x'.repeat(40_000) }, { lockTtl: 10_000n });
+      await setup.sleep(5000);
+      const options = { ...small, progress: true };
+      expect(await failure(client.txn.watch(range, options))).toMatchObject({ code: 'TOO_LARGE' });
+      await setup.sleep(10_000);
+      const feed = await client.txn.watch(range, options);
+      await put(other, { a1: '1' });
+      expect(await catchUp(feed, client)).toEqual(['a1=1']);
+    }));
+
   test('fails if garbage collection passes it while it is paused', () =>
     withTxn(async (started) => {
       const { client, other, setup } = started;

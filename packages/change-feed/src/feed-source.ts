@@ -1,12 +1,12 @@
 import type { KeyspaceCodec } from '@tikv-client/codec';
-import { FutureTimestampError, InvalidArgumentError, TxnAbortedByGcError } from '@tikv-client/errors';
+import { FutureTimestampError, InvalidArgumentError, TooLargeError, TxnAbortedByGcError } from '@tikv-client/errors';
 import type { CallLimits } from '@tikv-client/runtime';
 import { followSignals, resolveCall } from '@tikv-client/runtime';
 import type { ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from './api/change-feed.js';
 import { FeedState } from './core/feed-state.js';
 import { includesRKeys } from './core/range-table.js';
 import type { Span } from './core/range-table.js';
-import { toText } from './core/stored-change.js';
+import { toBytes, toText } from './core/stored-change.js';
 import type { FeedDeps, FeedLocks } from './api/feed-deps.js';
 import { OpenFeed } from './shell/open-feed.js';
 import { Protection } from './shell/protection.js';
@@ -63,19 +63,17 @@ async function watch<K, V>(
   const { deadline, signal: callerSignal } = resolveCall(clock, options, deps.timeoutMs, InvalidArgumentError.of);
   const { signal, release } = followSignals(callerSignal, cache.closing);
   const limits = { deadline, signal };
-  try {
-    signal.throwIfAborted();
-    const after = await startOf(given, deps, limits);
-    const protection = protect === undefined ? undefined : new Protection(protect, after, deps);
-    await protection?.store(limits);
+  const { decoder = asBytes as ChangeDecoder<K, V>, locks } = request;
+
+  async function start(after: bigint, protection: Protection | undefined): Promise<ChangeFeed<K, V>> {
     signal.throwIfAborted();
     const state = new FeedState({ range, prefix: codec.prefix, after, bufferBytes });
-    const { decoder = asBytes as ChangeDecoder<K, V>, locks } = request;
+    const lifetime = followSignals(callerSignal, cache.closing);
     const onEnd = (): void => {
-      release();
+      lifetime.release();
       open.delete(feed);
     };
-    const feed = new OpenFeed({ state, decoder, progress, protection, locks, signal, onEnd }, deps);
+    const feed = new OpenFeed({ state, decoder, progress, protection, locks, signal: lifetime.signal, onEnd }, deps);
     open.add(feed);
     // Stores stamp raw writes with timestamps fetched seconds ago. Until they have resolved past the start, a write
     // made after this call returns could be stamped before the start and never be delivered.
@@ -83,9 +81,25 @@ async function watch<K, V>(
     const isRegistered = (): boolean => state.isFull || state.verifiedParts === state.table.parts.length;
     await feed.start(() => (mustPassStart ? state.resolvedTs > after : isRegistered()), limits);
     return feed;
-  } catch (error) {
+  }
+
+  try {
+    signal.throwIfAborted();
+    const after = await startOf(given, deps, limits);
+    for (let isFirst = true; ; isFirst = false) {
+      const protection = protect === undefined ? undefined : new Protection(protect, after, deps);
+      await protection?.store(limits);
+      try {
+        return await start(after, protection);
+      } catch (error) {
+        if (!isFirst || !(error instanceof TooLargeError) || locks === undefined) throw error;
+        // The locks of a large transaction whose client has crashed would overflow every scan.
+        if (!(await locks.resolveAbandoned({ start: toBytes(range.start), end: toBytes(range.end) }, limits)))
+          throw error;
+      }
+    }
+  } finally {
     release();
-    throw error;
   }
 }
 
