@@ -333,7 +333,7 @@ describe('locks under way', () => {
       expect(await refusal(async () => txn.commit())).toMatchObject({
         code: 'INVALID_ARGUMENT',
         field: 'transaction',
-        limit: expect.stringContaining('under way') as unknown,
+        limit: expect.stringContaining('idle when') as unknown,
       });
       expect(txn.state).toBe('active');
       await holder.rollback();

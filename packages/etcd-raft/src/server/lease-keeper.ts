@@ -1,6 +1,6 @@
 import type { Timer } from '@tikv-client/runtime';
 import type { Caller } from '../store/auth/auth-table.js';
-import { Refusal } from '../store/etcd-errors.js';
+import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 import { LeaseClock } from '../store/lease/lease-clock.js';
 import type { Lease } from '../store/lease/lease-table.js';
 import type { LeaseTime } from '../store/lease/lease-times.js';
@@ -87,7 +87,7 @@ export class LeaseKeeper {
 
   /**
    * Makes a lease last anew. Answers its seconds, 0 when there is no such lease any more.
-   * @throws Refusal when no leader could be asked in time
+   * @throws UndeterminedOutcome if the renewal was forwarded without a response, or else Refusal if no leader served it in time
    */
   async renew(id: bigint, call: CallContext): Promise<bigint> {
     const { clock, options } = this.#member;
@@ -112,6 +112,7 @@ export class LeaseKeeper {
   async #askLeader(question: LeaseQuestion, call: CallContext): Promise<LeaseAnswer> {
     const { clock, options, replicator } = this.#member;
     const giveUpAt = Math.min(call.deadline, clock.monotonic() + 5000 + 2 * options.electionTimeoutMs);
+    let mayBeRenewed = false;
     for (;;) {
       const { leader, memberId } = replicator.status;
       if (leader === memberId) {
@@ -126,11 +127,14 @@ export class LeaseKeeper {
           const answer = leaseAnswers.decode(reply);
           if (answer !== undefined) return answer;
         } catch {
-          // The leader is gone or was none; there will be another.
+          // Retry with the next leader. This one may have received the request.
+          mayBeRenewed = question.kind === 'renew';
         }
       }
-      if (clock.monotonic() >= giveUpAt)
-        throw new Refusal(replicator.status.leader === undefined ? 'no-leader' : 'timeout');
+      if (clock.monotonic() >= giveUpAt) {
+        const reason = replicator.status.leader === undefined ? 'no-leader' : 'timeout';
+        throw mayBeRenewed ? new UndeterminedOutcome(reason) : new Refusal(reason);
+      }
       await clock.sleep(50, call.signal);
     }
   }
