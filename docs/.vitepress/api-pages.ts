@@ -1,7 +1,11 @@
-import { appendFileSync, rmSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Application, Converter, TSConfigReader } from 'typedoc';
+import type { MarkdownRenderer } from 'vitepress';
 import { documentedEntries } from '../../tools/reference/src/published.js';
+
+/** TypeDoc documents an export on the first page that has it. These packages re-export others, so they come last. */
+const reExporters = /^@tikv-client\/(etcd-raft|sql-test|test-harness)\b/;
 
 /** Writes one page per entry point to `siteFolder/api`, from the docstrings, and lists them on the API reference page. */
 export async function writeApiPages(root: string, siteFolder: string): Promise<void> {
@@ -9,10 +13,13 @@ export async function writeApiPages(root: string, siteFolder: string): Promise<v
   const entries = documentedEntries(root).toSorted(
     (a, b) => Number(a.specifier[0] === '@') - Number(b.specifier[0] === '@'),
   );
+  const conversionOrder = entries.toSorted(
+    (a, b) => Number(reExporters.test(a.specifier)) - Number(reExporters.test(b.specifier)),
+  );
   const out = join(siteFolder, 'api');
   const options = {
     name: 'API reference',
-    entryPoints: entries.map(({ source }) => source),
+    entryPoints: conversionOrder.map(({ source }) => source),
     tsconfig: join(root, 'docs/.vitepress/tsconfig.api.json'),
     plugin: ['typedoc-plugin-markdown'],
     out,
@@ -24,6 +31,7 @@ export async function writeApiPages(root: string, siteFolder: string): Promise<v
     hidePageHeader: true,
     hideBreadcrumbs: true,
     useCodeBlocks: true,
+    useCustomAnchors: true,
     parametersFormat: 'table',
     disableSources: true,
     excludeExternals: true,
@@ -42,8 +50,36 @@ export async function writeApiPages(root: string, siteFolder: string): Promise<v
   if (project === undefined) throw new Error('TypeDoc could not read the sources');
   await app.generateOutputs(project);
   rmSync(join(out, 'index.md'));
+  for (const name of readdirSync(out)) {
+    // The site shows HTML as text, so the anchors in table rows go. So do links to constructors, which have no anchors.
+    const page = readFileSync(join(out, name), 'utf8')
+      .replaceAll(/<a id="[^"]*"><\/a> ?/g, '')
+      .replaceAll(/\[(`constructor`)\]\([^)]*\)/g, '$1');
+    writeFileSync(join(out, name), page);
+  }
   const links = entries.map(({ specifier }) => `- [${specifier}](/api/${specifier.replaceAll('/', '.')}.md)\n`);
   appendFileSync(join(siteFolder, 'reference/api.md'), `\n## Entry points\n\n${links.join('')}`);
+}
+
+/**
+ * Gives the headings of API pages the anchors that TypeDoc links to, which it writes as `{#anchor}`. They can differ from
+ * the heading's text: `Step.outcome` and `StepOutcome` compete for one anchor. Other headings are numbered, so that they
+ * cannot take one.
+ */
+export function useApiAnchors(markdown: MarkdownRenderer): void {
+  markdown.core.ruler.before('inline', 'api-anchors', ({ tokens, env }) => {
+    if (!(env as { relativePath?: string }).relativePath?.startsWith('api/')) return;
+    const used = new Set<string>();
+    for (const [i, token] of tokens.entries()) {
+      const title = tokens[i + 1];
+      if (token.type !== 'heading_open' || title === undefined) continue;
+      const [, text = title.content, anchor] = /^(.*) \{#(.+)\}$/.exec(title.content) ?? [];
+      const id = anchor === undefined || used.has(anchor) ? `section-${used.size}` : anchor;
+      used.add(id);
+      title.content = text;
+      token.attrSet('id', id);
+    }
+  });
 }
 
 /** The part of an API page that is worth searching: names and descriptions, without signatures and their subsections. */

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitepress';
 import { slugOf } from '../../tools/tidy/src/markdown.js';
 import { readRepository } from '../../tools/tidy/src/repository.js';
-import { searchableApi, writeApiPages } from './api-pages.js';
+import { searchableApi, useApiAnchors, writeApiPages } from './api-pages.js';
 import { sidebarOf, writePages } from './pages.js';
 
 const srcDir = fileURLToPath(new URL('generated', import.meta.url));
@@ -20,8 +20,15 @@ export default defineConfig({
     search: {
       provider: 'local',
       options: {
-        // The generated API has many more sections than the manual, and would otherwise fill the first results.
-        miniSearch: { searchOptions: { boostDocument: (id: string) => (id.startsWith('/api/') ? 0.3 : 1) } },
+        // Guides rank first. The generated API has many more sections, and would otherwise fill the first results.
+        miniSearch: {
+          searchOptions: {
+            boostDocument: (id: string) => {
+              if (/^\/(api|packages|tools|upgrading)\b/.test(id)) return 0.3;
+              return /^\/(internals|performance|reference)\b/.test(id) ? 0.6 : 1;
+            },
+          },
+        },
         _render(source, env, markdown) {
           const html = markdown.render(env.relativePath.startsWith('api/') ? searchableApi(source) : source, env);
           return env.frontmatter?.['search'] === false ? '' : html;
@@ -45,6 +52,7 @@ export default defineConfig({
     attrs: { disable: true },
     anchor: { slugify: slugOf },
     config(markdown) {
+      useApiAnchors(markdown);
       const { rules } = markdown.renderer;
       const { fence } = rules;
       rules.code_inline = (tokens, i) => `<code v-pre>${markdown.utils.escapeHtml(tokens[i]?.content ?? '')}</code>`;

@@ -2,6 +2,7 @@ import { useData } from 'vitepress';
 import type { Theme } from 'vitepress';
 import DefaultTheme from 'vitepress/theme';
 import { defineComponent, h, onMounted, ref, useId, watch } from 'vue';
+import './style.css';
 
 /** Renders a `mermaid` code block in the browser, again whenever the colour scheme changes. */
 const MermaidDiagram = defineComponent({
