@@ -15,13 +15,14 @@ export class Deposal {
     return this.#withheld.length > 0;
   }
 
-  /** Wraps the callback of a write. */
-  intercept(done: CommandDone): CommandDone {
+  /** Wraps the callback of a write. `applied` is called in place of `done` when a successful write is withheld. */
+  intercept(done: CommandDone, applied?: () => void): CommandDone {
     const { error } = this;
     if (error === undefined) return done;
     return (refused) => {
-      if (refused === undefined) this.#withheld.push(() => done(error));
-      else done(refused);
+      if (refused !== undefined) return done(refused);
+      applied?.();
+      this.#withheld.push(() => done(error));
     };
   }
 

@@ -166,11 +166,19 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   /**
    * Puts a write into the log; `done` once it is applied here, which needs a majority, or `lost` if that is decided elsewhere and
    * cannot be learned here. `diskFullOpt`: on which disks; undefined where it must not fail for want of room.
+   *
+   * @param withheld Called if the write is applied but a deposal withholds `done`, which later reports a failure.
    */
-  write(batch: WriteBatch, diskFullOpt: kvrpcpb.DiskFullOpt | undefined, done: CommandDone, lost?: () => void): void {
+  write(
+    batch: WriteBatch,
+    diskFullOpt: kvrpcpb.DiskFullOpt | undefined,
+    done: CommandDone,
+    lost?: () => void,
+    withheld?: () => void,
+  ): void {
     const command: RegionCommand = { kind: 'write', version: this.#version, write: new MemoryBatch(batch) };
     if (this.#hasRoom(diskFullOpt, done))
-      this.#propose(command, entryBytes(batch, this.region, this.peer), this.deposal.intercept(done), lost);
+      this.#propose(command, entryBytes(batch, this.region, this.peer), this.deposal.intercept(done, withheld), lost);
   }
 
   /** Splits at ascending keys inside the region (see `refuseSplit`); the host supplies one set of ids per key. */

@@ -263,6 +263,25 @@ describe('pessimistic locks in memory (§5.5)', () => {
       expect((await txn.lock(['x'], 20n)).errors[0]?.locked).toMatchObject({ lockVersion: 10n });
     }));
 
+  test('a split does not revive those that a deposed leader has committed', () =>
+    withCluster(async (txn) => {
+      const { cluster, clock } = txn.sim;
+      await txn.lock(['a'], 10n);
+      cluster.deposeAfterCommit(txn.sim.region('a').leaderStoreId ?? 0n, 'regionNotFound');
+      const reply = txn.send(commands.KvPrewrite, 'a', {
+        mutations: [{ key: utf8('a'), value: utf8('1') }],
+        pessimisticActions: [DO_PESSIMISTIC_CHECK],
+        primaryLock: utf8('a'),
+        startVersion: 10n,
+        forUpdateTs: 10n,
+        tryOnePc: true,
+      });
+      await clock.runUntil(() => cluster.mvcc('a').writes.length > 0);
+      await txn.sim.run(cluster.splitRegion(Buffer.from('m')));
+      expect((await txn.sim.run(reply)).regionError?.regionNotFound).toBeDefined();
+      expect(inMemory(txn)).toEqual([]);
+    }));
+
   test('beyond their bound they are written', () =>
     withCluster(
       async (txn) => {

@@ -46,6 +46,8 @@ export function applyAction(
       over(false);
       lost();
     },
+    // A split must not hand a lock that this write has ended to the new region.
+    () => leaving?.(true),
   );
 }
 

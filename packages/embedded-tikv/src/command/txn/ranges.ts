@@ -38,6 +38,7 @@ export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.D
       else refuse(byRegion(regionError));
     },
     () => leaving?.(false),
+    () => leaving?.(true),
   );
 };
 
