@@ -13,7 +13,7 @@ const keys = (count: number, length: number): kvrpcpb.Mutation[] =>
 const all = { asyncCommit: true, onePhaseCommit: true };
 const nothingAsked = { acceptCommitTs: undefined };
 
-describe('protocols of committing', () => {
+describe('commit protocols', () => {
   test.each([
     ['256 short keys', keys(256, 16), { async: true, onePhase: true }],
     ['257 keys', keys(257, 1), { async: false, onePhase: true }],
