@@ -1,3 +1,4 @@
+import { createMemoryEngine } from '@tikv-client/engine';
 import type { EngineSnapshot, IterateOptions, OrderedEngine, PairVisitor, WriteBatch } from '@tikv-client/engine';
 import { rocksDbUnavailable } from '@tikv-client/engine-rocksdb';
 import type { SimulatedClock } from '@tikv-client/runtime';
@@ -7,6 +8,7 @@ import { join } from 'node:path';
 import type { TestContext } from 'vitest';
 import { engineNames, openEngine } from '../src/member/open-engine.js';
 import type { EngineName } from '../src/member/open-engine.js';
+import { engineFamilies } from '../src/store/store-space.js';
 
 /** Names for `describe.each`: what is tested on one engine holds on all. */
 export const everyEngine: readonly EngineName[] = engineNames;
@@ -22,6 +24,7 @@ export class TestEngines {
   readonly #engine: EngineName;
   readonly #clock: SimulatedClock | undefined;
   #folder: Promise<string> | undefined;
+  #opening: Promise<unknown> | undefined;
 
   /** With a clock no simulated time passes while an engine works. */
   constructor(engine: EngineName, clock?: SimulatedClock) {
@@ -29,12 +32,18 @@ export class TestEngines {
     this.#clock = clock;
   }
 
-  open(member = 'one'): Promise<OrderedEngine> {
-    return hold(this.#clock, async () => {
+  /** Real file operations finish in any order, which would make the members' start, and so the run, differ each time. */
+  async open(member = 'one'): Promise<OrderedEngine> {
+    if (this.#engine === 'memory') return createMemoryEngine({ families: engineFamilies, packValues: true });
+    const previous = this.#opening;
+    const opening = hold(this.#clock, async () => {
+      await previous;
       this.#folder ??= mkdtemp(join(tmpdir(), 'etcd-raft-test-'));
       const engine = await openEngine(this.#engine, join(await this.#folder, member));
-      return this.#clock === undefined || this.#engine === 'memory' ? engine : new TimelessEngine(engine, this.#clock);
+      return this.#clock === undefined ? engine : new TimelessEngine(engine, this.#clock);
     });
+    this.#opening = opening.catch(() => undefined);
+    return opening;
   }
 
   /** To be called when all engines are closed. */
