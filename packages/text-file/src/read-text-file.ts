@@ -62,7 +62,9 @@ export function readBytes(path: string, maxBytes: number): Uint8Array {
 
 /** Returns undefined if there are more bytes. Pipes and devices report a size of 0, so the loop counts too. */
 function readAtMost(descriptor: number, maxBytes: number): Uint8Array | undefined {
-  if (fstatSync(descriptor).size > maxBytes) return undefined;
+  // Without `bigint`, the status of a pipe stays in a buffer that Node shares with `realpath`. The next module lookup
+  // then does not follow symbolic links, which breaks under pnpm.
+  if (fstatSync(descriptor, { bigint: true }).size > maxBytes) return undefined;
   const chunks: Uint8Array[] = [];
   const buffer = Buffer.alloc(64 * 2 ** 10);
   for (let total = 0; total <= maxBytes;) {

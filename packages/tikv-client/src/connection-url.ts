@@ -164,7 +164,7 @@ function toTls(parameters: ReadonlyMap<string, string>): ChannelTls | undefined 
     const path = resolve(given);
     const pem = readPem(name, path);
     // A getter, so that new connections use renewed certificates. A pipe, as from `<(command)`, can be read only once.
-    const isPipe = statSync(path, { throwIfNoEntry: false })?.isFIFO() === true;
+    const isPipe = statSync(path, { throwIfNoEntry: false, bigint: true })?.isFIFO() === true;
     Object.defineProperty(tls, name, { enumerable: true, get: () => (isPipe ? pem : readPem(name, path)) });
   }
   return tls;

@@ -65,9 +65,9 @@ export class RotatedFile {
   /** Has written when it returns: the last line of a process is often the one that counts. */
   append(line: string): void {
     // Asked each time, so that the file can also be moved away by others.
-    const found = statSync(this.#path, { throwIfNoEntry: false });
+    const found = statSync(this.#path, { throwIfNoEntry: false, bigint: true });
     const most = (this.#rotation.maxsize || defaults.maxsize) * 1024 * 1024;
-    if (found !== undefined && found.size > 0 && found.size + Buffer.byteLength(line) > most) {
+    if (found !== undefined && found.size > 0 && Number(found.size) + Buffer.byteLength(line) > most) {
       const { dir, name, ext } = parse(this.#path);
       try {
         renameSync(this.#path, join(dir, `${name}-${this.#timeOf(this.#clock.now())}${ext}`));

@@ -30,7 +30,7 @@ void runTikvCommand(process.argv.slice(2), {
 
 function outputOf(stream: NodeJS.WriteStream & { readonly fd: number }): CommandOutput {
   // Node's stream for a file ignores a short write, so a full disk would truncate the last chunk without an error.
-  if (fstatSync(stream.fd).isFile()) return { write: (chunk) => writeFileSync(stream.fd, chunk) };
+  if (fstatSync(stream.fd, { bigint: true }).isFile()) return { write: (chunk) => writeFileSync(stream.fd, chunk) };
   // The callback of each write receives the error.
   stream.on('error', () => undefined);
   return {

@@ -26,7 +26,7 @@ export function assertWritable(flag: string, file: string): void {
   try {
     mkdirSync(dirname(file), { recursive: true });
     const exists = existsSync(file);
-    if (exists && statSync(file).isDirectory()) throw new Error('it is a directory');
+    if (exists && statSync(file, { bigint: true }).isDirectory()) throw new Error('it is a directory');
     accessSync(exists ? file : dirname(file), constants.W_OK);
   } catch (cause) {
     throw new UsageError(`${flag}: ${file} cannot be written: ${messageOf(cause)}`, { cause });

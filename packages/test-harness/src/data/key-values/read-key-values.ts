@@ -47,7 +47,10 @@ export async function* readKeyValues(
 }
 
 function sourceOf(file: string): DataSource {
-  return { open: () => createReadStream(file, { highWaterMark: 2 ** 18 }), canReopen: statSync(file).isFile() };
+  return {
+    open: () => createReadStream(file, { highWaterMark: 2 ** 18 }),
+    canReopen: statSync(file, { bigint: true }).isFile(),
+  };
 }
 
 async function readerFor(file: string, source: DataSource): Promise<RecordReader> {

@@ -1,0 +1,24 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readTextFile } from './read-text-file.js';
+
+test('module lookups still follow symbolic links after a pipe has been read', () => {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'text-file-')));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const [pipe, target] = [join(folder, 'pipe'), join(folder, 'target.js')];
+  writeFileSync(target, '');
+  symlinkSync(target, join(folder, 'link.js'));
+  const require = createRequire(target);
+  // Node takes the faulty path only for a folder that it has already looked up.
+  require.resolve('./target.js');
+  execFileSync('mkfifo', [pipe]);
+  const writer = spawn('sh', ['-c', 'printf text > "$0"', pipe]);
+  onTestFinished(() => void writer.kill());
+
+  expect(readTextFile(pipe, { maxBytes: 100 })).toBe('text');
+  expect(require.resolve('./link.js')).toBe(target);
+});
