@@ -34,6 +34,7 @@ export default defineConfig({
           exclude: [...alone, '**/node_modules/**'],
           // Files share the modules of their worker: loading them takes longer than most tests. No package has module state.
           isolate: false,
+          setupFiles: ['./tools/vitest-setup.ts'],
         },
       },
       { extends: true, test: { name: 'alone', include: alone } },

@@ -14,11 +14,11 @@ test('module lookups still follow symbolic links after a pipe has been read', ()
   symlinkSync(target, join(folder, 'link.js'));
   const require = createRequire(target);
   // Node takes the faulty path only for a folder that it has already looked up.
-  require.resolve('./target.js');
+  require.resolve(target);
   execFileSync('mkfifo', [pipe]);
   const writer = spawn('sh', ['-c', 'printf text > "$0"', pipe]);
   onTestFinished(() => void writer.kill());
 
   expect(readTextFile(pipe, { maxBytes: 100 })).toBe('text');
-  expect(require.resolve('./link.js')).toBe(target);
+  expect(require.resolve(join(folder, 'link.js'))).toBe(target);
 });

@@ -76,7 +76,7 @@ export class RotatedFile {
         // Who may write the file need not own its folder: a long file is better than no line.
       }
     }
-    appendFileSync(this.#path, line, { mode: found?.mode });
+    appendFileSync(this.#path, line, { mode: found && Number(found.mode) });
   }
 
   /** Removes and compresses old files. What cannot be done now is tried again after the next rotation. */
