@@ -39,4 +39,5 @@ export type { Passwords } from './server/passwords.js';
 export type { EtcdServiceOptions } from './server/server-options.js';
 export { engineFamilies } from './store/store-space.js';
 export { EtcdStore } from './store/etcd-store.js';
-export type { StoreDeps, StoreObserver, StoreResult } from './store/etcd-store.js';
+export type { StoreDeps, StoreResult } from './store/etcd-store.js';
+export type { StoreObserver } from './store/served-store.js';

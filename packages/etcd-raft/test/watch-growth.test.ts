@@ -23,7 +23,7 @@ async function openHub(puts: number) {
   const { store } = driver;
   const failed = (error: unknown): never => expect.unreachable(String(error));
   const hub = new WatchHub(
-    { records: () => store.records(), clock: systemClock, compactRevision: () => -1, failed },
+    { history: () => store.history(), clock: systemClock, compactRevision: () => -1, failed },
     store.state.keys.revision,
   );
   const watch = (range: KeyRange, startRevision: number, target = quiet) =>

@@ -1,7 +1,7 @@
 import type { Replicator } from '@tikv-client/raft-node';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { encodeCommand } from '../store/command.js';
-import type { EtcdStore } from '../store/etcd-store.js';
+import type { ServedStore } from '../store/served-store.js';
 
 /** How much history automatic compaction keeps: a period in milliseconds, or a number of revisions. */
 export type Retention =
@@ -9,7 +9,7 @@ export type Retention =
   | { readonly mode: 'revision'; readonly count: number };
 
 export interface AutoCompactionDeps {
-  readonly store: Pick<EtcdStore, 'state'>;
+  readonly store: Pick<ServedStore, 'state'>;
   readonly replicator: Pick<Replicator<unknown>, 'propose' | 'status'>;
   readonly clock: Clock;
   readonly logger: Logger;

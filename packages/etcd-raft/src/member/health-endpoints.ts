@@ -2,12 +2,12 @@ import type { Replicator } from '@tikv-client/raft-node';
 import type { HttpHandler, HttpRequest, HttpResponse } from '@tikv-client/transport';
 import { clusterVersion } from '../server/cluster-version.js';
 import { etcdVersion } from '../server/server-options.js';
-import type { EtcdStore } from '../store/etcd-store.js';
+import type { ServedStore } from '../store/served-store.js';
 import type { HealthMetrics } from './health-metrics.js';
 
 export interface HealthEndpointsDeps {
   readonly metrics: Pick<HealthMetrics, 'recordHealth' | 'recordCheck'>;
-  readonly store: Pick<EtcdStore, 'state'>;
+  readonly store: Pick<ServedStore, 'state'>;
   readonly replicator: Pick<Replicator<unknown>, 'linearize' | 'status'>;
   /** False until the member has joined its cluster. */
   readonly isReady: () => boolean;

@@ -5,15 +5,15 @@ import type { Registry } from 'prom-client';
 import { clusterVersion, withoutPatch } from '../server/cluster-version.js';
 import type { ServiceStats } from '../server/etcd-services.js';
 import { etcdVersion } from '../server/server-options.js';
-import type { EtcdStore } from '../store/etcd-store.js';
-import { keyToString } from '../store/key-string.js';
+import type { ServedStore } from '../store/served-store.js';
 import { readCounter } from './read-counter.js';
 import { BufferedCounter } from './buffered-counter.js';
 
 export interface MemberMetricsDeps {
-  readonly store: EtcdStore;
+  readonly store: ServedStore;
   readonly replicator: Pick<Replicator<unknown>, 'members' | 'onLeaderChange' | 'status'>;
-  readonly node: NodeStats;
+  /** The statistics of the Raft node, if there is one. */
+  readonly node?: NodeStats | undefined;
   readonly services: ServiceStats;
   readonly clock: Pick<Clock, 'now'>;
   readonly quotaBytes: number;
@@ -35,6 +35,7 @@ export class MemberMetrics {
       const gauge: Gauge = new Gauge({ name, help, registers, collect: () => gauge.set(Number(read())) });
     }
     for (const [name, help, read] of countersOf(deps)) readCounter(registry, name, help, read);
+    if (deps.node !== undefined) addNodeMetrics(registry, deps.node);
     const { memberId } = replicator.status;
     const local = memberId.toString(16);
     for (const [name, label, value] of [
@@ -100,14 +101,7 @@ export class MemberMetrics {
     const unlisten = replicator.onLeaderChange((leader) => {
       if (leader !== undefined) leaders.inc();
     });
-    const countKeys = (): number => {
-      const { keys: stored } = store.state;
-      return stored.index.count(
-        { single: false, start: keyToString(new Uint8Array()), end: undefined },
-        stored.revision,
-      );
-    };
-    let keys = countKeys();
+    let keys = store.countKeys();
     const name = 'etcd_debugging_mvcc_keys_total';
     const present: Gauge = new Gauge({
       name,
@@ -133,7 +127,7 @@ export class MemberMetrics {
       leaseRevoked: () => revoked.inc(),
       assigned: ignore,
       revoked: ignore,
-      restored: () => (keys = countKeys()),
+      restored: () => (keys = store.countKeys()),
     });
     this.#stop = () => {
       unlisten();
@@ -148,19 +142,32 @@ export class MemberMetrics {
 
 const alarmNames: Readonly<Record<number, string>> = { 1: 'NOSPACE', 2: 'CORRUPT' };
 
-function countersOf({ node, services }: MemberMetricsDeps) {
-  const { leases, watches } = services;
-  return [
+function addNodeMetrics(registry: Registry, node: NodeStats): void {
+  for (const [name, help, read] of [
     ['etcd_server_slow_apply_total', 'Batches of entries that were slow to apply.', () => node.slowApplies],
     ['etcd_server_slow_read_indexes_total', 'ReadIndex requests that were retried.', () => node.slowReads],
     ['etcd_server_heartbeat_send_failures_total', 'Heartbeats that were sent late.', () => node.lateHeartbeats],
+  ] as const) {
+    readCounter(registry, name, help, read);
+  }
+  const installing: Gauge = new Gauge({
+    name: 'etcd_server_snapshot_apply_in_progress_total',
+    help: 'Whether the member is installing a snapshot from the leader.',
+    registers: [registry],
+    collect: () => installing.set(Number(node.isInstalling)),
+  });
+}
+
+function countersOf({ services }: MemberMetricsDeps) {
+  const { leases, watches } = services;
+  return [
     ['etcd_debugging_server_lease_expired_total', 'Leases that expired.', () => leases.expirations],
     ['etcd_debugging_lease_renewed_total', 'Renewals of leases by this member as leader.', () => leases.renewals],
     ['etcd_debugging_mvcc_events_total', 'Events sent to watchers.', () => watches.sentEvents],
   ] as const satisfies readonly (readonly [string, string, () => number])[];
 }
 
-function gaugesOf({ node, services, store, replicator, quotaBytes }: MemberMetricsDeps) {
+function gaugesOf({ services, store, replicator, quotaBytes }: MemberMetricsDeps) {
   const { watches } = services;
   const status = () => replicator.status;
   return [
@@ -180,11 +187,6 @@ function gaugesOf({ node, services, store, replicator, quotaBytes }: MemberMetri
     ],
     ['etcd_debugging_mvcc_watcher_total', 'Open watchers.', () => watches.watcherCount],
     ['etcd_debugging_mvcc_slow_watcher_total', 'Watchers that are behind.', () => watches.unsyncedCount],
-    [
-      'etcd_server_snapshot_apply_in_progress_total',
-      'Whether the member is installing a snapshot from the leader.',
-      () => node.isInstalling,
-    ],
     ['etcd_debugging_auth_revision', 'Revision of users and roles.', () => store.state.auth.revision],
   ] as const satisfies readonly (readonly [string, string, () => bigint | boolean | number])[];
 }

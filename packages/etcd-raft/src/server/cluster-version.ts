@@ -1,11 +1,11 @@
-import type { EtcdStore } from '../store/etcd-store.js';
+import type { ServedStore } from '../store/served-store.js';
 import { Refusal } from '../store/etcd-errors.js';
 import { etcdVersion } from './server-options.js';
 
 const released = etcdVersion.replace(/\.\d+$/, '.0');
 
 /** The version that the cluster has agreed on, as in `3.7.0`: that of the release, or the target of a downgrade. */
-export function clusterVersion({ state }: Pick<EtcdStore, 'state'>): string {
+export function clusterVersion({ state }: Pick<ServedStore, 'state'>): string {
   return state.downgrade.version ?? released;
 }
 
@@ -18,7 +18,7 @@ export function withoutPatch(version: string): string {
  * The version that a downgrade to `written` goes to.
  * @throws Refusal unless it is one minor version back, and no other downgrade is under way
  */
-export function downgradeTarget(written: string, store: Pick<EtcdStore, 'state'>): string {
+export function downgradeTarget(written: string, store: Pick<ServedStore, 'state'>): string {
   const [major, minor] = versionOf(written);
   const [currentMajor, currentMinor] = versionOf(clusterVersion(store));
   if (major !== currentMajor || minor !== currentMinor - 1) throw new Refusal('invalid-downgrade-target');

@@ -7,6 +7,7 @@ import type { Handlers } from '@tikv-client/transport';
 import { SimpleTokens } from '../store/auth/simple-tokens.js';
 import { Refusal } from '../store/etcd-errors.js';
 import type { EtcdStore, StoreResult } from '../store/etcd-store.js';
+import type { ServedStore } from '../store/served-store.js';
 import { WatchHub } from '../store/watch/watch-hub.js';
 import { authHandlers } from './auth-service.js';
 import { Claims } from './claim.js';
@@ -78,6 +79,18 @@ export interface EtcdServices {
  * ```
  */
 export function createEtcdServices(deps: EtcdServicesDeps, options: EtcdServiceOptions = {}): EtcdServices {
+  return serveStore(deps, options);
+}
+
+/** Dependencies of `serveStore`. */
+export interface ServeStoreDeps extends Omit<EtcdServicesDeps, 'store'> {
+  readonly store: ServedStore;
+  /** Returns the milliseconds against which leases expire. @default the monotonic clock */
+  readonly leaseTime?: (() => number) | undefined;
+}
+
+/** Like `createEtcdServices`, for any kind of store. */
+export function serveStore(deps: ServeStoreDeps, options: EtcdServiceOptions): EtcdServices {
   const { store, replicator, signedTokens } = deps;
   const { clock = systemClock, random = systemRandom, logger = silentLogger } = deps;
   const resolved = resolveServiceOptions(options);
@@ -86,9 +99,9 @@ export function createEtcdServices(deps: EtcdServicesDeps, options: EtcdServiceO
   const compactRevision = (): number => store.state.keys.compactRevision;
   const failed = (error: unknown): void =>
     logger.error('failed to read history for watchers', { error: String(error) });
-  const records = () => store.records();
-  const hub = new WatchHub({ records, clock, compactRevision, failed }, store.state.keys.revision);
-  const keeper = new LeaseKeeper(member);
+  const history = () => store.history();
+  const hub = new WatchHub({ history, clock, compactRevision, failed }, store.state.keys.revision);
+  const keeper = new LeaseKeeper(member, deps.leaseTime);
   const quota = new Quota(member);
   const unobserve = store.observe({
     changed: (revision, changes) => {

@@ -3,7 +3,7 @@ import { kvMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Handlers } from '@tikv-client/transport';
-import type { PermissionCheck } from '../store/auth/check-permission.js';
+import type { ReadPermissions } from '../store/served-store.js';
 import type { StoredDeletion, StoredResponse, StoredTxn } from '../store/apply/stored-response.js';
 import { putCost, txnCost } from '../store/apply/quota-cost.js';
 import { isReadOnly, isSerializable } from '../store/apply/txn.js';
@@ -180,7 +180,7 @@ export class KvService {
   /** Reads this member's state, synchronously if possible. Fails if the permissions change during the read. */
   #read<Response>(
     call: CallContext,
-    read: (caller: Caller, permission: PermissionCheck) => Awaitable<Response>,
+    read: (caller: Caller, permission: ReadPermissions) => Awaitable<Response>,
   ): Awaitable<Response> {
     const { auth, permission } = this.#member.store.state;
     return continueWith(this.#member.callerOrAnonymous(call), (caller) =>

@@ -2,7 +2,7 @@ import type { Timer } from '@tikv-client/runtime';
 import type { Caller } from '../store/auth/auth-table.js';
 import { Refusal, UndeterminedOutcome } from '../store/etcd-errors.js';
 import { LeaseClock } from '../store/lease/lease-clock.js';
-import type { Lease } from '../store/lease/lease-table.js';
+import type { LeaseTtl } from '../store/lease/lease-table.js';
 import type { LeaseTime } from '../store/lease/lease-times.js';
 import { leaseAnswers, leaseQuestions } from './lease-questions.js';
 import type { LeaseAnswer, LeaseQuestion } from './lease-questions.js';
@@ -31,6 +31,7 @@ const confirmedFor = 2;
 export class LeaseKeeper {
   readonly #member: ServedMember;
   readonly #clock = new LeaseClock();
+  readonly #leaseTime: () => number;
   readonly #unlisten: () => void;
   #timer: Timer | undefined;
   #revoking = 0;
@@ -43,8 +44,10 @@ export class LeaseKeeper {
   #renewals = 0;
   #expirations = 0;
 
-  constructor(member: ServedMember) {
+  /** `leaseTime` returns the milliseconds against which leases expire. By default that is the monotonic clock. */
+  constructor(member: ServedMember, leaseTime?: () => number) {
     this.#member = member;
+    this.#leaseTime = leaseTime ?? (() => this.#now());
     this.#unlisten = member.replicator.onLeaderChange(() => this.#leaderChanged());
     // `answer` and `ask` are the names that every `Replicator` has, and that existing wrappers intercept.
     member.replicator.answer((question) => this.#answer(leaseQuestions.decode(question)));
@@ -69,8 +72,8 @@ export class LeaseKeeper {
     this.#wakeAll();
   }
 
-  granted(lease: Lease): void {
-    this.#clock.granted(lease, this.#now());
+  granted(lease: LeaseTtl): void {
+    this.#clock.granted(lease, this.#leaseTime());
   }
 
   revoked(id: bigint): void {
@@ -104,7 +107,7 @@ export class LeaseKeeper {
 
   /** Those that end first come first, where this member leads; elsewhere as they were granted. */
   byExpiry(ids: readonly bigint[]): bigint[] {
-    const now = this.#now();
+    const now = this.#leaseTime();
     const left = (id: bigint): number => this.#clock.remainingMs(id, now) ?? 0;
     return ids.toSorted((a, b) => left(a) - left(b));
   }
@@ -151,17 +154,18 @@ export class LeaseKeeper {
   /** Undefined when this member does not lead for certain. */
   async #answerAsLeader({ kind, id }: LeaseQuestion, call: CallContext): Promise<LeaseAnswer | undefined> {
     if (!(await this.#confirmLeadership(call)) || !this.#clock.isPrimary) return undefined;
-    const { leases } = this.#member.store.state;
     // What was granted a moment ago may be committed and not applied here, or applied and not in the engine: then the clock is not told yet.
-    if (this.#clock.remainingMs(id, this.#now()) === undefined || kind === 'timeToLive')
+    if (this.#clock.remainingMs(id, this.#leaseTime()) === undefined || kind === 'timeToLive')
       await this.#member.catchUp(call);
-    const lease = leases.get(id);
+    // Only a leader is sure to have the leases.
+    if (!this.#clock.isPrimary) return undefined;
+    const lease = this.#member.store.state.leases.get(id);
     if (lease === undefined) return { known: false, ttl: 0n, granted: 0n };
-    const left = this.#clock.remainingMs(id, this.#now());
+    const left = this.#clock.remainingMs(id, this.#leaseTime());
     // Granted since, and still being written.
     if (left === undefined) return undefined;
     if (kind === 'timeToLive') return { known: true, ttl: BigInt(Math.trunc(left / 1000)), granted: lease.ttl };
-    if (this.#clock.renew(lease, this.#now())) {
+    if (this.#clock.renew(lease, this.#leaseTime())) {
       this.#renewals += 1;
       // The next leader would take the renewed lease for an old one.
       if (lease.remainingTtl > 0n && !(await this.#noteRenewed(id))) return undefined;
@@ -219,7 +223,11 @@ export class LeaseKeeper {
     void this.#member.replicator.linearize().then(
       () => {
         if (this.#isClosed || !this.#member.isLeader || this.#member.replicator.status.term !== term) return;
-        this.#clock.promote(this.#member.store.state.leases.all(), this.#now(), this.#member.options.electionTimeoutMs);
+        this.#clock.promote(
+          this.#member.store.state.leases.all(),
+          this.#leaseTime(),
+          this.#member.options.electionTimeoutMs,
+        );
       },
       () => {
         if (!this.#isClosed) this.#member.clock.setTimer(tickMs, () => this.#leaderChanged());
@@ -240,7 +248,7 @@ export class LeaseKeeper {
     if (!this.#clock.isPrimary) return;
     const room = revocationsAtOnce - this.#revoking;
     // Asked also when there is no room: it notices pauses by how often it is.
-    const expired = this.#clock.expired(this.#now(), room > 0 ? revocationsPerTick : 0);
+    const expired = this.#clock.expired(this.#leaseTime(), room > 0 ? revocationsPerTick : 0);
     if (expired.length === 0) return;
     const { term } = this.#member.replicator.status;
     const waiting = expired.values();
@@ -249,7 +257,7 @@ export class LeaseKeeper {
       for (const ID of waiting) {
         if (this.#isClosed || !this.#member.isLeader) break;
         // While it waited here it may have been revoked, and another one been granted under its id.
-        if ((this.#clock.remainingMs(ID, this.#now()) ?? Infinity) > 0) continue;
+        if ((this.#clock.remainingMs(ID, this.#leaseTime()) ?? Infinity) > 0) continue;
         // What fails is tried again: the lease stays among the expired ones.
         await this.#member.propose(command('expireLease', { ID, term }), unbounded(), nobody).then(
           () => (this.#expirations += 1),
@@ -268,7 +276,7 @@ export class LeaseKeeper {
     const { leaseCheckpointIntervalMs: interval } = this.#member.options;
     if (interval === 0 || !this.#clock.isPrimary || this.#now() < this.#checkpointAt) return;
     this.#checkpointAt = this.#now() + interval;
-    const due = this.#clock.checkpoints(this.#member.store.state.leases.all(), this.#now(), interval);
+    const due = this.#clock.checkpoints(this.#member.store.state.leases.all(), this.#leaseTime(), interval);
     for (let start = 0; start < due.length; start += checkpointsPerEntry) {
       this.#checkpoint(due.slice(start, start + checkpointsPerEntry)).catch((error: unknown) => {
         this.#member.logger.debug('failed to checkpoint leases', { error: String(error) });

@@ -1,7 +1,7 @@
 import { leaseMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import type { Handlers, ServerCall } from '@tikv-client/transport';
-import type { PermissionCheck } from '../store/auth/check-permission.js';
+import type { Caller } from '../store/auth/auth-table.js';
 import { leaseCost } from '../store/apply/quota-cost.js';
 import { keyFromString } from '../store/key-string.js';
 import { Refusal } from '../store/etcd-errors.js';
@@ -81,47 +81,43 @@ export class LeaseService {
   }
 
   async #renew(id: bigint, call: ServerCall): Promise<bigint> {
-    await this.#checkLease(id, call, (permission, caller) => permission.leaseWrite(caller, id));
+    const { store } = this.#member;
+    const caller = store.state.auth.enabled ? await this.#restrictedCaller(call) : undefined;
+    if (caller !== undefined) {
+      store.state.permission.writeKeys(caller, await (store.keysToRenew?.(id) ?? store.leaseKeys(id)));
+    }
     return this.#keeper.renew(id, call);
   }
 
   async #timeToLive({ ID, keys }: rpc.LeaseTimeToLiveRequest, call: ServerCall): Promise<rpc.LeaseTimeToLiveResponse> {
-    await this.#member.requireCaller(call);
-    if (keys) await this.#checkLease(ID, call, (permission, caller) => permission.leaseRead(caller, ID));
-    const authRevision = this.#member.store.state.auth.revision;
+    const { store } = this.#member;
+    const caller = await this.#restrictedCaller(call);
+    if (keys && caller !== undefined) store.state.permission.readKeys(caller, await store.leaseKeys(ID));
+    const authRevision = store.state.auth.revision;
     const found = await this.#keeper.timeToLive(ID, call);
-    const { auth, leases } = this.#member.store.state;
+    const { auth } = store.state;
     if (keys && auth.enabled && auth.revision !== authRevision) throw new Refusal('old-auth-revision');
     // The leader has told of a state that this member may not have reached: its keys, or that they are gone with the lease.
     if (keys || found === undefined) await this.#member.catchUp(call);
     const header = this.#member.header();
     if (found === undefined) return { header, ID, TTL: -1n, grantedTTL: 0n, keys: [] };
-    const names = keys ? leases.keysOf(ID).map(keyFromString) : [];
+    const names = keys ? (await store.leaseKeys(ID)).map(keyFromString) : [];
     return { header, ID, TTL: found.ttl, grantedTTL: found.granted, keys: names };
   }
 
   async #leases(call: ServerCall): Promise<rpc.LeaseLeasesResponse> {
-    const { auth, leases, permission } = this.#member.store.state;
-    if (auth.enabled) {
-      await this.#member.requireCaller(call);
-      const caller = await this.#member.callerOrAnonymous(call);
-      for (const { id } of leases.all()) permission.leaseRead(caller, id);
-    }
-    const ids = [...leases.all()].map(({ id }) => id);
+    const { store } = this.#member;
+    const caller = await this.#restrictedCaller(call);
+    const ids = await store.leaseIds();
+    if (caller !== undefined) for (const id of ids) store.state.permission.readKeys(caller, await store.leaseKeys(id));
     return { header: this.#member.header(), leases: this.#keeper.byExpiry(ids).map((ID) => ({ ID })) };
   }
 
-  async #checkLease(
-    id: bigint,
-    call: ServerCall,
-    check: (permission: PermissionCheck, caller: { user: string; authRevision: number }) => void,
-  ): Promise<void> {
-    const { auth, leases, permission } = this.#member.store.state;
-    if (!auth.enabled) return;
+  /** Returns the caller if its access to a lease depends on the lease's keys. @throws Refusal without a valid token */
+  async #restrictedCaller(call: ServerCall): Promise<Caller | undefined> {
     await this.#member.requireCaller(call);
-    if (leases.get(id) !== undefined) {
-      check(permission, await this.#member.callerOrAnonymous(call));
-    }
+    const caller = await this.#member.callerOrAnonymous(call);
+    return this.#member.store.state.auth.isAdmin(caller) ? undefined : caller;
   }
 
   /** Positive, 63 bits. */

@@ -8,14 +8,15 @@ import { anonymous } from '../store/auth/auth-table.js';
 import type { Caller } from '../store/auth/auth-table.js';
 import { encodeCommand } from '../store/command.js';
 import type { Command, CommandKind } from '../store/command.js';
-import type { EtcdStore, StoreResult } from '../store/etcd-store.js';
+import type { StoreResult } from '../store/etcd-store.js';
+import type { ServedStore } from '../store/served-store.js';
 import { Refusal } from '../store/etcd-errors.js';
 import type { SignedTokens } from './signed-tokens.js';
 import { toEtcdError } from './to-etcd-error.js';
 import type { ResolvedServiceOptions } from './server-options.js';
 
 export interface ServedMemberDeps {
-  readonly store: EtcdStore;
+  readonly store: ServedStore;
   readonly replicator: Replicator<StoreResult>;
   readonly clock: Clock;
   readonly random: Random;
@@ -34,7 +35,7 @@ export interface CallContext extends Pick<ServerCall, 'metadata' | 'signal' | 'd
 
 /** The member as its services use it: authentication, proposals, linearizable reads and response headers. */
 export class ServedMember {
-  readonly store: EtcdStore;
+  readonly store: ServedStore;
   readonly replicator: Replicator<StoreResult>;
   readonly clock: Clock;
   readonly random: Random;

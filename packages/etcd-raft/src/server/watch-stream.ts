@@ -6,7 +6,6 @@ import type { ServerCall } from '@tikv-client/transport';
 import { continueWith } from '../store/continue-with.js';
 import type { Change } from '../store/mvcc/key-value-store.js';
 import { keyRange } from '../store/mvcc/key-range.js';
-import { RecordMissing } from '../store/mvcc/record-store.js';
 import { EtcdServerError, Refusal } from '../store/etcd-errors.js';
 import type { WatchHub } from '../store/watch/watch-hub.js';
 import { memoryOf } from '../store/watch/watcher.js';
@@ -93,7 +92,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     watch.isIdle = false;
     const { id, fragment, prevKv } = watch;
     const write = (some: readonly Change[]): Awaitable<Uint8Array[]> =>
-      continueWith(prevKv ? this.#previousRecords(some) : [], (previous) => {
+      continueWith(prevKv ? this.#member.store.previousRecords(some) : [], (previous) => {
         const events = some.map((change, place) => encodeEvent(change, previous[place]));
         // Of a million nobody needs each one, unless it is to be seen where a response can end.
         return fragment || some.length === changes.length ? events : [Buffer.concat(events)];
@@ -225,29 +224,6 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
       this.#armProgressTimer();
     });
     this.#progressTimer.unref();
-  }
-
-  /** The records that keys had before these changes; none for a new key, nor where compaction has taken it. */
-  #previousRecords(
-    changes: readonly Change[],
-  ): readonly (Uint8Array | undefined)[] | Promise<readonly (Uint8Array | undefined)[]> {
-    const { keys } = this.#member.store.state;
-    const { compactRevision } = keys;
-    const states = changes.map(({ key, main, created }) =>
-      created === main || main - 1 < compactRevision ? undefined : keys.index.at(key, main - 1),
-    );
-    const found = keys.records.readBytes(states.filter((state) => state !== undefined));
-    const align = (records: readonly Uint8Array[]): readonly (Uint8Array | undefined)[] => {
-      let next = 0;
-      return states.map((state) => (state === undefined ? undefined : records[next++]));
-    };
-    if (!(found instanceof Promise)) return align(found);
-    return found.then(align, (error: unknown) => {
-      const now = this.#member.store.state.keys;
-      const isCompacted = now !== keys || now.compactRevision !== compactRevision;
-      if (error instanceof RecordMissing && isCompacted) return this.#previousRecords(changes);
-      throw error;
-    });
   }
 
   #head(watchId: bigint, revision: number): Omit<rpc.WatchResponse, 'events' | 'fragment'> {

@@ -1,5 +1,5 @@
 import { etcdserverpb } from '@tikv-client/etcd-proto';
-import type { StoreWrites } from './store-writes.js';
+import type { WriteSink } from './store-writes.js';
 
 const { AlarmType } = etcdserverpb;
 type AlarmType = etcdserverpb.AlarmType;
@@ -7,10 +7,10 @@ type AlarmMember = etcdserverpb.AlarmMember;
 
 /** The active alarms. An alarm of one member stops writes on all members. */
 export class AlarmTable {
-  readonly #writes: StoreWrites;
+  readonly #writes: WriteSink;
   readonly #alarms = new Map<string, AlarmMember>();
 
-  constructor(writes: StoreWrites) {
+  constructor(writes: WriteSink) {
     this.#writes = writes;
   }
 

@@ -90,13 +90,19 @@ export function encodeCommand({ kind, request, caller }: Command): Uint8Array {
   return out;
 }
 
-/** Decodes a command. The request's byte fields are views of `data`. */
-export function decodeCommand(data: Uint8Array): Command {
+/** Returns the kind of an encoded command. */
+export function commandKind(data: Uint8Array): CommandKind {
   if (data[0] !== formatVersion) {
     throw new Error(`a command in the log has format ${data[0]}; this version reads format ${formatVersion}`);
   }
   const kind = kinds.get(data[1] ?? 0);
   if (kind === undefined) throw new Error(`a command in the log has kind ${data[1]}, which this version does not know`);
+  return kind;
+}
+
+/** Decodes a command. The request's byte fields are views of `data`. */
+export function decodeCommand(data: Uint8Array): Command {
+  const kind = commandKind(data);
   const bodyStart = headerBytes + (data[10]! | (data[11]! << 8));
   const caller = bodyStart === headerBytes ? anonymousAt(data) : callerOf(data, bodyStart);
   if (kind === 'put') return { kind, request: readPut(data, bodyStart), caller };

@@ -1,14 +1,14 @@
-import type { StoreWrites } from './store-writes.js';
+import type { WriteSink } from './store-writes.js';
 
 /** Where the target stands in the family `meta`. */
 export const downgradeKey: Buffer = Buffer.from('downgrade');
 
 /** The version that the cluster is told to count as, on its way to an older release. */
 export class DowngradeTarget {
-  readonly #writes: StoreWrites;
+  readonly #writes: WriteSink;
   #version: string | undefined;
 
-  constructor(writes: StoreWrites) {
+  constructor(writes: WriteSink) {
     this.#writes = writes;
   }
 

@@ -6,8 +6,12 @@ import type { Clock } from '@tikv-client/runtime';
 import { applyCommand } from './apply/apply-command.js';
 import type { ApplyEvents } from './apply/apply-command.js';
 import { runTxn } from './apply/txn.js';
+import { databaseBytes } from './database-bytes.js';
 import { decodeCommand } from './command.js';
 import { continueWith } from './continue-with.js';
+import type { KeyString } from './key-string.js';
+import type { Change } from './mvcc/key-value-store.js';
+import { readPreviousRecords } from './mvcc/previous-records.js';
 import { removeCompacted } from './mvcc/compaction.js';
 import { hashKeys } from './mvcc/store-hash.js';
 import { decodeRange, readStoredRange } from './mvcc/stored-range.js';
@@ -17,25 +21,19 @@ import type { StoreHash } from './mvcc/store-hash.js';
 import { Refusal } from './etcd-errors.js';
 import { RecordMissing } from './mvcc/record-store.js';
 import { pairsOf, readSnapshot, writeSnapshot } from './store-snapshot.js';
-import type { StoredPair } from './store-snapshot.js';
+import type { ServedStore, StoreObserver, StoreSnapshot } from './served-store.js';
 import { engineFamilies, StoreSpace } from './store-space.js';
 import type { SpaceSnapshot } from './store-space.js';
 import { loadState, saveStatus } from './store-storage.js';
 import { createState } from './store-state.js';
 import type { StoreState } from './store-state.js';
+import { storedHistory } from './watch/change-history.js';
+import type { ChangeHistory } from './watch/change-history.js';
 import { TurnBudget, turnsOf } from './work-in-turns.js';
 import type { NextTurn } from './work-in-turns.js';
 
 /** The result of applying a command: etcd's response message, with only the revision in its header, or an error. */
 export type StoreResult = object;
-
-/** A listener for the changes of an `EtcdStore`. It is notified after they have been written to the engine. */
-export interface StoreObserver extends ApplyEvents {
-  /** Called when a snapshot has replaced the whole state. */
-  restored(): void;
-  /** Called after each batch of entries, even if it changed nothing. */
-  applied?(): void;
-}
 
 /** Dependencies of `EtcdStore.open`. */
 export interface StoreDeps {
@@ -48,17 +46,6 @@ export interface StoreDeps {
   readonly engine?: OrderedEngine | undefined;
 }
 
-/** A point-in-time view of a store. */
-export interface StoreSnapshot {
-  /** Iterates over the stored pairs, ordered by column family and key. */
-  pairs(): AsyncIterable<readonly StoredPair[]>;
-  chunks(): AsyncIterable<Uint8Array>;
-  /** Releases the snapshot. Idempotent. */
-  close(): void;
-}
-
-const pageBytes = 4096;
-const emptyBytes = 5 * pageBytes;
 const leaseBytes = 24;
 const rememberedHashes = 10;
 
@@ -66,7 +53,7 @@ const rememberedHashes = 10;
  * etcd's MVCC store, leases, users and alarms as a replicated state machine. It applies commands in log order, and can
  * be read at any time.
  */
-export class EtcdStore implements StateMachine<StoreResult> {
+export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   /** Makes the applied state durable. Defined only if the engine is persistent. */
   readonly persist: StateMachine<StoreResult>['persist'];
   readonly #engine: OrderedEngine;
@@ -132,10 +119,36 @@ export class EtcdStore implements StateMachine<StoreResult> {
     return this.#space.snapshot();
   }
 
+  /** Returns a snapshot of the changes since the last compaction. The caller must close it. */
+  history(): ChangeHistory {
+    return storedHistory(this.records(), this.#nextTurn);
+  }
+
+  /** Returns the record that each key had before its change, unless the key is new or that revision is compacted. */
+  previousRecords(changes: readonly Change[]): Awaitable<readonly (Uint8Array | undefined)[]> {
+    return this.#read(({ keys }) => readPreviousRecords(keys, changes));
+  }
+
+  /** Returns the IDs of all leases. */
+  leaseIds(): readonly bigint[] {
+    return Array.from(this.#state.leases.all(), ({ id }) => id);
+  }
+
+  /** Returns the keys that are attached to a lease, as latin1 strings. */
+  leaseKeys(id: bigint): readonly KeyString[] {
+    return this.#state.leases.keysOf(id);
+  }
+
+  /** Returns the number of live keys. */
+  countKeys(): number {
+    const { index, revision } = this.#state.keys;
+    return index.count({ single: false, start: '', end: undefined }, revision);
+  }
+
   /** The size in use, in bytes. As in etcd's database file, it counts whole pages and is not 0 for an empty store. */
   get bytesInUse(): number {
     const { keys, leases } = this.#state;
-    return emptyBytes + Math.ceil((keys.records.bytes + leases.size * leaseBytes) / pageBytes) * pageBytes;
+    return databaseBytes(keys.records.bytes + leases.size * leaseBytes);
   }
 
   /** The allocated size in bytes, to which the quota applies. */

@@ -26,7 +26,7 @@ export class StoreWorld {
       throw error;
     };
     const { state } = store;
-    this.#hub = new WatchHub({ records: () => store.records(), clock, compactRevision, failed }, state.keys.revision);
+    this.#hub = new WatchHub({ history: () => store.history(), clock, compactRevision, failed }, state.keys.revision);
     store.observe({
       changed: (revision, changes) => this.#hub.changed(revision, changes),
       restored: () => this.#hub.restored(store.state.keys.revision),

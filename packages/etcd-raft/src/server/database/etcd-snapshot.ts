@@ -1,4 +1,4 @@
-import type { StoreSnapshot } from '../../store/etcd-store.js';
+import type { StoreSnapshot } from '../../store/served-store.js';
 import { decodeRevisionKey, revisionKey } from '../../store/mvcc/revision.js';
 import type { StoredPair } from '../../store/store-snapshot.js';
 import { decodeStatus, statusKey } from '../../store/store-storage.js';

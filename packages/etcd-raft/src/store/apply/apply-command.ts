@@ -15,6 +15,7 @@ import { continueWith } from '../continue-with.js';
 import { sortInTurns } from '../work-in-turns.js';
 import type { TurnBudget } from '../work-in-turns.js';
 import { deleteKeys, runTxn } from './txn.js';
+import type { ExternalRanges } from './txn.js';
 
 const { AlarmRequest_AlarmAction: AlarmAction, AlarmType, DowngradeRequest_DowngradeAction: DowngradeAction } = rpc;
 
@@ -33,6 +34,11 @@ export interface ApplyEvents extends TokenEvents {
   compacted(revision: number, before: number): void;
 }
 
+/** The state that a command is applied to. It may hold only the keys and leases that the command can touch. */
+export interface AppliedState extends Omit<StoreState, 'writes'> {
+  readonly readElsewhere?: ExternalRanges | undefined;
+}
+
 /** The position of a command in the log. */
 export interface EntryPosition {
   readonly index: bigint;
@@ -49,7 +55,7 @@ export interface EntryPosition {
  * @throws Refusal without having changed anything
  */
 export function applyCommand(
-  state: StoreState,
+  state: AppliedState,
   events: ApplyEvents,
   command: Command,
   position: EntryPosition,
@@ -57,7 +63,7 @@ export function applyCommand(
 ): Awaitable<object> {
   checkAlarms(state, command);
   if (command.kind === 'put') return applyPut(state, events, command);
-  const { keys, leases, auth, alarms, downgrade, permission } = state;
+  const { keys, leases, auth, alarms, downgrade, permission, readElsewhere } = state;
   const { caller } = command;
   const { isAwaited = true } = position;
   const write = (run: (txn: WriteTxn) => Awaitable<object>): Awaitable<object> => {
@@ -74,7 +80,7 @@ export function applyCommand(
     case 'txn': {
       const { request } = command;
       permission.txn(caller, request);
-      return write((txn) => runTxn({ store: keys, write: txn, budget, isAwaited }, request));
+      return write((txn) => runTxn({ store: keys, write: txn, budget, isAwaited, readElsewhere }, request));
     }
     case 'compact': {
       const { revision } = command.request;
@@ -124,7 +130,7 @@ export function applyCommand(
 }
 
 /** Applies a put. It has a separate path because most commands are puts that need no read. */
-function applyPut({ keys, permission }: StoreState, events: ApplyEvents, command: Command<'put'>): Awaitable<object> {
+function applyPut({ keys, permission }: AppliedState, events: ApplyEvents, command: Command<'put'>): Awaitable<object> {
   const { caller, request } = command;
   permission.put(caller, request);
   operations.checkPut(keys, request);
@@ -148,7 +154,7 @@ function commitWrite(keys: KeyValueStore, events: ApplyEvents, txn: WriteTxn, re
 
 /** Deletes a lease and its keys, in key order and at one revision. */
 function revokeLease(
-  state: StoreState,
+  state: AppliedState,
   events: ApplyEvents,
   txn: WriteTxn,
   id: bigint,
@@ -170,7 +176,7 @@ function inOrder(one: string, other: string): number {
 }
 
 /** Rejects commands that need space under the NOSPACE alarm, and all key and lease changes under the CORRUPT alarm. */
-function checkAlarms({ alarms }: StoreState, { kind, request }: Command): void {
+function checkAlarms({ alarms }: AppliedState, { kind, request }: Command): void {
   if (alarms.has(AlarmType.CORRUPT)) {
     if (stoppedByCorruption.has(kind)) throw new Refusal('corrupt');
   }

@@ -9,6 +9,7 @@ import type { KeyValueStore, WriteTxn } from '../mvcc/key-value-store.js';
 import type { RecordReader } from '../mvcc/record-store.js';
 import { headerAt } from '../mvcc/range-read.js';
 import { findKeys, findRange, finishRange, readRecords, recordsOf } from '../mvcc/stored-range.js';
+import type { StoredRange } from '../mvcc/stored-range.js';
 import type { TurnBudget } from '../work-in-turns.js';
 import * as operations from './key-operations.js';
 import type { StoredDeletion, StoredResponse, StoredTxn } from './stored-response.js';
@@ -25,7 +26,11 @@ export interface TxnWork {
   readonly budget: TurnBudget;
   /** False if no caller waits for the response, which then omits what was read. */
   readonly isAwaited: boolean;
+  readonly readElsewhere?: ExternalRanges | undefined;
 }
+
+/** Serves the ranges that a partly loaded store does not hold. Returns `undefined` for those that it does. */
+export type ExternalRanges = (request: etcdserverpb.RangeRequest) => Promise<StoredRange> | undefined;
 
 /**
  * Runs a transaction in three steps: evaluate the conditions on the previous state, check the chosen operations, and
@@ -155,10 +160,16 @@ function* fillAll(
 
 /** Looks up a range, including the transaction's earlier changes. */
 function findRecords(
-  { store, write, budget }: TxnWork,
+  { store, write, budget, readElsewhere }: TxnWork,
   request: etcdserverpb.RangeRequest,
 ): Awaitable<Unfilled<StoredResponse>> {
   const { revision } = write;
+  const external = readElsewhere?.(request);
+  if (external !== undefined) {
+    return external.then((found) =>
+      answerOf('range', { wanted: none, fill: () => ({ ...found, header: headerAt(revision) }) }),
+    );
+  }
   const { nextTurn } = budget;
   const at = request.revision > 0n ? Number(request.revision) : revision;
   return continueWith(findRange(store, request, { revision, at }, nextTurn), (found) =>

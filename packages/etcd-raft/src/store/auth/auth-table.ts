@@ -1,5 +1,5 @@
 import { authpb } from '@tikv-client/etcd-proto';
-import type { StoreWrites } from '../store-writes.js';
+import type { WriteSink } from '../store-writes.js';
 import { keyToString } from '../key-string.js';
 import { Refusal } from '../etcd-errors.js';
 import { Intervals } from './intervals.js';
@@ -28,14 +28,14 @@ interface Permissions {
 
 /** The replicated users and roles, and whether authentication is enabled. Tokens are local to each member. */
 export class AuthTable {
-  readonly #writes: StoreWrites;
+  readonly #writes: WriteSink;
   readonly #users = new Map<string, authpb.User>();
   readonly #roles = new Map<string, authpb.Role>();
   readonly #permissions = new Map<string, Permissions>();
   #enabled = false;
   #revision = 1;
 
-  constructor(writes: StoreWrites) {
+  constructor(writes: WriteSink) {
     this.#writes = writes;
   }
 

@@ -1,6 +1,7 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { AuthTable, Caller } from './auth-table.js';
 import { keyFromString } from '../key-string.js';
+import type { KeyString } from '../key-string.js';
 import type { LeaseTable } from '../lease/lease-table.js';
 
 const oneKey = new Uint8Array(0);
@@ -8,9 +9,9 @@ const oneKey = new Uint8Array(0);
 /** The permission checks of key and lease requests, as in etcd. Each method throws a `Refusal` if access is denied. */
 export class PermissionCheck {
   readonly #auth: AuthTable;
-  readonly #leases: LeaseTable;
+  readonly #leases: Pick<LeaseTable, 'keysOf'>;
 
-  constructor(auth: AuthTable, leases: LeaseTable) {
+  constructor(auth: AuthTable, leases: Pick<LeaseTable, 'keysOf'>) {
     this.#auth = auth;
     this.#leases = leases;
   }
@@ -57,12 +58,18 @@ export class PermissionCheck {
 
   /** Attaching to, renewing or revoking a lease affects all its keys, so it needs write access to them. */
   leaseWrite(caller: Caller, id: bigint): void {
-    if (this.#auth.isAdmin(caller)) return;
-    for (const key of this.#leases.keysOf(id)) this.#auth.requireWrite(caller, keyFromString(key), oneKey);
+    if (!this.#auth.isAdmin(caller)) this.writeKeys(caller, this.#leases.keysOf(id));
   }
 
   leaseRead(caller: Caller, id: bigint): void {
-    if (this.#auth.isAdmin(caller)) return;
-    for (const key of this.#leases.keysOf(id)) this.#auth.requireRead(caller, keyFromString(key), oneKey);
+    if (!this.#auth.isAdmin(caller)) this.readKeys(caller, this.#leases.keysOf(id));
+  }
+
+  writeKeys(caller: Caller, keys: readonly KeyString[]): void {
+    for (const key of keys) this.#auth.requireWrite(caller, keyFromString(key), oneKey);
+  }
+
+  readKeys(caller: Caller, keys: readonly KeyString[]): void {
+    for (const key of keys) this.#auth.requireRead(caller, keyFromString(key), oneKey);
   }
 }

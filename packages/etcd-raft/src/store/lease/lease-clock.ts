@@ -1,4 +1,4 @@
-import type { Lease } from './lease-table.js';
+import type { LeaseTtl } from './lease-table.js';
 import type { LeaseTime } from './lease-times.js';
 
 /** An expired lease whose revocation has not come true is tried again after this. */
@@ -30,7 +30,7 @@ export class LeaseClock {
   }
 
   /** This member leads now. `extendMs` makes up for the time without a leader. */
-  promote(leases: Iterable<Lease>, now: number, extendMs: number): void {
+  promote(leases: Iterable<LeaseTtl>, now: number, extendMs: number): void {
     this.#expiries = new Map();
     this.#earliest = Infinity;
     this.#seenAt = now;
@@ -55,7 +55,7 @@ export class LeaseClock {
     this.#spared.clear();
   }
 
-  granted(lease: Lease, now: number): void {
+  granted(lease: LeaseTtl, now: number): void {
     this.#look(now);
     if (this.#expiries !== undefined) this.#set(lease.id, now + Number(lease.ttl) * 1000);
   }
@@ -67,7 +67,7 @@ export class LeaseClock {
   }
 
   /** False when the lease is over: it waits for its revocation and cannot be saved any more. */
-  renew(lease: Lease, now: number): boolean {
+  renew(lease: LeaseTtl, now: number): boolean {
     this.#look(now);
     const end = this.#expiries?.get(lease.id);
     if (end === undefined || end <= now) return false;
@@ -102,7 +102,7 @@ export class LeaseClock {
   }
 
   /** What is left of long leases that nobody has renewed for `intervalMs`, in whole seconds, so that a new leader need not begin anew. */
-  checkpoints(leases: Iterable<Lease>, now: number, intervalMs: number): LeaseTime[] {
+  checkpoints(leases: Iterable<LeaseTtl>, now: number, intervalMs: number): LeaseTime[] {
     this.#look(now);
     const due: LeaseTime[] = [];
     for (const { id, ttl } of leases) {
@@ -134,6 +134,6 @@ export class LeaseClock {
 }
 
 /** What a new leader gives a lease: what was left at its checkpoint, or all of it. */
-function remainingMs({ ttl, remainingTtl }: Lease): number {
+function remainingMs({ ttl, remainingTtl }: LeaseTtl): number {
   return Number(remainingTtl > 0n ? remainingTtl : ttl) * 1000;
 }

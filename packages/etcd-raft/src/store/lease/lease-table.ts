@@ -1,9 +1,12 @@
-import type { StoreWrites } from '../store-writes.js';
+import type { WriteSink } from '../store-writes.js';
 import type { KeyString } from '../key-string.js';
 import { Refusal } from '../etcd-errors.js';
 
 /** The maximum TTL, in seconds. */
 const maxTtl = 9_000_000_000n;
+
+/** A lease without its keys. */
+export type LeaseTtl = Omit<Lease, 'keys'>;
 
 export interface Lease {
   readonly id: bigint;
@@ -44,7 +47,7 @@ class MutableLease implements Lease {
 
 /** The replicated leases and their keys. The leader decides when they expire. */
 export class LeaseTable {
-  readonly #writes: StoreWrites;
+  readonly #writes: WriteSink;
   readonly #leases = new Map<bigint, MutableLease>();
   readonly #byKey = new Map<KeyString, bigint>();
   /** For each lease, the keys that the write in progress has deleted. */
@@ -52,7 +55,7 @@ export class LeaseTable {
   /** The new lease of each key that the write in progress has put. */
   readonly #joining = new Map<KeyString, bigint>();
 
-  constructor(writes: StoreWrites) {
+  constructor(writes: WriteSink) {
     this.#writes = writes;
   }
 

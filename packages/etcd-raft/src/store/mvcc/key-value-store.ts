@@ -43,15 +43,20 @@ export class KeyValueStore {
    * @throws Refusal `future-revision` or `compacted`
    */
   readRevision(requested: bigint, current = this.revision): number {
-    if (requested > BigInt(current)) throw new Refusal('future-revision');
-    const revision = requested <= 0n ? current : Number(requested);
-    if (revision < this.compactRevision) throw new Refusal('compacted');
-    return revision;
+    return readRevision(requested, current, this.compactRevision);
   }
 
   begin(): WriteTxn {
     return new WriteTxn(this);
   }
+}
+
+/** Like `KeyValueStore.readRevision`, for any store. */
+export function readRevision(requested: bigint, current: number, compactRevision: number): number {
+  if (requested > BigInt(current)) throw new Refusal('future-revision');
+  const revision = requested <= 0n ? current : Number(requested);
+  if (revision < compactRevision) throw new Refusal('compacted');
+  return revision;
 }
 
 /** The changes of one write. They share one new revision, and later reads inside the write see earlier changes. */

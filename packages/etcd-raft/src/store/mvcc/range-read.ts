@@ -43,7 +43,7 @@ export function isByValue({ sortTarget }: RangeRequest): boolean {
 }
 
 /** The keys that pass the filters of a request. */
-export function filtered(states: KeyState[], request: RangeRequest): KeyState[] {
+export function filtered<State extends KeyState>(states: State[], request: RangeRequest): State[] {
   if (!hasRevisionFilters(request)) return states;
   const [minMod, maxMod] = [Number(request.minModRevision), Number(request.maxModRevision)];
   const [minCreate, maxCreate] = [Number(request.minCreateRevision), Number(request.maxCreateRevision)];

@@ -1,7 +1,7 @@
 import type { Awaitable } from '@tikv-client/engine';
 import { mvccpb } from '@tikv-client/etcd-proto';
 import type { SpaceReader } from '../store-space.js';
-import type { StoreWrites } from '../store-writes.js';
+import type { WriteSink } from '../store-writes.js';
 import { continueWith } from '../continue-with.js';
 import { revisionName } from './recent-records.js';
 import type { RecentRecords } from './recent-records.js';
@@ -31,7 +31,7 @@ export type RecordReader = (revision: Revision) => mvccpb.KeyValue;
  */
 export class RecordStore {
   readonly #space: SpaceReader;
-  readonly #writes: StoreWrites;
+  readonly #writes: WriteSink;
   readonly #recent: RecentRecords | undefined;
   /** Records of revisions that are not in the engine yet, by `main` and `sub`. */
   #unwritten = new Map<number, Uint8Array[]>();
@@ -40,7 +40,7 @@ export class RecordStore {
   readonly #unwrittenReader = this.#reader(nothing);
 
   /** `recent` is a cache for an asynchronous engine. */
-  constructor(space: SpaceReader, writes: StoreWrites, recent?: RecentRecords) {
+  constructor(space: SpaceReader, writes: WriteSink, recent?: RecentRecords) {
     this.#space = space;
     this.#writes = writes;
     this.#recent = recent;

@@ -69,15 +69,23 @@ export function findRange(
   const most = request.countOnly ? 0 : range.scanLimit(request);
   const keys = keyRange(request.key, request.rangeEnd);
   const reverse = range.isDescendingByKey(request);
-  return continueWith(findKeys(store, keys, at, nextTurn, { most, countsAll, reverse }), ({ states, count }) => {
-    const passing = range.filtered(states, request);
-    const order = range.orderOf(request);
-    return continueWith(order === undefined ? passing : sortInTurns(passing, order, nextTurn), (ordered) => {
-      const { wanted, more } = range.isByValue(request)
-        ? { wanted: ordered, more: false }
-        : range.cut(ordered, request);
-      return { request, revision, states: wanted, more, count };
-    });
+  return continueWith(findKeys(store, keys, at, nextTurn, { most, countsAll, reverse }), (found) =>
+    selectKeys(request, revision, found, nextTurn),
+  );
+}
+
+/** Filters, sorts and limits the keys that a scan has found, in its order. The result holds the same state objects. */
+export function selectKeys(
+  request: etcdserverpb.RangeRequest,
+  revision: number,
+  { states, count }: { readonly states: KeyState[]; readonly count: number },
+  nextTurn: NextTurn,
+): Awaitable<FoundRange> {
+  const passing = range.filtered(states, request);
+  const order = range.orderOf(request);
+  return continueWith(order === undefined ? passing : sortInTurns(passing, order, nextTurn), (ordered) => {
+    const { wanted, more } = range.isByValue(request) ? { wanted: ordered, more: false } : range.cut(ordered, request);
+    return { request, revision, states: wanted, more, count };
   });
 }
 

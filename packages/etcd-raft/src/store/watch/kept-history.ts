@@ -1,18 +1,16 @@
-import type { SpaceSnapshot } from '../store-space.js';
+import type { ChangeHistory } from './change-history.js';
 import type { Watcher } from './watcher.js';
 
-type Records = Pick<SpaceSnapshot, 'close' | 'iterate'>;
-
-/** What a compaction takes away, for watchers who were behind just then and are owed it. It goes with the last of them. */
+/** The history that a compaction removes, retained for the watchers that were behind. It closes with the last of them. */
 export class KeptHistory {
   /** The newest revision in it. */
   readonly revision: number;
-  readonly #records: Records;
+  readonly #history: ChangeHistory;
   readonly #watchers: Set<Watcher>;
   #isRead = false;
 
-  constructor(records: Records, revision: number, watchers: Iterable<Watcher>) {
-    this.#records = records;
+  constructor(history: ChangeHistory, revision: number, watchers: Iterable<Watcher>) {
+    this.#history = history;
     this.revision = revision;
     this.#watchers = new Set(watchers);
   }
@@ -21,23 +19,23 @@ export class KeptHistory {
     return this.#watchers.has(watcher);
   }
 
-  /** Nothing in it is owed to this watcher any more. */
+  /** Records that a watcher no longer needs it. */
   settle(watcher: Watcher): void {
-    if (this.#watchers.delete(watcher) && this.#watchers.size === 0 && !this.#isRead) this.#records.close();
+    if (this.#watchers.delete(watcher) && this.#watchers.size === 0 && !this.#isRead) this.#history.close();
   }
 
   settleAll(): void {
     for (const watcher of this.#watchers) this.settle(watcher);
   }
 
-  /** One reads at a time. */
-  async read(visit: (records: Records) => Promise<void>): Promise<void> {
+  /** Reads must not overlap. */
+  async read(visit: (history: ChangeHistory) => Promise<void>): Promise<void> {
     this.#isRead = true;
     try {
-      await visit(this.#records);
+      await visit(this.#history);
     } finally {
       this.#isRead = false;
-      if (this.#watchers.size === 0) this.#records.close();
+      if (this.#watchers.size === 0) this.#history.close();
     }
   }
 }

@@ -5,6 +5,8 @@ import { expect, test } from 'vitest';
 import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Change } from '../mvcc/key-value-store.js';
 import { keyRange } from '../mvcc/key-range.js';
+import { turnsOf } from '../work-in-turns.js';
+import { storedHistory } from './change-history.js';
 import { WatchHub } from './watch-hub.js';
 import type { WatchHubDeps } from './watch-hub.js';
 import type { Watcher, WatchTarget } from './watcher.js';
@@ -29,7 +31,7 @@ async function watchLargeHistory(): Promise<{
   const { keys: stored } = store.state;
   const hub = new WatchHub(
     {
-      records: () => store.records(),
+      history: () => store.history(),
       clock: systemClock,
       compactRevision: () => stored.compactRevision,
       failed: (error) => expect.unreachable(String(error)),
@@ -105,7 +107,7 @@ test('many clients who want much are not all told in one turn', async () => {
   };
   const hub = new WatchHub(
     {
-      records: () => store.records(),
+      history: () => store.history(),
       clock,
       compactRevision: () => stored.compactRevision,
       failed: (error) => expect.unreachable(String(error)),
@@ -155,9 +157,9 @@ test('who watches from a moment ago is told the same without a way to the engine
   const { keys: stored } = store.state;
   let iterations = 0;
   const deps: WatchHubDeps = {
-    records() {
+    history() {
       iterations += 1;
-      return store.records();
+      return store.history();
     },
     clock: systemClock,
     compactRevision: () => stored.compactRevision,
@@ -223,7 +225,7 @@ async function listeningHub(puts: number, clock: WatchHubDeps['clock'] = systemC
   const { store } = driver;
   const { keys: stored } = store.state;
   const reads: number[] = [];
-  const records = (): ReturnType<WatchHubDeps['records']> => {
+  const records = (): Parameters<typeof storedHistory>[0] => {
     const found = store.records();
     return {
       async iterate(options, visit) {
@@ -235,7 +237,15 @@ async function listeningHub(puts: number, clock: WatchHubDeps['clock'] = systemC
     };
   };
   const failed = (error: unknown): never => expect.unreachable(String(error));
-  const hub = new WatchHub({ records, clock, compactRevision: () => stored.compactRevision, failed }, stored.revision);
+  const hub = new WatchHub(
+    {
+      history: () => storedHistory(records(), turnsOf(clock)),
+      clock,
+      compactRevision: () => stored.compactRevision,
+      failed,
+    },
+    stored.revision,
+  );
   const nothing = (): void => undefined;
   store.observe({
     changed: (revision, changes) => hub.changed(revision, changes),
@@ -303,7 +313,7 @@ test('a compaction takes nothing from who is behind since a moment ago, and the 
   const { store } = driver;
   const { keys: stored } = store.state;
   let open = 0;
-  const records = (): ReturnType<WatchHubDeps['records']> => {
+  const records = (): Parameters<typeof storedHistory>[0] => {
     const found = store.records();
     open += 1;
     return {
@@ -315,7 +325,12 @@ test('a compaction takes nothing from who is behind since a moment ago, and the 
     };
   };
   const failed = (error: unknown): never => expect.unreachable(String(error));
-  const deps = { records, clock: systemClock, compactRevision: () => stored.compactRevision, failed };
+  const deps = {
+    history: () => storedHistory(records(), turnsOf(systemClock)),
+    clock: systemClock,
+    compactRevision: () => stored.compactRevision,
+    failed,
+  };
   const hub = new WatchHub(deps, stored.revision);
   const nothing = (): void => undefined;
   store.observe({

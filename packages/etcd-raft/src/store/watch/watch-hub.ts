@@ -1,11 +1,6 @@
 import type { Clock } from '@tikv-client/runtime';
-import { keyToString } from '../key-string.js';
 import type { Change } from '../mvcc/key-value-store.js';
-import { readRecordHead } from '../mvcc/record.js';
-import { decodeRevisionKey, revisionKey } from '../mvcc/revision.js';
-import type { SpaceSnapshot } from '../store-space.js';
-import { visitInTurns } from '../visit-in-turns.js';
-import { turnsOf } from '../work-in-turns.js';
+import type { ChangeHistory } from './change-history.js';
 import { KeptHistory } from './kept-history.js';
 import { RecentChanges } from './recent-changes.js';
 import { WatcherGroup } from './watcher-group.js';
@@ -23,13 +18,12 @@ const eventsPerPass = 250_000;
 /** Memory of the events that all watchers are sent in one event-loop iteration. They are encoded for each watcher. */
 const bytesPerTurn = 16 * 1024 * 1024;
 
-type Records = Pick<SpaceSnapshot, 'close' | 'iterate'>;
-/** The source of an unsynced watcher's events: the cache, history retained at a compaction, or the engine. */
+/** The source of an unsynced watcher's events: the cache, history retained at a compaction, or the store. */
 type Source = 'recent' | 'kept' | 'stored';
 
 export interface WatchHubDeps {
-  /** Returns a snapshot of the engine's records. The hub closes it. */
-  readonly records: () => Records;
+  /** Returns a snapshot of the store's history. The hub closes it. */
+  readonly history: () => ChangeHistory;
   readonly clock: Pick<Clock, 'nextTurn'>;
   /** Returns the revision below which history has been compacted. */
   readonly compactRevision: () => number;
@@ -153,7 +147,7 @@ export class WatchHub {
     const behind = [...this.#unsynced.all()].filter(
       ({ nextRevision }) => nextRevision >= before && nextRevision < this.#compactRevision,
     );
-    this.#kept = behind.length === 0 ? undefined : new KeptHistory(this.#deps.records(), this.#revision, behind);
+    this.#kept = behind.length === 0 ? undefined : new KeptHistory(this.#deps.history(), this.#revision, behind);
   }
 
   /** Resumes delivery after a client has started reading again. */
@@ -311,19 +305,12 @@ export class WatchHub {
       recent.every(take);
       return { batches, upTo };
     }
-    const range = { start: revisionKey(from, 0, false), end: revisionKey(newest + 1, 0, false) };
-    // One revision may have a million records.
-    const visit = (stored: Records): Promise<void> =>
-      visitInTurns(stored, { family: 'key', ...range }, turnsOf(this.#deps.clock), (revision, record) => {
-        const { main, sub, tombstone } = decodeRevisionKey(revision);
-        const { key, created } = readRecordHead(record);
-        return take({ key: keyToString(key), main, sub, deleted: tombstone, created, record });
-      });
+    const visit = (history: ChangeHistory): Promise<void> => history.read(from, newest, take);
     if (kept !== undefined) {
       await kept.read(visit);
       return { batches, upTo };
     }
-    const stored = this.#deps.records();
+    const stored = this.#deps.history();
     try {
       await visit(stored);
     } finally {
