@@ -133,6 +133,7 @@ export class TikvClient {
       clock,
       apiVersion,
       keyspaceId: keyspace?.id,
+      keyspace,
       modeOf,
       logger,
       txn: () => this.txn,

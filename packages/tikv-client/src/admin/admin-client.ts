@@ -9,7 +9,7 @@ import {
   checkTimestamp,
 } from '@tikv-client/errors';
 import { commands, debugCommands } from '@tikv-client/kvproto';
-import type { PdClient } from '@tikv-client/pd-client';
+import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import { RpcError } from '@tikv-client/rpc';
 import type { CallLimits, CallOptions, Logger } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
@@ -29,6 +29,8 @@ import { bottommostLevels, compactStore } from './compaction.js';
 import type { BottommostCompaction } from './compaction.js';
 import { findTidb } from './find-tidb.js';
 import type { TidbPresence } from './find-tidb.js';
+import { checkProtection, checkProtectionId, protectHistory, unprotectHistory } from './history-protection.js';
+import type { HistoryProtection } from './history-protection.js';
 import { findTransaction } from './find-transaction.js';
 import type { WrittenKey } from './find-transaction.js';
 import { lockWaitsOf, withSharedHolders } from './lock-waits.js';
@@ -75,6 +77,7 @@ export interface AdminParts extends StoreAccess {
   readonly modeOf: (data: KeyMode) => ModeRequester;
   readonly apiVersion: ApiVersion;
   readonly keyspaceId: number | undefined;
+  readonly keyspace?: Keyspace | undefined;
 }
 
 /** A store takes long over a large range (client-go: `unsafeDestroyRangeTimeout`). */
@@ -168,6 +171,25 @@ export class AdminClient {
     if (apiVersion === 'v1ttl')
       throw new ConfigError('apiVersion', "is 'v1ttl', which keeps no old versions to collect");
     return this.#counted(async () => collectClusterGarbage({ pd, modeParts: modeParts() }, target, options));
+  }
+
+  /**
+   * Keeps garbage collection from passing a timestamp, on any version of PD. It lasts until `unprotectHistory` or the end
+   * of its TTL. Rejects with `TxnAbortedByGcError` if it is too late. @default timeoutMs 30000
+   */
+  async protectHistory(protection: HistoryProtection, options: CallOptions = {}): Promise<void> {
+    checkOptionNames(options, callOptionNames);
+    checkProtection(protection);
+    const { pd, keyspace } = this.#parts;
+    return this.#counted(async () => protectHistory(pd, keyspace, protection, this.#limits(options, lookTimeoutMs)));
+  }
+
+  /** Removes a protection, if it exists. @default timeoutMs 30000 */
+  async unprotectHistory(id: string, options: CallOptions = {}): Promise<void> {
+    checkOptionNames(options, callOptionNames);
+    checkProtectionId(id);
+    const { pd, keyspace } = this.#parts;
+    return this.#counted(async () => unprotectHistory(pd, keyspace, id, this.#limits(options, lookTimeoutMs)));
   }
 
   /**

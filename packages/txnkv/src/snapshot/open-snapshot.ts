@@ -28,6 +28,12 @@ export interface OpenSnapshotOptions extends SnapshotOptions, CallOptions {
    * Later commits may be missing, including the client's own. Cannot be combined with `timestamp` or `stalenessMs`.
    */
   readonly maxAgeMs?: number | undefined;
+  /**
+   * Checks `timestamp` against the GC safe point that the client has cached, as every read does, instead of asking PD.
+   * Use it to open many snapshots at timestamps that are recent or protected.
+   * @default false
+   */
+  readonly cachedSafePoint?: boolean | undefined;
 }
 
 const maxInt64 = 2n ** 63n - 1n;
@@ -40,6 +46,7 @@ const shapes = {
   staleRead: 'boolean',
   stalenessMs: 'number',
   maxAgeMs: 'number',
+  cachedSafePoint: 'boolean',
   keyOnly: 'boolean',
   notFillCache: 'boolean',
   taskId: 'bigint',
@@ -114,11 +121,11 @@ async function timestampOf(
 async function checkChosen(
   components: ReadComponents,
   chosen: bigint,
-  { timestamp, staleRead }: OpenSnapshotOptions,
+  { timestamp, staleRead, cachedSafePoint }: OpenSnapshotOptions,
   limits: CallLimits,
 ): Promise<void> {
   if (timestamp !== undefined) {
-    if (staleRead !== true) return checkReadTimestamp(components, timestamp, limits);
+    if (staleRead !== true && cachedSafePoint !== true) return checkReadTimestamp(components, timestamp, limits);
     await checkHasCome(components, timestamp, limits);
   }
   return components.safePoint.check(chosen, limits);
