@@ -309,6 +309,9 @@ importers:
       '@tikv-client/etcd-raft':
         specifier: workspace:^
         version: link:../packages/etcd-raft
+      '@tikv-client/etcd-tikv':
+        specifier: workspace:^
+        version: link:../packages/etcd-tikv
       '@tikv-client/http2':
         specifier: workspace:^
         version: link:../packages/http2
@@ -620,6 +623,46 @@ importers:
       '@types/ws':
         specifier: 'catalog:'
         version: 8.18.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+
+  packages/etcd-tikv:
+    dependencies:
+      '@tikv-client/embedded-tikv':
+        specifier: workspace:^
+        version: link:../embedded-tikv
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/etcd-proto':
+        specifier: workspace:^
+        version: link:../etcd-proto
+      '@tikv-client/etcd-raft':
+        specifier: workspace:^
+        version: link:../etcd-raft
+      '@tikv-client/raft-node':
+        specifier: workspace:^
+        version: link:../raft-node
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/transport':
+        specifier: workspace:^
+        version: link:../transport
+      '@tikv-client/wire':
+        specifier: workspace:^
+        version: link:../wire
+      prom-client:
+        specifier: 'catalog:'
+        version: 15.1.3
+      tikv-client:
+        specifier: workspace:^
+        version: link:../tikv-client
+    devDependencies:
+      '@tikv-client/etcd-client':
+        specifier: workspace:^
+        version: link:../etcd-client
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

@@ -1,6 +1,6 @@
 /** Which packages one package may import. Names without their scope, as the folders under `packages/`. */
 export interface Layer {
-  readonly layer: 'base' | 'client' | 'server' | 'testing';
+  readonly layer: 'base' | 'client' | 'server' | 'service' | 'testing';
   readonly mayImport: readonly string[];
   /** In tests only: through devDependencies, from test files. */
   readonly testsMayImport?: readonly string[];
@@ -70,6 +70,12 @@ export const layers: Readonly<Record<string, Layer>> = {
     mayImport: [...base, 'text-file', 'wire', 'raft', 'raft-node', 'engine', 'transport', 'etcd-proto'],
     testsMayImport: [...testing, 'engine-rocksdb'],
     mayLoad: ['engine-rocksdb'],
+  },
+
+  'etcd-tikv': {
+    layer: 'service',
+    mayImport: [...base, 'wire', 'transport', 'etcd-proto', 'raft-node', 'etcd-raft', 'tikv-client', 'embedded-tikv'],
+    testsMayImport: [...testing, 'etcd-client'],
   },
 
   checkers: { layer: 'testing', mayImport: [] },

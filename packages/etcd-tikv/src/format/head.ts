@@ -1,0 +1,76 @@
+import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
+import { EtcdStoreError } from './store-error.js';
+
+/** The counters of a store. Every batch and every takeover rewrites them, which makes those serial. */
+export interface Head {
+  readonly clusterId: bigint;
+  /** Counts takeovers. Clients see it as the Raft term. */
+  readonly epoch: bigint;
+  /** Counts the writes of the head. Clients see it as the Raft index. */
+  readonly batch: number;
+  readonly revision: number;
+  /** The revision of the last compaction, or −1. */
+  readonly compactRevision: number;
+  /** The number of live keys. */
+  readonly keyCount: number;
+  /** The total size of their records. */
+  readonly bytes: number;
+}
+
+/** A committed head. A TiKV snapshot at `readTs` is exactly the store that it describes. */
+export interface Position extends Head {
+  readonly readTs: bigint;
+}
+
+/** The front end that is, or may at once become, the sequencer. */
+export interface Owner {
+  /** 0 if any front end may take over. */
+  readonly memberId: bigint;
+  /** Empty after a handover, until the next takeover. */
+  readonly peerUrl: string;
+  /** Random bytes of this epoch. A front end presents them to prove that it can read the store. */
+  readonly secret: Uint8Array;
+}
+
+const magic = Buffer.from('etcd-tikv');
+const formatVersion = 1;
+
+export function encodeHead(head: Head): Uint8Array {
+  const writer = new BinaryWriter().uint32(formatVersion).fixed64(head.clusterId).uint64(head.epoch);
+  for (const number of [head.batch, head.revision, head.compactRevision, head.keyCount, head.bytes]) {
+    writer.sint64(BigInt(number));
+  }
+  return Buffer.concat([magic, writer.finish()]);
+}
+
+/** @throws EtcdStoreError `not-a-store` or `newer-format` */
+export function decodeHead(bytes: Uint8Array): Head {
+  if (bytes.length <= magic.length || !magic.equals(bytes.subarray(0, magic.length))) {
+    throw new EtcdStoreError('not-a-store', "the store's prefix holds other data; choose another store name");
+  }
+  const reader = new BinaryReader(bytes.subarray(magic.length));
+  const version = reader.uint32();
+  if (version !== formatVersion) {
+    const problem = `the store has format ${version}, and this release reads format ${formatVersion}`;
+    throw new EtcdStoreError('newer-format', `${problem}; upgrade etcd-tikv`);
+  }
+  const number = (): number => Number(reader.sint64());
+  return {
+    clusterId: reader.fixed64(),
+    epoch: reader.uint64(),
+    batch: number(),
+    revision: number(),
+    compactRevision: number(),
+    keyCount: number(),
+    bytes: number(),
+  };
+}
+
+export function encodeOwner({ memberId, peerUrl, secret }: Owner): Uint8Array {
+  return new BinaryWriter().fixed64(memberId).string(peerUrl).bytes(secret).finish();
+}
+
+export function decodeOwner(bytes: Uint8Array): Owner {
+  const reader = new BinaryReader(bytes);
+  return { memberId: reader.fixed64(), peerUrl: reader.string(), secret: reader.bytes() };
+}

@@ -1,0 +1,20 @@
+/** Why a store in TiKV cannot be served. */
+export type EtcdStoreErrorCode =
+  /** A newer release wrote it. */
+  | 'newer-format'
+  /** Its prefix holds other data. */
+  | 'not-a-store'
+  /** It was deleted or restored from a backup while the front end was running. */
+  | 'replaced';
+
+/** The error for a store that cannot be served. Nothing in TiKV has been changed. */
+export class EtcdStoreError extends Error {
+  override readonly name = 'EtcdStoreError';
+  /** Why the store cannot be served. */
+  readonly code: EtcdStoreErrorCode;
+
+  constructor(code: EtcdStoreErrorCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}

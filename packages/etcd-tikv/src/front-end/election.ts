@@ -1,0 +1,197 @@
+import type { Member, PeerHandler } from '@tikv-client/raft-node';
+import { waitWithin } from '@tikv-client/runtime';
+import type { ServerStream, ServerStreamHandlers, Transport } from '@tikv-client/transport';
+import type { Head, Owner } from '../format/head.js';
+import { EtcdStoreError } from '../format/store-error.js';
+import { Followers, notSequencer } from '../peers/followers.js';
+import { SequencerLink } from '../peers/sequencer-link.js';
+import { Sequencer } from '../sequencer/sequencer.js';
+import type { SequencerDeps } from '../sequencer/sequencer.js';
+import { readOwnership, takeOver } from '../sequencer/takeover.js';
+import type { Ownership } from '../sequencer/takeover.js';
+
+export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'> {
+  readonly transport: Transport;
+}
+
+/** What an election reports to. */
+export interface ElectionListener {
+  /** Called when a route has opened, and with `undefined` when it has ended. */
+  routeChanged(route: Sequencer | SequencerLink | undefined): void;
+  /** Called once if the store can no longer be served. */
+  failed(error: EtcdStoreError): void;
+  readonly onLeaseRequest: PeerHandler;
+}
+
+/**
+ * Keeps a front end connected to the sequencer, and makes it the sequencer if the store's head stops moving. It only
+ * decides who does the work: TiKV's conflict detection keeps the store safe whatever it decides.
+ */
+export class Election {
+  /** The members, as the latest sequencer listed them. */
+  members: readonly Member[] = [];
+  readonly #deps: ElectionDeps;
+  readonly #listener: ElectionListener;
+  readonly #closing = new AbortController();
+  #sequencer: Sequencer | undefined;
+  #followers: Followers | undefined;
+  #link: SequencerLink | undefined;
+  /** The latest batch number that was seen, and since when. */
+  #seen = { batch: -1, at: 0 };
+  #isLeaving = false;
+
+  constructor(deps: ElectionDeps, listener: ElectionListener) {
+    this.#deps = deps;
+    this.#listener = listener;
+  }
+
+  start(self: Member): void {
+    this.members = [self];
+    void this.#run(self);
+  }
+
+  /** Serves a stream on the peer port. */
+  serve(stream: ServerStream): ServerStreamHandlers {
+    if (this.#followers === undefined) throw notSequencer();
+    return this.#followers.serve(stream);
+  }
+
+  /** Makes a connected follower the sequencer. Returns false if there is no such follower. */
+  handOver(heir: bigint): boolean {
+    if (this.#followers?.isConnected(heir) !== true) return false;
+    void this.#sequencer?.handOver(heir);
+    return true;
+  }
+
+  /** Leaves the cluster, so that the others need not wait for a timeout. It gives up after one itself. */
+  async leave(): Promise<void> {
+    const { clock, timing } = this.#deps;
+    this.#isLeaving = true;
+    this.#closing.abort();
+    const link = this.#link?.isOpen === true ? this.#link : undefined;
+    link?.leave();
+    const left = Promise.all([this.#sequencer?.handOver(0n), link?.ended]);
+    const deadline = clock.monotonic() + timing.stallMs;
+    await waitWithin(left, clock, { deadline }, () => new Error('late')).catch(() => undefined);
+    this.close();
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.#sequencer?.stop();
+    this.#link?.close();
+  }
+
+  async #run(self: Member): Promise<void> {
+    const { clock, logger, timing } = this.#deps;
+    const { signal } = this.#closing;
+    while (!signal.aborted) {
+      let pauseMs = timing.retryMs;
+      try {
+        pauseMs = await this.#step(self);
+      } catch (error) {
+        if (signal.aborted) return;
+        if (error instanceof EtcdStoreError) return this.#listener.failed(error);
+        logger.warn('failed to find or become the sequencer', { error: String(error) });
+        // The sequencer may have been unable to reach TiKV too.
+        this.#seen.at = clock.monotonic();
+      }
+      await clock.sleep(pauseMs, signal).catch(() => undefined);
+    }
+  }
+
+  /** Follows or leads for as long as that works. Returns the pause before the next look at the store. */
+  async #step(self: Member): Promise<number> {
+    const { clock, timing } = this.#deps;
+    const found = await readOwnership(this.#deps);
+    this.#closing.signal.throwIfAborted();
+    this.#checkSameStore(found);
+    if (found === undefined) return this.#lead(self, undefined);
+    const { head, owner } = found;
+    this.#saw(head);
+    const isStalled = clock.monotonic() - this.#seen.at >= timing.stallMs;
+    if (owner.memberId === 0n || owner.memberId === self.id || isStalled) return this.#lead(self, head);
+    return owner.peerUrl === '' ? timing.retryMs : this.#follow(self, owner);
+  }
+
+  async #lead(self: Member, seen: Head | undefined): Promise<number> {
+    const { logger, timing } = this.#deps;
+    const term = await takeOver(this.#deps, seen, { memberId: self.id, peerUrl: self.peerUrls[0]! });
+    this.#closing.signal.throwIfAborted();
+    if (term === undefined) return 0;
+    const sequencer: Sequencer = new Sequencer(
+      {
+        ...this.#deps,
+        publish: (update) => followers.publish(update),
+        onStop: () => {
+          followers.close(this.#isLeaving);
+          this.#sequencer = this.#followers = undefined;
+          this.#listener.routeChanged(undefined);
+        },
+      },
+      term,
+    );
+    const followers: Followers = new Followers(
+      {
+        ...this.#deps,
+        self,
+        sequencer,
+        secret: term.owner.secret,
+        onLeaseRequest: this.#listener.onLeaseRequest,
+        onMembers: (members) => (this.members = members),
+      },
+      this.members,
+    );
+    this.#sequencer = sequencer;
+    this.#followers = followers;
+    const { epoch, revision } = term.position;
+    logger.info('became the sequencer', { epoch: Number(epoch), revision });
+    this.#listener.routeChanged(sequencer);
+    await sequencer.ended;
+    // A sequencer that could not work gives the others time to take over.
+    return sequencer.hasFailed ? timing.heartbeatMs : 0;
+  }
+
+  async #follow(self: Member, owner: Owner): Promise<number> {
+    const { logger, store, timing } = this.#deps;
+    const fields = { sequencer: owner.memberId.toString(16), url: owner.peerUrl };
+    let hasOpened = false;
+    const link = new SequencerLink(
+      {
+        ...this.#deps,
+        self,
+        adopt: (update) => {
+          this.#saw(update.position);
+          return store.adopt(update);
+        },
+        onMembers: (members) => (this.members = members),
+        onOpen: (opened) => {
+          hasOpened = true;
+          logger.info('following the sequencer', fields);
+          this.#listener.routeChanged(opened);
+        },
+      },
+      owner,
+    );
+    this.#link = link;
+    await link.ended;
+    this.#link = undefined;
+    if (link.problem !== undefined) logger.warn('cannot reach the sequencer', { ...fields, error: link.problem });
+    if (!hasOpened) return timing.retryMs;
+    this.#listener.routeChanged(undefined);
+    return 0;
+  }
+
+  #saw({ batch }: Head): void {
+    if (batch > this.#seen.batch) this.#seen = { batch, at: this.#deps.clock.monotonic() };
+  }
+
+  /** Clients have seen the adopted position, so serving an older or different store would break their watches silently. */
+  #checkSameStore(found: Ownership | undefined): void {
+    const { layout, store } = this.#deps;
+    const { batch, clusterId } = store.position;
+    if (batch === 0 || (found?.head.clusterId === clusterId && found.head.batch >= batch)) return;
+    const problem = `the store ${JSON.stringify(layout.name)} was deleted or restored while this front end was running`;
+    throw new EtcdStoreError('replaced', `${problem}; restart the front end and its clients`);
+  }
+}

@@ -1,0 +1,230 @@
+import { checkDeps } from '@tikv-client/errors';
+import type { EtcdServices, ReplicatorStatus } from '@tikv-client/etcd-raft';
+import { ClientPorts, MemberMetrics, serveStore, startAutoCompaction, turnsOf } from '@tikv-client/etcd-raft/internal';
+import { rateLimitedLogger, silentLogger, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
+import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
+import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport';
+import type { Listener, Server } from '@tikv-client/transport';
+import { Registry } from 'prom-client';
+import { createTikvClient } from 'tikv-client';
+import type { TikvClient } from 'tikv-client';
+import { Layout } from '../format/layout.js';
+import type { EtcdStoreError } from '../format/store-error.js';
+import { followPath, maxMessageBytes } from '../peers/messages.js';
+import { LeaseTime } from '../sequencer/lease-time.js';
+import { randomId, readOwnership } from '../sequencer/takeover.js';
+import { StoreTokens } from '../store/store-tokens.js';
+import { TikvStore } from '../store/tikv-store.js';
+import { resolveFrontEndOptions } from './front-end-options.js';
+import type { EtcdFrontEndDeps, EtcdFrontEndOptions, FrontEndSettings } from './front-end-options.js';
+import { sequencerMetrics } from './sequencer-metrics.js';
+import { TikvReplicator } from './tikv-replicator.js';
+
+const depNames = {
+  clock: true,
+  random: true,
+  logger: true,
+  clients: true,
+  peers: true,
+  tikv: true,
+  signedTokens: true,
+  passwords: true,
+  metrics: true,
+  seams: true,
+} as const;
+
+/** A server of etcd's API that keeps its data in TiKV and nothing on disk. Create it with `createEtcdFrontEnd`. */
+export class EtcdFrontEnd {
+  readonly #settings: FrontEndSettings;
+  readonly #client: TikvClient;
+  readonly #clock: Clock;
+  readonly #replicator: TikvReplicator;
+  readonly #services: EtcdServices;
+  readonly #ports: ClientPorts;
+  readonly #peerListener: Listener;
+  readonly #peerServers: Server[] = [];
+  readonly #ready: Promise<void>;
+  readonly #stopParts: () => void;
+  #onStopped!: (error: Error) => void;
+  #stopping: Promise<void> | undefined;
+
+  private constructor(client: TikvClient, layout: Layout, settings: FrontEndSettings, deps: FilledDeps) {
+    const { clock, random, metrics: registry = new Registry() } = deps;
+    const { maxCommandBytes, maxReadBytes, retention, services: limits, timing } = settings;
+    const logger = rateLimitedLogger(deps.logger, clock);
+    const { peers = { transport: createGrpcTransport({ clock }), listener: createGrpcListener({ clock, logger }) } } =
+      deps;
+    const tikv = deps.seams?.tikv?.(client.txn) ?? client.txn;
+    const base = { tikv, layout, clock, random, logger };
+    const slackMs = 2 * timing.probeMs;
+    const store = new TikvStore({ ...base, maxReadBytes, renewalReadMs: slackMs });
+    const leaseTime = new LeaseTime(clock, slackMs);
+    const replicator = new TikvReplicator(
+      {
+        ...base,
+        store,
+        leaseTime,
+        timing,
+        maxCommandBytes,
+        admin: client.admin,
+        transport: peers.transport,
+        nextTurn: turnsOf(clock),
+        meter: sequencerMetrics(registry),
+      },
+      randomId(random),
+    );
+    const catchUp = (): Promise<void> => replicator.linearize().catch(() => undefined);
+    const { signedTokens = new StoreTokens({ tables: store.tables, clock, ttlMs: limits.authTokenTtlMs, catchUp }) } =
+      deps;
+    const served = { store, replicator, clock, logger: deps.logger };
+    const services = serveStore(
+      { ...served, random, signedTokens, passwords: deps.passwords, leaseTime: () => leaseTime.now() },
+      limits,
+    );
+    const listener = deps.clients ?? createGrpcListener({ clock, logger });
+    const ports = new ClientPorts(settings, { ...served, services, listener, registry });
+    const metrics = new MemberMetrics({ ...served, registry, services: services.stats, quotaBytes: limits.quotaBytes });
+    const stopCompaction = retention === false ? undefined : startAutoCompaction(retention, served);
+    this.#ready = new Promise((resolve, reject) => {
+      this.#onStopped = reject;
+      const unlisten = replicator.onLeaderChange((leader) => {
+        if (leader === undefined) return;
+        unlisten();
+        ports.setReady(true);
+        resolve();
+      });
+    });
+    this.#ready.catch(() => undefined);
+    void replicator.failed.then((error) => {
+      ports.setReady(false);
+      this.#onStopped(error);
+    });
+    this.#settings = settings;
+    this.#client = client;
+    this.#clock = clock;
+    this.#replicator = replicator;
+    this.#services = services;
+    this.#ports = ports;
+    this.#peerListener = peers.listener;
+    this.#stopParts = () => {
+      stopCompaction?.();
+      services.close();
+      metrics.close();
+    };
+  }
+
+  /** Use `createEtcdFrontEnd`. */
+  static async open(options: EtcdFrontEndOptions, given: EtcdFrontEndDeps, call?: CallOptions): Promise<EtcdFrontEnd> {
+    const settings = resolveFrontEndOptions(options);
+    checkDeps(given, depNames);
+    const { clock = systemClock, random = systemRandom, logger = silentLogger } = given;
+    const client = await createTikvClient(settings.tikv, { clock, random, logger, ...given.tikv }, call);
+    let frontEnd: EtcdFrontEnd | undefined;
+    try {
+      const layout = new Layout(settings.store, settings.tikv.txn.maxKeyBytes);
+      // A store that cannot be served is reported before anything is changed.
+      await readOwnership({ tikv: client.txn, layout, random, logger });
+      if (settings.garbageCollector !== false) await client.startGarbageCollector(settings.garbageCollector);
+      frontEnd = new EtcdFrontEnd(client, layout, settings, { ...given, clock, random, logger });
+      await frontEnd.#start();
+      return frontEnd;
+    } catch (error) {
+      await (frontEnd?.kill() ?? client.close());
+      throw error;
+    }
+  }
+
+  /** The `host:port` addresses on which clients are served. */
+  get endpoints(): readonly string[] {
+    return this.#ports.endpoints;
+  }
+
+  /** The `host:port` addresses of the HTTP key-value API. */
+  get keyEndpoints(): readonly string[] {
+    return this.#ports.keyEndpoints;
+  }
+
+  /** The front end's view of the store. The leader is the sequencer, and the term counts takeovers. */
+  get status(): ReplicatorStatus {
+    return this.#replicator.status;
+  }
+
+  /** Resolves if the store can no longer be served. The front end then rejects all calls, and should be closed. */
+  get failed(): Promise<EtcdStoreError> {
+    return this.#replicator.failed;
+  }
+
+  /**
+   * Resolves when the front end has found the sequencer or has become it, and serves clients. Rejects with
+   * `signal.reason`, with an `EtcdStoreError`, or if the front end is closed first.
+   */
+  ready(signal?: AbortSignal): Promise<void> {
+    return waitWithin(this.#ready, this.#clock, { deadline: Infinity, signal }, () => new Error('unreachable'));
+  }
+
+  /**
+   * Shuts down gracefully. It sends clients to the other front ends, completes the calls in flight, and hands over if
+   * it is the sequencer. Idempotent.
+   */
+  close(): Promise<void> {
+    this.#stopping ??= (async () => {
+      const graceMs = this.#settings.timing.requestMs;
+      const drained = this.#ports.close({ graceMs });
+      this.#services.endWaits();
+      await drained;
+      await this.#replicator.election.leave();
+      // The last responses to the other front ends may still be on their way.
+      await Promise.all(this.#peerServers.map((server) => server.close({ graceMs: this.#settings.timing.probeMs })));
+      await this.kill();
+    })();
+    return this.#stopping;
+  }
+
+  /** Stops immediately, without a handover, as if the process had crashed. */
+  async kill(): Promise<void> {
+    this.#ports.setReady(false);
+    const closed = [this.#ports.close(), ...this.#peerServers.map((server) => server.close())];
+    this.#onStopped(new Error('the front end was closed'));
+    this.#replicator.close();
+    this.#stopParts();
+    await Promise.all([...closed, this.#client.close()]);
+  }
+
+  /** Calls `close`. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  async #start(): Promise<void> {
+    const { name, peerAddresses, peerUrl } = this.#settings;
+    const { election, status } = this.#replicator;
+    const handlers = { stream: { [followPath]: election.serve.bind(election) }, http: this.#ports.statusHandler };
+    for (const address of peerAddresses) {
+      this.#peerServers.push(await this.#peerListener.listen(handlers, { address, maxReceiveBytes: maxMessageBytes }));
+    }
+    await this.#ports.listen();
+    const peerUrls = [peerUrl ?? `http://${this.#peerServers[0]!.address}`];
+    election.start({ id: status.memberId, name, peerUrls, clientUrls: this.#ports.urls, isLearner: false });
+  }
+}
+
+type FilledDeps = EtcdFrontEndDeps & { readonly clock: Clock; readonly random: Random; readonly logger: Logger };
+
+/**
+ * Connects to TiKV and opens the front end's ports. It creates the store if that does not exist. Clients are served once
+ * `ready()` has resolved, and their connections wait until then.
+ *
+ * @throws `ConfigError` for an invalid option, `EtcdStoreError`, the errors of `createTikvClient`, or the error of opening a port.
+ * @example
+ * ```ts
+ * const frontEnd = await createEtcdFrontEnd({ tikv: 'tikv://pd1,pd2,pd3', clientAddresses: ['127.0.0.1:2379'] });
+ * await frontEnd.ready();
+ * ```
+ */
+export function createEtcdFrontEnd(
+  options: EtcdFrontEndOptions,
+  deps: EtcdFrontEndDeps = {},
+  callOptions?: CallOptions,
+): Promise<EtcdFrontEnd> {
+  return EtcdFrontEnd.open(options, deps, callOptions);
+}

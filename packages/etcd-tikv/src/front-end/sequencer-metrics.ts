@@ -1,0 +1,41 @@
+import { Counter, exponentialBuckets, Gauge, Histogram } from 'prom-client';
+import type { Registry } from 'prom-client';
+import type { SequencerMeter } from '../sequencer/sequencer.js';
+
+/** A TiKV timestamp is Unix milliseconds followed by this many logical bits. */
+const logicalBits = 18n;
+
+/** Adds the metrics of a front end's time as the sequencer to a registry. */
+export function sequencerMetrics(registry: Registry): SequencerMeter {
+  const registers = [registry];
+  const durations = new Histogram({
+    name: 'etcd_tikv_batch_duration_seconds',
+    help: 'Time from the start of a batch to its commit in TiKV.',
+    buckets: exponentialBuckets(0.001, 2, 15),
+    registers,
+  });
+  const sizes = new Histogram({
+    name: 'etcd_tikv_batch_commands',
+    help: 'Commands per committed batch.',
+    buckets: exponentialBuckets(1, 2, 11),
+    registers,
+  });
+  const failures = new Counter({
+    name: 'etcd_tikv_batch_failures_total',
+    help: 'Batches that TiKV did not commit, and that were retried.',
+    registers,
+  });
+  const barrier = new Gauge({
+    name: 'etcd_tikv_gc_barrier_timestamp_seconds',
+    help: 'Unix time of the GC barrier that this front end last set.',
+    registers,
+  });
+  return {
+    batchCommitted(commands, ms) {
+      sizes.observe(commands);
+      durations.observe(ms / 1000);
+    },
+    batchFailed: () => failures.inc(),
+    barrierSet: (timestamp) => barrier.set(Number(timestamp >> logicalBits) / 1000),
+  };
+}

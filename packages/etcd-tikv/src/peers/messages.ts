@@ -1,0 +1,130 @@
+import { keyFromString, keyToString } from '@tikv-client/etcd-raft/internal';
+import type { KeyString } from '@tikv-client/etcd-raft/internal';
+import type { Member } from '@tikv-client/raft-node';
+import { BinaryReader, BinaryWriter, noBytes } from '@tikv-client/wire';
+import { decodeHead, encodeHead } from '../format/head.js';
+import { decodeLogRow, encodeLogRow } from '../format/log-row.js';
+import type { BatchChanges } from '../read/recent-batches.js';
+import type { SmallRows } from '../state/small-tables.js';
+import type { Update } from '../store/update.js';
+
+/**
+ * The one stream between a front end and the sequencer. The sequencer sends a batch's update before its responses, so
+ * a front end has adopted a write when it responds to its client. The path carries the protocol's version.
+ */
+export const followPath = '/etcdtikv.v1.Sequencer/Follow';
+
+/** The largest message on the stream, in bytes. */
+export const maxMessageBytes = 256 * 1024 * 1024;
+
+export const frameKinds = {
+  // To the sequencer.
+  hello: 1,
+  propose: 2,
+  confirm: 3,
+  leaseRequest: 4,
+  // From the sequencer.
+  update: 16,
+  members: 17,
+  ping: 18,
+  response: 19,
+  error: 20,
+} as const;
+
+/** A message. A receiver ignores kinds that it does not know. */
+export interface Frame {
+  readonly kind: number;
+  /** Matches a response to its request. */
+  readonly id: number;
+  /** How long the sender of a request still waits. */
+  readonly timeoutMs: number;
+  readonly payload: Uint8Array;
+}
+
+const frameHeaderBytes = 9;
+
+export function encodeFrame(kind: number, payload: Uint8Array = noBytes, id = 0, timeoutMs = 0): Uint8Array {
+  const bytes = Buffer.allocUnsafe(frameHeaderBytes + payload.length);
+  bytes[0] = kind;
+  bytes.writeUInt32BE(id, 1);
+  bytes.writeUInt32BE(timeoutMs, 5);
+  bytes.set(payload, frameHeaderBytes);
+  return bytes;
+}
+
+/** Decodes a message into a copy, because a view would keep a whole network buffer alive. */
+export function decodeFrame(message: Uint8Array): Frame {
+  const bytes = Buffer.from(message);
+  const payload = bytes.subarray(frameHeaderBytes);
+  return { kind: bytes.readUInt8(0), id: bytes.readUInt32BE(1), timeoutMs: bytes.readUInt32BE(5), payload };
+}
+
+/** The first message to a sequencer. */
+export interface Hello {
+  readonly member: Member;
+  /** The secret in the store's owner row. */
+  readonly secret: Uint8Array;
+}
+
+export function encodeHello({ member, secret }: Hello): Uint8Array {
+  return new BinaryWriter()
+    .bytes(secret)
+    .bytes(encodeMembers([member]))
+    .finish();
+}
+
+export function decodeHello(bytes: Uint8Array): Hello {
+  const reader = new BinaryReader(bytes);
+  return { secret: reader.bytes(), member: decodeMembers(reader.bytes())[0]! };
+}
+
+export function encodeMembers(members: readonly Member[]): Uint8Array {
+  return Buffer.from(JSON.stringify(members.map((member) => ({ ...member, id: String(member.id) }))));
+}
+
+export function decodeMembers(bytes: Uint8Array): Member[] {
+  const members = JSON.parse(Buffer.from(bytes).toString()) as (Omit<Member, 'id'> & { readonly id: string })[];
+  return members.map((member) => ({ ...member, id: BigInt(member.id) }));
+}
+
+export function encodeUpdate({ position, batch, tables }: Update): Uint8Array {
+  const writer = new BinaryWriter()
+    .bytes(encodeHead(position))
+    .fixed64(position.readTs)
+    .bool(batch !== undefined);
+  if (batch !== undefined) {
+    writer.bytes(encodeLogRow(batch));
+    for (const record of batch.previous) writer.bytes(record ?? noBytes);
+  }
+  writer.bool(tables !== undefined);
+  if (tables !== undefined) {
+    writer.uint32(tables.size);
+    for (const [name, value] of tables) writer.bytes(keyFromString(name)).bytes(value);
+  }
+  return writer.finish();
+}
+
+export function decodeUpdate(bytes: Uint8Array): Update {
+  const reader = new BinaryReader(bytes);
+  const position = { ...decodeHead(reader.bytes()), readTs: reader.fixed64() };
+  const batch = reader.bool() ? decodeBatch(reader) : undefined;
+  return { position, batch, tables: reader.bool() ? decodeTables(reader) : undefined };
+}
+
+function decodeBatch(reader: BinaryReader): BatchChanges {
+  // Watchers may hold the changes for longer than the previous records, so those must not share their memory.
+  const row = decodeLogRow(Buffer.from(reader.bytes()));
+  const previous = row.changes.map(() => {
+    const record = reader.bytes();
+    return record.length === 0 ? undefined : record;
+  });
+  return { ...row, previous };
+}
+
+function decodeTables(reader: BinaryReader): SmallRows {
+  const rows = new Map<KeyString, Uint8Array>();
+  for (let left = reader.uint32(); left > 0; left -= 1) {
+    rows.set(keyToString(reader.bytes()), Uint8Array.from(reader.bytes()));
+  }
+  return rows;
+}

@@ -1,0 +1,56 @@
+import type { Change } from '@tikv-client/etcd-raft/internal';
+import { logName } from '../format/layout.js';
+import type { Layout } from '../format/layout.js';
+import { decodeLogRow } from '../format/log-row.js';
+import type { BatchBase } from '../format/log-row.js';
+import { scanRows } from './scan-rows.js';
+import type { RowReader } from './tikv-access.js';
+
+/** An empty store is at revision 1, which has no changes. */
+const firstChangedRevision = 2;
+
+/** Returns the start of the batch that wrote a revision. */
+export async function findBatch(reader: RowReader, { log }: Layout, revision: number): Promise<BatchBase> {
+  const [pair] = await reader.scan({ start: log.keyOf(logName(revision, 0)), end: log.end }, { limit: 1 });
+  const row = pair === undefined ? undefined : decodeLogRow(pair.value);
+  if (row === undefined || row.changes[0]!.main > revision) throw missing(revision);
+  return { baseTs: row.baseTs, baseRevision: row.baseRevision };
+}
+
+/**
+ * Passes the changes of the revisions `from` to `to` to `take`, until that returns false. Revisions are dense, so it
+ * rejects instead of skipping a gap.
+ */
+export async function readLog(
+  reader: RowReader,
+  { log }: Layout,
+  { from, to }: { readonly from: number; readonly to: number },
+  take: (change: Change) => boolean,
+): Promise<void> {
+  const first = Math.max(from, firstChangedRevision);
+  if (first > to) return;
+  let last: Pick<Change, 'main' | 'sub'> | undefined;
+  for await (const rows of scanRows(reader, log, { start: logName(first, 0), firstPageRows: 8 })) {
+    for (const { value } of rows) {
+      for (const change of decodeLogRow(value).changes) {
+        const { main, sub } = change;
+        if (main < first) continue;
+        const nextRevision = (last?.main ?? first - 1) + 1;
+        const follows = sub === 0 ? main === nextRevision : main === last?.main && sub === last.sub + 1;
+        if (!follows) throw missing(nextRevision);
+        if (main > to || !take(change)) return;
+        last = change;
+      }
+    }
+  }
+  if (last?.main !== to) throw missing((last?.main ?? first - 1) + 1);
+}
+
+/** The error for a log that lacks changes which have not been compacted. */
+export class LogGapError extends Error {
+  override readonly name = 'LogGapError';
+}
+
+function missing(revision: number): LogGapError {
+  return new LogGapError(`the event log in TiKV has a gap at revision ${revision}`);
+}

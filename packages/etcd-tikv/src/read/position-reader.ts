@@ -1,0 +1,105 @@
+import type { etcdserverpb } from '@tikv-client/etcd-proto';
+import { readRevision } from '@tikv-client/etcd-raft/internal';
+import type { Change, KeyString, NextTurn, StoredRange } from '@tikv-client/etcd-raft/internal';
+import type { Position } from '../format/head.js';
+import type { Layout } from '../format/layout.js';
+import type { Budget } from './budget.js';
+import { findBatch, readLog } from './event-log.js';
+import { KeyView } from './key-view.js';
+import type { Span } from './key-view.js';
+import type { RangeCounts } from './range-counts.js';
+import { readRange } from './read-range.js';
+import type { RecentBatches } from './recent-batches.js';
+import { readAt } from './tikv-access.js';
+import type { RowReader, TikvAccess } from './tikv-access.js';
+
+/** What the readers of all positions share. */
+export interface ReadParts {
+  readonly tikv: TikvAccess;
+  readonly layout: Layout;
+  readonly recent: RecentBatches;
+  readonly counts: RangeCounts;
+}
+
+/** The limits of one request. */
+export interface ReadLimits {
+  readonly budget: Budget;
+  readonly nextTurn: NextTurn;
+}
+
+/** Reads a store as it was at one position, including its history. Later batches do not affect it. */
+export class PositionReader {
+  readonly position: Position;
+  readonly #parts: ReadParts;
+  #rows: Promise<RowReader> | undefined;
+
+  constructor(parts: ReadParts, position: Position) {
+    this.#parts = parts;
+    this.position = position;
+  }
+
+  /** Returns the snapshot at the position. All reads share it, so that its cache serves hot keys. */
+  rows(): Promise<RowReader> {
+    this.#rows ??= readAt(this.#parts.tikv, this.position.readTs, { cache: true }).catch((error: unknown) => {
+      this.#rows = undefined;
+      throw error;
+    });
+    return this.#rows;
+  }
+
+  /** Returns the keys at an uncompacted revision. */
+  async viewAt(revision: number): Promise<KeyView> {
+    const { layout, recent, tikv } = this.#parts;
+    if (revision === this.position.revision) return new KeyView(await this.rows(), layout);
+    const next = revision + 1;
+    const { baseTs, baseRevision } = recent.find(next) ?? (await findBatch(await this.rows(), layout, next));
+    const overlay = new Map<KeyString, Uint8Array | undefined>();
+    await this.changes(baseRevision + 1, revision, ({ key, deleted, record }) => {
+      overlay.set(key, deleted ? undefined : record);
+      return true;
+    });
+    return new KeyView(await readAt(tikv, baseTs), layout, overlay);
+  }
+
+  /** Reads a range. Without `countsAll`, only the keys that were read are counted. @throws Refusal for a bad revision */
+  async range(request: etcdserverpb.RangeRequest, limits: ReadLimits, countsAll = true): Promise<StoredRange> {
+    const { revision, compactRevision } = this.position;
+    const at = readRevision(request.revision, revision, compactRevision);
+    const view = await this.viewAt(at);
+    const { budget, nextTurn } = limits;
+    const count = countsAll ? (span: Span) => this.#parts.counts.count(view, at, span, nextTurn) : undefined;
+    return readRange({ view, revision, count, budget, nextTurn }, request);
+  }
+
+  /** Passes the changes of the revisions `from` to `to` to `take`, until that returns false. */
+  async changes(from: number, to: number, take: (change: Change) => boolean): Promise<void> {
+    const { layout, recent } = this.#parts;
+    if (from > to || recent.read(from, to, take)) return;
+    await readLog(await this.rows(), layout, { from, to }, take);
+  }
+
+  /**
+   * Returns the record that each key had in the revision before its change. It reads the keys once, before the first
+   * change, and replays the log from there.
+   */
+  async previousRecords(changes: readonly Change[]): Promise<(Uint8Array | undefined)[]> {
+    const from = changes[0]!.main;
+    const keys = [...new Set(changes.map(({ key }) => key))];
+    const before = await (await this.viewAt(from - 1)).getMany(keys);
+    const records = new Map(keys.map((key, at) => [key, before[at]]));
+    const previous: (Uint8Array | undefined)[] = [];
+    const collectUpTo = (revision: number): void => {
+      while ((changes[previous.length]?.main ?? Infinity) <= revision) {
+        previous.push(records.get(changes[previous.length]!.key));
+      }
+    };
+    const last = changes.at(-1)!.main;
+    await this.changes(from, last - 1, ({ key, main, deleted, record }) => {
+      collectUpTo(main);
+      if (records.has(key)) records.set(key, deleted ? undefined : record);
+      return true;
+    });
+    collectUpTo(last);
+    return previous;
+  }
+}

@@ -1,0 +1,129 @@
+import type { etcdserverpb } from '@tikv-client/etcd-proto';
+import { applyCommand, Refusal, TurnBudget } from '@tikv-client/etcd-raft/internal';
+import type { Command, NextTurn } from '@tikv-client/etcd-raft/internal';
+import type { Random } from '@tikv-client/runtime';
+import type { Head } from '../format/head.js';
+import type { Layout } from '../format/layout.js';
+import type { LeaseRow } from '../format/lease-row.js';
+import { Budget, OverLimitError } from '../read/budget.js';
+import type { RowReader } from '../read/tikv-access.js';
+import { footprintOf } from '../state/footprint.js';
+import type { Footprint } from '../state/footprint.js';
+import { loadKeys } from '../state/load-keys.js';
+import { partialState } from '../state/partial-state.js';
+import { SmallTables } from '../state/small-tables.js';
+import type { TikvStore } from '../store/tikv-store.js';
+import { Ledger } from './ledger.js';
+
+export interface ApplyBatchDeps {
+  /** It is at the position that the batch follows. */
+  readonly store: Pick<TikvStore, 'leases' | 'reader' | 'tables'>;
+  readonly layout: Layout;
+  readonly random: Random;
+  readonly nextTurn: NextTurn;
+  readonly maxCommandBytes: number;
+}
+
+/** A batch that has been applied in memory. Nothing of it may be shown before it is committed. */
+export interface AppliedBatch {
+  /** For each command, its response or the error that rejected it. */
+  readonly results: readonly object[];
+  readonly head: Head;
+  readonly ledger: Ledger;
+  /** The changed lease rows. `undefined` marks a revoked lease. */
+  readonly leases: ReadonlyMap<bigint, LeaseRow | undefined>;
+  /** The small tables, if they changed. */
+  readonly tables: SmallTables | undefined;
+}
+
+export const secretBytes = 32;
+
+/**
+ * Loads what the commands can touch from `reader`, and applies them in order. `costs` receives the memory that each
+ * has loaded, also if the batch is too large.
+ * @throws OverLimitError if together they exceed `maxCommandBytes`
+ */
+export async function applyBatch(
+  { store, layout, random, nextTurn, maxCommandBytes }: ApplyBatchDeps,
+  reader: RowReader,
+  commands: readonly Command[],
+  costs: number[],
+): Promise<AppliedBatch> {
+  const { reader: history, leases } = store;
+  const before = history.position;
+  const isExternal = ({ revision }: etcdserverpb.RangeRequest): boolean =>
+    revision > 0n && revision < BigInt(before.revision);
+  const footprints = commands.map((command) => footprintOf(command, isExternal));
+  const usesTables = footprints.some(({ usesSmallTables }) => usesSmallTables);
+  const tables = usesTables ? new SmallTables(store.tables.rows) : store.tables;
+  for (const [at, { puts, leasesWithKeys }] of footprints.entries()) {
+    // A user without the root role needs write access to all keys of a lease. An earlier command may change the roles.
+    if (!usesTables && tables.auth.isAdmin(commands[at]!.caller)) continue;
+    for (const { lease } of puts) if (lease !== 0n) leasesWithKeys.push(lease);
+  }
+
+  const budget = new Budget('command', maxCommandBytes);
+  const keys = await loadKeys(reader, layout, footprints, (cost, at, source) => {
+    // Leases are limited when keys are attached, and a revocation must never be rejected.
+    if (source === 'lease' && commands.length === 1) return;
+    costs[at] = (costs[at] ?? 0) + cost;
+    budget.charge(cost);
+  });
+  const leaseIds = new Set(footprints.flatMap((footprint) => footprint.leases));
+  for (const { lease } of keys.values()) if (lease !== 0n) leaseIds.add(lease);
+  const state = partialState({
+    head: before,
+    keys,
+    leases: [...leaseIds].flatMap((id) => leases.get(id) ?? []),
+    tables,
+    readElsewhere: (range) => (isExternal(range) ? history.range(range, { budget, nextTurn }) : undefined),
+  });
+
+  const ledger = new Ledger(keys, leases);
+  const position = { index: BigInt(before.batch + 1), term: before.epoch };
+  const turns = new TurnBudget(nextTurn);
+  const results: object[] = [];
+  for (const [at, command] of commands.entries()) {
+    const overLimit = checkLimits(footprints[at]!, ledger, layout, maxCommandBytes);
+    try {
+      const result = overLimit ?? applyCommand(state, ledger, command, position, turns);
+      results.push(result instanceof Promise ? await result : result);
+    } catch (error) {
+      // Only a refusal is known to have left the state unchanged.
+      if (!(error instanceof Refusal)) throw error;
+      results.push(error);
+    }
+  }
+  if (ledger.hasRevokedTokens) tables.setTokenSecret(random.bytes(secretBytes));
+  return {
+    results,
+    head: nextHead(before, state.keys, ledger),
+    ledger,
+    leases: ledger.leaseRows(leaseIds, state.leases),
+    tables: tables.changed.size > 0 ? tables : undefined,
+  };
+}
+
+function checkLimits({ puts }: Footprint, ledger: Ledger, { maxKeyBytes }: Layout, maxCost: number): Error | undefined {
+  const long = puts.find(({ key }) => key.length > maxKeyBytes);
+  if (long !== undefined) {
+    return new OverLimitError(`a key has ${long.key.length} bytes, and TiKV allows ${maxKeyBytes}`);
+  }
+  const lease = ledger.overfullLease(puts, maxCost);
+  if (lease === undefined) return undefined;
+  const limit = `${maxCost} bytes (--max-command-bytes)`;
+  return new OverLimitError(`revoking lease ${lease.toString(16)} would need more than ${limit}; use another lease`);
+}
+
+function nextHead(
+  { clusterId, epoch, batch, keyCount, bytes }: Head,
+  { revision, compactRevision }: Pick<Head, 'compactRevision' | 'revision'>,
+  { before, after }: Ledger,
+): Head {
+  for (const [key, next] of after) {
+    const old = before.get(key);
+    keyCount += Number(next !== undefined) - Number(old !== undefined);
+    bytes += (next?.bytes ?? 0) - (old?.bytes ?? 0);
+  }
+  return { clusterId, epoch, batch: batch + 1, revision, compactRevision, keyCount, bytes };
+}

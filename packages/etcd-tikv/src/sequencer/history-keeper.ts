@@ -1,0 +1,105 @@
+import type { Clock, Logger, Timer } from '@tikv-client/runtime';
+import { TxnAbortedByGcError } from 'tikv-client';
+import type { AdminClient } from 'tikv-client';
+import { logName } from '../format/layout.js';
+import type { Layout } from '../format/layout.js';
+import type { BatchBase } from '../format/log-row.js';
+import { findBatch } from '../read/event-log.js';
+import type { PositionReader } from '../read/position-reader.js';
+import { withTransaction } from '../read/tikv-access.js';
+import type { TikvAccess } from '../read/tikv-access.js';
+import { SharedRounds } from './shared-rounds.js';
+
+export interface HistoryKeeperDeps {
+  readonly tikv: TikvAccess;
+  readonly admin: Pick<AdminClient, 'protectHistory'>;
+  readonly layout: Layout;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly store: { readonly reader: PositionReader };
+  /** Compacts the store through this sequencer. */
+  readonly compact: (revision: number) => void;
+  /** Called with the timestamp of each barrier that was set. */
+  readonly onBarrier: (timestamp: bigint) => void;
+}
+
+const intervalMs = 60_000;
+const retryMs = 5000;
+/** How long history outlives the last sequencer. */
+const barrierTtlSeconds = 24n * 3600n;
+const rowsPerDelete = 1024;
+
+/**
+ * Makes TiKV keep exactly the uncompacted history. It holds a GC barrier at the oldest snapshot that a read can need,
+ * and deletes the log rows before it. Both follow from a committed position, so a former sequencer does no harm.
+ */
+export class HistoryKeeper {
+  readonly #deps: HistoryKeeperDeps;
+  readonly #rounds = new SharedRounds(() => this.#round());
+  #timer: Timer | undefined;
+  #isClosed = false;
+  /** The log has no rows before this key. Starting there avoids a scan over deleted rows. */
+  #trimmedTo: Uint8Array;
+
+  constructor(deps: HistoryKeeperDeps) {
+    this.#deps = deps;
+    this.#trimmedTo = deps.layout.log.keyOf('');
+  }
+
+  /** Runs a round now, and periodically from then on. */
+  wake(): void {
+    void this.#rounds.next();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
+  async #round(): Promise<void> {
+    const { clock, logger } = this.#deps;
+    this.#timer?.cancel();
+    let pauseMs = intervalMs;
+    try {
+      if (!this.#isClosed && (await this.#advance())) pauseMs = 0;
+    } catch (error) {
+      if (!this.#isClosed) logger.warn('failed to move the GC barrier or trim the log', { error: String(error) });
+      pauseMs = retryMs;
+    }
+    if (!this.#isClosed) this.#timer = clock.setTimer(pauseMs, () => this.wake());
+  }
+
+  /** Returns whether there may be more to delete. */
+  async #advance(): Promise<boolean> {
+    const { admin, compact, layout, logger, onBarrier, store } = this.#deps;
+    const { reader } = store;
+    const { compactRevision, readTs, revision } = reader.position;
+    const oldest = Math.max(compactRevision, 1);
+    const { baseTs, baseRevision }: BatchBase =
+      oldest === revision
+        ? { baseTs: readTs, baseRevision: revision }
+        : await findBatch(await reader.rows(), layout, oldest + 1);
+    try {
+      await admin.protectHistory({ id: `etcd-tikv-${layout.name}`, timestamp: baseTs, ttlSeconds: barrierTtlSeconds });
+      onBarrier(baseTs);
+    } catch (error) {
+      if (!(error instanceof TxnAbortedByGcError) || oldest === revision) throw error;
+      logger.warn('garbage collection has passed the old revisions; compacting to the current one', { revision });
+      compact(revision);
+      return false;
+    }
+    // A watch may start at the compact revision, and a read at it replays its batch from the start.
+    return this.#trim(layout.log.keyOf(logName(Math.min(oldest, baseRevision + 1), 0)));
+  }
+
+  /** Deletes transactionally, so that the snapshots of earlier positions keep the rows. */
+  #trim(end: Uint8Array): Promise<boolean> {
+    return withTransaction(this.#deps.tikv, async (txn, reader) => {
+      const rows = await reader.scan({ start: this.#trimmedTo, end }, { keyOnly: true, limit: rowsPerDelete });
+      for (const { key } of rows) txn.delete(key);
+      await txn.commit();
+      this.#trimmedTo = rows.at(-1)?.key ?? this.#trimmedTo;
+      return rows.length === rowsPerDelete;
+    });
+  }
+}

@@ -1,0 +1,30 @@
+import type { Clock } from '@tikv-client/runtime';
+
+/**
+ * The time against which leases expire. A renewal needs a confirmation from TiKV, so this time stands still while
+ * there is none. An outage of any length costs a lease at most `slackMs`.
+ */
+export class LeaseTime {
+  readonly #clock: Pick<Clock, 'monotonic'>;
+  readonly #slackMs: number;
+  /** The monotonic time up to which lease time runs without a further confirmation. */
+  #runsUntil: number;
+  #lostMs = 0;
+
+  constructor(clock: Pick<Clock, 'monotonic'>, slackMs: number) {
+    this.#clock = clock;
+    this.#slackMs = slackMs;
+    this.#runsUntil = clock.monotonic();
+  }
+
+  now(): number {
+    return Math.min(this.#clock.monotonic(), this.#runsUntil) - this.#lostMs;
+  }
+
+  /** Records that TiKV has just confirmed this front end as the sequencer. */
+  confirmed(): void {
+    const now = this.#clock.monotonic();
+    this.#lostMs += Math.max(0, now - this.#runsUntil);
+    this.#runsUntil = now + this.#slackMs;
+  }
+}

@@ -1,0 +1,17 @@
+import type { Proposal } from './proposal-queue.js';
+
+/** A front end's way to the sequencer: the sequencer itself, or a stream to it. */
+export interface Route {
+  /** The sequencer's member ID. */
+  readonly sequencerId: bigint;
+  /** False once the route has ended. It then takes no more calls. */
+  readonly isOpen: boolean;
+  /** Resolves when the route has ended. */
+  readonly ended: Promise<void>;
+  submit(proposal: Proposal): void;
+  /**
+   * Resolves when this front end has adopted every write that was acknowledged before the call. Rejects only if the
+   * route ends first.
+   */
+  confirm(): Promise<void>;
+}

@@ -1,0 +1,99 @@
+import type { Command } from '@tikv-client/etcd-raft/internal';
+import type { Clock, Logger } from '@tikv-client/runtime';
+import { UndeterminedError } from 'tikv-client';
+import type { Transaction } from 'tikv-client';
+import { decodeHead } from '../format/head.js';
+import { withTransaction } from '../read/tikv-access.js';
+import type { TikvAccess } from '../read/tikv-access.js';
+import { applyBatch } from './apply-batch.js';
+import type { AppliedBatch, ApplyBatchDeps } from './apply-batch.js';
+import type { Timing } from './timing.js';
+import { hasEffect, writeBatch } from './write-batch.js';
+
+export interface RunBatchDeps extends ApplyBatchDeps {
+  readonly tikv: TikvAccess;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly timing: Timing;
+}
+
+/** One attempt to commit some commands. */
+export interface BatchAttempt {
+  readonly commands: readonly Command[];
+  /** Whether to commit even if nothing changed, to show that the sequencer is alive. */
+  readonly isHeartbeat: boolean;
+  /** Aborted when the sequencer stops. No commit starts after that. */
+  readonly signal: AbortSignal;
+  /** The memory that each command has loaded. */
+  readonly costs: number[];
+  /** Set from the start of the commit until it is known to have failed. */
+  mayCommit: boolean;
+}
+
+/** A batch whose results may be shown. */
+export interface FinishedBatch extends AppliedBatch {
+  readonly startTs: bigint;
+  /** Undefined if there was nothing to commit. */
+  readonly commitTs: bigint | undefined;
+}
+
+/** The error for a head that another front end has written. */
+export class FencedError extends Error {
+  override readonly name = 'FencedError';
+}
+
+/**
+ * Runs a batch as one TiKV transaction: load, apply, commit. If it rejects before the signal is aborted, the batch is
+ * not committed and never will be.
+ */
+export function runBatch(deps: RunBatchDeps, attempt: BatchAttempt): Promise<FinishedBatch> {
+  const { layout, store, tikv } = deps;
+  const before = store.reader.position;
+  return withTransaction(tikv, async (txn, reader) => {
+    attempt.signal.throwIfAborted();
+    const checkHead = async (): Promise<void> => {
+      const stored = await reader.get(layout.head);
+      const head = stored && decodeHead(stored);
+      if (head?.clusterId !== before.clusterId || head.epoch !== before.epoch || head.batch !== before.batch) {
+        throw new FencedError('another front end has taken over');
+      }
+    };
+    // Both run to their end, so that rows which a newer sequencer wrote cannot be blamed on a command.
+    const [fence, applying] = await Promise.allSettled([
+      checkHead(),
+      applyBatch(deps, reader, attempt.commands, attempt.costs),
+    ]);
+    if (fence.status === 'rejected') throw fence.reason;
+    if (applying.status === 'rejected') throw applying.reason;
+    const batch = applying.value;
+    const { startTs } = txn;
+    if (!attempt.isHeartbeat && !hasEffect(batch, before)) return { ...batch, startTs, commitTs: undefined };
+    writeBatch(txn, layout, batch, before);
+    attempt.signal.throwIfAborted();
+    attempt.mayCommit = true;
+    try {
+      return { ...batch, startTs, commitTs: await commit(deps, txn, attempt.signal) };
+    } catch (error) {
+      attempt.mayCommit = false;
+      throw error;
+    }
+  });
+}
+
+/** Commits. After a lost response it waits for the outcome, because reading the head could pass a live lock. */
+async function commit({ clock, logger, timing }: RunBatchDeps, txn: Transaction, signal: AbortSignal): Promise<bigint> {
+  let failure: UndeterminedError;
+  try {
+    return (await txn.commit({ timeoutMs: timing.commitMs })).commitTs!;
+  } catch (error) {
+    if (!(error instanceof UndeterminedError)) throw error;
+    failure = error;
+  }
+  logger.warn('waiting for the outcome of a commit', { error: failure.message });
+  for (;;) {
+    const outcome = await txn.outcome({ signal }).catch(() => undefined);
+    if (outcome?.kind === 'committed') return outcome.commitTs!;
+    if (outcome?.kind === 'rolledBack') throw failure;
+    await clock.sleep(timing.retryMs, signal);
+  }
+}

@@ -1,0 +1,267 @@
+import { anonymous, encodeCommand, Refusal } from '@tikv-client/etcd-raft/internal';
+import { ReplicationError } from '@tikv-client/raft-node';
+import type { Timer } from '@tikv-client/runtime';
+import { InvalidArgumentError, TikvError, TooLargeError, TxnAbortedByGcError } from 'tikv-client';
+import type { AdminClient } from 'tikv-client';
+import { decodeOwner } from '../format/head.js';
+import type { Owner } from '../format/head.js';
+import { EtcdStoreError } from '../format/store-error.js';
+import { OverLimitError } from '../read/budget.js';
+import type { TikvStore } from '../store/tikv-store.js';
+import type { Update } from '../store/update.js';
+import { HistoryKeeper } from './history-keeper.js';
+import type { LeaseTime } from './lease-time.js';
+import { ProposalQueue } from './proposal-queue.js';
+import type { Proposal, Queued } from './proposal-queue.js';
+import type { Route } from './route.js';
+import { FencedError, runBatch } from './run-batch.js';
+import type { BatchAttempt, FinishedBatch, RunBatchDeps } from './run-batch.js';
+import { SharedRounds } from './shared-rounds.js';
+import { release } from './takeover.js';
+import type { Term } from './takeover.js';
+
+/** Receives a sequencer's measurements. */
+export interface SequencerMeter {
+  batchCommitted(commands: number, ms: number): void;
+  batchFailed(): void;
+  barrierSet(timestamp: bigint): void;
+}
+
+export interface SequencerDeps extends RunBatchDeps {
+  readonly store: TikvStore;
+  readonly admin: Pick<AdminClient, 'protectHistory'>;
+  readonly leaseTime: LeaseTime;
+  readonly meter: SequencerMeter;
+  /** Sends an update to the other front ends. */
+  readonly publish: (update: Update) => void;
+  /** Called when the sequencer has stopped, after every command has been answered or rerouted. */
+  readonly onStop: () => void;
+}
+
+/** A read at this timestamp returns the latest committed value, without a request to PD. */
+const latest = 2n ** 64n - 1n;
+
+/** The front end that executes all writes of one epoch, one batch at a time. */
+export class Sequencer implements Route {
+  readonly owner: Owner;
+  readonly ended: Promise<void>;
+  /** Whether it stopped because it could not work, and not on request. */
+  hasFailed = false;
+  readonly #deps: SequencerDeps;
+  readonly #epoch: bigint;
+  readonly #queue = new ProposalQueue();
+  readonly #confirmations = new SharedRounds(() => this.#readOwner());
+  readonly #history: HistoryKeeper;
+  readonly #stopping = new AbortController();
+  #onEnded!: () => void;
+  #probe: Timer | undefined;
+  /** Settles when no batch is running. */
+  #working: Promise<void> | undefined;
+  #running: { readonly batch: readonly Queued[]; readonly attempt: BatchAttempt } | undefined;
+  #isHandingOver = false;
+  #confirmedAt: number;
+  #committedAt: number;
+  #failingSince: number | undefined;
+
+  /** Moves the store to the term's position and starts serving. */
+  constructor(deps: SequencerDeps, { position, owner, tables, leases }: Term) {
+    const { clock, leaseTime, meter, store } = deps;
+    this.#deps = deps;
+    this.owner = owner;
+    this.#epoch = position.epoch;
+    this.ended = new Promise((resolve) => (this.#onEnded = resolve));
+    this.#confirmedAt = this.#committedAt = clock.monotonic();
+    store.leases = leases;
+    store.adopt({ position, tables });
+    leaseTime.confirmed();
+    this.#history = new HistoryKeeper({
+      ...deps,
+      compact: (revision) => this.#compact(revision),
+      onBarrier: (timestamp) => meter.barrierSet(timestamp),
+    });
+    this.#history.wake();
+    this.#scheduleProbe();
+  }
+
+  get sequencerId(): bigint {
+    return this.owner.memberId;
+  }
+
+  get isOpen(): boolean {
+    return !this.#stopping.signal.aborted;
+  }
+
+  submit(proposal: Proposal): void {
+    if (!this.isOpen) return proposal.reroute();
+    this.#queue.add(proposal);
+    this.#work();
+  }
+
+  confirm(): Promise<void> {
+    return this.#confirmations.next();
+  }
+
+  /** Completes the running batch, lets `heir` take over at once, and stops. An `heir` of 0 stands for any front end. */
+  async handOver(heir: bigint): Promise<void> {
+    this.#isHandingOver = true;
+    try {
+      await this.#working;
+      if (this.isOpen) await release(this.#deps, this.#epoch, heir);
+    } catch (error) {
+      this.#deps.logger.warn('failed to hand over; the next sequencer has to wait', { error: String(error) });
+    }
+    this.stop();
+  }
+
+  /** Stops at once. Commands whose commit has started fail as undetermined, and all others are rerouted. */
+  stop(problem?: string): void {
+    if (!this.isOpen) return;
+    const { logger, onStop, store } = this.#deps;
+    this.hasFailed = problem !== undefined && !this.#isHandingOver;
+    if (this.hasFailed) logger.warn('stepping down as the sequencer', { problem });
+    this.#stopping.abort();
+    this.#probe?.cancel();
+    this.#history.close();
+    const lost = new ReplicationError('timeout-leader-lost', 'the sequencer stopped during the commit');
+    for (const { proposal } of this.#running?.batch ?? []) {
+      if (this.#running?.attempt.mayCommit === true) proposal.reject(lost);
+      else proposal.reroute();
+    }
+    for (const { proposal } of this.#queue.drain()) proposal.reroute();
+    onStop();
+    store.leases = new Map();
+    this.#onEnded();
+  }
+
+  #work(): void {
+    this.#working ??= (async () => {
+      // Commands that arrive in this event-loop iteration join the batch.
+      await this.#deps.nextTurn();
+      while (this.isOpen && !this.#isHandingOver && (!this.#queue.isEmpty || this.#isHeartbeatDue())) {
+        await this.#runNext();
+        await this.#deps.nextTurn();
+      }
+      this.#working = undefined;
+    })();
+  }
+
+  async #runNext(): Promise<void> {
+    const { clock, meter } = this.#deps;
+    const startedAt = clock.monotonic();
+    const batch = this.#queue.take(startedAt);
+    for (const { proposal } of batch) proposal.started();
+    const attempt: BatchAttempt = {
+      commands: batch.map(({ command }) => command),
+      isHeartbeat: this.#isHeartbeatDue(),
+      signal: this.#stopping.signal,
+      costs: batch.map(() => 0),
+      mayCommit: false,
+    };
+    this.#running = { batch, attempt };
+    const outcome = await runBatch(this.#deps, attempt).catch((error: unknown) => error as Error);
+    // `stop` has answered the commands, and the next sequencer finds out whether they were committed.
+    if (!this.isOpen) return;
+    this.#running = undefined;
+    if (outcome instanceof Error) return this.#recover(batch, attempt, outcome);
+    this.#failingSince = undefined;
+    if (outcome.commitTs !== undefined) {
+      this.#committedAt = clock.monotonic();
+      if (batch.length > 0) meter.batchCommitted(batch.length, this.#committedAt - startedAt);
+      this.#publish(outcome, outcome.commitTs);
+    }
+    for (const [at, { proposal }] of batch.entries()) {
+      const result = outcome.results[at]!;
+      if (result instanceof OverLimitError) proposal.reject(result);
+      else proposal.resolve(result);
+    }
+  }
+
+  #publish({ head, leases, ledger, startTs, tables }: FinishedBatch, commitTs: bigint): void {
+    const { publish, store } = this.#deps;
+    const { changes, leaseEvents, previous } = ledger;
+    const { compactRevision, revision: baseRevision } = store.position;
+    for (const [id, row] of leases) {
+      if (row === undefined) store.leases.delete(id);
+      else store.leases.set(id, row);
+    }
+    const batch = changes.length === 0 ? undefined : { baseTs: startTs, baseRevision, changes, previous };
+    const update = { position: { ...head, readTs: commitTs }, batch, tables: tables?.rows };
+    store.adopt(update, leaseEvents);
+    publish(update);
+    if (head.compactRevision !== compactRevision) this.#history.wake();
+  }
+
+  /** Handles a batch that is known not to be committed. */
+  async #recover(batch: readonly Queued[], { costs }: BatchAttempt, error: Error): Promise<void> {
+    const { clock, logger, meter, timing } = this.#deps;
+    if (error instanceof FencedError || error instanceof EtcdStoreError) {
+      this.#queue.retry(batch);
+      return this.stop(error.message);
+    }
+    const rejection = rejectionFor(error);
+    if (rejection !== undefined && batch.length > 0) {
+      if (batch.length > 1) this.#queue.split(batch, costs);
+      else batch[0]!.proposal.reject(rejection);
+      return;
+    }
+    meter.batchFailed();
+    logger.warn('failed to commit a batch; retrying', { commands: batch.length, error: error.message });
+    this.#queue.retry(batch);
+    this.#failingSince ??= clock.monotonic();
+    // Another front end may reach the stores that this one cannot.
+    if (clock.monotonic() - this.#failingSince >= timing.failingMs) return this.stop('batches keep failing');
+    await clock.sleep(timing.retryMs, this.#stopping.signal).catch(() => undefined);
+  }
+
+  #isHeartbeatDue(): boolean {
+    return this.#deps.clock.monotonic() - this.#committedAt >= this.#deps.timing.heartbeatMs;
+  }
+
+  /** Resolves when TiKV has shown that no other front end had taken over at the time of the call. */
+  async #readOwner(): Promise<void> {
+    const { clock, layout, leaseTime, logger, tikv, timing } = this.#deps;
+    const { signal } = this.#stopping;
+    for (;;) {
+      signal.throwIfAborted();
+      try {
+        const snapshot = await tikv.snapshot({ timestamp: latest });
+        snapshot.release();
+        const stored = await snapshot.get(layout.owner, { timeoutMs: timing.stallMs });
+        if (stored !== undefined && Buffer.compare(decodeOwner(stored).secret, this.owner.secret) === 0) break;
+        this.stop('another front end has taken over');
+      } catch (error) {
+        if (this.isOpen) logger.warn('failed to read the owner of the store', { error: String(error) });
+        await clock.sleep(timing.retryMs, signal);
+      }
+    }
+    signal.throwIfAborted();
+    this.#confirmedAt = clock.monotonic();
+    leaseTime.confirmed();
+  }
+
+  #scheduleProbe(): void {
+    const { clock, timing } = this.#deps;
+    this.#probe = clock.setTimer(timing.probeMs, () => {
+      if (clock.monotonic() - this.#confirmedAt > timing.stallMs) return this.stop('TiKV does not confirm it');
+      this.#scheduleProbe();
+      this.confirm().catch(() => undefined);
+      if (this.#isHeartbeatDue()) this.#work();
+    });
+  }
+
+  /** Its outcome needs no handling, because the next round of the history keeper checks again. */
+  #compact(revision: number): void {
+    const request = { revision: BigInt(revision), physical: false };
+    const data = encodeCommand({ kind: 'compact', request, caller: anonymous });
+    const ignore = (): void => undefined;
+    const outcomes = { started: ignore, resolve: ignore, reject: ignore, reroute: ignore };
+    this.submit({ data, deadline: Infinity, isAbandoned: false, ...outcomes });
+  }
+}
+
+/** Returns the client's error if a command caused the failure. Returns `undefined` if trying again can succeed. */
+function rejectionFor(error: Error): Error | undefined {
+  if (error instanceof TooLargeError || error instanceof InvalidArgumentError) return new OverLimitError(error.message);
+  if (error instanceof TxnAbortedByGcError) return new Refusal('compacted');
+  return error instanceof TikvError ? undefined : error;
+}

@@ -1,0 +1,22 @@
+/** Runs a check one at a time. All callers that arrive during one round share the next. */
+export class SharedRounds {
+  readonly #run: () => Promise<void>;
+  #running: Promise<unknown> = Promise.resolve();
+  #next: Promise<void> | undefined;
+
+  constructor(run: () => Promise<void>) {
+    this.#run = run;
+  }
+
+  /** Settles as a round that starts after this call does. */
+  next(): Promise<void> {
+    if (this.#next !== undefined) return this.#next;
+    const next = this.#running.then(() => {
+      this.#next = undefined;
+      return this.#run();
+    });
+    this.#running = next.catch(() => undefined);
+    this.#next = next;
+    return next;
+  }
+}

@@ -1,0 +1,32 @@
+/** The intervals of a front end, in milliseconds. They affect only availability, and never safety. */
+export interface Timing {
+  /** How often an idle sequencer commits an empty batch. */
+  readonly heartbeatMs: number;
+  /** How often a sequencer checks that it still owns the store, and pings the other front ends. */
+  readonly probeMs: number;
+  /** How long a head, a stream or a sequencer's checks may stand still before a takeover or a step-down. */
+  readonly stallMs: number;
+  /** How long a sequencer's batches may keep failing before it steps down. */
+  readonly failingMs: number;
+  /** The time limit of one commit. */
+  readonly commitMs: number;
+  /** The pause after a failure, and between looks at a store without a reachable sequencer. */
+  readonly retryMs: number;
+  /** The time limit of a client's write or linearizable read, as in etcd. */
+  readonly requestMs: number;
+  /** How long a front end that has disconnected stays in the member list. */
+  readonly absentMs: number;
+}
+
+export function timingOf(electionTimeoutMs: number): Timing {
+  return {
+    heartbeatMs: electionTimeoutMs,
+    probeMs: electionTimeoutMs / 4,
+    stallMs: 3 * electionTimeoutMs,
+    failingMs: Math.max(30_000, 3 * electionTimeoutMs),
+    commitMs: 60_000,
+    retryMs: Math.min(50, electionTimeoutMs / 4),
+    requestMs: 5000 + 2 * electionTimeoutMs,
+    absentMs: 30_000,
+  };
+}

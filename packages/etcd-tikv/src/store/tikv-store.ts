@@ -1,0 +1,283 @@
+import type { etcdserverpb } from '@tikv-client/etcd-proto';
+import type { StoreObserver } from '@tikv-client/etcd-raft';
+import {
+  anonymous,
+  databaseBytes,
+  decodeRange,
+  mayHavePrevious,
+  PermissionCheck,
+  Refusal,
+  runTxn,
+  TurnBudget,
+  turnsOf,
+} from '@tikv-client/etcd-raft/internal';
+import type {
+  Change,
+  ChangeHistory,
+  KeyString,
+  Lease,
+  NextTurn,
+  ServedState,
+  ServedStore,
+  StoredRange,
+  StoredTxn,
+} from '@tikv-client/etcd-raft/internal';
+import type { Clock, Logger } from '@tikv-client/runtime';
+import { StatusCode, StatusError } from '@tikv-client/transport';
+import { TikvError, TxnAbortedByGcError } from 'tikv-client';
+import type { Position } from '../format/head.js';
+import type { Layout } from '../format/layout.js';
+import { decodeLeaseRow } from '../format/lease-row.js';
+import type { LeaseRow } from '../format/lease-row.js';
+import { Budget } from '../read/budget.js';
+import { PositionReader } from '../read/position-reader.js';
+import type { ReadLimits, ReadParts } from '../read/position-reader.js';
+import { RangeCounts } from '../read/range-counts.js';
+import { RecentBatches } from '../read/recent-batches.js';
+import { scanRows } from '../read/scan-rows.js';
+import type { TikvAccess } from '../read/tikv-access.js';
+import { footprintOf } from '../state/footprint.js';
+import { loadKeys } from '../state/load-keys.js';
+import { partialState } from '../state/partial-state.js';
+import { SmallTables } from '../state/small-tables.js';
+import type { Update } from './update.js';
+
+export interface TikvStoreDeps {
+  readonly tikv: TikvAccess;
+  readonly layout: Layout;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly maxReadBytes: number;
+  /** How long a renewal waits for each page of its lease's keys, in milliseconds. */
+  readonly renewalReadMs: number;
+}
+
+/** A lease that a batch granted, or the ID of one that it revoked. */
+export type LeaseEvent = Lease | bigint;
+
+/** The position before the first update. Nothing is served at it. */
+const unknown: Position = {
+  clusterId: 0n,
+  epoch: 0n,
+  batch: 0,
+  revision: 1,
+  compactRevision: -1,
+  keyCount: 0,
+  bytes: 0,
+  readTs: 0n,
+};
+
+/**
+ * A front end's view of a store in TiKV. It moves only to positions that a sequencer has published, and never back.
+ * Its memory does not depend on the number of keys.
+ */
+export class TikvStore implements ServedStore {
+  readonly tables = new SmallTables();
+  /** All leases while this front end is the sequencer, and otherwise none. */
+  leases = new Map<bigint, LeaseRow>();
+  readonly state: ServedState;
+  readonly #deps: TikvStoreDeps;
+  readonly #parts: ReadParts;
+  readonly #observers = new Set<StoreObserver>();
+  readonly #revisions = { revision: unknown.revision, compactRevision: unknown.compactRevision };
+  #reader: PositionReader;
+
+  constructor(deps: TikvStoreDeps) {
+    const { auth, alarms, downgrade } = this.tables;
+    this.#deps = deps;
+    this.#parts = { tikv: deps.tikv, layout: deps.layout, recent: new RecentBatches(), counts: new RangeCounts() };
+    this.#reader = new PositionReader(this.#parts, unknown);
+    this.state = {
+      keys: this.#revisions,
+      leases: { get: (id) => this.leases.get(id), all: () => this.leases.values() },
+      auth,
+      alarms,
+      downgrade,
+      // Only writes check the keys of a lease this way, and the sequencer checks those.
+      permission: new PermissionCheck(auth, { keysOf: () => [] }),
+    };
+  }
+
+  get reader(): PositionReader {
+    return this.#reader;
+  }
+
+  get position(): Position {
+    return this.#reader.position;
+  }
+
+  get appliedIndex(): bigint {
+    return BigInt(this.position.batch);
+  }
+
+  get bytes(): number {
+    return this.bytesInUse;
+  }
+
+  get bytesInUse(): number {
+    return databaseBytes(this.position.bytes);
+  }
+
+  countKeys(): number {
+    return this.position.keyCount;
+  }
+
+  observe(observer: StoreObserver): () => void {
+    this.#observers.add(observer);
+    return () => void this.#observers.delete(observer);
+  }
+
+  /** Moves to a published position and notifies the observers. Returns false, and does nothing, if it is older. */
+  adopt({ position, batch, tables }: Update, leaseEvents: readonly LeaseEvent[] = []): boolean {
+    const before = this.position;
+    if (position.batch < before.batch) return false;
+    this.#reader = new PositionReader(this.#parts, position);
+    this.#revisions.revision = position.revision;
+    this.#revisions.compactRevision = position.compactRevision;
+    if (tables !== undefined) this.tables.load(tables);
+    const isNext = batch?.baseRevision === before.revision;
+    if (!isNext && position.revision !== before.revision) {
+      this.#parts.recent.clear();
+      for (const observer of this.#observers) observer.restored();
+      return true;
+    }
+    if (isNext) this.#parts.recent.add(batch);
+    const revisions = isNext ? byRevision(batch.changes) : [];
+    for (const observer of this.#observers) {
+      for (const changes of revisions) observer.changed(changes[0]!.main, changes);
+      for (const event of leaseEvents) {
+        if (typeof event === 'bigint') observer.leaseRevoked(event);
+        else observer.leaseGranted(event);
+      }
+      if (position.compactRevision > before.compactRevision) {
+        observer.compacted(position.compactRevision, before.compactRevision);
+      }
+    }
+    return true;
+  }
+
+  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn): Promise<StoredRange> {
+    return this.#reader.range(request, this.#limits(nextTurn)).catch(this.#readFailed);
+  }
+
+  rangePart(request: etcdserverpb.RangeRequest): Promise<etcdserverpb.RangeResponse> {
+    const limits = this.#limits(turnsOf(this.#deps.clock));
+    return this.#reader.range(request, limits, false).then(decodeRange, this.#readFailed);
+  }
+
+  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Promise<StoredTxn> {
+    return this.#readTxn(this.#reader, request, this.#limits(nextTurn)).catch(this.#readFailed);
+  }
+
+  history(): ChangeHistory {
+    const reader = this.#reader;
+    return { read: (from, to, take) => reader.changes(from, to, take), close: () => undefined };
+  }
+
+  previousRecords(changes: readonly Change[]): (Uint8Array | undefined)[] | Promise<(Uint8Array | undefined)[]> {
+    const reader = this.#reader;
+    const missing: number[] = [];
+    const records = changes.map((change, at) => {
+      if (!mayHavePrevious(change, reader.position.compactRevision)) return undefined;
+      const record = this.#parts.recent.previousOf(change);
+      if (record === undefined) missing.push(at);
+      return record;
+    });
+    if (missing.length === 0) return records;
+    return reader.previousRecords(missing.map((at) => changes[at]!)).then((found) => {
+      for (const [place, at] of missing.entries()) records[at] = found[place];
+      return records;
+    });
+  }
+
+  async leaseIds(): Promise<bigint[]> {
+    const ids: bigint[] = [];
+    try {
+      for await (const rows of scanRows(await this.#reader.rows(), this.#deps.layout.leases)) {
+        for (const { value } of rows) ids.push(decodeLeaseRow(value).id);
+      }
+    } catch (error) {
+      this.#readFailed(error);
+    }
+    return ids;
+  }
+
+  leaseKeys(id: bigint): Promise<KeyString[]> {
+    return this.#leaseKeys(id, undefined).catch(this.#readFailed);
+  }
+
+  /** While the keys cannot be read, any authenticated user may renew. Otherwise an outage would expire the lease. */
+  keysToRenew(id: bigint): Promise<KeyString[]> {
+    return this.#leaseKeys(id, this.#deps.renewalReadMs).catch((error: unknown) => {
+      if (error instanceof TikvError) return [];
+      throw error;
+    });
+  }
+
+  /** TiKV's garbage collection frees the space, in its own time. */
+  async compacted(): Promise<void> {}
+
+  /** There is no file to rewrite. */
+  async defragment(): Promise<void> {}
+
+  hashKeys(): Promise<never> {
+    return Promise.reject(notServed('hashes', 'all front ends read the same copy of the data'));
+  }
+
+  takeSnapshot(): Promise<never> {
+    return Promise.reject(notServed('snapshots', 'use `etcd-raft migrate`, or back up the TiKV cluster'));
+  }
+
+  /** Loads only the conditions and single keys. Ranges are read as they are outside a transaction. */
+  async #readTxn(reader: PositionReader, request: etcdserverpb.TxnRequest, limits: ReadLimits): Promise<StoredTxn> {
+    const isExternal = ({ rangeEnd, revision }: etcdserverpb.RangeRequest): boolean =>
+      rangeEnd.length > 0 || revision > 0n;
+    const footprint = footprintOf({ kind: 'txn', request, caller: anonymous }, isExternal);
+    const keys = await loadKeys(await reader.rows(), this.#deps.layout, [footprint], (cost) =>
+      limits.budget.charge(cost),
+    );
+    const { keys: store, readElsewhere } = partialState({
+      head: reader.position,
+      keys,
+      leases: [],
+      tables: this.tables,
+      readElsewhere: (range) => (isExternal(range) ? reader.range(range, limits) : undefined),
+    });
+    const budget = new TurnBudget(limits.nextTurn);
+    return runTxn({ store, write: store.begin(), budget, isAwaited: true, readElsewhere }, request);
+  }
+
+  async #leaseKeys(id: bigint, timeoutMs: number | undefined): Promise<KeyString[]> {
+    const keys: KeyString[] = [];
+    const table = this.#deps.layout.attachmentsOf(id);
+    for await (const rows of scanRows(await this.#reader.rows(), table, { keyOnly: true, timeoutMs })) {
+      for (const { name } of rows) keys.push(name);
+    }
+    return keys;
+  }
+
+  #limits(nextTurn: NextTurn): ReadLimits {
+    return { budget: new Budget('read', this.#deps.maxReadBytes), nextTurn };
+  }
+
+  /** Converts TiKV's errors to those that etcd's clients know. The cause may name other users' keys, so it is only logged. */
+  readonly #readFailed = (error: unknown): never => {
+    if (!(error instanceof TikvError)) throw error;
+    this.#deps.logger.warn('failed to read from TiKV', { error: error.message });
+    throw new Refusal(error instanceof TxnAbortedByGcError ? 'compacted' : 'timeout');
+  };
+}
+
+/** Returns the error for a part of etcd's API that a front end lacks. */
+export function notServed(what: string, why: string): StatusError {
+  return new StatusError(StatusCode.UNIMPLEMENTED, `etcd-tikv does not serve ${what}: ${why}`);
+}
+
+function byRevision(changes: readonly Change[]): Change[][] {
+  const revisions: Change[][] = [];
+  for (const change of changes) {
+    if (change.sub === 0) revisions.push([change]);
+    else revisions.at(-1)!.push(change);
+  }
+  return revisions;
+}
