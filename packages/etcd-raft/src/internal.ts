@@ -60,3 +60,25 @@ export {
 export { readRecordFields, readRecordHead, readRecordValue } from './store/mvcc/record.js';
 export { decodeRange, finishRange, recordsOf, selectKeys } from './store/mvcc/stored-range.js';
 export type { StoredRange } from './store/mvcc/stored-range.js';
+
+// The parts of a server command. They load the libraries for TLS, JWTs and YAML on demand.
+export type { CommandProcess } from './cli/command-process.js';
+export * as flag from './cli/flag.js';
+export type { Flag, FlagTable } from './cli/flag.js';
+export { flagGroups, flags, idleFlags } from './cli/flags.js';
+export { helpSection, helpText, wrap } from './cli/help-text.js';
+export { checkUrls, networkOf, portsOf, requireClientUrls } from './cli/network-config.js';
+export type { NetworkConfig } from './cli/network-config.js';
+export { durationMs, FlagError, isTrue } from './cli/parse-flags.js';
+export type { GivenFlags } from './cli/parse-flags.js';
+export { readFlagsOf } from './cli/read-flags.js';
+export { runProcess } from './cli/run-process.js';
+export { announceReady, messageOf, runServerCommand } from './cli/server-command.js';
+export type { ServerLogger } from './cli/server-log.js';
+export { serverResources } from './cli/server-resources.js';
+export { checkElectionTimeout, featuresOf, retentionOf, servicesOf } from './cli/service-config.js';
+export { settingsOf } from './cli/settings-of.js';
+export { loggerWithFlagNames, peerTlsFlags, withFlagNames } from './cli/tls-hints.js';
+export { hostOf, listOf } from './cli/urls.js';
+export { flagSections } from './cli/usage.js';
+export { etcdVersion } from './server/server-options.js';

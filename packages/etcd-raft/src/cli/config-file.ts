@@ -1,6 +1,7 @@
 import { checkNesting, decodeText, normalizeSpaces, readBytes, TextFileError } from '@tikv-client/text-file';
 import { isSection, parseConfigYaml, Unquoted } from './config-yaml.js';
-import type { FlagKind } from './flag.js';
+import type { FlagKind, FlagTable } from './flag.js';
+import { flagTable } from './flags.js';
 import { FlagError, kindOf } from './parse-flags.js';
 
 /** A configuration file as command-line arguments. */
@@ -51,13 +52,13 @@ const olderBooleans = new Map([
  * Reads a configuration file of at most 1 MiB. It is read once, because it may be a pipe.
  * @throws FlagError
  */
-export function readConfigFile(path: string): FileReadings {
+export function readConfigFile(path: string, table: FlagTable<string> = flagTable): FileReadings {
   const bytes = withFlagErrors(() => readBytes(path, 2 ** 20));
   const reading = (decode: () => string, keys?: KeySet) => (): FileFlags =>
     withFlagErrors(() => {
       const text = decode();
       checkNesting(text, path, 'yaml', 64);
-      return flagsOfFile(text, keys);
+      return flagsOfFile(text, keys, table);
     });
   return {
     exact: reading(() => decodeText(bytes, path)),
@@ -84,7 +85,7 @@ function withFlagErrors<T>(read: () => T): T {
  * duration is in nanoseconds. An empty value counts as unset, because templates leave unused settings empty.
  * @throws FlagError if it is not such a file
  */
-export function flagsOfFile(text: string, keys: KeySet = 'all keys'): FileFlags {
+export function flagsOfFile(text: string, keys: KeySet = 'all keys', table: FlagTable<string> = flagTable): FileFlags {
   const args: string[] = [];
   const warnings: string[] = [];
   const warn = (warning: string): void => void warnings.push(`the configuration file ${warning}`);
@@ -109,7 +110,7 @@ export function flagsOfFile(text: string, keys: KeySet = 'all keys'): FileFlags 
   const take = (name: string, value: unknown): void => {
     // etcd reads this flag only from the command line, and its sample file has a value that the flag rejects.
     if (name === 'discovery-fallback') return;
-    const kind = kindOf(name);
+    const kind = kindOf(name, table);
     if (value === '') {
       if (emptyMatters.has(name) || (kind !== undefined && unquotedKinds.has(kind)))
         warn(`has an empty string for ${name}: the default is used, unlike in etcd`);

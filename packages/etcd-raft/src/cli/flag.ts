@@ -21,6 +21,13 @@ export interface Flag {
   readonly help: string;
 }
 
+/** The flags that a server command accepts. */
+export interface FlagTable<Name extends string> {
+  readonly flags: Readonly<Record<Name, Flag>>;
+  /** Flags that are accepted with a warning and have no effect. */
+  readonly idle: Readonly<Record<string, Pick<Flag, 'kind'>>>;
+}
+
 export function text(placeholder: string, help: string, byDefault = ''): Flag {
   return { kind: 'text', placeholder, default: byDefault, help };
 }

@@ -1,5 +1,5 @@
 import { boolean, duration, integer, text, urls } from './flag.js';
-import type { Flag } from './flag.js';
+import type { Flag, FlagTable } from './flag.js';
 
 const member = {
   'config-file': text(
@@ -284,7 +284,7 @@ const deprecated = {
 } satisfies Record<string, Flag>;
 
 /** The sections of `--help`, by title. */
-export const flagGroups: Readonly<Record<string, Readonly<Record<string, Flag>>>> = {
+export const flagGroups = {
   Member: member,
   Storage: storage,
   'Client traffic': clientTraffic,
@@ -298,7 +298,7 @@ export const flagGroups: Readonly<Record<string, Readonly<Record<string, Flag>>>
   'Logs and metrics': logsAndMetrics,
   'CPU tuning': cpuTuning,
   Deprecated: deprecated,
-};
+} as const;
 
 /** The server's flags. Those that etcd has too keep its names. */
 export const flags = {
@@ -337,6 +337,8 @@ export const idleFlags: Readonly<Record<string, Pick<Flag, 'kind'>>> = Object.fr
     'distributed-tracing-instance-id distributed-tracing-sampling-rate',
   ].flatMap((names) => names.split(' ').map((name) => [name, { kind: 'text' as const }])),
 ]);
+
+export const flagTable: FlagTable<FlagName> = { flags, idle: idleFlags };
 
 /** Flags of etcd 0.x that etcd still accepts and ignores. A value must follow an equals sign. */
 export const retiredFlags: ReadonlySet<string> = new Set(

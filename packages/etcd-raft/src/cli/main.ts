@@ -1,58 +1,11 @@
 #!/usr/bin/env node
-import { notifySystemd } from './notify-systemd.js';
-import { runServer } from './run-server.js';
-import { writeFreely } from './write-freely.js';
 import type { CommandProcess } from './command-process.js';
-
-/** The maximum time from a signal to the exit: the request timeout plus a margin. */
-const stopMs = 8_000;
-
-let signalled: NodeJS.Signals | undefined;
-const stopped = new Promise<'signal'>((resolve) => {
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-    process.once(signal, () => {
-      signalled = signal;
-      resolve('signal');
-      setTimeout(() => end(0), stopMs).unref();
-    });
-  }
-});
-
-const io: CommandProcess = {
-  args: process.argv.slice(2),
-  environment: process.env,
-  writeOut: writeFreely(process.stdout),
-  writeError: writeFreely(process.stderr),
-  stopped,
-  tellReady: () => notifySystemd(process.env, process.getuid?.() === 0),
-  onUnexpected(tell) {
-    // Log collectors expect only log lines on both streams.
-    process.removeAllListeners('warning');
-    process.on('warning', (warning) => tell(warning.message, false));
-    process.on('uncaughtException', (error) => {
-      tell(error.stack ?? error.message, true);
-      process.exit(1);
-    });
-  },
-};
-
-/**
- * Exits. After a signal the process exits by that signal, as etcd does, so that the sender can tell. PID 1 of a
- * container cannot.
- */
-function end(code: number): void {
-  if (signalled === undefined || process.pid === 1) process.exit(code);
-  process.removeAllListeners(signalled);
-  process.kill(process.pid, signalled);
-}
+import { runProcess } from './run-process.js';
+import { runServer } from './run-server.js';
 
 /** Subcommands are loaded on demand, to keep the server's startup fast. */
 const commands = new Map<string, (given: CommandProcess) => Promise<number>>([
   ['snapshot', async (given) => (await import('./run-snapshot.js')).runSnapshot(given)],
   ['migrate', async (given) => (await import('./run-migrate.js')).runMigrate(given)],
 ]);
-const command = commands.get(io.args[0] ?? '') ?? runServer;
-command(io).then(end, (error: unknown) => {
-  io.writeError(`${error instanceof Error ? error.message : String(error)}\n`);
-  process.exit(1);
-});
+runProcess((io) => (commands.get(io.args[0] ?? '') ?? runServer)(io));

@@ -1,15 +1,15 @@
 import { readValue } from './flag-values.js';
-import type { FlagKind } from './flag.js';
-import { flags, idleFlags, retiredFlags } from './flags.js';
+import type { Flag, FlagKind, FlagTable } from './flag.js';
+import { flagTable, retiredFlags } from './flags.js';
 import type { FlagName } from './flags.js';
 
 export { durationMs, isTrue } from './flag-values.js';
 
 /** The flags from the command line and the environment, with defaults filled in. */
-export interface GivenFlags {
-  readonly values: Readonly<Record<FlagName, string>>;
+export interface GivenFlags<Name extends string = FlagName> {
+  readonly values: Readonly<Record<Name, string>>;
   /** The flags that were set explicitly. */
-  readonly given: ReadonlySet<FlagName>;
+  readonly given: ReadonlySet<Name>;
   /** Warnings to log at startup. */
   readonly warnings: readonly string[];
 }
@@ -24,7 +24,14 @@ export class UsageError extends FlagError {
   override readonly name = 'UsageError';
 }
 
+type Environment = Readonly<Record<string, string | undefined>>;
+
 const oldPrefix = 'experimental-';
+
+/** Parses the flags of `etcd-raft`. */
+export function parseFlags(args: readonly string[], environment: Environment): GivenFlags {
+  return parseFlagsOf(flagTable, args, environment);
+}
 
 /**
  * Parses flags as Go programs do: `--name=value` or `--name value`, with one dash or two, and a boolean alone or with
@@ -33,16 +40,17 @@ const oldPrefix = 'experimental-';
  * @throws UsageError for an invalid command line
  * @throws FlagError for an invalid environment variable
  */
-export function parseFlags(
+export function parseFlagsOf<Name extends string>(
+  table: FlagTable<Name>,
   args: readonly string[],
-  environment: Readonly<Record<string, string | undefined>>,
-): GivenFlags {
+  environment: Environment,
+): GivenFlags<Name> {
   const warnings: string[] = [];
-  const fromVariables = new Map<FlagName, string>();
-  const fromArgs = new Map<FlagName, string>();
+  const fromVariables = new Map<Name, string>();
+  const fromArgs = new Map<Name, string>();
   /** Returns etcd's text for an invalid value. */
   const take = (
-    into: Map<FlagName, string>,
+    into: Map<Name, string>,
     written: string,
     name: string,
     kind: FlagKind,
@@ -51,7 +59,7 @@ export function parseFlags(
     const read = readValue(text, kind);
     if ('problem' in read) return read.problem;
     if (read.remark !== undefined) warnings.push(`${written}=${text}: ${read.remark}`);
-    if (!isFlag(name)) warnings.push(`${written} is accepted for compatibility and has no effect`);
+    if (!isFlag(name, table)) warnings.push(`${written} is accepted for compatibility and has no effect`);
     else into.set(name, kind === 'features' && into.has(name) ? `${into.get(name)},${read.value}` : read.value);
     return undefined;
   };
@@ -59,8 +67,8 @@ export function parseFlags(
   for (const [variable, value] of Object.entries(environment)) {
     // Compose files and Helm charts leave unused settings empty.
     if (!variable.startsWith('ETCD_') || value === undefined || value === '') continue;
-    const name = nameOf(variable.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-'));
-    const kind = kindOf(name);
+    const name = nameOf(variable.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-'), table);
+    const kind = kindOf(name, table);
     if (kind === undefined) {
       warnings.push(`unrecognized environment variable ${variable}`);
       continue;
@@ -80,8 +88,8 @@ export function parseFlags(
       warnings.push(`--${written} is no longer supported by etcd, and is ignored`);
       continue;
     }
-    const name = nameOf(written);
-    const kind = kindOf(name);
+    const name = nameOf(written, table);
+    const kind = kindOf(name, table);
     if (kind === undefined) throw new UsageError(`flag provided but not defined: -${written}`);
     const value = match[2] ?? (kind === 'boolean' ? 'true' : args[++at]);
     if (value === undefined) throw new UsageError(`flag needs an argument: -${written}`);
@@ -97,23 +105,23 @@ export function parseFlags(
   }
 
   const found = new Map([...fromVariables, ...fromArgs]);
-  const defaults = Object.entries(flags).map(([name, flag]) => [name, flag.default]);
-  const values = { ...Object.fromEntries(defaults), ...Object.fromEntries(found) } as Record<FlagName, string>;
+  const defaults = Object.entries<Flag>(table.flags).map(([name, flag]) => [name, flag.default]);
+  const values = { ...Object.fromEntries(defaults), ...Object.fromEntries(found) } as Record<Name, string>;
   return { values, given: new Set(found.keys()), warnings };
 }
 
 /** A flag that is no longer experimental is also accepted with the `experimental-` prefix. */
-function nameOf(written: string): string {
+function nameOf(written: string, table: FlagTable<string>): string {
   const plain = written.startsWith(oldPrefix) ? written.slice(oldPrefix.length) : written;
-  return kindOf(plain) === undefined ? written : plain;
+  return kindOf(plain, table) === undefined ? written : plain;
 }
 
 /** Returns the value syntax of a flag, including one without effect, or `undefined` for an unknown flag. */
-export function kindOf(name: string): FlagKind | undefined {
-  if (isFlag(name)) return flags[name].kind;
-  return Object.hasOwn(idleFlags, name) ? idleFlags[name]!.kind : undefined;
+export function kindOf(name: string, table: FlagTable<string>): FlagKind | undefined {
+  if (Object.hasOwn(table.flags, name)) return table.flags[name]!.kind;
+  return Object.hasOwn(table.idle, name) ? table.idle[name]!.kind : undefined;
 }
 
-function isFlag(name: string): name is FlagName {
-  return Object.hasOwn(flags, name);
+function isFlag<Name extends string>(name: string, table: FlagTable<Name>): name is Name {
+  return Object.hasOwn(table.flags, name);
 }

@@ -2,24 +2,48 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { CommandProcess } from './command-process.js';
 import type { FileFlags } from './config-file.js';
-import { FlagError, parseFlags, UsageError } from './parse-flags.js';
+import type { FlagTable } from './flag.js';
+import { flagTable } from './flags.js';
+import { FlagError, parseFlagsOf, UsageError } from './parse-flags.js';
 import type { GivenFlags } from './parse-flags.js';
 import { dataDirOf, serverConfig } from './server-config.js';
 
-/**
- * The server's settings: those of the configuration file if one is named, and otherwise the flags and environment variables.
- * @throws FlagError
- */
-export async function readFlags({
-  args,
-  environment,
-}: Pick<CommandProcess, 'args' | 'environment'>): Promise<GivenFlags> {
-  const commandLine = parseFlags(args, {});
+type Invocation = Pick<CommandProcess, 'args' | 'environment'>;
+
+/** Reads the settings of `etcd-raft`. @throws FlagError */
+export function readFlags(io: Invocation): Promise<GivenFlags> {
+  return fromFileOrProcess(flagTable, io, flagsInFile);
+}
+
+/** Reads the settings of another server command. @throws FlagError */
+export function readFlagsOf<Name extends string>(
+  table: FlagTable<Name | 'config-file'>,
+  io: Invocation,
+): Promise<GivenFlags<Name | 'config-file'>> {
+  return fromFileOrProcess(table, io, async (file) => {
+    const { readConfigFile } = await import('./config-file.js');
+    const { exact, repaired } = readConfigFile(file, table);
+    const flags = preferExact(
+      orFlagError(() => parseFile(table, exact())),
+      orFlagError(() => parseFile(table, repaired())),
+    );
+    if (flags instanceof FlagError) throw flags;
+    return flags;
+  });
+}
+
+/** The settings of the configuration file if one is named, and otherwise the flags and environment variables. */
+async function fromFileOrProcess<Name extends string>(
+  table: FlagTable<Name | 'config-file'>,
+  { args, environment }: Invocation,
+  readFile: (file: string) => Promise<GivenFlags<Name | 'config-file'>>,
+): Promise<GivenFlags<Name | 'config-file'>> {
+  const commandLine = parseFlagsOf(table, args, {});
   const file = commandLine.given.has('config-file')
     ? commandLine.values['config-file']
     : (environment['ETCD_CONFIG_FILE'] ?? '');
-  if (file === '') return parseFlags(args, environment);
-  const flags = await flagsInFile(file);
+  if (file === '') return parseFlagsOf(table, args, environment);
+  const flags = await readFile(file);
   const ignored = [
     ...Array.from(commandLine.given, (name) => `--${name}`),
     ...Object.keys(environment).filter((variable) => variable.startsWith('ETCD_') && environment[variable]),
@@ -53,7 +77,10 @@ async function flagsInFile(file: string): Promise<GivenFlags> {
 }
 
 /** A Unicode space can be part of a path, name or password. It is replaced only if it makes the file invalid or hides a key. */
-function preferExact(exact: GivenFlags | FlagError, repaired: GivenFlags | FlagError): GivenFlags | FlagError {
+function preferExact<Flags extends GivenFlags<string>>(
+  exact: Flags | FlagError,
+  repaired: Flags | FlagError,
+): Flags | FlagError {
   if (exact instanceof FlagError) return repaired;
   return repaired instanceof FlagError || exact.warnings.length <= repaired.warnings.length ? exact : repaired;
 }
@@ -79,27 +106,33 @@ async function hasData(directory: string): Promise<boolean> {
 }
 
 function checked(read: () => FileFlags): GivenFlags | FlagError {
-  try {
-    const flags = parseFile(read());
+  return orFlagError(() => {
+    const flags = parseFile(flagTable, read());
     serverConfig(flags);
     return flags;
+  });
+}
+
+function orFlagError<T>(read: () => T): T | FlagError {
+  try {
+    return read();
   } catch (error) {
     if (error instanceof FlagError) return error;
     throw error;
   }
 }
 
-function parseFile({ args, warnings }: FileFlags): GivenFlags {
+function parseFile<Name extends string>(table: FlagTable<Name>, { args, warnings }: FileFlags): GivenFlags<Name> {
   try {
-    const flags = parseFlags(args, {});
+    const flags = parseFlagsOf(table, args, {});
     // Unlike the command line, a file may set listen-client-urls without advertise-client-urls.
-    const given = new Set([...flags.given, 'advertise-client-urls' as const]);
+    const given = new Set([...flags.given, 'advertise-client-urls' as Name]);
     return { ...flags, given, warnings: [...warnings, ...flags.warnings] };
   } catch (error) {
     throw error instanceof UsageError ? new FlagError(`configuration file: ${error.message}`) : error;
   }
 }
 
-function withWarning(flags: GivenFlags, warning: string): GivenFlags {
+function withWarning<Name extends string>(flags: GivenFlags<Name>, warning: string): GivenFlags<Name> {
   return { ...flags, warnings: [...flags.warnings, warning] };
 }

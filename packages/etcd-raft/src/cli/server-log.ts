@@ -20,6 +20,8 @@ export interface ServerLogOptions {
   readonly level: ServerLogLevel;
   /** `json`: one object per line, with etcd's field names `level`, `ts`, `caller` and `msg`. `console`: for people. */
   readonly format: 'json' | 'console';
+  /** The command, which lines name as their `caller`. @default 'etcd-raft' */
+  readonly command?: string | undefined;
 }
 
 export interface ServerLogger extends Logger {
@@ -27,7 +29,14 @@ export interface ServerLogger extends Logger {
 }
 
 /** The log of the command, in the form that programs which read etcd's expect. */
-export function createServerLog({ write, clock, level, format }: ServerLogOptions): ServerLogger {
+export function createServerLog({
+  write,
+  clock,
+  level,
+  format,
+  command = 'etcd-raft',
+}: ServerLogOptions): ServerLogger {
+  const caller = `${command}/server`;
   const at =
     (lineLevel: ServerLogLevel) =>
     (message: string, fields: LogFields = {}): void => {
@@ -41,9 +50,6 @@ export function createServerLog({ write, clock, level, format }: ServerLogOption
     };
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error'), fatal: at('fatal') };
 }
-
-/** Who writes: lines carry it because etcd's do. */
-const caller = 'etcd-raft/server';
 
 function consoleFields(fields: LogFields): string[] {
   return Object.keys(fields).length === 0 ? [] : [JSON.stringify(fields, plain)];

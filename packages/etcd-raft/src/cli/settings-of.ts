@@ -1,7 +1,5 @@
 import type { LogFields } from '@tikv-client/runtime';
 import type { Flag } from './flag.js';
-import { flags } from './flags.js';
-import type { FlagName } from './flags.js';
 import { isTrue } from './parse-flags.js';
 import { listOf } from './urls.js';
 
@@ -9,10 +7,13 @@ import { listOf } from './urls.js';
 const secret: ReadonlySet<string> = new Set(['discovery-user', 'discovery-password']);
 
 /** Returns the effective flags, including defaults, as log fields. As in etcd, the fields are named after the flags. */
-export function settingsOf(values: Readonly<Record<FlagName, string>>): LogFields {
-  const told = Object.entries(flags)
-    .filter(([name]) => !secret.has(name) && values[name as FlagName] !== '')
-    .map(([name, flag]) => [name, readable(values[name as FlagName], flag)]);
+export function settingsOf<Name extends string>(
+  flags: Readonly<Record<Name, Flag>>,
+  values: Readonly<Record<NoInfer<Name>, string>>,
+): LogFields {
+  const told = Object.entries<Flag>(flags)
+    .filter(([name]) => !secret.has(name) && values[name as Name] !== '')
+    .map(([name, flag]) => [name, readable(values[name as Name], flag)]);
   return Object.fromEntries(told) as LogFields;
 }
 

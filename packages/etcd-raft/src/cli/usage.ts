@@ -16,18 +16,28 @@ export const usageLine = helpText(commands);
 
 /** Returns the output of `etcd-raft --help`. */
 export function usage(): string {
-  const idle = Object.keys(idleFlags).map((name) => `--${name}`);
   return helpText(
     commands,
     wrap(
       'Every flag below can also be an environment variable, such as ETCD_DATA_DIR for --data-dir. A flag overrides its variable, and an empty variable counts as unset. Lists are comma-separated. A DURATION is written as in Go, such as 300ms or 1h30m. A boolean flag is off unless a default is shown; turn one off with --FLAG=false.',
     ),
-    ...Object.entries(flagGroups).map(([title, group]) => helpSection(title, Object.entries(group).map(entryOf))),
-    `Accepted for compatibility with etcd, without effect:\n${wrap(idle.sort().join(' '), 2)}`,
+    ...flagSections(flagGroups, Object.keys(idleFlags)),
     wrap(
       'Exit codes: 0 stopped, 1 invalid configuration or failure, 2 usage error. After SIGTERM or SIGINT, the member shuts down and exits by that signal.',
     ),
   );
+}
+
+/** Formats the flags by group, and then the names of those without effect. */
+export function flagSections(
+  groups: Readonly<Record<string, Readonly<Record<string, Flag>>>>,
+  idleNames: readonly string[],
+): string[] {
+  const idle = idleNames.map((name) => `--${name}`);
+  return [
+    ...Object.entries(groups).map(([title, group]) => helpSection(title, Object.entries(group).map(entryOf))),
+    `Accepted for compatibility with etcd, without effect:\n${wrap(idle.sort().join(' '), 2)}`,
+  ];
 }
 
 function entryOf([name, flag]: readonly [string, Flag]): HelpEntry {

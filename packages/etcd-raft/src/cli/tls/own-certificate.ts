@@ -6,16 +6,18 @@ import type { SecurePorts } from './secure-ports.js';
 
 /**
  * Ports without a certificate get one that the member has made for itself, and keeps beside its data.
+ * @param dataDir Without it, the certificate is kept in memory.
  * @param side Names the folder: certificates for clients and for other members are two.
  * @param now In milliseconds since 1970.
  */
 export async function withOwnCertificate(
   ports: SecurePorts,
-  dataDir: string,
+  dataDir: string | undefined,
   side: 'client' | 'peer',
   now: number,
 ): Promise<SecurePorts> {
   if (!ports.files.isOwn) return ports;
+  if (dataDir === undefined) return { ...ports, files: { ...ports.files, inMemory: await selfSigned(ports, now) } };
   const folder = join(dataDir, 'fixtures', side);
   const files = { ...ports.files, cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };
   const isThere = await access(files.key).then(
@@ -23,28 +25,33 @@ export async function withOwnCertificate(
     () => false,
   );
   if (!isThere) {
-    // Those that speak plain text may go over to TLS, and the certificate stays.
-    const hosts = Array.from(new Set([...ports.addresses, ...ports.plain]), (address) =>
-      address.startsWith('unix:') ? 'localhost' : address.replace(/:\d+$/, '').replaceAll(/[[\]]/g, ''),
-    );
-    const made = await generate([{ name: 'organizationName', value: 'etcd' }], {
-      keyType: 'ec',
-      algorithm: 'sha256',
-      notBeforeDate: new Date(now),
-      notAfterDate: new Date(now + ports.validYears * yearMs),
-      extensions: [
-        { name: 'basicConstraints', cA: false },
-        {
-          name: 'subjectAltName',
-          altNames: hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
-        },
-      ],
-    });
+    const made = await selfSigned(ports, now);
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await writeFile(files.cert, made.cert);
-    await writeFile(files.key, made.private, { mode: 0o600 });
+    await writeFile(files.key, made.key, { mode: 0o600 });
   }
   return { ...ports, files };
+}
+
+async function selfSigned(ports: SecurePorts, now: number): Promise<{ readonly cert: string; readonly key: string }> {
+  // Those that speak plain text may go over to TLS, and the certificate stays.
+  const hosts = Array.from(new Set([...ports.addresses, ...ports.plain]), (address) =>
+    address.startsWith('unix:') ? 'localhost' : address.replace(/:\d+$/, '').replaceAll(/[[\]]/g, ''),
+  );
+  const made = await generate([{ name: 'organizationName', value: 'etcd' }], {
+    keyType: 'ec',
+    algorithm: 'sha256',
+    notBeforeDate: new Date(now),
+    notAfterDate: new Date(now + ports.validYears * yearMs),
+    extensions: [
+      { name: 'basicConstraints', cA: false },
+      {
+        name: 'subjectAltName',
+        altNames: hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
+      },
+    ],
+  });
+  return { cert: made.cert, key: made.private };
 }
 
 const yearMs = 365 * 24 * 3_600_000;

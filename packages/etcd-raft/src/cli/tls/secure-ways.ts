@@ -23,7 +23,7 @@ export async function secureWays(
   { transport, listener }: Ways,
   ports: SecurePorts,
   side: 'client' | 'peer',
-  dataDir: string,
+  dataDir: string | undefined,
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
 ): Promise<Ways> {
   const { files } = await withOwnCertificate(ports, dataDir, side, clock.now());

@@ -22,17 +22,19 @@ export interface TlsFiles {
   readonly limits: TlsLimits;
   /** Made by the member itself, so that nobody can tell whose it is. */
   readonly isOwn: boolean;
+  /** PEM text that takes the place of the files `cert` and `key`. */
+  readonly inMemory?: { readonly cert: string; readonly key: string } | undefined;
 }
 
 /** What a port with these files needs. They are read for each connection. */
 export function serverTls(files: TlsFiles, hostNames: HostNames, onRejected: ServerTls['onRejected']): ServerTls {
-  const { cert, key, trustedCa, demandsClientCert } = files;
+  const { cert, key, trustedCa, demandsClientCert, inMemory } = files;
   return {
     get cert() {
-      return readFileSync(cert);
+      return inMemory?.cert ?? readFileSync(cert);
     },
     get key() {
-      return readFileSync(key);
+      return inMemory?.key ?? readFileSync(key);
     },
     get clientCa() {
       if (trustedCa !== '') return readFileSync(trustedCa);

@@ -1,0 +1,56 @@
+import { notifySystemd } from './notify-systemd.js';
+import { writeFreely } from './write-freely.js';
+import type { CommandProcess } from './command-process.js';
+
+/** The maximum time from a signal to the exit: the request timeout plus a margin. */
+const stopMs = 8_000;
+
+/** Runs a command as this process, and exits with the code that it resolves with. */
+export function runProcess(command: (io: CommandProcess) => Promise<number>): void {
+  let signalled: NodeJS.Signals | undefined;
+  const stopped = new Promise<'signal'>((resolve) => {
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) {
+      process.once(signal, () => {
+        signalled = signal;
+        resolve('signal');
+        setTimeout(() => end(0, signalled), stopMs).unref();
+      });
+    }
+  });
+
+  const io: CommandProcess = {
+    args: process.argv.slice(2),
+    environment: process.env,
+    writeOut: writeFreely(process.stdout),
+    writeError: writeFreely(process.stderr),
+    stopped,
+    tellReady: () => notifySystemd(process.env, process.getuid?.() === 0),
+    onUnexpected(tell) {
+      // Log collectors expect only log lines on both streams.
+      process.removeAllListeners('warning');
+      process.on('warning', (warning) => tell(warning.message, false));
+      process.on('uncaughtException', (error) => {
+        tell(error.stack ?? error.message, true);
+        process.exit(1);
+      });
+    },
+  };
+
+  command(io).then(
+    (code) => end(code, signalled),
+    (error: unknown) => {
+      io.writeError(`${error instanceof Error ? error.message : String(error)}\n`);
+      process.exit(1);
+    },
+  );
+}
+
+/**
+ * Exits. After a signal the process exits by that signal, as etcd does, so that the sender can tell. PID 1 of a
+ * container cannot.
+ */
+function end(code: number, signalled: NodeJS.Signals | undefined): void {
+  if (signalled === undefined || process.pid === 1) process.exit(code);
+  process.removeAllListeners(signalled);
+  process.kill(process.pid, signalled);
+}
