@@ -9,8 +9,11 @@ export const leaseIds = [1n, 2n, 255n, -1n];
 /** Makes requests, many of them invalid, around a store's current revision. */
 export class RandomCommands {
   revision = 1;
+  readonly random: SeededRandom;
 
-  constructor(readonly random: SeededRandom) {}
+  constructor(random: SeededRandom) {
+    this.random = random;
+  }
 
   pick<Item>(items: readonly Item[]): Item {
     return items[this.random.below(items.length)]!;
@@ -52,8 +55,8 @@ export class RandomCommands {
       ...this.span(),
       limit: BigInt(this.oneIn(2) ? this.random.below(5) - 1 : 0),
       revision: this.oneIn(3) ? this.someRevision() : 0n,
-      sortOrder: isSorted ? this.random.below(3) : 0,
-      sortTarget: isSorted ? this.random.below(5) : 0,
+      sortOrder: isSorted ? this.pick([0, 1, 2] as const) : 0,
+      sortTarget: isSorted ? this.pick([0, 1, 2, 3, 4] as const) : 0,
       keysOnly: this.oneIn(5),
       countOnly: this.oneIn(8),
       minModRevision: filter(),
@@ -83,7 +86,7 @@ export class RandomCommands {
       { $case: 'value', value: bytes('x') },
       { $case: 'lease', lease: this.pick([0n, ...leaseIds]) },
     ];
-    const target = this.random.below(operands.length);
-    return { ...this.span(), result: this.random.below(4), target, targetUnion: operands[target] };
+    const target = this.pick([0, 1, 2, 3, 4] as const);
+    return { ...this.span(), result: this.pick([0, 1, 2, 3] as const), target, targetUnion: operands[target] };
   }
 }

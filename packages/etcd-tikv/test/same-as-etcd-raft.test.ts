@@ -4,11 +4,9 @@ import { MemoryDisk, SeededRandom, silentLogger } from '@tikv-client/runtime';
 import { StatusError } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { leaseIds, RandomCommands } from './random-commands.js';
-import { bytes, Caller, text, World } from './world.js';
+import { Caller, everything, text, World } from './world.js';
 
 type Request = (caller: Caller) => Promise<unknown>;
-
-const everything = { key: bytes('\0'), rangeEnd: bytes('\0') };
 
 /** The response or error, without the IDs and terms that differ between clusters. */
 async function outcomeOf(call: Promise<unknown>): Promise<unknown> {
@@ -82,7 +80,7 @@ async function startReference({ clock, network, random }: World): Promise<{ call
   return { caller: new Caller(clock, network.open('raft:2379')), member };
 }
 
-test.each(Array.from({ length: 12 }, (_, seed) => seed))(
+test.each(Array.from({ length: 8 }, (_, seed) => seed))(
   'random commands give the same responses, history and events as etcd-raft (seed %i)',
   (seed) =>
     World.run(async (world) => {

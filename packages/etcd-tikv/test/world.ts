@@ -1,6 +1,6 @@
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedCluster, EmbeddedClusterOptions } from '@tikv-client/embedded-tikv';
-import { watchMethods } from '@tikv-client/etcd-proto';
+import { kvMethods, watchMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
 import type { Passwords } from '@tikv-client/etcd-raft';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
@@ -24,19 +24,45 @@ export const plainPasswords: Passwords = {
 export const bytes = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 export const text = (value: Uint8Array | undefined): string | undefined =>
   value && Buffer.from(value).toString('latin1');
+export const everything = { key: bytes('\0'), rangeEnd: bytes('\0') };
+
+/** The range of the keys under a prefix that ends in a slash. */
+export const under = (prefix: string) => ({ key: bytes(prefix), rangeEnd: bytes(`${prefix.slice(0, -1)}0`) });
 
 /** Sends etcd's requests, unchanged and without retries, to one server. */
 export class Caller {
   metadata: Metadata | undefined;
 
-  constructor(
-    readonly clock: SimulatedClock,
-    readonly channel: Channel,
-  ) {}
+  readonly clock: SimulatedClock;
+  readonly channel: Channel;
+
+  constructor(clock: SimulatedClock, channel: Channel) {
+    this.clock = clock;
+    this.channel = channel;
+  }
 
   call<Request, Response>(method: Method<Request, Response>, request: PartialOf<Request>): Promise<Response> {
     const options = { deadline: this.clock.monotonic() + 60_000, metadata: this.metadata };
     return callMethod(this.channel, method, method.request.fromPartial(request), options);
+  }
+
+  put(key: string, value: string, lease = 0n): Promise<rpc.PutResponse> {
+    return this.call(kvMethods.Put, { key: bytes(key), value: bytes(value), lease });
+  }
+
+  async get(key: string, revision = 0n): Promise<string | undefined> {
+    return text((await this.call(kvMethods.Range, { key: bytes(key), revision })).kvs[0]?.value);
+  }
+
+  /** Writes `count` keys under a prefix, 100 to a transaction. */
+  async fill(prefix: string, count: number, value = 'v', lease = 0n): Promise<void> {
+    for (let start = 0; start < count; start += 100) {
+      const success = Array.from({ length: Math.min(100, count - start) }, (_, at) => {
+        const requestPut = { key: bytes(prefix + String(start + at).padStart(6, '0')), value: bytes(value), lease };
+        return { request: { $case: 'requestPut', requestPut } } as const;
+      });
+      await this.call(kvMethods.Txn, { success });
+    }
   }
 
   open<Request, Response>(method: Method<Request, Response>): Stream<Request, Response> {
@@ -55,11 +81,10 @@ export class Stream<Request, Response> {
   readonly responses: Response[] = [];
   ended: Status | undefined;
   readonly #stream: ClientStream;
+  readonly method: Method<Request, Response>;
 
-  constructor(
-    { channel, metadata }: Caller,
-    readonly method: Method<Request, Response>,
-  ) {
+  constructor({ channel, metadata }: Caller, method: Method<Request, Response>) {
+    this.method = method;
     this.#stream = channel.stream(
       method.path,
       { deadline: Infinity, metadata },
@@ -91,12 +116,11 @@ export async function until(clock: SimulatedClock, isMet: () => unknown, limitMs
 
 /** A front end, and a client of it. */
 export class Node extends Caller {
-  constructor(
-    world: World,
-    readonly name: string,
-    readonly frontEnd: EtcdFrontEnd,
-  ) {
+  readonly frontEnd: EtcdFrontEnd;
+
+  constructor(world: World, name: string, frontEnd: EtcdFrontEnd) {
     super(world.clock, world.network.open(`${name}:2379`));
+    this.frontEnd = frontEnd;
   }
 
   get isSequencer(): boolean {
