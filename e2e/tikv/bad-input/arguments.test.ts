@@ -171,6 +171,13 @@ describe('PD: arguments that cannot be', () => {
     ['options of a collector that are null', 'options', () => client.startGarbageCollector(wrong(null))],
     ['a retention in seconds', 'options.retentionMs', () => client.startGarbageCollector({ retentionMs: 600 })],
     ['a bad flag for findTidb', 'options.allKeyspaces', () => client.admin.findTidb({ allKeyspaces: wrong(1) })],
+    ['no protection', 'protection', () => client.admin.protectHistory(wrong(null))],
+    [
+      'a protection for no time',
+      'protection.ttlSeconds',
+      () => client.admin.protectHistory({ id: 'a', timestamp: 1n, ttlSeconds: 0n }),
+    ],
+    ["the collector's own safe point", 'id', () => client.admin.unprotectHistory('gc_worker')],
     ['a tuple key that is text', 'key', () => client.raw.prefix('p', { key: tuple('string') }).get(wrong('a'))],
     ['a Map as JSON', 'value', () => client.raw.prefix('p', json()).put('k', new Map())],
     ['no timestamps', 'count', () => client.pd.getTimestamps(0)],

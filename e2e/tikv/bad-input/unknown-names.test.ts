@@ -59,6 +59,7 @@ describe('a misspelt name is refused, not passed over', () => {
       minSafeTs: (options) => client.minSafeTs(options),
       startGarbageCollector: (options) => client.startGarbageCollector(options),
       'admin.findTidb': (options) => client.admin.findTidb(options),
+      'admin.unprotectHistory': (options) => client.admin.unprotectHistory('a', options),
       'view.scan': (options) => client.raw.prefix('p', { key: tuple('string') }).scan(options),
       'admin.lockWaits': (options) => client.admin.lockWaits(options),
       'raw.get': (options) => client.raw.get(key, options),

@@ -102,9 +102,8 @@ test.each([
       world.cluster.addFault({ method: lost, on: 'reply', action: 'drop' }),
     );
     const first = a.put('k', '1').catch(() => undefined);
-    await world.clock.sleep(500);
-    const second = a.put('k', '2');
     await world.until(() => world.warnings.some((line) => line.includes('waiting for the outcome')));
+    const second = a.put('k', '2');
     await world.clock.sleep(1000);
     expect(watch.events).toEqual([]);
     for (const fault of faults) fault.remove();
