@@ -1,7 +1,15 @@
-import { flag, flagGroups as etcdGroups, flags as etcdFlags, idleFlags } from '@tikv-client/etcd-raft/internal';
+import {
+  boolean,
+  duration,
+  flagGroups as etcdGroups,
+  flags as etcdFlags,
+  idleFlags,
+  integer,
+  text,
+  urls,
+} from '@tikv-client/etcd-raft/internal';
 import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-raft/internal';
 
-const { boolean, duration, integer, text, urls } = flag;
 const mib = 1024 * 1024;
 
 const frontEnd = {

@@ -89,7 +89,8 @@ function configOf(flags: FrontEndFlags, tikv: ConnectionUrlOptions | undefined):
       ...portsOf(values),
       name: values.name,
       store: values.store,
-      peerUrl,
+      // The front end fills in the port that it is given.
+      peerUrl: peerUrl.endsWith(':0') ? undefined : peerUrl,
       retention: compactionOf({ ...flags, values }, warnings),
       garbageCollector: isTrue(values.gc) && { retentionMs: gcRetentionMs(values['gc-retention']) },
       maxCommandBytes: Number(values['max-command-bytes']),
@@ -107,7 +108,13 @@ function peerUrlOf(values: FrontEndFlags['values'], warnings: string[]): string 
     warnings.push(`a front end has one peer URL: using only ${advertised} of --initial-advertise-peer-urls`);
   const [listening] = listOf(values['listen-peer-urls']);
   if (listening === undefined) throw new FlagError('--listen-peer-urls must not be empty');
-  return advertised ?? listening.replace(/\/\/(?:0\.0\.0\.0|\[::\]):/, '//localhost:');
+  const url = advertised ?? listening.replace(/\/\/(?:0\.0\.0\.0|\[::\]):/, '//localhost:');
+  if (url.endsWith(':0') && (url !== listening || !url.startsWith('http:'))) {
+    throw new FlagError(
+      `other front ends cannot connect to ${url}: set a port in --listen-peer-urls and --initial-advertise-peer-urls`,
+    );
+  }
+  return url;
 }
 
 /** A wildcard address or a Unix socket also reaches only the host of whoever dials it. */

@@ -11,7 +11,7 @@ import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-raft/intern
 import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createEtcdFrontEnd } from '../front-end/front-end.js';
 import type { EtcdFrontEnd } from '../front-end/front-end.js';
-import { messageWithFlags } from './flag-names.js';
+import { listenerWithFlagNames, messageWithFlags, pdTlsFlags } from './flag-names.js';
 import { flagTable } from './flags.js';
 import { frontEndConfig } from './front-end-config.js';
 import type { FrontEndConfig } from './front-end-config.js';
@@ -38,14 +38,20 @@ async function serve(config: FrontEndConfig, log: ServerLogger, io: CommandProce
   let frontEnd: EtcdFrontEnd | undefined;
   let exitCode = 0;
   try {
-    const resources = await serverResources(config, undefined, log);
+    const { clients, peers, ...resources } = await serverResources(config, undefined, log);
     let { tikv } = config;
     if (tikv === undefined) {
       embedded = await startEmbeddedCluster();
       tikv = { pd: embedded.pdEndpoints };
       log.info('started an embedded TiKV cluster', { pd: embedded.pdEndpoints.join() });
     }
-    const deps = { ...resources, logger: loggerWithFlagNames(log, peerTlsFlags), tikv: { logger: log } };
+    const deps = {
+      ...resources,
+      clients: listenerWithFlagNames(clients, ''),
+      peers: { ...peers, listener: listenerWithFlagNames(peers.listener, 'peer-') },
+      logger: loggerWithFlagNames(log, peerTlsFlags),
+      tikv: { logger: loggerWithFlagNames(log, pdTlsFlags) },
+    };
     frontEnd = await createEtcdFrontEnd({ ...config.frontEnd, tikv }, deps, { signal });
     await frontEnd.ready(signal);
     const { clusterId, memberId } = frontEnd.status;
