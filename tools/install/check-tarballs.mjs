@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { node, npm, npx, readManifest, root } from '../commands.mjs';
-import { createProject, run, runDemo, shortDemo, userProgram } from './user-project.mjs';
+import { createProject, run, runDemo, runFrontEnd, shortDemo, userProgram } from './user-project.mjs';
 import { entryPoints, publishedPackages } from './workspace.mjs';
 
 /** `packed` was packed with `--no-rocksdb`. */
@@ -42,6 +42,7 @@ export async function checkPnpm(folder, packed) {
       assert.match(await run(project, npx('--no-install', command, '--help')), /usage/i);
   }
   await runDemo(project, npx('--no-install', 'tikv-harness', ...shortDemo));
+  await runFrontEnd(project, node('node_modules/@tikv-client/etcd-tikv/dist/cli/main.js'));
 }
 
 /** `yarn` is the npm package of a Yarn release. Current releases install with Plug'n'Play, without `node_modules`. */

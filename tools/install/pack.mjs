@@ -3,7 +3,7 @@ import { node, pnpm } from '../commands.mjs';
 const rocksDb = '@tikv-client/engine-rocksdb';
 
 /** Every package is one of these or their dependency. */
-const defaultSelection = ['@tikv-client/test-harness', '@tikv-client/tikv-cli'];
+const defaultSelection = ['@tikv-client/etcd-tikv', '@tikv-client/test-harness', '@tikv-client/tikv-cli'];
 
 /** The commands that write tarballs to `folder`, by step name. `args` are package names and, optionally, `--no-rocksdb`. */
 export function packCommands(folder, args) {

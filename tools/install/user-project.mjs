@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { root } from '../commands.mjs';
 
 const timeoutMs = 600_000;
@@ -38,6 +39,29 @@ export async function run(cwd, [program, ...args], variables = {}) {
 export async function runDemo(cwd, command, variables) {
   await run(cwd, command, variables);
   assert.match(readFileSync(join(cwd, 'demo.html'), 'utf8'), /uPlot/, 'the report has no chart script');
+}
+
+/** Starts `etcd-tikv` on its embedded cluster, which it loads on demand, and writes a key through it. */
+export async function runFrontEnd(cwd, [program, ...args]) {
+  const urls = ['listen-client', 'advertise-client', 'listen-peer'].map((name) => `--${name}-urls=http://127.0.0.1:0`);
+  const options = { cwd, env: userEnvironment(), stdio: ['ignore', 'ignore', 'pipe'], timeout: timeoutMs };
+  const child = spawn(program, [...args, ...urls], options);
+  const exited = once(child, 'exit');
+  const log = [];
+  try {
+    for await (const line of createInterface(child.stderr)) {
+      log.push(line);
+      if (!line.includes('serving client traffic')) continue;
+      const put = { method: 'POST', body: JSON.stringify({ key: btoa('key') }) };
+      const response = await fetch(`http://${JSON.parse(line).address}/v3/kv/put`, put);
+      assert.equal((await response.json()).header.revision, '2');
+      return;
+    }
+    throw new Error(`etcd-tikv did not start\n${log.join('\n')}`);
+  } finally {
+    child.kill();
+    await exited;
+  }
 }
 
 /** The source of a program that uses both clients and both servers. */

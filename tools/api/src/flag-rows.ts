@@ -2,10 +2,12 @@ import { sqlWorkloads } from '../../../packages/sql-test/src/workloads/sql-workl
 import { Command } from 'commander';
 import { parseCli } from '../../../packages/embedded-tikv/src/cli/cli-options.js';
 import { flags, idleFlags } from '../../../packages/etcd-raft/src/cli/flags.js';
-import { parseFlags as parseEtcdFlags } from '../../../packages/etcd-raft/src/cli/parse-flags.js';
+import { parseFlags as parseEtcdFlags, parseFlagsOf } from '../../../packages/etcd-raft/src/cli/parse-flags.js';
 import { serverConfig } from '../../../packages/etcd-raft/src/cli/server-config.js';
 import { serverLogLevel } from '../../../packages/etcd-raft/src/cli/server-log.js';
 import { snapshotFlags } from '../../../packages/etcd-raft/src/cli/snapshot-flags.js';
+import { activeFlags, flagTable, ignoredFlags } from '../../../packages/etcd-tikv/src/cli/flags.js';
+import { frontEndConfig } from '../../../packages/etcd-tikv/src/cli/front-end-config.js';
 import { parseFaults } from '../../../packages/test-harness/src/cli/plan/fault-names.js';
 import { commands as harnessCommands } from '../../../packages/test-harness/src/cli/commands/commands.js';
 import { parseCommandLine } from '../../../packages/test-harness/src/cli/parse/parse-command-line.js';
@@ -30,6 +32,7 @@ export async function flagRows(): Promise<Row[]> {
     ...commandRows(harness, ''),
     ...(await harnessRows()),
     ...etcdRows(),
+    ...frontEndRows(),
     ...commandRows(tikv, ''),
   ];
 }
@@ -92,17 +95,39 @@ async function harnessRows(): Promise<Row[]> {
 
 function etcdRows(): Row[] {
   const cli = 'etcd-raft/src/cli';
-  const logLevels = wordsIn(`${cli}/server-log.ts`).map((word) => word.toLowerCase());
   const valuesOf = (name: string, help: string): string[] =>
     choicesOf((value) => serverConfig(parseEtcdFlags([`--${name}=${value}`], {})), help);
   return [
     ...Object.entries(flags).map(([name, { help }]): Row => [`etcd-raft --${name}`, valuesOf(name, help)]),
     ...Object.keys(idleFlags).map((name): Row => [`etcd-raft --${name}`]),
-    ['etcd-raft --feature-gates', keysOfTable(`${cli}/feature-gates.ts`, 'defaults')],
-    ['etcd-raft --log-level', logLevels.filter((word) => serverLogLevel(word) !== undefined)],
+    ...sharedServerRows('etcd-raft'),
     ...keysOfTable(`${cli}/snapshot-flags.ts`, 'defaults').map((name): Row => [`etcd-raft snapshot --${name}`]),
     ['etcd-raft snapshot --write-out', choicesOf((value) => snapshotFlags(['file', `--write-out=${value}`]), '')],
     ...keysOfTable(`${cli}/run-migrate.ts`, 'options').map((name): Row => [`etcd-raft migrate --${name}`]),
+  ];
+}
+
+function frontEndRows(): Row[] {
+  const configure = (flag: string): unknown => {
+    const args = ['--pd=pd:7', '--auto-compaction-retention=7', flag];
+    return frontEndConfig(parseFlagsOf(flagTable, args, {}), { args, environment: {} });
+  };
+  return [
+    ...Object.entries(activeFlags).map(([name, { help }]): Row => [
+      `etcd-tikv --${name}`,
+      choicesOf((value) => configure(`--${name}=${value}`), help),
+    ]),
+    ...ignoredFlags.map((name): Row => [`etcd-tikv --${name}`]),
+    ...sharedServerRows('etcd-tikv'),
+  ];
+}
+
+/** The values that both etcd servers read from the same tables. */
+function sharedServerRows(command: string): Row[] {
+  const logLevels = wordsIn('etcd-raft/src/cli/server-log.ts').map((word) => word.toLowerCase());
+  return [
+    [`${command} --feature-gates`, keysOfTable('etcd-raft/src/cli/feature-gates.ts', 'defaults')],
+    [`${command} --log-level`, logLevels.filter((word) => serverLogLevel(word) !== undefined)],
   ];
 }
 

@@ -49,6 +49,8 @@ test('flags are read from each program, with deprecated values', async () => {
       'embedded-tikv --stores',
       'etcd-raft --engine: memory rocksdb',
       'etcd-raft migrate --passwords',
+      'etcd-tikv --auto-compaction-mode: periodic revision',
+      'etcd-tikv --pd',
       'tikv-harness run --record',
       'tikv-harness variable TIDB_URL',
       expect.stringMatching(/^tikv-harness --faults on embedded tikv: .*\bkill-store\b/),
@@ -71,6 +73,7 @@ test('routes are read from each server, and a word that is not served is no rout
       'etcd-raft client /readyz/data_corruption: GET',
       'etcd-raft kv /{key}: DELETE GET POST PUT',
       'etcd-raft peer /members',
+      'etcd-tikv client /health: GET',
     ]),
   );
   expect(lines).not.toContain('etcd-raft client /livez/data_corruption: GET');

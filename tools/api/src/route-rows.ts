@@ -1,24 +1,23 @@
 import { readdirSync } from 'node:fs';
 import { createAdminApi } from '../../../packages/embedded-tikv/src/cli/admin-api.js';
+import { createEmbeddedCluster } from '../../../packages/embedded-tikv/src/cluster/create-embedded-cluster.js';
 import { statusHandler } from '../../../packages/embedded-tikv/src/cluster/front/status-port.js';
 import type { Route } from '../../../packages/embedded-tikv/src/pd/http/route-table.js';
 import type { Store } from '../../../packages/embedded-tikv/src/store/store.js';
 import { createEtcdCluster } from '../../../packages/etcd-raft/src/cluster/create-etcd-cluster.js';
 import { gatewayRoutes } from '../../../packages/etcd-raft/src/gateway/gateway-routes.js';
+import { createEtcdFrontEnd } from '../../../packages/etcd-tikv/src/index.js';
 import type { Row } from './name-list.js';
 import { keysOfTable, wordsIn } from './source-tables.js';
 
-/** The HTTP routes of the two servers, with their methods where the server has them in a table. */
+/** The HTTP routes of the servers, with their methods where the server has them in a table. */
 export async function routeRows(): Promise<Row[]> {
   return [
     ...(await pdRows()),
     ...(await adminRows()),
     ...(await storeRows()),
-    ...Object.keys(gatewayRoutes).map((path): Row => [`etcd-raft client ${path}`, ['POST']]),
-    ...(await etcdStatusRows()),
-    ...pathsIn('etcd-raft/src/member/members-endpoint.ts').map((path): Row => [`etcd-raft peer ${path}`]),
-    ['etcd-raft kv /{key}', keysOfTable('etcd-raft/src/gateway/key-api.ts', 'methods')],
-    ...pathsIn('etcd-raft/src/gateway/key-api.ts').map((path): Row => [`etcd-raft kv ${path}`]),
+    ...(await etcdRaftRows()),
+    ...(await etcdTikvRows()),
   ];
 }
 
@@ -73,15 +72,38 @@ async function storeRows(): Promise<Row[]> {
   return rows;
 }
 
-/** These routes have no table. A member on loopback is asked for every path that the handlers' sources mention. */
-async function etcdStatusRows(): Promise<Row[]> {
+async function etcdRaftRows(): Promise<Row[]> {
   await using cluster = await createEtcdCluster();
+  return [
+    ...(await etcdClientRows('etcd-raft', cluster.endpoints[0]!)),
+    ...pathsIn('etcd-raft/src/member/members-endpoint.ts').map((path): Row => [`etcd-raft peer ${path}`]),
+  ];
+}
+
+async function etcdTikvRows(): Promise<Row[]> {
+  await using cluster = await createEmbeddedCluster({ stores: 1 });
+  await using frontEnd = await createEtcdFrontEnd({ tikv: { pd: cluster.pdEndpoints } });
+  await frontEnd.ready();
+  return await etcdClientRows('etcd-tikv', frontEnd.endpoints[0]!);
+}
+
+async function etcdClientRows(server: string, endpoint: string): Promise<Row[]> {
+  return [
+    ...Object.keys(gatewayRoutes).map((path): Row => [`${server} client ${path}`, ['POST']]),
+    ...(await etcdStatusRows(server, endpoint)),
+    [`${server} kv /{key}`, keysOfTable('etcd-raft/src/gateway/key-api.ts', 'methods')],
+    ...pathsIn('etcd-raft/src/gateway/key-api.ts').map((path): Row => [`${server} kv ${path}`]),
+  ];
+}
+
+/** These routes have no table. A server on loopback is asked for every path that the handlers' sources mention. */
+async function etcdStatusRows(server: string, endpoint: string): Promise<Row[]> {
   const words = ['health-endpoints', 'client-http'].flatMap((name) => wordsIn(`etcd-raft/src/member/${name}.ts`));
   const names = [...new Set(words)].filter((word) => /^\/?[a-z][a-z_/]*$/.test(word));
   const served = async (paths: readonly string[]): Promise<string[]> => {
     const found: string[] = [];
     for (const path of paths) {
-      const response = await fetch(`http://${cluster.endpoints[0]}${path}`);
+      const response = await fetch(`http://${endpoint}${path}`);
       await response.arrayBuffer();
       if (response.ok) found.push(path);
     }
@@ -89,8 +111,8 @@ async function etcdStatusRows(): Promise<Row[]> {
   };
   const pages = await served(names.map((name) => name.replace(/^\/?/, '/')));
   const checks = names.filter((name) => name.includes('_')).flatMap((name) => [`/livez/${name}`, `/readyz/${name}`]);
-  const rows = [...pages, ...(await served(checks))].map((path): Row => [`etcd-raft client ${path}`, ['GET']]);
-  const beta = await fetch(`http://${cluster.endpoints[0]}/v3beta/maintenance/status`, { method: 'POST', body: '{}' });
+  const rows = [...pages, ...(await served(checks))].map((path): Row => [`${server} client ${path}`, ['GET']]);
+  const beta = await fetch(`http://${endpoint}/v3beta/maintenance/status`, { method: 'POST', body: '{}' });
   await beta.arrayBuffer();
-  return beta.ok ? [...rows, ['etcd-raft client /v3beta/*', ['POST']]] : rows;
+  return beta.ok ? [...rows, [`${server} client /v3beta/*`, ['POST']]] : rows;
 }
