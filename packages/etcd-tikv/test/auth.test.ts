@@ -1,4 +1,4 @@
-import { authMethods, leaseMethods } from '@tikv-client/etcd-proto';
+import { authMethods, kvMethods, leaseMethods } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
 import { bytes, under, World } from './world.js';
 import type { Node } from './world.js';
@@ -89,4 +89,15 @@ test("a lease with another user's key cannot be used, renewed, listed or revoked
     renewals.send({ ID: 7n });
     await world.until(() => renewals.ended ?? renewals.responses[0]);
     expect(renewals.ended?.message).toContain('permission denied');
+  }));
+
+test('a write without permission is rejected before its range is read', () =>
+  World.run(async (world) => {
+    const [, b] = await secured(world);
+    world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
+    await expect(b.call(kvMethods.DeleteRange, under('other/'))).rejects.toThrow('permission denied');
+    b.metadata = undefined;
+    const adding = b.call(authMethods.RoleAdd, { name: 'mine' }).catch((error: Error) => error.message);
+    await expect(b.call(kvMethods.DeleteRange, under('app/'))).rejects.toThrow('user name is empty');
+    expect(await adding).toContain('user name is empty');
   }));

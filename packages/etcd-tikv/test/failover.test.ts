@@ -1,6 +1,8 @@
 import { clusterMethods, kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { ServerError } from 'tikv-client';
 import { expect, test } from 'vitest';
-import { bytes, everything, text, World } from './world.js';
+import type { EtcdFrontEndSeams } from '../src/index.js';
+import { bytes, everything, isPd, text, World } from './world.js';
 import type { Node } from './world.js';
 
 const memberNames = async (node: Node): Promise<string[]> =>
@@ -96,7 +98,7 @@ test.each([
   World.run(async (world) => {
     await (await world.tikv()).admin.splitRegions(splits);
     const tikv = { pd: world.cluster.pdEndpoints, attemptTimeoutMs: 100, maxBackoffMs: 50 };
-    const a = await world.start('a', { tikv, services: { electionTimeoutMs: 60_000 } });
+    const a = await world.start('a', { tikv, services: { electionTimeoutMs: 5000 } });
     const watch = await a.watch(everything);
     const faults = [method, 'KvCheckTxnStatus'].map((lost) =>
       world.cluster.addFault({ method: lost, on: 'reply', action: 'drop' }),
@@ -136,4 +138,65 @@ test('a follower that was disconnected reads the changes that it missed from TiK
     await world.until(() => watch.events.length >= 2);
     expect(watch.events.map(({ kv, prevKv }) => `${text(prevKv?.value)}>${text(kv?.value)}`)).toEqual(['0>1', '1>2']);
     expect(a.frontEnd.status.term).toBe(1n);
+  }));
+
+test.each(['idle', 'committing'])('a sequencer that loses only PD while it is %s is replaced', (state) =>
+  World.run(async (world) => {
+    await (await world.tikv()).admin.splitRegions(['etcd/default/k']);
+    const [, b] = [await world.start('a'), await world.start('b')];
+    if (state === 'committing') {
+      world.cluster.addFault({ method: 'KvCommit', on: 'request', action: 'drop', times: 1 });
+      b.put('k', 'undetermined').catch(() => undefined);
+      await world.clock.sleep(100);
+    }
+    world.stall((from, to) => from === 'a' && isPd(to));
+    await world.until(() => b.isSequencer, 15_000);
+    await b.put('k', 'v');
+    expect(world.warnings).toContain('a: stepping down as the sequencer PD does not respond');
+  }),
+);
+
+test('a sequencer that cannot get the outcome of a commit steps down', () =>
+  World.run(async (world) => {
+    const a = await world.start('a');
+    for (const method of ['KvPrewrite', 'KvCheckTxnStatus'])
+      world.cluster.addFault({ method, on: 'reply', action: 'drop' });
+    await world.until(() => !a.isSequencer, 60_000);
+    expect(world.warnings).toContain('a: stepping down as the sequencer batches keep failing');
+  }));
+
+test('a commit that TiKV applied and reported as failed is not repeated', () =>
+  World.run(async (world) => {
+    const lie = { isDue: false };
+    const tikv: NonNullable<EtcdFrontEndSeams['tikv']> = (client) => ({
+      snapshot: (options) => client.snapshot(options),
+      async begin(options) {
+        const txn = await client.begin(options);
+        const commit = txn.commit.bind(txn);
+        txn.commit = async (given) => {
+          const result = await commit(given);
+          if (!lie.isDue) return result;
+          lie.isDue = false;
+          throw new ServerError({ message: 'rejected' });
+        };
+        return txn;
+      },
+    });
+    const a = await world.start('a', {}, { seams: { tikv } });
+    await a.put('other', 'v');
+    lie.isDue = true;
+    await expect(a.put('k', 'v')).rejects.toThrow('request timed out');
+    expect((await a.call(kvMethods.Range, { key: bytes('k') })).kvs).toMatchObject([{ version: 1n }]);
+  }));
+
+test("a follower survives PD's timestamps falling behind the last commit", () =>
+  World.run(async (world) => {
+    const [a, b] = [await world.start('a'), await world.start('b')];
+    await world.clock.sleep(5000);
+    await a.put('k', 'v');
+    await a.frontEnd.kill();
+    world.cluster.stepBackTso(2000);
+    await world.until(() => b.isSequencer || b.frontEnd.status.failure);
+    expect(await b.get('k')).toBe('v');
+    world.cluster.clearViolations();
   }));

@@ -52,6 +52,32 @@ test('by default, old revisions are compacted and their versions collected', () 
     { stores: 1 },
   ));
 
+test('periodic compaction keeps the retention, however often front ends restart', () =>
+  World.run(async (world) => {
+    const options = { retention: { mode: 'periodic', ms: 5000 } } as const;
+    for (let revision = 2; revision < 10; revision += 1) {
+      const node = await world.start(`n${revision}`, options);
+      await node.put('k', String(revision));
+      await world.clock.sleep(2000);
+      await node.frontEnd.close();
+    }
+    const last = await world.start('last', options);
+    await world.clock.sleep(200);
+    expect(await last.get('k', 7n)).toBe('7');
+    await expect(last.get('k', 6n)).rejects.toThrow('compacted');
+  }));
+
+test("a watch whose history cannot be read ends without TiKV's error text", () =>
+  World.run(async (world) => {
+    await (await world.start('a')).put('k', 'v');
+    const b = await world.start('b');
+    world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
+    const watch = await b.watch({ key: bytes('k'), startRevision: 2n });
+    await world.until(() => watch.ended);
+    expect(watch.ended?.message).toMatch(/history cannot be read: .*request timed out$/);
+    expect(world.warnings[0]).toMatch(/^b: failed to read from TiKV .*store/);
+  }));
+
 test.each(['stopped', 'running'])('history that is collected while the store is %s becomes compacted', (state) =>
   World.run(async (world) => {
     const [first, tikv] = [await world.start('a'), await world.tikv()];

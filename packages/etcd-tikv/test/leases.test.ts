@@ -1,6 +1,6 @@
 import { authMethods, leaseMethods } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
-import { bytes, World } from './world.js';
+import { bytes, isPd, World } from './world.js';
 import type { Node } from './world.js';
 
 /** Renews a lease every third of its TTL, on a new stream after a failure, as clients do. Returns what stops it. */
@@ -51,8 +51,9 @@ test.each([1500, 2500, 3100, 10_000, 100_000])('an outage of TiKV of %i ms expir
   }),
 );
 
-test("a user's lease survives an outage of the region that holds its keys", () =>
+test.each(['scans', 'PD'])("a user's lease survives while its front end has no %s", (lost) =>
   World.run(async (world) => {
+    await world.start('sequencer');
     const a = await world.start('a');
     for (const name of ['root', 'app']) {
       await a.call(authMethods.UserAdd, { name, password: 'secret' });
@@ -64,11 +65,15 @@ test("a user's lease survives an outage of the region that holds its keys", () =
     a.metadata = [['token', (await a.call(authMethods.Authenticate, { name: 'app', password: 'secret' })).token]];
     await a.call(leaseMethods.LeaseGrant, { ID: 7n, TTL: 3n });
     await a.put('k', 'v', 7n);
-    const fault = world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
+    const fault =
+      lost === 'PD'
+        ? { remove: world.stall((from, to) => from === 'a' && isPd(to)) }
+        : world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
     const stop = keepAlive(world, a, 7n, 3000);
     await world.clock.sleep(20_000);
     fault.remove();
     await world.clock.sleep(10_000);
     expect(await a.get('k')).toBe('v');
     stop();
-  }));
+  }),
+);

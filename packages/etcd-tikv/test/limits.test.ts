@@ -47,6 +47,16 @@ test('an oversized command is rejected alone, and has no effect', () =>
     expect(await b.call(kvMethods.Range, { ...everything, countOnly: true })).toMatchObject({ count: 302n });
   }));
 
+test('a range counts each time that a transaction reads it', () =>
+  World.run(async (world) => {
+    const a = await world.start('a', { maxCommandBytes: 100_000 });
+    await a.fill('x/', 10, 'v'.repeat(8000));
+    const put = { request: { $case: 'requestPut', requestPut: { key: bytes('k') } } } as const;
+    const range = { request: { $case: 'requestRange', requestRange: under('x/') } } as const;
+    expect((await a.call(kvMethods.Txn, { success: [put, range] })).succeeded).toBe(true);
+    await expect(a.call(kvMethods.Txn, { success: [put, range, range] })).rejects.toThrow('--max-command-bytes');
+  }));
+
 test('a row that TiKV cannot store is rejected alone', () =>
   World.run(async (world) => {
     const a = await world.start('a', { tikv: { pd: world.cluster.pdEndpoints, txn: { maxEntryBytes: 10_000 } } });

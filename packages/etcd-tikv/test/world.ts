@@ -29,6 +29,8 @@ export const everything = { key: bytes('\0'), rangeEnd: bytes('\0') };
 /** The range of the keys under a prefix that ends in a slash. */
 export const under = (prefix: string) => ({ key: bytes(prefix), rangeEnd: bytes(`${prefix.slice(0, -1)}0`) });
 
+export const isPd = (address: string): boolean => address.startsWith('pd');
+
 /** Sends etcd's requests, unchanged and without retries, to one server. */
 export class Caller {
   metadata: Metadata | undefined;

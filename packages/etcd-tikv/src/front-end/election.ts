@@ -1,13 +1,14 @@
 import type { Member, PeerHandler } from '@tikv-client/raft-node';
 import { waitWithin } from '@tikv-client/runtime';
 import type { ServerStream, ServerStreamHandlers, Transport } from '@tikv-client/transport';
+import { FutureTimestampError } from 'tikv-client';
 import type { Head, Owner } from '../format/head.js';
 import { EtcdStoreError } from '../format/store-error.js';
 import { Followers, notSequencer } from '../peers/followers.js';
 import { SequencerLink } from '../peers/sequencer-link.js';
 import { Sequencer } from '../sequencer/sequencer.js';
 import type { SequencerDeps } from '../sequencer/sequencer.js';
-import { readOwnership, takeOver } from '../sequencer/takeover.js';
+import { readOwnership, release, takeOver } from '../sequencer/takeover.js';
 import type { Ownership } from '../sequencer/takeover.js';
 
 export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'> {
@@ -38,6 +39,8 @@ export class Election {
   #link: SequencerLink | undefined;
   /** The latest batch number that was seen, and since when. */
   #seen = { batch: -1, at: 0 };
+  /** Settles when the latest takeover has ended, and has been undone if the front end is leaving. */
+  #takeover: Promise<void> | undefined;
   #isLeaving = false;
 
   constructor(deps: ElectionDeps, listener: ElectionListener) {
@@ -70,7 +73,7 @@ export class Election {
     this.#closing.abort();
     const link = this.#link?.isOpen === true ? this.#link : undefined;
     link?.leave();
-    const left = Promise.all([this.#sequencer?.handOver(0n), link?.ended]);
+    const left = Promise.all([this.#sequencer?.handOver(0n), link?.ended, this.#takeover]);
     const deadline = clock.monotonic() + timing.stallMs;
     await waitWithin(left, clock, { deadline }, () => new Error('late')).catch(() => undefined);
     this.close();
@@ -116,7 +119,13 @@ export class Election {
 
   async #lead(self: Member, seen: Head | undefined): Promise<number> {
     const { logger, timing } = this.#deps;
-    const term = await takeOver(this.#deps, seen, { memberId: self.id, peerUrl: self.peerUrls[0]! });
+    const taking = takeOver(this.#deps, seen, { memberId: self.id, peerUrl: self.peerUrls[0]! });
+    this.#takeover = taking
+      .then(async (taken) => {
+        if (taken !== undefined && this.#isLeaving) await release(this.#deps, taken.position.epoch, 0n);
+      })
+      .catch(() => undefined);
+    const term = await taking;
     this.#closing.signal.throwIfAborted();
     if (term === undefined) return 0;
     const sequencer: Sequencer = new Sequencer(
@@ -189,8 +198,11 @@ export class Election {
   /** Clients have seen the adopted position, so serving an older or different store would break their watches silently. */
   #checkSameStore(found: Ownership | undefined): void {
     const { layout, store } = this.#deps;
-    const { batch, clusterId } = store.position;
+    const { batch, clusterId, readTs } = store.position;
     if (batch === 0 || (found?.head.clusterId === clusterId && found.head.batch >= batch)) return;
+    // A commit can be ahead of PD, if another client has read at a timestamp that PD had not issued.
+    if (found?.head.clusterId === clusterId && found.readTs < readTs)
+      throw new FutureTimestampError(readTs, found.readTs);
     const problem = `the store ${JSON.stringify(layout.name)} was deleted or restored while this front end was running`;
     throw new EtcdStoreError('replaced', `${problem}; restart the front end and its clients`);
   }

@@ -66,6 +66,7 @@ export class EtcdFrontEnd {
         leaseTime,
         timing,
         maxCommandBytes,
+        retentionMs: retention !== false && retention.mode === 'periodic' ? retention.ms : undefined,
         admin: client.admin,
         transport: peers.transport,
         nextTurn: turnsOf(clock),
@@ -84,7 +85,8 @@ export class EtcdFrontEnd {
     const listener = deps.clients ?? createGrpcListener({ clock, logger });
     const ports = new ClientPorts(settings, { ...served, services, listener, registry });
     const metrics = new MemberMetrics({ ...served, registry, services: services.stats, quotaBytes: limits.quotaBytes });
-    const stopCompaction = retention === false ? undefined : startAutoCompaction(retention, served);
+    const stopCompaction =
+      retention !== false && retention.mode === 'revision' ? startAutoCompaction(retention, served) : undefined;
     this.#ready = new Promise((resolve, reject) => {
       this.#onStopped = reject;
       const unlisten = replicator.onLeaderChange((leader) => {

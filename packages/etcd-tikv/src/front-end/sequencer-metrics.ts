@@ -1,9 +1,7 @@
 import { Counter, exponentialBuckets, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
+import { logicalBits } from '../read/tikv-access.js';
 import type { SequencerMeter } from '../sequencer/sequencer.js';
-
-/** A TiKV timestamp is Unix milliseconds followed by this many logical bits. */
-const logicalBits = 18n;
 
 /** Adds the metrics of a front end's time as the sequencer to a registry. */
 export function sequencerMetrics(registry: Registry): SequencerMeter {

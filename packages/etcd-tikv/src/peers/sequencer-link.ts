@@ -69,7 +69,8 @@ export class SequencerLink implements Route {
     this.sequencerId = memberId;
     this.ended = new Promise((resolve) => (this.#onEnded = resolve));
     this.#timer = this.#scheduleCheck();
-    this.#channel = deps.transport.open(addressOfUrl(peerUrl).address, { maxReceiveBytes: maxMessageBytes });
+    const { address, isSecure } = addressOfUrl(peerUrl);
+    this.#channel = deps.transport.open(address, { maxReceiveBytes: maxMessageBytes, tls: isSecure ? {} : undefined });
     this.#stream = this.#channel.stream(
       followPath,
       { deadline: Infinity },

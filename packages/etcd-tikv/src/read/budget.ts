@@ -3,6 +3,9 @@ import { StatusCode, StatusError } from '@tikv-client/transport';
 /** The memory that a key takes in addition to its bytes, while a request is served. */
 const rowOverheadBytes = 512;
 
+/** A scan awaits `nextTurn` after rows of this cost. It then queues behind other long reads, and notices a cancellation. */
+export const costPerTurn = 8 * 1024 * 1024;
+
 /** Estimates the memory of `count` rows with a total of `bytes`. */
 export function rowCost(bytes: number, count = 1): number {
   return bytes + count * rowOverheadBytes;

@@ -1,4 +1,5 @@
 import type { NextTurn } from '@tikv-client/etcd-raft/internal';
+import { costPerTurn, rowCost } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
 
 interface KnownCount extends Span {
@@ -8,8 +9,7 @@ interface KnownCount extends Span {
 
 /** The number of paged lists that can be in progress before one has to be counted again. */
 const maxKnownCounts = 256;
-/** A longer count queues behind other long reads, and notices a cancellation, after each such number of keys. */
-const keysPerTurn = 20_000;
+const keysPerTurn = costPerTurn / rowCost(0);
 
 /**
  * Counts the keys of ranges. Every page of a list must report the exact count of the rest, and TiKV can only count by

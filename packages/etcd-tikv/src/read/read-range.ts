@@ -16,7 +16,7 @@ import {
 } from '@tikv-client/etcd-raft/internal';
 import type { KeyState, NextTurn, StoredRange } from '@tikv-client/etcd-raft/internal';
 import { noBytes } from '@tikv-client/wire';
-import { rowCost } from './budget.js';
+import { costPerTurn, rowCost } from './budget.js';
 import type { Budget } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
 import type { Row } from './scan-rows.js';
@@ -38,9 +38,6 @@ interface FoundKey extends KeyState {
   /** Empty if the response does not need it. */
   readonly record: Uint8Array;
 }
-
-/** A longer read queues behind other long reads, and notices a cancellation, after each such amount. */
-const costPerTurn = 8 * 1024 * 1024;
 
 /** Reads a range from TiKV, and builds the response by the same rules as `etcd-raft`. */
 export async function readRange(read: RangeRead, request: RangeRequest): Promise<StoredRange> {

@@ -30,7 +30,7 @@ const maxPageRows = 4096;
 /** Reads the rows of a range page by page. No page is empty. */
 export async function* scanRows(reader: RowReader, table: Table, options: ScanOptions = {}): AsyncGenerator<Row[]> {
   const { reverse = false, keyOnly = false, timeoutMs } = options;
-  let { start = '', end, limit: left = Infinity, firstPageRows: pageRows = keyOnly ? 1024 : 256 } = options;
+  let { start = '', end, limit: left = Infinity, firstPageRows: pageRows = keyOnly ? 1024 : 32 } = options;
   while (left > 0 && (end === undefined || start < end)) {
     const range = { start: table.keyOf(start), end: end === undefined ? table.end : table.keyOf(end) };
     const limit = Math.min(left, pageRows);
@@ -48,6 +48,6 @@ export async function* scanRows(reader: RowReader, table: Table, options: ScanOp
     if (reverse) end = last;
     else start = `${last}\0`;
     left -= limit;
-    pageRows = Math.min(Math.ceil((limit * pageBytes) / bytes), 4 * limit, maxPageRows);
+    pageRows = Math.min(Math.ceil((limit * pageBytes) / bytes), 16 * limit, maxPageRows);
   }
 }

@@ -3,6 +3,9 @@ import type { Snapshot, Transaction, TxnClient } from 'tikv-client';
 /** The part of the TiKV client through which a front end reads and writes its store. */
 export type TikvAccess = Pick<TxnClient, 'begin' | 'snapshot'>;
 
+/** A TiKV timestamp is Unix milliseconds followed by this many logical bits. */
+export const logicalBits = 18n;
+
 /** The reads of one snapshot. */
 export type RowReader = Pick<Snapshot, 'batchGet' | 'get' | 'reverseScan' | 'scan'>;
 

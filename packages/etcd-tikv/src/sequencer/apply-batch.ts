@@ -5,12 +5,12 @@ import type { Random } from '@tikv-client/runtime';
 import type { Head } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
 import type { LeaseRow } from '../format/lease-row.js';
-import { Budget, OverLimitError } from '../read/budget.js';
+import { Budget, costPerTurn, OverLimitError } from '../read/budget.js';
 import type { RowReader } from '../read/tikv-access.js';
-import { footprintOf } from '../state/footprint.js';
 import type { Footprint } from '../state/footprint.js';
 import { loadKeys } from '../state/load-keys.js';
 import { partialState } from '../state/partial-state.js';
+import { planBatch } from '../state/plan-batch.js';
 import { SmallTables } from '../state/small-tables.js';
 import type { TikvStore } from '../store/tikv-store.js';
 import { Ledger } from './ledger.js';
@@ -53,30 +53,27 @@ export async function applyBatch(
   const before = history.position;
   const isExternal = ({ revision }: etcdserverpb.RangeRequest): boolean =>
     revision > 0n && revision < BigInt(before.revision);
-  const footprints = commands.map((command) => footprintOf(command, isExternal));
-  const usesTables = footprints.some(({ usesSmallTables }) => usesSmallTables);
-  const tables = usesTables ? new SmallTables(store.tables.rows) : store.tables;
-  for (const [at, { puts, leasesWithKeys }] of footprints.entries()) {
-    // A user without the root role needs write access to all keys of a lease. An earlier command may change the roles.
-    if (!usesTables && tables.auth.isAdmin(commands[at]!.caller)) continue;
-    for (const { lease } of puts) if (lease !== 0n) leasesWithKeys.push(lease);
-  }
+  const { footprints, mayChangeTables } = planBatch(commands, store.tables.auth, isExternal);
+  const tables = mayChangeTables ? new SmallTables(store.tables.rows) : store.tables;
 
   const budget = new Budget('command', maxCommandBytes);
+  // A lease is limited when keys are attached to it, and its revocation must never be rejected.
+  const isLeaseExempt = commands.length === 1 && new Set(footprints[0]!.leasesWithKeys).size === 1;
   const keys = await loadKeys(reader, layout, footprints, (cost, at, source) => {
-    // Leases are limited when keys are attached, and a revocation must never be rejected.
-    if (source === 'lease' && commands.length === 1) return;
+    if (source === 'lease' && isLeaseExempt) return;
     costs[at] = (costs[at] ?? 0) + cost;
     budget.charge(cost);
   });
   const leaseIds = new Set(footprints.flatMap((footprint) => footprint.leases));
   for (const { lease } of keys.values()) if (lease !== 0n) leaseIds.add(lease);
+  // All writes wait for a range at an old revision, so the rows that it only passes over count too.
+  const limits = { budget, nextTurn: async () => budget.charge(costPerTurn) };
   const state = partialState({
     head: before,
     keys,
     leases: [...leaseIds].flatMap((id) => leases.get(id) ?? []),
     tables,
-    readElsewhere: (range) => (isExternal(range) ? history.range(range, { budget, nextTurn }) : undefined),
+    readElsewhere: (range) => (isExternal(range) ? history.range(range, limits) : undefined),
   });
 
   const ledger = new Ledger(keys, leases);

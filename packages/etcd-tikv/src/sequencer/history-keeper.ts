@@ -1,12 +1,14 @@
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { TxnAbortedByGcError } from 'tikv-client';
 import type { AdminClient } from 'tikv-client';
+import { decodeHead } from '../format/head.js';
+import type { Position } from '../format/head.js';
 import { logName } from '../format/layout.js';
 import type { Layout } from '../format/layout.js';
 import type { BatchBase } from '../format/log-row.js';
 import { findBatch } from '../read/event-log.js';
 import type { PositionReader } from '../read/position-reader.js';
-import { withTransaction } from '../read/tikv-access.js';
+import { logicalBits, readAt, withTransaction } from '../read/tikv-access.js';
 import type { TikvAccess } from '../read/tikv-access.js';
 import { SharedRounds } from './shared-rounds.js';
 
@@ -17,6 +19,8 @@ export interface HistoryKeeperDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly store: { readonly reader: PositionReader };
+  /** How long revisions are kept, in milliseconds, if compaction is periodic. */
+  readonly retentionMs: number | undefined;
   /** Compacts the store through this sequencer. */
   readonly compact: (revision: number) => void;
   /** Called with the timestamp of each barrier that was set. */
@@ -27,6 +31,8 @@ const intervalMs = 60_000;
 const retryMs = 5000;
 /** How long history outlives the last sequencer. */
 const barrierTtlSeconds = 24n * 3600n;
+/** The age of the barrier from which a warning is logged. */
+const staleBarrierMs = 24 * 3_600_000;
 const rowsPerDelete = 1024;
 
 /**
@@ -57,9 +63,9 @@ export class HistoryKeeper {
   }
 
   async #round(): Promise<void> {
-    const { clock, logger } = this.#deps;
+    const { clock, logger, retentionMs = Infinity } = this.#deps;
     this.#timer?.cancel();
-    let pauseMs = intervalMs;
+    let pauseMs = Math.min(intervalMs, retentionMs);
     try {
       if (!this.#isClosed && (await this.#advance())) pauseMs = 0;
     } catch (error) {
@@ -88,8 +94,24 @@ export class HistoryKeeper {
       compact(revision);
       return false;
     }
+    await this.#applyRetention(reader.position, baseTs);
     // A watch may start at the compact revision, and a read at it replays its batch from the start.
     return this.#trim(layout.log.keyOf(logName(Math.min(oldest, baseRevision + 1), 0)));
+  }
+
+  /** Compacts to the revision that the head had one retention ago. That needs no state, so restarts do not delay it. */
+  async #applyRetention({ compactRevision, readTs }: Position, barrier: bigint): Promise<void> {
+    const { compact, layout, logger, retentionMs, tikv } = this.#deps;
+    const heldMs = Number((readTs - barrier) >> logicalBits);
+    if (retentionMs === undefined) {
+      if (heldMs < staleBarrierMs) return;
+      const hours = Math.floor(heldMs / 3_600_000);
+      logger.warn('the store holds back garbage collection in TiKV until it is compacted', { hours });
+    } else if (heldMs > retentionMs) {
+      const then = await readAt(tikv, readTs - (BigInt(Math.ceil(retentionMs)) << logicalBits));
+      const { revision } = decodeHead((await then.get(layout.head))!);
+      if (revision > Math.max(compactRevision, 1)) compact(revision);
+    }
   }
 
   /** Deletes transactionally, so that the snapshots of earlier positions keep the rows. */

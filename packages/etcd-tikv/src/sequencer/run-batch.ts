@@ -1,6 +1,6 @@
 import type { Command } from '@tikv-client/etcd-raft/internal';
 import type { Clock, Logger } from '@tikv-client/runtime';
-import { UndeterminedError } from 'tikv-client';
+import { FutureTimestampError, UndeterminedError } from 'tikv-client';
 import type { Transaction } from 'tikv-client';
 import { decodeHead } from '../format/head.js';
 import { withTransaction } from '../read/tikv-access.js';
@@ -17,6 +17,9 @@ export interface RunBatchDeps extends ApplyBatchDeps {
   readonly timing: Timing;
 }
 
+/** What each row adds to the time limit of a commit, so that the largest batch can complete on a slow cluster. */
+const commitMsPerRow = 1;
+
 /** One attempt to commit some commands. */
 export interface BatchAttempt {
   readonly commands: readonly Command[];
@@ -26,6 +29,8 @@ export interface BatchAttempt {
   readonly signal: AbortSignal;
   /** The memory that each command has loaded. */
   readonly costs: number[];
+  /** Called if the commit gets no response. */
+  readonly onUndetermined: () => void;
   /** Set from the start of the commit until it is known to have failed. */
   mayCommit: boolean;
 }
@@ -40,6 +45,13 @@ export interface FinishedBatch extends AppliedBatch {
 /** The error for a head that another front end has written. */
 export class FencedError extends Error {
   override readonly name = 'FencedError';
+  /** Whether the head is the next one of this epoch. A commit that was reported as failed must then have succeeded. */
+  readonly isOwnCommit: boolean;
+
+  constructor(isOwnCommit: boolean) {
+    super(isOwnCommit ? 'TiKV committed a batch that it had rejected' : 'another front end has taken over');
+    this.isOwnCommit = isOwnCommit;
+  }
 }
 
 /**
@@ -51,11 +63,13 @@ export function runBatch(deps: RunBatchDeps, attempt: BatchAttempt): Promise<Fin
   const before = store.reader.position;
   return withTransaction(tikv, async (txn, reader) => {
     attempt.signal.throwIfAborted();
+    // The last commit can be ahead of PD, and this transaction would not see it.
+    if (txn.startTs < before.readTs) throw new FutureTimestampError(before.readTs, txn.startTs);
     const checkHead = async (): Promise<void> => {
       const stored = await reader.get(layout.head);
       const head = stored && decodeHead(stored);
       if (head?.clusterId !== before.clusterId || head.epoch !== before.epoch || head.batch !== before.batch) {
-        throw new FencedError('another front end has taken over');
+        throw new FencedError(head?.epoch === before.epoch && head.batch === before.batch + 1);
       }
     };
     // Both run to their end, so that rows which a newer sequencer wrote cannot be blamed on a command.
@@ -72,7 +86,7 @@ export function runBatch(deps: RunBatchDeps, attempt: BatchAttempt): Promise<Fin
     attempt.signal.throwIfAborted();
     attempt.mayCommit = true;
     try {
-      return { ...batch, startTs, commitTs: await commit(deps, txn, attempt.signal) };
+      return { ...batch, startTs, commitTs: await commit(deps, txn, attempt) };
     } catch (error) {
       attempt.mayCommit = false;
       throw error;
@@ -81,17 +95,24 @@ export function runBatch(deps: RunBatchDeps, attempt: BatchAttempt): Promise<Fin
 }
 
 /** Commits. After a lost response it waits for the outcome, because reading the head could pass a live lock. */
-async function commit({ clock, logger, timing }: RunBatchDeps, txn: Transaction, signal: AbortSignal): Promise<bigint> {
+async function commit(
+  { clock, logger, timing }: RunBatchDeps,
+  txn: Transaction,
+  { onUndetermined, signal }: BatchAttempt,
+): Promise<bigint> {
   let failure: UndeterminedError;
   try {
-    return (await txn.commit({ timeoutMs: timing.commitMs })).commitTs!;
+    return (await txn.commit({ signal, timeoutMs: timing.requestMs + txn.count * commitMsPerRow })).commitTs!;
   } catch (error) {
-    if (!(error instanceof UndeterminedError)) throw error;
+    if (!(error instanceof UndeterminedError) || signal.aborted) throw error;
     failure = error;
   }
   logger.warn('waiting for the outcome of a commit', { error: failure.message });
+  onUndetermined();
   for (;;) {
-    const outcome = await txn.outcome({ signal }).catch(() => undefined);
+    const outcome = await txn.outcome({ signal }).catch((error: unknown) => {
+      if (!signal.aborted) logger.warn('failed to get the outcome of a commit', { error: String(error) });
+    });
     if (outcome?.kind === 'committed') return outcome.commitTs!;
     if (outcome?.kind === 'rolledBack') throw failure;
     await clock.sleep(timing.retryMs, signal);

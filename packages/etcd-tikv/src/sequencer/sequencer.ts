@@ -1,9 +1,8 @@
 import { anonymous, encodeCommand, Refusal } from '@tikv-client/etcd-raft/internal';
 import { ReplicationError } from '@tikv-client/raft-node';
 import type { Timer } from '@tikv-client/runtime';
-import { InvalidArgumentError, TikvError, TooLargeError, TxnAbortedByGcError } from 'tikv-client';
+import { InvalidArgumentError, RegionError, TikvError, TooLargeError, TxnAbortedByGcError } from 'tikv-client';
 import type { AdminClient } from 'tikv-client';
-import { decodeOwner } from '../format/head.js';
 import type { Owner } from '../format/head.js';
 import { EtcdStoreError } from '../format/store-error.js';
 import { OverLimitError } from '../read/budget.js';
@@ -11,12 +10,12 @@ import type { TikvStore } from '../store/tikv-store.js';
 import type { Update } from '../store/update.js';
 import { HistoryKeeper } from './history-keeper.js';
 import type { LeaseTime } from './lease-time.js';
+import { OwnerCheck } from './owner-check.js';
 import { ProposalQueue } from './proposal-queue.js';
 import type { Proposal, Queued } from './proposal-queue.js';
 import type { Route } from './route.js';
 import { FencedError, runBatch } from './run-batch.js';
 import type { BatchAttempt, FinishedBatch, RunBatchDeps } from './run-batch.js';
-import { SharedRounds } from './shared-rounds.js';
 import { release } from './takeover.js';
 import type { Term } from './takeover.js';
 
@@ -31,15 +30,14 @@ export interface SequencerDeps extends RunBatchDeps {
   readonly store: TikvStore;
   readonly admin: Pick<AdminClient, 'protectHistory'>;
   readonly leaseTime: LeaseTime;
+  /** How long revisions are kept, in milliseconds, if compaction is periodic. */
+  readonly retentionMs: number | undefined;
   readonly meter: SequencerMeter;
   /** Sends an update to the other front ends. */
   readonly publish: (update: Update) => void;
   /** Called when the sequencer has stopped, after every command has been answered or rerouted. */
   readonly onStop: () => void;
 }
-
-/** A read at this timestamp returns the latest committed value, without a request to PD. */
-const latest = 2n ** 64n - 1n;
 
 /** The front end that executes all writes of one epoch, one batch at a time. */
 export class Sequencer implements Route {
@@ -50,7 +48,7 @@ export class Sequencer implements Route {
   readonly #deps: SequencerDeps;
   readonly #epoch: bigint;
   readonly #queue = new ProposalQueue();
-  readonly #confirmations = new SharedRounds(() => this.#readOwner());
+  readonly #ownership: OwnerCheck;
   readonly #history: HistoryKeeper;
   readonly #stopping = new AbortController();
   #onEnded!: () => void;
@@ -59,21 +57,20 @@ export class Sequencer implements Route {
   #working: Promise<void> | undefined;
   #running: { readonly batch: readonly Queued[]; readonly attempt: BatchAttempt } | undefined;
   #isHandingOver = false;
-  #confirmedAt: number;
   #committedAt: number;
   #failingSince: number | undefined;
 
   /** Moves the store to the term's position and starts serving. */
   constructor(deps: SequencerDeps, { position, owner, tables, leases }: Term) {
-    const { clock, leaseTime, meter, store } = deps;
+    const { clock, meter, store } = deps;
     this.#deps = deps;
     this.owner = owner;
     this.#epoch = position.epoch;
     this.ended = new Promise((resolve) => (this.#onEnded = resolve));
-    this.#confirmedAt = this.#committedAt = clock.monotonic();
+    this.#committedAt = clock.monotonic();
     store.leases = leases;
     store.adopt({ position, tables });
-    leaseTime.confirmed();
+    this.#ownership = new OwnerCheck(deps, owner, this.#stopping.signal, (problem) => this.stop(problem));
     this.#history = new HistoryKeeper({
       ...deps,
       compact: (revision) => this.#compact(revision),
@@ -98,7 +95,7 @@ export class Sequencer implements Route {
   }
 
   confirm(): Promise<void> {
-    return this.#confirmations.next();
+    return this.#ownership.confirm();
   }
 
   /** Completes the running batch, lets `heir` take over at once, and stops. An `heir` of 0 stands for any front end. */
@@ -122,9 +119,8 @@ export class Sequencer implements Route {
     this.#stopping.abort();
     this.#probe?.cancel();
     this.#history.close();
-    const lost = new ReplicationError('timeout-leader-lost', 'the sequencer stopped during the commit');
     for (const { proposal } of this.#running?.batch ?? []) {
-      if (this.#running?.attempt.mayCommit === true) proposal.reject(lost);
+      if (this.#running?.attempt.mayCommit === true) proposal.reject(lost());
       else proposal.reroute();
     }
     for (const { proposal } of this.#queue.drain()) proposal.reroute();
@@ -155,6 +151,7 @@ export class Sequencer implements Route {
       isHeartbeat: this.#isHeartbeatDue(),
       signal: this.#stopping.signal,
       costs: batch.map(() => 0),
+      onUndetermined: () => (this.#failingSince ??= clock.monotonic()),
       mayCommit: false,
     };
     this.#running = { batch, attempt };
@@ -195,7 +192,8 @@ export class Sequencer implements Route {
   async #recover(batch: readonly Queued[], { costs }: BatchAttempt, error: Error): Promise<void> {
     const { clock, logger, meter, timing } = this.#deps;
     if (error instanceof FencedError || error instanceof EtcdStoreError) {
-      this.#queue.retry(batch);
+      if (error instanceof FencedError && error.isOwnCommit) for (const { proposal } of batch) proposal.reject(lost());
+      else this.#queue.retry(batch);
       return this.stop(error.message);
     }
     const rejection = rejectionFor(error);
@@ -208,8 +206,6 @@ export class Sequencer implements Route {
     logger.warn('failed to commit a batch; retrying', { commands: batch.length, error: error.message });
     this.#queue.retry(batch);
     this.#failingSince ??= clock.monotonic();
-    // Another front end may reach the stores that this one cannot.
-    if (clock.monotonic() - this.#failingSince >= timing.failingMs) return this.stop('batches keep failing');
     await clock.sleep(timing.retryMs, this.#stopping.signal).catch(() => undefined);
   }
 
@@ -217,34 +213,14 @@ export class Sequencer implements Route {
     return this.#deps.clock.monotonic() - this.#committedAt >= this.#deps.timing.heartbeatMs;
   }
 
-  /** Resolves when TiKV has shown that no other front end had taken over at the time of the call. */
-  async #readOwner(): Promise<void> {
-    const { clock, layout, leaseTime, logger, tikv, timing } = this.#deps;
-    const { signal } = this.#stopping;
-    for (;;) {
-      signal.throwIfAborted();
-      try {
-        const snapshot = await tikv.snapshot({ timestamp: latest });
-        snapshot.release();
-        const stored = await snapshot.get(layout.owner, { timeoutMs: timing.stallMs });
-        if (stored !== undefined && Buffer.compare(decodeOwner(stored).secret, this.owner.secret) === 0) break;
-        this.stop('another front end has taken over');
-      } catch (error) {
-        if (this.isOpen) logger.warn('failed to read the owner of the store', { error: String(error) });
-        await clock.sleep(timing.retryMs, signal);
-      }
-    }
-    signal.throwIfAborted();
-    this.#confirmedAt = clock.monotonic();
-    leaseTime.confirmed();
-  }
-
   #scheduleProbe(): void {
     const { clock, timing } = this.#deps;
     this.#probe = clock.setTimer(timing.probeMs, () => {
-      if (clock.monotonic() - this.#confirmedAt > timing.stallMs) return this.stop('TiKV does not confirm it');
+      // Another front end may reach the stores that this one cannot.
+      if (clock.monotonic() - (this.#failingSince ?? Infinity) >= timing.failingMs) this.stop('batches keep failing');
+      else this.#ownership.probe();
+      if (!this.isOpen) return;
       this.#scheduleProbe();
-      this.confirm().catch(() => undefined);
       if (this.#isHeartbeatDue()) this.#work();
     });
   }
@@ -259,9 +235,16 @@ export class Sequencer implements Route {
   }
 }
 
+function lost(): ReplicationError {
+  return new ReplicationError('timeout-leader-lost', 'the sequencer stopped during the commit');
+}
+
 /** Returns the client's error if a command caused the failure. Returns `undefined` if trying again can succeed. */
 function rejectionFor(error: Error): Error | undefined {
   if (error instanceof TooLargeError || error instanceof InvalidArgumentError) return new OverLimitError(error.message);
+  if (error instanceof RegionError && error.kind === 'raftEntryTooLarge') {
+    return new OverLimitError("it exceeds TiKV's raftstore.raft-entry-max-size");
+  }
   if (error instanceof TxnAbortedByGcError) return new Refusal('compacted');
   return error instanceof TikvError ? undefined : error;
 }

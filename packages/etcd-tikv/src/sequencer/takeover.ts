@@ -27,6 +27,7 @@ export interface TakeoverDeps {
 export interface Ownership {
   readonly head: Head;
   readonly owner: Owner;
+  readonly readTs: bigint;
 }
 
 /** What a new sequencer starts with. */
@@ -42,7 +43,9 @@ export async function readOwnership({ tikv, layout }: TakeoverDeps): Promise<Own
   const snapshot = await tikv.snapshot();
   snapshot.release();
   const [head, owner] = await snapshot.batchGet([layout.head, layout.owner]);
-  if (head !== undefined && owner !== undefined) return { head: decodeHead(head), owner: decodeOwner(owner) };
+  if (head !== undefined && owner !== undefined) {
+    return { head: decodeHead(head), owner: decodeOwner(owner), readTs: snapshot.timestamp };
+  }
   const found = await snapshot.scan({ prefix: layout.prefix }, { limit: 1, keyOnly: true });
   if (found.length === 0) return undefined;
   const problem = `TiKV has keys under ${JSON.stringify(layout.prefix)} that are not a complete store`;

@@ -8,8 +8,6 @@ export interface Timing {
   readonly stallMs: number;
   /** How long a sequencer's batches may keep failing before it steps down. */
   readonly failingMs: number;
-  /** The time limit of one commit. */
-  readonly commitMs: number;
   /** The pause after a failure, and between looks at a store without a reachable sequencer. */
   readonly retryMs: number;
   /** The time limit of a client's write or linearizable read, as in etcd. */
@@ -24,7 +22,6 @@ export function timingOf(electionTimeoutMs: number): Timing {
     probeMs: electionTimeoutMs / 4,
     stallMs: 3 * electionTimeoutMs,
     failingMs: Math.max(30_000, 3 * electionTimeoutMs),
-    commitMs: 60_000,
     retryMs: Math.min(50, electionTimeoutMs / 4),
     requestMs: 5000 + 2 * electionTimeoutMs,
     absentMs: 30_000,

@@ -13,22 +13,17 @@ export interface Footprint {
   readonly leases: bigint[];
   /** The leases whose keys it needs. */
   readonly leasesWithKeys: bigint[];
-  /** Whether it may change users, roles, alarms or the downgrade target. */
-  usesSmallTables: boolean;
 }
 
 /** Selects the ranges of a transaction that are read directly from TiKV, and so need not be loaded. */
 export type IsExternal = (request: rpc.RangeRequest) => boolean;
 
+export function emptyFootprint(): Footprint {
+  return { keys: [], spans: [], puts: [], leases: [], leasesWithKeys: [] };
+}
+
 export function footprintOf({ kind, request }: Command, isExternal: IsExternal): Footprint {
-  const footprint: Footprint = {
-    keys: [],
-    spans: [],
-    puts: [],
-    leases: [],
-    leasesWithKeys: [],
-    usesSmallTables: false,
-  };
+  const footprint = emptyFootprint();
   switch (kind) {
     case 'put':
       addPut(footprint, request);
@@ -50,10 +45,9 @@ export function footprintOf({ kind, request }: Command, isExternal: IsExternal):
     case 'leaseCheckpoint':
       for (const { ID } of request.checkpoints) footprint.leases.push(ID);
       break;
-    case 'compact':
-      break;
     default:
-      footprint.usesSmallTables = true;
+      // The head and the small tables are always at hand.
+      break;
   }
   return footprint;
 }

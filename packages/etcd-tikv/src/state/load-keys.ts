@@ -4,6 +4,7 @@ import type { Layout } from '../format/layout.js';
 import { decodeAttachment } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
 import { KeyView } from '../read/key-view.js';
+import type { Span } from '../read/key-view.js';
 import { scanRows } from '../read/scan-rows.js';
 import type { RowReader } from '../read/tikv-access.js';
 import type { Footprint } from './footprint.js';
@@ -37,45 +38,68 @@ export async function loadKeys(
 ): Promise<Map<KeyString, LiveKey>> {
   const view = new KeyView(reader, layout);
   const loaded = new Map<KeyString, LiveKey>();
-  /** The reads, by what they read. Commands often name the same range, as the waiters for a lock do. */
-  const reads = new Map<number | bigint | string, () => Promise<void>>();
-  const firstUser = new Map<KeyString, number>();
+  // Each is read once, and charged for every use, because each use can put it into a response.
+  const keyUses = new Uses<KeyString>();
+  const spanUses = new Uses<Span>();
+  const leaseUses = new Uses<bigint>();
   for (const [index, { keys, spans, leasesWithKeys }] of footprints.entries()) {
-    for (const key of keys) if (!firstUser.has(key)) firstUser.set(key, index);
-    for (const span of spans) {
-      reads.set(JSON.stringify([span.start, span.end]), async () => {
-        for await (const rows of view.scan(span, {})) {
-          for (const { name, value } of rows) {
-            charge(rowCost(value.length), index, 'range');
-            loaded.set(name, liveKey(value));
-          }
-        }
-      });
-    }
-    for (const lease of leasesWithKeys) {
-      reads.set(lease, async () => {
-        for await (const rows of scanRows(reader, layout.attachmentsOf(lease))) {
-          for (const { name, value } of rows) {
-            charge(rowCost(name.length), index, 'lease');
-            if (!loaded.has(name)) loaded.set(name, { record: undefined, bytes: decodeAttachment(value), lease });
-          }
-        }
-      });
-    }
+    for (const key of keys) keyUses.add(key, key, index);
+    for (const span of spans) spanUses.add(JSON.stringify([span.start, span.end]), span, index);
+    for (const lease of new Set(leasesWithKeys)) leaseUses.add(lease, lease, index);
   }
-  const keys = [...firstUser.keys()];
-  for (let start = 0; start < keys.length; start += keysPerGet) {
-    const some = keys.slice(start, start + keysPerGet);
-    reads.set(start, async () => {
-      for (const [at, record] of (await view.getMany(some)).entries()) {
-        if (record === undefined) continue;
-        charge(rowCost(record.length), firstUser.get(some[at]!)!, 'key');
-        loaded.set(some[at]!, liveKey(record));
+
+  const readKeys = async (uses: readonly Use<KeyString>[]): Promise<void> => {
+    for (const [at, record] of (await view.getMany(uses.map(({ item }) => item))).entries()) {
+      if (record === undefined) continue;
+      for (const user of uses[at]!.users) charge(rowCost(record.length), user, 'key');
+      loaded.set(uses[at]!.item, liveKey(record));
+    }
+  };
+  const readSpan = async ({ item, users }: Use<Span>): Promise<void> => {
+    for await (const rows of view.scan(item, {})) {
+      const cost = rows.reduce((sum, { value }) => sum + rowCost(value.length), 0);
+      for (const user of users) charge(cost, user, 'range');
+      for (const { name, value } of rows) loaded.set(name, liveKey(value));
+    }
+  };
+  const readLease = async ({ item: lease, users }: Use<bigint>): Promise<void> => {
+    for await (const rows of scanRows(reader, layout.attachmentsOf(lease), { firstPageRows: 1024 })) {
+      for (const { name, value } of rows) {
+        charge(rowCost(name.length), users[0]!, 'lease');
+        if (!loaded.has(name)) loaded.set(name, { record: undefined, bytes: decodeAttachment(value), lease });
       }
-    });
+    }
+  };
+  const reads = [
+    ...spanUses.all().map((use) => () => readSpan(use)),
+    ...leaseUses.all().map((use) => () => readLease(use)),
+  ];
+  const keys = keyUses.all();
+  for (let start = 0; start < keys.length; start += keysPerGet) {
+    reads.push(() => readKeys(keys.slice(start, start + keysPerGet)));
   }
-  await runAll([...reads.values()]);
+  await runAll(reads);
   return loaded;
+}
+
+/** Something to read, and the footprints that name it, once for each time that they do. */
+interface Use<Item> {
+  readonly item: Item;
+  readonly users: number[];
+}
+
+class Uses<Item> {
+  readonly #byName = new Map<string | bigint, Use<Item>>();
+
+  add(name: string | bigint, item: Item, user: number): void {
+    const use = this.#byName.get(name);
+    if (use === undefined) this.#byName.set(name, { item, users: [user] });
+    else use.users.push(user);
+  }
+
+  all(): Use<Item>[] {
+    return [...this.#byName.values()];
+  }
 }
 
 /** Runs tasks with bounded concurrency. After a failure it starts no more. */

@@ -22,6 +22,7 @@ import type {
   StoredRange,
   StoredTxn,
 } from '@tikv-client/etcd-raft/internal';
+import { waitWithin } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import { TikvError, TxnAbortedByGcError } from 'tikv-client';
@@ -171,7 +172,7 @@ export class TikvStore implements ServedStore {
 
   history(): ChangeHistory {
     const reader = this.#reader;
-    return { read: (from, to, take) => reader.changes(from, to, take), close: () => undefined };
+    return { read: (from, to, take) => reader.changes(from, to, take).catch(this.#readFailed), close: () => undefined };
   }
 
   previousRecords(changes: readonly Change[]): (Uint8Array | undefined)[] | Promise<(Uint8Array | undefined)[]> {
@@ -187,7 +188,7 @@ export class TikvStore implements ServedStore {
     return reader.previousRecords(missing.map((at) => changes[at]!)).then((found) => {
       for (const [place, at] of missing.entries()) records[at] = found[place];
       return records;
-    });
+    }, this.#readFailed);
   }
 
   async leaseIds(): Promise<bigint[]> {
@@ -209,7 +210,7 @@ export class TikvStore implements ServedStore {
   /** While the keys cannot be read, any authenticated user may renew. Otherwise an outage would expire the lease. */
   keysToRenew(id: bigint): Promise<KeyString[]> {
     return this.#leaseKeys(id, this.#deps.renewalReadMs).catch((error: unknown) => {
-      if (error instanceof TikvError) return [];
+      if (error instanceof TikvError || error instanceof Refusal) return [];
       throw error;
     });
   }
@@ -250,7 +251,12 @@ export class TikvStore implements ServedStore {
   async #leaseKeys(id: bigint, timeoutMs: number | undefined): Promise<KeyString[]> {
     const keys: KeyString[] = [];
     const table = this.#deps.layout.attachmentsOf(id);
-    for await (const rows of scanRows(await this.#reader.rows(), table, { keyOnly: true, timeoutMs })) {
+    const { clock } = this.#deps;
+    const opening = this.#reader.rows();
+    // Opening a snapshot can need PD.
+    const late = (): Error => new Refusal('timeout');
+    const reader = await waitWithin(opening, clock, { deadline: clock.monotonic() + (timeoutMs ?? Infinity) }, late);
+    for await (const rows of scanRows(reader, table, { keyOnly: true, timeoutMs })) {
       for (const { name } of rows) keys.push(name);
     }
     return keys;
