@@ -1,7 +1,9 @@
 import { kvMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, etcdserverpb, mvccpb } from '@tikv-client/etcd-proto';
+import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { EtcdEnd } from './etcd-end.js';
 import { keyPages } from './key-pages.js';
+import { quoted } from './quoted-key.js';
 
 export interface KeyDifferences {
   /** Keys at the old place. */
@@ -32,7 +34,10 @@ interface LeasedKey {
   readonly createdThere: bigint;
 }
 
-type Operation = DeepPartial<etcdserverpb.RequestOp>;
+interface Operation {
+  readonly key: Uint8Array;
+  readonly request: NonNullable<DeepPartial<etcdserverpb.RequestOp>['request']>;
+}
 
 /** As many as servers take by default, with some to spare. */
 const maxOperations = 100;
@@ -74,6 +79,7 @@ export async function copyKeys(from: EtcdEnd, to: EtcdEnd, options: KeyCopyOptio
 /** Writes the leased keys anew from the first on that is missing or younger than one that should follow it. */
 async function copyInOrder(from: EtcdEnd, to: EtcdEnd, leased: LeasedKey[], revision: bigint): Promise<number> {
   leased.sort((a, b) => Number(a.kv.createRevision - b.kv.createRevision));
+  const writer = new KeyWriter(to);
   let newest = 0n;
   let written = 0;
   for (const { kv, createdThere } of leased) {
@@ -83,7 +89,8 @@ async function copyInOrder(from: EtcdEnd, to: EtcdEnd, leased: LeasedKey[], revi
     }
     const { kvs } = await from.call(kvMethods.Range, { key: kv.key, revision });
     if (createdThere > 0n) await to.call(kvMethods.DeleteRange, { key: kv.key });
-    await to.call(kvMethods.Put, { key: kv.key, value: kvs[0]!.value, lease: kv.lease });
+    await writer.put(kvs[0]!);
+    await writer.flush();
     written += 1;
   }
   return written;
@@ -101,18 +108,34 @@ class KeyWriter {
 
   put({ key, value, lease }: mvccpb.KeyValue): Promise<void> {
     const requestPut = { key, value, lease };
-    return this.#add({ request: { $case: 'requestPut', requestPut } }, key.length + value.length);
+    return this.#add({ key, request: { $case: 'requestPut', requestPut } }, key.length + value.length);
   }
 
   delete(key: Uint8Array): Promise<void> {
-    return this.#add({ request: { $case: 'requestDeleteRange', requestDeleteRange: { key } } }, key.length);
+    return this.#add({ key, request: { $case: 'requestDeleteRange', requestDeleteRange: { key } } }, key.length);
   }
 
   async flush(): Promise<void> {
-    const success = this.#operations;
+    const operations = this.#operations;
     this.#operations = [];
     this.#bytes = 0;
-    if (success.length > 0) await this.#to.call(kvMethods.Txn, { success });
+    if (operations.length > 0) await this.#write(operations);
+  }
+
+  /** Halves a transaction that exceeds a limit of the destination, until it fits or one key is left to report. */
+  async #write(operations: readonly Operation[]): Promise<void> {
+    try {
+      await this.#to.call(kvMethods.Txn, { success: operations.map(({ request }) => ({ request })) });
+    } catch (error) {
+      if (!(error instanceof StatusError) || error.status.code !== StatusCode.INVALID_ARGUMENT) throw error;
+      if (operations.length === 1) {
+        const key = quoted(operations[0]!.key);
+        throw new Error(`the key ${key} was rejected by the destination: ${error.status.message}`, { cause: error });
+      }
+      const half = Math.ceil(operations.length / 2);
+      await this.#write(operations.slice(0, half));
+      await this.#write(operations.slice(half));
+    }
   }
 
   async #add(operation: Operation, bytes: number): Promise<void> {

@@ -7,6 +7,7 @@ import type { KeyDifferences } from './migrate-keys.js';
 import { MigratedLeases } from './migrate-leases.js';
 import { copyUsers } from './migrate-users.js';
 import type { UserCopyOptions } from './migrate-users.js';
+import { quoted } from './quoted-key.js';
 
 export interface MigrationOptions extends UserCopyOptions {
   /** Removes keys that only the new place has. */
@@ -76,13 +77,6 @@ function extraKeys({ extra, firstExtra }: KeyDifferences): string {
   const names = `${firstExtra.map(quoted).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
   const [are, them] = extra === 1 ? ['is', 'it'] : ['are', 'them'];
   return `${counted(extra, 'key')} ${are} only on the destination: ${names}; --delete removes ${them}`;
-}
-
-/** Text as a string, other bytes in hexadecimal. */
-function quoted(key: Uint8Array): string {
-  const bytes = Buffer.from(key);
-  const text = bytes.toString();
-  return Buffer.from(text).equals(bytes) ? JSON.stringify(text) : `0x${bytes.toString('hex')}`;
 }
 
 function counted(count: number | bigint, noun: string): string {

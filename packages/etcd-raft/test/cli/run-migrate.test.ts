@@ -90,6 +90,21 @@ test('what only the new place has is told, and removed when that is wanted', asy
   expect(await pairsAt(1)).toEqual(['a=1/0']);
 });
 
+test("transactions are split to fit the destination's limits, and a key that does not fit is named", async () => {
+  await clusters[1]!.close();
+  channels[1].close();
+  clusters[1] = await createEtcdCluster({ services: { maxTxnOps: 3, maxRequestBytes: 1_000 } });
+  channels[1] = createGrpcTransport().open(clusters[1].endpoints[0]!);
+  for (const key of 'abcdefghij') await put(0, key, 'x'.repeat(400));
+  expect(await run()).toMatchObject({ code: 0 });
+  expect(await pairsAt(1)).toEqual(await pairsAt(0));
+
+  await put(0, 'a', 'changed');
+  await put(0, 'k'.repeat(2_000), '1');
+  const told = `the key "${'k'.repeat(200)}"... was rejected by the destination: etcdserver: request is too large`;
+  expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining(told) as string });
+});
+
 test('a user whose password is told has it at the new place; authentication stays off there until it is turned on', async () => {
   for (const name of ['root', 'ann']) await call(0, authMethods.UserAdd, { name, password: 'secret' });
   await call(0, authMethods.UserGrantRole, { user: 'root', role: 'root' });
