@@ -7,10 +7,10 @@ import { runEtcdSuite } from './etcd/etcd-suite.js';
 import { runEtcd3 } from './etcd/run-etcd3.js';
 import { runEtcd } from './etcd/run-etcd.js';
 import { runFlags } from './etcd/run-flags.js';
-import { runKubernetes } from './etcd/kubernetes/run-kubernetes.js';
+import { runKubernetes, runKubernetesOnTikv } from './etcd/kubernetes/run-kubernetes.js';
 import { runKills } from './etcd/run-kills.js';
 import { runLarge } from './etcd/run-large.js';
-import { runMigration } from './etcd/run-migration.js';
+import { runMigration, runMigrationThroughTikv } from './etcd/run-migration.js';
 import { runCoreDns } from './etcd/programs/coredns.js';
 import { runPatroni } from './etcd/programs/patroni/run-patroni.js';
 import { runSeaweedFs } from './etcd/programs/seaweedfs.js';
@@ -76,17 +76,28 @@ export const jobs: readonly Job[] = [
   { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },
   { name: 'real-tikv-tests', about: 'regression tests on a real TiKV', ...onRealTikv, run: runRealScenarios },
   { name: 'real-tikv-demo', about: 'the demo on a real TiKV, one store killed', ...onRealTikv, run: runRealDemo },
-  { name: 'etcd', about: 'etcdctl and clientv3, compared with etcd', lane: 'etcd', run: () => runEtcd(1) },
+  {
+    name: 'etcd',
+    about: 'etcdctl and clientv3, compared with etcd',
+    lane: 'etcd',
+    run: (length) => runEtcd(1, length === 'long'),
+  },
   {
     name: 'etcd-3',
     about: 'etcdctl and clientv3 on three members, with the leader killed',
     lane: 'etcd',
-    run: () => runEtcd(3),
+    run: () => runEtcd(3, true),
   },
   { name: 'etcd3', about: 'the npm client etcd3, compared with etcd', lane: 'etcd', run: runEtcd3 },
   { name: 'jetcd', about: 'the Java client jetcd, compared with etcd', lane: 'etcd', run: runJetcd },
   { name: 'etcd-client-py', about: 'a Python client, compared with etcd', lane: 'etcd', run: runEtcdClientPy },
   { name: 'kubernetes', about: "Kubernetes' API server on three members", long: true, run: runKubernetes },
+  {
+    name: 'kubernetes-tikv',
+    about: "Kubernetes' API server on two front ends of etcd-tikv",
+    long: true,
+    run: runKubernetesOnTikv,
+  },
   {
     name: 'patroni',
     about: 'PostgreSQL under Patroni, while etcd-raft replaces its etcd',
@@ -107,6 +118,12 @@ export const jobs: readonly Job[] = [
     about: 'from etcd to etcd-raft and back, with etcd-raft migrate',
     lane: 'etcd',
     run: runMigration,
+  },
+  {
+    name: 'etcd-migrate-tikv',
+    about: 'from etcd to etcd-tikv and back, with etcd-raft migrate',
+    lane: 'etcd',
+    run: runMigrationThroughTikv,
   },
   { name: 'etcd-client', about: 'its own tests, on etcd and on etcd-raft', long: true, run: runEtcdClient },
   { name: 'etcd-suite', about: "etcd's client tests", long: true, run: () => runEtcdSuite('common') },

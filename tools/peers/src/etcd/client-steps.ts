@@ -6,7 +6,7 @@ import { buildEtcd } from '../runner/toolchains.js';
 import { EtcdServers } from './etcd-servers.js';
 import type { EtcdProgram } from './etcd-servers.js';
 import { followerOf, leaderOf } from './leader.js';
-import { ourProgram } from './our-program.js';
+import { comparesFrontEnds, frontEndProgram, ourProgram } from './our-program.js';
 
 /** A client of etcd that somebody else wrote, and what its users do with it. */
 export interface ClientUser {
@@ -20,7 +20,7 @@ export interface ClientUser {
 /** What was begun in the step before goes on in this one. */
 const afterKill = 'go on';
 
-/** The same steps on etcd and on ours, on one member and on three: one has passed when its user saw the same. */
+/** Runs the steps on one and on three members of etcd and `etcd-raft`, and on three front ends of `etcd-tikv`. Results must match. */
 export async function compareClient(
   version: string,
   open: (endpoints: readonly string[]) => Promise<ClientUser>,
@@ -29,8 +29,15 @@ export async function compareClient(
   const verdicts: Verdict[] = [];
   for (const size of [1, 3]) {
     const answersOf = (program: EtcdProgram): Promise<Answers> => takeSteps(program, size, etcdctl, open);
-    const [theirs, ours] = await Promise.all([answersOf({ name: 'etcd', command: [etcd] }), answersOf(ourProgram())]);
-    for (const [step, expected] of theirs) verdicts.push(judge(`${step} (${size})`, expected, ours.get(step)));
+    const programs = [ourProgram(), ...(size > 1 && comparesFrontEnds ? [frontEndProgram()] : [])];
+    const [theirs, ...ours] = await Promise.all([
+      answersOf({ name: 'etcd', command: [etcd] }),
+      ...programs.map(answersOf),
+    ]);
+    for (const [at, { name }] of programs.entries()) {
+      for (const [step, expected] of theirs)
+        verdicts.push(judge(`${step} (${name}, ${size})`, expected, ours[at]!.get(step)));
+    }
   }
   return summary({ name: '', about: '' }, version, verdicts);
 }

@@ -11,6 +11,15 @@ import { writeCertificates } from './certificates.js';
 export interface EtcdProgram {
   readonly name: string;
   readonly command: readonly [string, ...string[]];
+  /** Starts the storage of a server that keeps no data itself. */
+  readonly startStorage?: () => Promise<Storage>;
+}
+
+/** The storage that all members share. */
+interface Storage {
+  /** They replace `data-dir` and `initial-cluster`. */
+  readonly flags: EtcdFlags;
+  stop(): Promise<void>;
 }
 
 /** By their names without dashes. */
@@ -29,10 +38,12 @@ export class EtcdServers {
   #program: EtcdProgram;
   readonly #members: Member[] = [];
   readonly #folder: string;
+  readonly #storage: Storage | undefined;
   readonly disconnections = new Disconnections();
 
-  private constructor(program: EtcdProgram, folder: string) {
+  private constructor(program: EtcdProgram, folder: string, storage: Storage | undefined) {
     this.#program = program;
+    this.#storage = storage;
     this.#folder = folder;
   }
 
@@ -58,20 +69,20 @@ export class EtcdServers {
     const ports = await freePorts(3 * size);
     const peerUrl = (place: number): string => `http://127.0.0.1:${ports[size + place]}`;
     const cluster = Array.from({ length: size }, (_, place) => `m${place}=${peerUrl(place)}`).join(',');
-    const servers = new EtcdServers(program, folder);
+    const storage = await program.startStorage?.();
+    const servers = new EtcdServers(program, folder, storage);
     for (let place = 0; place < size; place += 1) {
       const endpoint = `127.0.0.1:${ports[place]}`;
       const secureEndpoint = `127.0.0.1:${ports[2 * size + place]}`;
       const flags = {
         name: `m${place}`,
-        'data-dir': join(folder, `m${place}`),
+        ...(storage?.flags ?? { 'data-dir': join(folder, `m${place}`), 'initial-cluster': cluster }),
         'listen-client-urls': `http://${endpoint},https://${secureEndpoint}`,
         'cert-file': join(folder, 'server.crt'),
         'key-file': join(folder, 'server.key'),
         'advertise-client-urls': `http://${endpoint}`,
         'listen-peer-urls': peerUrl(place),
         'initial-advertise-peer-urls': peerUrl(place),
-        'initial-cluster': cluster,
         'bcrypt-cost': '4',
         'watch-progress-notify-interval': '1s',
       };
@@ -128,6 +139,7 @@ export class EtcdServers {
 
   async stop(): Promise<void> {
     await Promise.all(this.#members.map((member) => end(member.process, 'SIGKILL')));
+    await this.#storage?.stop();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 

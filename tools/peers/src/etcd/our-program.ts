@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { Cluster } from '../tikv/cluster.js';
 import type { EtcdProgram } from './etcd-servers.js';
 
 /** Where our server can keep its keys. */
@@ -14,14 +15,30 @@ export function ourProgram(engine: EngineName = 'memory'): EtcdProgram {
   if (named !== undefined) {
     return { name: named, command: /\.[cm]?[jt]s$/.test(named) ? [process.execPath, named] : [named] };
   }
+  return { name: 'etcd-raft', command: [...commandOf('etcd-raft'), `--engine=${engine}`] };
+}
+
+/** `PEERS_SERVER` replaces both `etcd-raft` and the embedded TiKV cluster, so comparisons then leave out `etcd-tikv`. */
+export const comparesFrontEnds = process.env['PEERS_SERVER'] === undefined;
+
+/** Front ends of `etcd-tikv` on an embedded TiKV cluster of their own. */
+export function frontEndProgram(): EtcdProgram {
+  return {
+    name: 'etcd-tikv',
+    command: commandOf('etcd-tikv'),
+    async startStorage() {
+      const cluster = await Cluster.start(['--stores', '3']);
+      return { flags: { pd: cluster.pd.join(',') }, stop: () => cluster.stop() };
+    },
+  };
+}
+
+function commandOf(name: string): EtcdProgram['command'] {
   const fromSource = process.env['PEERS_FROM_SOURCE'] === '1';
   const main = new URL(
-    `../../../../packages/etcd-raft/${fromSource ? 'src/cli/main.ts' : 'dist/cli/main.js'}`,
+    `../../../../packages/${name}/${fromSource ? 'src/cli/main.ts' : 'dist/cli/main.js'}`,
     import.meta.url,
   );
   const flags = fromSource ? ['--conditions=source', '--import', import.meta.resolve('tsx')] : [];
-  return {
-    name: 'etcd-raft',
-    command: [process.execPath, ...flags, fileURLToPath(main), `--engine=${engine}`],
-  };
+  return [process.execPath, ...flags, fileURLToPath(main)];
 }

@@ -1,65 +1,63 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import type { PeerResult } from '../runner/peer-result.js';
-import { buildEtcd, peersFolder } from '../runner/toolchains.js';
+import { summary, verdictOf } from '../runner/peer-result.js';
+import type { PeerResult, Verdict } from '../runner/peer-result.js';
+import { buildEtcd } from '../runner/toolchains.js';
 import type { EtcdBinaries } from '../runner/toolchains.js';
+import { withCaseFiles } from './case-files.js';
 import { formats, runEtcdctl } from './etcdctl.js';
 import { EtcdServers } from './etcd-servers.js';
 import type { EtcdProgram } from './etcd-servers.js';
+import { compareFrontEnds } from './front-end-differences.js';
 import { runHttp } from './http.js';
 import { followerOf, leaderOf } from './leader.js';
-import { engineNames, ourProgram } from './our-program.js';
+import { comparesFrontEnds, engineNames, frontEndProgram, ourProgram } from './our-program.js';
 import { firstDifference, scriptsIn, splitScenarios, uncitedRules } from './scenarios.js';
 import type { Transcript } from './scenarios.js';
 
-const commandList = join(peersFolder, 'cases/etcd/ctl.txt');
-const httpList = join(peersFolder, 'cases/etcd/http.txt');
-const hashList = join(peersFolder, 'cases/etcd/hash.txt');
-const scriptFolder = join(peersFolder, 'cases/etcd/scenarios');
-/** What is there before and after a member was killed, and what a member answers when no other is left. */
-const interruptedFolder = join(peersFolder, 'cases/etcd/interrupted');
 /** etcd refuses changes of members until its peers have been connected for so long. */
 const settledMs = 5_200;
 
 /**
  * The same requests go to etcd and to our server, from etcdctl, from scripts of gRPC requests and from the recipes of clientv3. A scenario
  * has passed when both answered alike, ours on every engine. One member alone is killed and started again; of three the leader is killed
- * between the two halves of the scripts, and in the end a second one.
+ * between the two halves of the scripts, and in the end a second one. With `withFrontEnds`, `etcd-tikv` runs beside them, with a front
+ * end for each member.
  */
-export async function runEtcd(size: 1 | 3): Promise<PeerResult> {
+export function runEtcd(size: 1 | 3, withFrontEnds: boolean): Promise<PeerResult> {
   const binaries = buildEtcd();
-  const [theirs, ...ours] = await Promise.all([
-    answersOf({ name: 'etcd', command: [binaries.etcd] }, size, binaries),
-    ...engineNames.map((engine) => answersOf(ourProgram(engine), size, binaries)),
-  ]);
-  const failed = uncitedRules([scriptFolder, interruptedFolder], join(scriptFolder, 'rules.json'));
-  for (const [id, expected] of theirs) {
-    for (const [at, engine] of engineNames.entries()) {
-      const detail = firstDifference(expected, ours[at]!.get(id));
-      if (detail !== undefined) failed.push({ id: `${id} (${engine})`, detail });
+  return withCaseFiles(async (cases) => {
+    const run = (program: EtcdProgram): Promise<Transcript> => answersOf(program, size, binaries, cases);
+    const [theirs, onTikv, ...ours] = await Promise.all([
+      run({ name: 'etcd', command: [binaries.etcd] }),
+      withFrontEnds && comparesFrontEnds ? run(frontEndProgram()) : undefined,
+      ...engineNames.map((engine) => run(ourProgram(engine))),
+    ]);
+    const scripts = join(cases, 'scenarios');
+    const uncited = uncitedRules([scripts, join(cases, 'interrupted')], join(scripts, 'rules.json'));
+    const verdicts = uncited.map((rule): Verdict => ({ ...rule, outcome: 'failed' }));
+    for (const [id, expected] of theirs) {
+      for (const [at, engine] of engineNames.entries()) {
+        verdicts.push(verdictOf(`${id} (${engine})`, firstDifference(expected, ours[at]!.get(id))));
+      }
     }
-  }
-  return {
-    name: size === 1 ? 'etcd' : 'etcd-3',
-    about:
-      size === 1
-        ? 'etcdctl and clientv3, compared with etcd'
-        : 'etcdctl and clientv3 on three members, with the leader killed',
-    version: '3.7.1',
-    cases: theirs.size * engineNames.length,
-    passed: theirs.size * engineNames.length - failed.length,
-    failed,
-    skipped: new Map(),
-    notes: [],
-    seconds: 0,
-  };
+    const frontEnds = onTikv === undefined ? undefined : compareFrontEnds(theirs, onTikv);
+    const result = summary({ name: '', about: '' }, '3.7.1', [...verdicts, ...(frontEnds?.verdicts ?? [])]);
+    return { ...result, notes: frontEnds?.notes ?? [] };
+  });
 }
 
-async function answersOf(program: EtcdProgram, size: number, binaries: EtcdBinaries): Promise<Transcript> {
+async function answersOf(
+  program: EtcdProgram,
+  size: number,
+  binaries: EtcdBinaries,
+  cases: string,
+): Promise<Transcript> {
+  const [commandList, httpList, hashList] = [join(cases, 'ctl.txt'), join(cases, 'http.txt'), join(cases, 'hash.txt')];
   const servers = await EtcdServers.start(program, size);
   try {
-    const scripts = scriptsIn(scriptFolder);
-    const interrupted = (name: string): string => join(interruptedFolder, `${name}.txt`);
+    const scripts = scriptsIn(join(cases, 'scenarios'));
+    const interrupted = (name: string): string => join(cases, 'interrupted', `${name}.txt`);
     if (size > 1) await new Promise((resolve) => setTimeout(resolve, settledMs));
     let endpoint = await followerOf(binaries.etcdctl, servers.endpoints);
     const driver = (args: readonly string[]): Promise<Transcript> => runDriver(binaries.driver, endpoint, args);
@@ -88,7 +86,9 @@ async function answersOf(program: EtcdProgram, size: number, binaries: EtcdBinar
     if (size > 1) {
       await servers.kill(await leaderOf(binaries.etcdctl, servers.endpoints));
       [endpoint = ''] = servers.endpoints;
-      answers.push(await driver([interrupted('alone')]));
+      // A member of etcd now lacks a quorum. A front end must become the sequencer and keep serving.
+      if (program.startStorage === undefined) answers.push(await driver([interrupted('alone')]));
+      else await followerOf(binaries.etcdctl, servers.endpoints);
     }
     answers.push(new Map([['no client is disconnected', servers.disconnections.report()]]));
     return new Map(answers.flatMap((part) => [...part]));

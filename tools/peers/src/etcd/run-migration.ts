@@ -3,11 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { PeerResult } from '../runner/peer-result.js';
+import { summary, verdictOf } from '../runner/peer-result.js';
+import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { buildEtcd, peersFolder } from '../runner/toolchains.js';
 import { EtcdServers } from './etcd-servers.js';
-import type { EtcdFlags } from './etcd-servers.js';
-import { ourProgram } from './our-program.js';
+import type { EtcdFlags, EtcdProgram } from './etcd-servers.js';
+import { followerOf } from './leader.js';
+import { frontEndProgram, ourProgram } from './our-program.js';
 import { takeOver } from './programs/take-over.js';
 import { firstDifference } from './scenarios.js';
 
@@ -30,53 +32,79 @@ const questions = [
  * have to tell the same then. In the end the first etcd is stopped, and ours takes its place with its files: there revisions stay too. Then etcd
  * comes back, with a backup of ours.
  */
-export async function runMigration(): Promise<PeerResult> {
-  const { etcd, etcdctl, etcdutl, driver } = buildEtcd();
+export function runMigration(): Promise<PeerResult> {
+  const { etcd, etcdctl, etcdutl } = buildEtcd();
+  return migrateThrough(ourProgram('rocksdb'), 1, async ({ source, old, folder }) => {
+    const before = answersOf(etcdctl, old, withRevisions);
+    const difference = (): string | undefined => firstDifference(before, answersOf(etcdctl, old, withRevisions));
+    await takeOver(source, etcdctl);
+    const fromFiles = verdictOf("etcd-raft has it from etcd's files", difference());
+    const backup = join(folder, 'backup.db');
+    await run(etcdctl, ['snapshot', 'save', backup, '--endpoints', old]);
+    await source.replace({ name: 'etcd', command: [etcd] }, source.endpoints[0]!, ([flags]) =>
+      restoreWithEtcdutl(etcdutl, backup, flags!),
+    );
+    return [fromFiles, verdictOf('etcd has it from a backup of etcd-raft', difference())];
+  });
+}
+
+/** The same round trip through a front end of `etcd-tikv` that is not the sequencer. Then the source gets a key that TiKV cannot store. */
+export function runMigrationThroughTikv(): Promise<PeerResult> {
+  const { etcdctl } = buildEtcd();
+  return migrateThrough(frontEndProgram(), 2, async ({ old, ours }) => {
+    await run(etcdctl, ['put', 'long/'.padEnd(8_000, 'k'), 'value', '--endpoints', old]);
+    const { code, told } = await runMigrate(['--from', old, '--to', ours]);
+    const isNamed = /key "long\/k+"\.\.\. .*a key has 8000 bytes/.test(told);
+    return [verdictOf('a key that is too long is named', code === 1 && isNamed ? undefined : told)];
+  });
+}
+
+interface Migrated {
+  /** The first etcd. */
+  readonly source: EtcdServers;
+  /** The URLs of the first etcd and of our server. */
+  readonly old: string;
+  readonly ours: string;
+  /** A temporary folder. */
+  readonly folder: string;
+}
+
+/** Migrates from etcd to `program` and on to another etcd, compares all three, and then runs `more`. */
+async function migrateThrough(
+  program: EtcdProgram,
+  size: number,
+  more: (migrated: Migrated) => Promise<readonly Verdict[]>,
+): Promise<PeerResult> {
+  const { etcd, etcdctl, driver } = buildEtcd();
   const theirs = { name: 'etcd', command: [etcd] } as const;
   const folder = mkdtempSync(join(tmpdir(), 'peers-migrate-'));
   const places: EtcdServers[] = [];
+  const start = async (server: EtcdProgram, members: number): Promise<string> => {
+    const servers = await EtcdServers.start(server, members);
+    places.push(servers);
+    return `http://${await followerOf(etcdctl, servers.endpoints)}`;
+  };
   try {
-    for (const program of [theirs, ourProgram('rocksdb'), theirs]) places.push(await EtcdServers.start(program, 1));
-    const [old, ours, back] = places.map(({ endpoints }) => `http://${endpoints[0]}`) as [string, string, string];
+    const [old, ours, back] = [await start(theirs, 1), await start(program, size), await start(theirs, 1)];
     spawnSync(driver, ['-endpoints', old, list]);
     const passwords = join(folder, 'passwords');
     writeFileSync(passwords, 'ann:p\n');
-    const failed: { id: string; detail: string }[] = [];
-    const judge = (id: string, detail: string | undefined): void => {
-      if (detail !== undefined) failed.push({ id, detail });
-    };
-
     const intoOurs = ['--from', old, '--to', ours, '--passwords', passwords];
     const broken = await runMigrate(intoOurs, 200);
     const taken = await runMigrate(intoOurs);
-    judge('taken over', taken.code === 0 ? undefined : taken.told);
     const given = await runMigrate(['--from', ours, '--to', back]);
-    judge('given back', given.code === 0 ? undefined : given.told);
     const expected = answersOf(etcdctl, old);
-    judge('etcd-raft has what etcd had', firstDifference(expected, answersOf(etcdctl, ours)));
-    judge('another etcd has it from there', firstDifference(expected, answersOf(etcdctl, back)));
-    const before = answersOf(etcdctl, old, withRevisions);
-    await takeOver(places[0]!, etcdctl);
-    judge("etcd-raft has it from etcd's files", firstDifference(before, answersOf(etcdctl, old, withRevisions)));
-    const backup = join(folder, 'backup.db');
-    await run(etcdctl, ['snapshot', 'save', backup, '--endpoints', old]);
-    await places[0]!.replace(theirs, places[0]!.endpoints[0]!, ([flags]) =>
-      restoreWithEtcdutl(etcdutl, backup, flags!),
-    );
-    judge('etcd has it from a backup of etcd-raft', firstDifference(before, answersOf(etcdctl, old, withRevisions)));
-    return {
-      name: 'etcd-migrate',
-      about: '',
-      version: '3.7.1',
-      cases: 6,
-      passed: 6 - failed.length,
-      failed,
-      skipped: new Map(),
-      notes: [
-        `${broken.code === undefined ? 'killed once' : 'over before it was killed'}; then: ${taken.told.trim().split('\n').join('; ')}`,
-      ],
-      seconds: 0,
-    };
+    const verdicts = [
+      verdictOf('taken over', taken.code === 0 ? undefined : taken.told),
+      verdictOf('given back', given.code === 0 ? undefined : given.told),
+      verdictOf(`${program.name} has what etcd had`, firstDifference(expected, answersOf(etcdctl, ours))),
+      verdictOf('another etcd has it from there', firstDifference(expected, answersOf(etcdctl, back))),
+      ...(await more({ source: places[0]!, old, ours, folder })),
+    ];
+    const notes = [
+      `${broken.code === undefined ? 'killed once' : 'over before it was killed'}; then: ${taken.told.trim().split('\n').join('; ')}`,
+    ];
+    return { ...summary({ name: '', about: '' }, '3.7.1', verdicts), notes };
   } finally {
     await Promise.all(places.map((servers) => servers.stop()));
     rmSync(folder, { recursive: true, force: true });

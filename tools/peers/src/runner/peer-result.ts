@@ -30,6 +30,11 @@ export interface CasesResult extends PeerResult {
   readonly verdicts: readonly Verdict[];
 }
 
+/** Returns a failure with `detail`, or a pass if there is none. */
+export function verdictOf(id: string, detail: string | undefined): Verdict {
+  return detail === undefined ? { id, outcome: 'passed' } : { id, outcome: 'failed', detail };
+}
+
 /** Adds the verdicts on one peer up. */
 export function summary(
   { name, about }: Pick<PeerResult, 'name' | 'about'>,

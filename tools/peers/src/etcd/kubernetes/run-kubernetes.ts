@@ -1,10 +1,14 @@
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { summary } from '../../runner/peer-result.js';
+import { summary, verdictOf } from '../../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../../runner/peer-result.js';
 import { buildEtcd, installFromConda } from '../../runner/toolchains.js';
 import { EtcdServers } from '../etcd-servers.js';
+import type { EtcdProgram } from '../etcd-servers.js';
+import { leaderOf } from '../leader.js';
+import { frontEndProgram } from '../our-program.js';
 import { eventually } from '../../runner/eventually.js';
 import { takeOver } from '../programs/take-over.js';
 import { KubeApi } from './kube-api.js';
@@ -27,17 +31,40 @@ interface WatchEvent {
  * Kubernetes' API server on three members of etcd, in whose place ours are put while it runs: it reads pages of one revision, compacts by a transaction of its own, keeps copies of
  * all objects by watches whose progress it asks for, and answers from them. Each member is killed once.
  */
-export async function runKubernetes(): Promise<PeerResult> {
+export function runKubernetes(): Promise<PeerResult> {
+  const { etcd, etcdctl } = buildEtcd();
+  return runCases({ name: 'etcd', command: [etcd] }, 3, {
+    "etcd-raft takes etcd's place": (api, servers) => putInPlace(api, servers, etcdctl),
+    ...cases,
+  });
+}
+
+/** The API server on two front ends of `etcd-tikv`. Each is killed and restarted. In the end the sequencer is killed and stays down. */
+export function runKubernetesOnTikv(): Promise<PeerResult> {
+  const { etcdctl } = buildEtcd();
+  return runCases(frontEndProgram(), 2, {
+    ...cases,
+    'no change is missed when the sequencer is killed': (api, servers) =>
+      writeDuring(api, 'takeover', async () => {
+        await servers.kill(await leaderOf(etcdctl, servers.endpoints));
+        await eventually('an object is created', async () => (await create(api, `probe-${randomUUID()}`)) === 201);
+      }),
+    'it compacts on the remaining front end': compacts,
+  });
+}
+
+/** Resolves with the problem, if there is one. */
+type Case = (api: KubeApi, servers: EtcdServers) => Promise<string | undefined>;
+
+async function runCases(store: EtcdProgram, size: number, all: Readonly<Record<string, Case>>): Promise<PeerResult> {
   const program = installFromConda(`kubernetes-${version}`, `kubernetes-server=${version}`, 'kube-apiserver');
   const folder = mkdtempSync(join(tmpdir(), 'peers-kubernetes-'));
-  const { etcd, etcdctl } = buildEtcd();
-  const servers = await EtcdServers.start({ name: 'etcd', command: [etcd] }, 3);
+  const servers = await EtcdServers.start(store, size);
   let api: KubeApi | undefined;
   try {
     api = await KubeApi.start(program, servers.endpoints, folder);
     const verdicts: Verdict[] = [];
-    verdicts.push(await judge("etcd-raft takes etcd's place", putInPlace(api, servers, etcdctl)));
-    for (const [id, run] of Object.entries(cases)) verdicts.push(await judge(id, run(api, servers)));
+    for (const [id, run] of Object.entries(all)) verdicts.push(verdictOf(id, await run(api, servers).catch(String)));
     return summary({ name: 'kubernetes', about: '' }, version, verdicts);
   } finally {
     await api?.stop();
@@ -64,8 +91,7 @@ async function putInPlace(api: KubeApi, servers: EtcdServers, etcdctl: string): 
   return seen.get('after') === 1 ? undefined : `the watch reported a new object ${seen.get('after') ?? 0} times`;
 }
 
-/** Each answers what is wrong. */
-const cases: Readonly<Record<string, (api: KubeApi, servers: EtcdServers) => Promise<string | undefined>>> = {
+const cases: Readonly<Record<string, Case>> = {
   'pages show one moment': async (api) => {
     for (let place = 0; place < objects; place += 1) await create(api, `page-${String(place).padStart(3, '0')}`);
     const found: string[] = [];
@@ -94,50 +120,58 @@ const cases: Readonly<Record<string, (api: KubeApi, servers: EtcdServers) => Pro
     const told = statuses.map(({ status }) => status).join();
     return told === '200,409' ? undefined : told;
   },
-  'no change is missed while each member is killed and comes back': async (api, servers) => {
-    const seen = new Map<string, number>();
-    const { body } = await api.call('GET', path);
-    const watching = follow(api, (body as ObjectList).metadata.resourceVersion, seen);
-    const made: string[] = [];
-    let isOver = false;
-    const writing = (async () => {
-      for (let place = 0; !isOver; place += 1) {
-        const name = `kill-${place}`;
-        if ((await create(api, name)) === 201) made.push(name);
-        await new Promise((resolve) => setTimeout(resolve, 50));
-      }
-    })();
-    for (const endpoint of servers.endpoints) await servers.restart(endpoint);
-    isOver = true;
-    await writing;
-    await create(api, last);
-    await Promise.race([watching, new Promise((resolve) => setTimeout(resolve, 30_000).unref())]);
-    const listed = new Set(
-      ((await api.call('GET', path)).body as ObjectList).items.map(({ metadata }) => metadata.name),
-    );
-    const lost = made.filter((name) => !listed.has(name));
-    const missed = made.filter((name) => seen.get(name) !== 1);
-    return lost.length + missed.length === 0 && made.length > 0
-      ? undefined
-      : `of ${made.length} objects, ${lost.length} are lost and ${missed.length} were not reported exactly once: ${missed.slice(0, 3).join()}`;
-  },
-  'it compacts, and says what is too old': async (api) => {
-    const { body } = await api.call('GET', path);
-    const { resourceVersion } = (body as ObjectList).metadata;
-    for (let attempt = 0; attempt < 300; attempt += 1) {
-      await create(api, `old-${attempt}`);
-      const { status } = await api.call('GET', `${path}?resourceVersionMatch=Exact&resourceVersion=${resourceVersion}`);
-      if (status === 410) return undefined;
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
-    return `${resourceVersion} can still be read`;
-  },
+  'no change is missed while each member is killed and comes back': (api, servers) =>
+    writeDuring(api, 'kill', async () => {
+      for (const endpoint of servers.endpoints) await servers.restart(endpoint);
+    }),
+  'it compacts, and says what is too old': compacts,
 };
 
-const last = 'last';
+/** Creates objects while `fault` runs. Each acknowledged one must be listed afterwards, and reported once by a watch. */
+async function writeDuring(api: KubeApi, prefix: string, fault: () => Promise<void>): Promise<string | undefined> {
+  const last = `${prefix}-last`;
+  const seen = new Map<string, number>();
+  const { body } = await api.call('GET', path);
+  const watching = follow(api, (body as ObjectList).metadata.resourceVersion, seen, last);
+  const made: string[] = [];
+  let isOver = false;
+  const writing = (async () => {
+    for (let place = 0; !isOver; place += 1) {
+      const name = `${prefix}-${place}`;
+      if ((await create(api, name)) === 201) made.push(name);
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    }
+  })();
+  try {
+    await fault();
+  } finally {
+    isOver = true;
+    await writing;
+  }
+  await create(api, last);
+  await Promise.race([watching, new Promise((resolve) => setTimeout(resolve, 30_000).unref())]);
+  const listed = new Set(((await api.call('GET', path)).body as ObjectList).items.map(({ metadata }) => metadata.name));
+  const lost = made.filter((name) => !listed.has(name));
+  const missed = made.filter((name) => seen.get(name) !== 1);
+  return lost.length + missed.length === 0 && made.length > 0
+    ? undefined
+    : `of ${made.length} objects, ${lost.length} are lost and ${missed.length} were not reported exactly once: ${missed.slice(0, 3).join()}`;
+}
+
+async function compacts(api: KubeApi): Promise<string | undefined> {
+  const { body } = await api.call('GET', path);
+  const { resourceVersion } = (body as ObjectList).metadata;
+  for (let attempt = 0; attempt < 300; attempt += 1) {
+    await create(api, `old-${resourceVersion}-${attempt}`);
+    const { status } = await api.call('GET', `${path}?resourceVersionMatch=Exact&resourceVersion=${resourceVersion}`);
+    if (status === 410) return undefined;
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+  return `${resourceVersion} can still be read`;
+}
 
 /** Counts how often each new object is told of, until the last one is. A watch that ends goes on from where it was. */
-async function follow(api: KubeApi, from: string, seen: Map<string, number>, until = last): Promise<void> {
+async function follow(api: KubeApi, from: string, seen: Map<string, number>, until: string): Promise<void> {
   let version = from;
   while (api.isRunning) {
     for await (const line of api.lines(`${path}?watch=1&allowWatchBookmarks=true&resourceVersion=${version}`)) {
@@ -154,9 +188,4 @@ async function follow(api: KubeApi, from: string, seen: Map<string, number>, unt
 
 async function create(api: KubeApi, name: string): Promise<number> {
   return (await api.call('POST', path, { metadata: { name }, data: { text: name } })).status;
-}
-
-async function judge(id: string, problem: Promise<string | undefined>): Promise<Verdict> {
-  const detail = await problem.catch((error: unknown) => String(error));
-  return detail === undefined ? { id, outcome: 'passed' } : { id, outcome: 'failed', detail };
 }
