@@ -10,7 +10,10 @@ import { keyspaceApi } from '../api-v2/keyspaces.js';
 const controlUrl = process.env['TIKV_CONTROL_URL'];
 
 /** Whether the tests of this folder run on real TiKV and PD processes. By default they run on the embedded cluster. */
-const isRealCluster = controlUrl !== undefined;
+export const isRealCluster = controlUrl !== undefined;
+
+/** Releasing a real cluster restarts its stores and waits for their replicas. */
+const releaseTimeoutMs = 300_000;
 
 export interface ClusterKind {
   /** The data that the test writes. Under API v1 the two kinds cannot share a cluster. @default 'txn' */
@@ -45,7 +48,7 @@ export async function clusterUnderTest(kind: ClusterKind = {}): Promise<ClusterU
     controlUrl === undefined
       ? await startEmbedded({ ...kind.embedded, apiVersion, stores })
       : await borrowReal(controlUrl, { data, apiVersion, stores });
-  onTestFinished(() => servers.release());
+  onTestFinished(() => servers.release(), releaseTimeoutMs);
   if (isRealCluster && apiVersion === 'v2') {
     // A new PD reports the default keyspace as missing for some time after it starts to serve.
     await until('the default keyspace can be loaded', async () =>

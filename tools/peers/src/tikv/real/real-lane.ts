@@ -20,7 +20,8 @@ const demoWorkloads = [
   { mode: 'txn', workload: 'append' },
 ] as const;
 
-interface Outcome {
+/** The result of a job, before it is summed up. */
+export interface Outcome {
   readonly verdicts: readonly Verdict[];
   readonly notes?: readonly string[];
 }
@@ -41,18 +42,9 @@ export function runRealCases(): Promise<PeerResult> {
   });
 }
 
-/** Runs the tests in `e2e/tikv/real-cluster`. `PEERS_CASES` selects files by the start of their names. */
+/** Runs the tests in `e2e/tikv/real-cluster`. */
 export function runRealScenarios(): Promise<PeerResult> {
-  return withBinaries(async (binaries) => {
-    const control = await ControlServer.start(binaries);
-    try {
-      const files = `e2e/tikv/real-cluster/${process.env['PEERS_CASES'] ?? ''}`;
-      const args = [files, '--maxWorkers=1', '--testTimeout=300000', '--hookTimeout=300000'];
-      return { verdicts: await runVitest(args, { TIKV_CONTROL_URL: control.url }) };
-    } finally {
-      await control.close();
-    }
-  });
+  return withBinaries(async (binaries) => ({ verdicts: await runTests(binaries, 'e2e/tikv/real-cluster') }));
 }
 
 export function runRealDemo(): Promise<PeerResult> {
@@ -69,8 +61,21 @@ export function runRealDemo(): Promise<PeerResult> {
   });
 }
 
+/** Runs the tests of a folder on real clusters. `PEERS_CASES` selects files by the start of their names. */
+export async function runTests(binaries: string, folder: string): Promise<Verdict[]> {
+  const control = await ControlServer.start(binaries);
+  try {
+    const files = `${folder}/${process.env['PEERS_CASES'] ?? ''}`;
+    // Vitest does not pass `--maxWorkers` or `--hookTimeout` to the projects of its configuration.
+    const args = [files, '--no-file-parallelism', '--testTimeout=300000'];
+    return await runVitest(args, { TIKV_CONTROL_URL: control.url });
+  } finally {
+    await control.close();
+  }
+}
+
 /** Without `TIKV_BIN` the job is skipped, even under `PEERS_REQUIRED=1`: no package manager provides these servers. */
-async function withBinaries(run: (binaries: string) => Promise<Outcome>): Promise<PeerResult> {
+export async function withBinaries(run: (binaries: string) => Promise<Outcome>): Promise<PeerResult> {
   const lane = { name: 'real-tikv', about: 'real TiKV and PD' };
   const folder = process.env['TIKV_BIN'] ?? '';
   if (folder === '') {
