@@ -1344,6 +1344,9 @@ importers:
       '@tikv-client/codec':
         specifier: workspace:^
         version: link:../../packages/codec
+      '@tikv-client/etcd-client':
+        specifier: workspace:^
+        version: link:../../packages/etcd-client
       '@tikv-client/kvproto':
         specifier: workspace:^
         version: link:../../packages/kvproto

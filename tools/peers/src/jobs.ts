@@ -28,6 +28,7 @@ import { runPorcupine } from './porcupine/run-porcupine.js';
 import { runRaft, runRaftRandom } from './raft/jobs.js';
 import { runPipelinedImport } from './tikv/txn/pipelined-import.js';
 import { runRealCases, runRealDemo, runRealScenarios } from './tikv/real/real-lane.js';
+import { runRealEtcd, runRealEtcdLarge } from './etcd/real-tikv/run-real-etcd.js';
 import { runSoak } from './tikv/txn/soak.js';
 import { runSql } from './sql/run-sql.js';
 import { runSuites, runSuitesOnTidb } from './sql/run-suites.js';
@@ -76,6 +77,13 @@ export const jobs: readonly Job[] = [
   { name: 'real-tikv-cases', about: 'the shared cases on a real TiKV', ...onRealTikv, run: runRealCases },
   { name: 'real-tikv-tests', about: 'regression tests on a real TiKV', ...onRealTikv, run: runRealScenarios },
   { name: 'real-tikv-demo', about: 'the demo on a real TiKV, one store killed', ...onRealTikv, run: runRealDemo },
+  { name: 'real-tikv-etcd', about: 'etcd-tikv on a real TiKV', ...onRealTikv, run: runRealEtcd },
+  {
+    name: 'real-tikv-etcd-large',
+    about: 'etcd-tikv serves a million keys from a real TiKV',
+    long: true,
+    run: runRealEtcdLarge,
+  },
   {
     name: 'etcd',
     about: 'etcdctl and clientv3, compared with etcd',
