@@ -32,7 +32,8 @@ ${Object.entries(benches)
 
   --seconds N       Seconds to measure each contender in each round (default: 3)
   --rounds N        Number of rounds; the tables show medians (default: 3)
-  --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for client-go, regions and etcd; otherwise 1,64,256)
+  --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for client-go, regions and etcd; 1,256 for etcd-tikv;
+                    otherwise 1,64,256)
   --connections N,… Connections of etcd's benchmark tool, at most one per call in flight (default: 8)
   --value-bytes N   Value size in the client-go and transactions benchmarks (default: 100)
   --operations X,…  Run only these operations, in benchmarks that list operations

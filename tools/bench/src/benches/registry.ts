@@ -2,6 +2,7 @@ import type { Settings } from '../measure/settings.js';
 import { changeFeed } from './change-feed.js';
 import { checkers } from './checkers.js';
 import { rawAndReads, transactionCalls } from './client-go.js';
+import { etcdTikv } from './etcd-tikv/etcd-tikv.js';
 import { etcd } from './etcd/etcd.js';
 import { grpc } from './grpc.js';
 import { imports } from './imports.js';
@@ -33,4 +34,5 @@ export const benches: Readonly<Record<string, Bench>> = {
   'change-feed': { about: 'changes per core, delay and memory of a feed, at two sizes', run: changeFeed },
   checkers: { about: 'checking histories, compared with porcupine', run: checkers },
   etcd: { about: 'etcd-raft compared with etcd', inFlights: [64], ...etcd },
+  'etcd-tikv': { about: 'an etcd-tikv front end compared with etcd and etcd-raft', inFlights: [1, 256], ...etcdTikv },
 };

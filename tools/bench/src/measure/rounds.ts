@@ -14,6 +14,8 @@ export interface Result {
   readonly clientMicrosRange: readonly [least: number, most: number];
   readonly serverMicros: number;
   readonly serverMicrosRange: readonly [least: number, most: number];
+  readonly sequencerMicros: number | undefined;
+  readonly tikvMicros: number | undefined;
   readonly p50: number;
   readonly p99: number;
   readonly packed: number | undefined;
@@ -52,6 +54,8 @@ function medians(name: string, samples: readonly Measurement[]): Result {
     clientMicrosRange: range(clientMicros),
     serverMicros: median(serverMicros),
     serverMicrosRange: range(serverMicros),
+    sequencerMicros: medianIfAny(({ operations, sequencerCpuMicros = Number.NaN }) => sequencerCpuMicros / operations),
+    tikvMicros: medianIfAny(({ operations, tikvCpuMicros = Number.NaN }) => tikvCpuMicros / operations),
     p50: median(({ p50 }) => p50),
     p99: median(({ p99 }) => p99),
     packed: medianIfAny(({ packed }) => packed),

@@ -7,6 +7,9 @@ export interface Measurement {
   readonly cpuMicros: number;
   /** CPU time of the server in the same seconds; 0 where it cannot be known. */
   readonly serverCpuMicros: number;
+  /** CPU time of an `etcd-tikv` sequencer behind the server, and of its TiKV cluster. Undefined if there is none. */
+  readonly sequencerCpuMicros?: number | undefined;
+  readonly tikvCpuMicros?: number | undefined;
   /** Latency in microseconds; 0: not measured. */
   readonly p50: number;
   readonly p99: number;

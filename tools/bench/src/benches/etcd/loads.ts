@@ -1,19 +1,25 @@
+/** What etcd's benchmark tool sends. */
+export interface ToolLoad {
+  /** The tool's command and its flags. */
+  readonly request: readonly string[];
+  readonly writes: boolean;
+  /** Set for the `watch` command, whose requests are puts and whose operations are the delivered events. */
+  readonly watchersPerKey?: number;
+}
+
 /** One way of asking a cluster, as etcd's benchmark tool has it. */
-export interface Load {
+export interface Load extends ToolLoad {
   /** As `--operations` has it. */
   readonly operation: string;
   readonly members: number;
   readonly title: string;
-  /** The tool's command and its flags. */
-  readonly request: readonly string[];
-  readonly writes: boolean;
 }
 
 /** As etcd's own performance guide has them, on fewer keys. */
 const values = ['--key-size=8', '--val-size=256', '--key-space-size=10000'];
 export const puts = ['put', ...values, '--sequential-keys'];
 /** One of the keys that `puts` writes lies there. */
-const oneKey = ['range', 'b', 'c'];
+export const oneKey = ['range', 'b', 'c'];
 
 const requests = [
   { operation: 'put', title: 'puts', request: puts, writes: true },

@@ -37,3 +37,8 @@ test('a run without a single answer is no measurement', () => {
     'deadline exceeded',
   );
 });
+
+test('the last of several reports is read', () => {
+  const output = `Watch creation summary:\n${report}Watch events received summary:\n${report.replace('1.25', '7')}`;
+  expect(readToolReport(output).seconds).toBe(7);
+});

@@ -8,8 +8,12 @@ export interface ToolReport {
   readonly failures: readonly { readonly count: number; readonly reason: string }[];
 }
 
-/** Reads a report made with `--precise`, without which latencies are rounded to 100 µs. */
-export function readToolReport(text: string): ToolReport {
+/**
+ * Reads a report made with `--precise`, without which latencies are rounded to 100 µs. Of several reports it reads the
+ * last: `watch` first reports on the creation of its watchers.
+ */
+export function readToolReport(output: string): ToolReport {
+  const text = output.split(/^Summary:$/m).at(-1)!;
   const seconds = (pattern: RegExp): number => {
     const [, digits] = pattern.exec(text) ?? [];
     if (digits === undefined)

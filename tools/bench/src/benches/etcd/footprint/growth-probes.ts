@@ -1,22 +1,13 @@
-import { operation } from '@tikv-client/etcd-client';
-import type { EtcdClient, Watch } from '@tikv-client/etcd-client';
+import type { Watch } from '@tikv-client/etcd-client';
 import { CuttableLink } from './cuttable-link.js';
-import { inParallel, nameOf, valueBytes } from './probe.js';
+import { inParallel, nameOf, putAll, valueBytes } from './probe.js';
 import type { Probe } from './probe.js';
 
 const value = new Uint8Array(valueBytes);
-const putsPerTxn = 100;
 
 /** Returns the rows of a cost that is measured at two sizes. `titleOf` gets the formatted size. */
 function rowsOf(sizes: readonly number[], digits: number, titleOf: (size: string) => string): Probe['rows'] {
   return sizes.map((size) => ({ title: titleOf(size.toLocaleString('en-US')), digits }));
-}
-
-async function putAll(client: EtcdClient, keys: readonly string[]): Promise<void> {
-  await inParallel(Math.ceil(keys.length / putsPerTxn), 8, (txn) => {
-    const some = keys.slice(txn * putsPerTxn, (txn + 1) * putsPerTxn);
-    return client.txn({ success: some.map((key) => operation.put(key, value)) });
-  });
 }
 
 const idleSizes = [2_000, 20_000];

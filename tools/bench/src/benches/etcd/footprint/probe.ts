@@ -1,3 +1,5 @@
+import { operation } from '@tikv-client/etcd-client';
+import type { EtcdClient } from '@tikv-client/etcd-client';
 import type { MemberProcess } from './member-process.js';
 
 /** Measurements that are taken together on one new member. */
@@ -34,3 +36,14 @@ export function nameOf(index: number): string {
 }
 
 export const valueBytes = 256;
+
+const putsPerTxn = 100;
+
+/** Stores a value of `valueBytes` under each key. */
+export async function putAll(client: EtcdClient, keys: readonly string[]): Promise<void> {
+  const value = new Uint8Array(valueBytes);
+  await inParallel(Math.ceil(keys.length / putsPerTxn), 8, (txn) => {
+    const some = keys.slice(txn * putsPerTxn, (txn + 1) * putsPerTxn);
+    return client.txn({ success: some.map((key) => operation.put(key, value)) });
+  });
+}

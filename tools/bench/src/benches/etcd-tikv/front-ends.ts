@@ -1,0 +1,62 @@
+import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { freePorts } from '@tikv-client/simulator';
+import { end, untilReady } from '../../../../peers/src/etcd/etcd-servers.js';
+import { pinned } from '../../measure/processes.js';
+import { pdOf, startCluster } from '../cluster.js';
+import { readMetric } from '../etcd/clusters.js';
+import type { Cluster } from '../etcd/clusters.js';
+
+const main = fileURLToPath(new URL('../../../../../packages/etcd-tikv/dist/cli/main.js', import.meta.url));
+
+/** The front end that clients call. A follower forwards their writes to a second front end, which is the sequencer. */
+export type Role = 'sequencer' | 'follower';
+
+/** Starts an embedded TiKV cluster and its front ends, each in a process on the servers' core. */
+export async function startFrontEnds(role: Role): Promise<Cluster> {
+  const tikv = await startCluster(1);
+  const children: ChildProcess[] = [];
+  const stop = async (): Promise<void> => {
+    await Promise.all(children.map((child) => end(child, 'SIGKILL')));
+    await tikv.stop();
+  };
+  const startFrontEnd = async (): Promise<{ readonly endpoint: string; readonly pid: number }> => {
+    const [port, peerPort] = await freePorts(2);
+    const endpoint = `127.0.0.1:${port}`;
+    const flags = [
+      `--pd=${pdOf(tikv).join(',')}`,
+      `--listen-client-urls=http://${endpoint}`,
+      `--advertise-client-urls=http://${endpoint}`,
+      `--listen-peer-urls=http://127.0.0.1:${peerPort}`,
+    ];
+    const [program = main, ...args] = pinned([process.execPath, main, ...flags], 1);
+    const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+    children.push(child);
+    await untilReady(child, 'etcd-tikv');
+    return { endpoint, pid: child.pid! };
+  };
+  try {
+    // The first front end of a store becomes its sequencer.
+    const sequencer = await startFrontEnd();
+    const follower = role === 'follower' ? await startFrontEnd() : undefined;
+    const { endpoint, pid } = follower ?? sequencer;
+    return {
+      name: `etcd-tikv, ${role}`,
+      endpoints: [endpoint],
+      pids: [pid],
+      sequencerPid: follower && sequencer.pid,
+      tikvPid: tikv.pid,
+      async countCommits() {
+        if ((await readMetric(sequencer.endpoint, 'etcd_server_is_leader')) !== 1) {
+          throw new Error('the sequencer stepped down during the benchmark; the machine is probably overloaded');
+        }
+        return [await readMetric(sequencer.endpoint, 'etcd_tikv_batch_commands_count')];
+      },
+      stop,
+    };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
