@@ -12,3 +12,9 @@ export function demandKept(invariants: readonly Invariant[]): void {
   const lines = broken.flatMap(({ name, result, findings }) => [`${result}: ${name}`, ...findings]);
   throw new BrokenHistory(lines.join('\n'));
 }
+
+/** Returns an invariant that has held if there are no findings. */
+export function invariantOf(name: string, findings: readonly string[]): Invariant {
+  const result = findings.length === 0 ? 'held' : 'violated';
+  return { name, result, detail: `${findings.length} findings`, findings: findings.slice(0, 3) };
+}

@@ -1,6 +1,8 @@
 import type { Scenario } from '@tikv-client/simulator';
 import { etcdBugNames } from './etcd/etcd-bugs.js';
 import { etcdFaults, etcdScenario } from './etcd/etcd-scenario.js';
+import { etcdTikvFaults, etcdTikvScenario } from './etcd-tikv/etcd-tikv-scenario.js';
+import { frontEndBugs } from './etcd-tikv/front-end-bugs.js';
 import { faultNamesOf } from './faults/plan-faults.js';
 import type { ScenarioOptions } from './scenario-options.js';
 import { tikvBugs } from './seeded-bugs.js';
@@ -77,6 +79,25 @@ export const scenarios = {
     bugs: etcdBugNames,
     faults: etcdFaults,
     felt: ['failed', 'changes', 'rotFound'],
+  },
+  'etcd-tikv': {
+    make: etcdTikvScenario,
+    bugs: Object.keys(frontEndBugs),
+    faults: etcdTikvFaults,
+    felt: [
+      'failed',
+      'changes',
+      'takeovers',
+      'deposals',
+      'undetermined',
+      'tookPlace',
+      'oldReads',
+      'replayedEvents',
+      'compactedReads',
+      'longOutages',
+      'onePhase',
+      'twoPhase',
+    ],
   },
 } as const satisfies Record<string, ScenarioRow>;
 

@@ -26,6 +26,12 @@ const counters = [
   'feedStarts',
   'feedPauses',
   'feedsBehindGc',
+  'takeovers',
+  'deposals',
+  'oldReads',
+  'replayedEvents',
+  'compactedReads',
+  'longOutages',
 ] as const;
 
 export type Counter = (typeof counters)[number];
@@ -77,6 +83,15 @@ export class Totals {
   /** What the checkers had before them. */
   #judged(): string {
     const [attempts, committed] = [this.get('attempts'), this.get('committed')];
+    if (this.get('takeovers') > 0) {
+      return (
+        `${this.get('changes')} changes reported identically by every front end and watch, ${this.get('oldReads')} reads at old revisions, ` +
+        `${this.get('replayedEvents')} events with prev_kv, ${this.get('compactedReads')} reads and watches behind a compaction; ` +
+        `${this.get('takeovers')} takeovers, ${this.get('deposals')} sequencers deposed, ${this.get('undetermined')} commits undetermined ` +
+        `(${this.get('tookPlace')} of them found committed, ${this.get('rolledBack')} rolled back), ${this.get('longOutages')} outages longer than a lease; ` +
+        `prewrites: ${this.get('onePhase')} 1PC, ${this.get('twoPhase')} 2PC`
+      );
+    }
     if (this.get('changes') > 0) {
       return `${this.get('changes')} changes reported identically by every member and watch, ${this.get('rotFound')} members lost to data corruption`;
     }

@@ -1,4 +1,5 @@
 import type { EtcdMemberSeams } from '@tikv-client/etcd-raft';
+import { over } from '../over.js';
 
 /** Bugs that the simulation has to find, by the names that the command line takes. */
 export const etcdBugs = {
@@ -56,14 +57,3 @@ export const etcdBugs = {
 
 export type EtcdBugName = keyof typeof etcdBugs;
 export const etcdBugNames = Object.keys(etcdBugs) as EtcdBugName[];
-
-/** `target` with some methods replaced. */
-function over<T extends object>(target: T, methods: Partial<T>): T {
-  return new Proxy(target, {
-    get(_target, name) {
-      if (Object.hasOwn(methods, name)) return methods[name as keyof T];
-      const value: unknown = Reflect.get(target, name, target);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
-  });
-}

@@ -1,12 +1,16 @@
 import { clusterMethods, etcdserverpb as rpc, kvMethods, leaseMethods, watchMethods } from '@tikv-client/etcd-proto';
+import type { mvccpb } from '@tikv-client/etcd-proto';
 import type { Clock } from '@tikv-client/runtime';
 import { callMethod } from '@tikv-client/transport';
 import type { Channel, Transport } from '@tikv-client/transport';
 import type { Method } from '@tikv-client/wire';
 import type { Change, PerformRegisterCall } from '@tikv-client/workloads';
 
-const bytesOf = (text: string): Uint8Array => Buffer.from(text);
-const textOf = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
+export const bytesOf = (text: string): Uint8Array => Buffer.from(text);
+export const textOf = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
+
+/** The reason with which a watch ends if its next revision is compacted. */
+export const compactedEnd = 'compacted';
 
 /** Plain calls to one member at a time, named by its `host:port`, without any repetition: what becomes of a call is what the member says. */
 export class EtcdClient {
@@ -17,6 +21,16 @@ export class EtcdClient {
   constructor(transport: Transport, clock: Clock) {
     this.#transport = transport;
     this.#clock = clock;
+  }
+
+  /** Makes any unary call. */
+  call<Req, Res>(
+    member: string,
+    method: Method<Req, Res>,
+    request: Parameters<Method<Req, Res>['request']['fromPartial']>[0],
+    timeoutMs: number,
+  ): Promise<Res> {
+    return callMethod(this.#channel(member), method, method.request.fromPartial(request), this.#within(timeoutMs));
   }
 
   /** How calls on registers are made to one member. */
@@ -83,7 +97,8 @@ export class EtcdClient {
   watch(
     member: string,
     from: number,
-    onChanges: (changes: readonly Change[]) => void,
+    onChanges: (changes: readonly Change[], events: readonly mvccpb.Event[]) => void,
+    { prevKv = false } = {},
   ): { ended: Promise<string>; stop(): void } {
     const { path, request, response } = watchMethods.Watch;
     let stop = (): void => undefined;
@@ -93,15 +108,15 @@ export class EtcdClient {
         { deadline: Infinity },
         {
           onMessage(message) {
-            const { events, canceled, cancelReason } = response.decode(message);
-            if (canceled) resolve(`canceled: ${cancelReason}`);
-            if (events.length > 0) onChanges(events.map(changeOf));
+            const { events, canceled, cancelReason, compactRevision } = response.decode(message);
+            if (canceled) resolve(compactRevision > 0n ? compactedEnd : `canceled: ${cancelReason}`);
+            if (events.length > 0) onChanges(events.map(changeOf), events);
           },
           onEnd: ({ message }) => resolve(message),
         },
       );
       stop = () => stream.cancel();
-      const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), startRevision: BigInt(from) };
+      const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), startRevision: BigInt(from), prevKv };
       const createRequest = rpc.WatchCreateRequest.fromPartial(all);
       stream.send(request.encode({ requestUnion: { $case: 'createRequest', createRequest } }));
     });

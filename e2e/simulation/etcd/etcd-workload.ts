@@ -2,7 +2,7 @@ import { HistoryRecorder } from '@tikv-client/checkers';
 import type { Clock, SeededRandom } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 import { checkWatches, randomRegisterCall, RevisionedRegisters } from '@tikv-client/workloads';
-import type { Change, RevisionedCall } from '@tikv-client/workloads';
+import type { Change, Invariant, RevisionedCall } from '@tikv-client/workloads';
 import { BrokenHistory, demandKept } from '../broken-history.js';
 import { EtcdClient } from './etcd-client.js';
 import { historyOf } from './etcd-history.js';
@@ -31,6 +31,14 @@ export interface EtcdWorkloadOptions {
   readonly onOperation: (what: string, answered: boolean) => void;
 }
 
+/** What a scenario adds to the final checks. */
+export interface FurtherChecks {
+  /** The oldest revision that members still have. The changes before it are those that the watches saw. @default 1 */
+  readonly oldestRevision?: number | undefined;
+  /** Checks more invariants against the list of all changes. */
+  readonly check?: ((truth: readonly Change[]) => readonly Invariant[]) | undefined;
+}
+
 const keys = ['a', 'b', 'c', 'd'];
 const leaseSeconds = 3;
 
@@ -39,6 +47,7 @@ export class EtcdWorkload {
   readonly #options: EtcdWorkloadOptions;
   readonly #registers: RevisionedRegisters;
   readonly #leased: LeasedKey[] = [];
+  readonly #watched: Change[][] = [];
   readonly #begun: number;
   #isOver = false;
   #seen: EtcdHistory | undefined;
@@ -48,6 +57,11 @@ export class EtcdWorkload {
     const time = (): number => options.clock.monotonic();
     this.#begun = time();
     this.#registers = new RevisionedRegisters({ time, recorder: new HistoryRecorder({ time }) });
+  }
+
+  /** The latest revision that every watch has seen. */
+  get watchedRevision(): number {
+    return Math.min(...this.#watched.map((seen) => seen.at(-1)?.revision ?? 1));
   }
 
   /** Reads and writes a few keys, through any member. */
@@ -104,6 +118,7 @@ export class EtcdWorkload {
     const random = this.#options.random.fork(name);
     const client = new EtcdClient(place.transport, clock);
     const seen: Change[] = [];
+    this.#watched.push(seen);
     while (!this.#isOver) {
       const from = (seen.at(-1)?.revision ?? 1) + 1;
       const watch = client.watch(
@@ -128,6 +143,7 @@ export class EtcdWorkload {
     place: ClientPlace,
     endpoints: readonly string[],
     watches: readonly Promise<readonly Change[]>[],
+    { oldestRevision = 1, check }: FurtherChecks = {},
   ): Promise<number> {
     const { clock } = this.#options;
     const client = new EtcdClient(place.transport, clock);
@@ -136,19 +152,21 @@ export class EtcdWorkload {
     // Until no lease is left, so that nothing changes any more by itself.
     await clock.sleep(20_000);
     const revision = await newest();
-    const [truth = [], ...others] = await Promise.all(
-      endpoints.map((member) => this.#history(client, member, revision)),
+    const [kept = [], ...others] = await Promise.all(
+      endpoints.map((member) => this.#history(client, member, oldestRevision, revision)),
     );
+    const truth = [...(this.#watched[0] ?? []).filter((change) => change.revision < oldestRevision), ...kept];
     this.#isOver = true;
     client.close();
     const { calls } = this.#registers;
     this.#seen = historyOf(calls, truth);
-    const members = checkWatches(truth, others);
+    const members = checkWatches(kept, others);
     demandKept([
       { ...members, name: 'members have one history' },
       checkWatches(truth, await Promise.all(watches), { partly: true }),
       ...this.#registers.check(truth.filter(({ key }) => keys.includes(key))),
       judgeLeases(truth, calls, this.#leased),
+      ...(check?.(truth) ?? []),
     ]);
     return truth.length;
   }
@@ -158,12 +176,12 @@ export class EtcdWorkload {
     return this.#seen;
   }
 
-  /** All changes up to a revision, as one member tells them. */
-  async #history(client: EtcdClient, member: string, last: number): Promise<readonly Change[]> {
+  /** The changes of the revisions `first` to `last`, as one member tells them. */
+  async #history(client: EtcdClient, member: string, first: number, last: number): Promise<readonly Change[]> {
     const { clock } = this.#options;
     for (let rounds = 0; ;) {
       const changes: Change[] = [];
-      const watch = client.watch(member, 1, (some) => changes.push(...some));
+      const watch = client.watch(member, first, (some) => changes.push(...some));
       for (let waited = 0; waited < 100 && (changes.at(-1)?.revision ?? 1) < last; waited += 1) await clock.sleep(100);
       watch.stop();
       if ((changes.at(-1)?.revision ?? 1) >= last) return changes;

@@ -10,6 +10,7 @@ import { partitionClientFromPd } from './partition-client-from-pd.js';
 import { partitionClient } from './partition-client.js';
 import type { SimulatedFault, SimulatedLimits, SimulatedSystem } from './simulated-fault.js';
 import { staleTimestamps } from './stale-timestamps.js';
+import { tikvOutage } from './tikv-outage.js';
 
 /** A kind of fault whose details are its own affair. */
 export interface FaultRow {
@@ -38,6 +39,7 @@ export const catalogue: readonly FaultRow[] = [
   row(partitionClientFromPd),
   row(crashClient),
   row(staleTimestamps),
+  row(tikvOutage),
   ...tikvFaults.map((fault): FaultRow => ({
     name: fault.name,
     share: 1,

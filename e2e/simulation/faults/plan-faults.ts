@@ -69,14 +69,19 @@ export interface PlannedFault {
   toJSON(): string;
 }
 
-/** Draws the faults of one seed: everything begins within `durationMs`, and lasts up to 800 ms. */
+export interface FaultPlanOptions {
+  /** The time within which every fault begins. */
+  readonly durationMs: number;
+  /** How long a fault lasts at most. @default 800 */
+  readonly longestMs?: number | undefined;
+  readonly mix: FaultMix;
+  readonly limits: SimulatedLimits;
+}
+
+/** Draws the faults of one seed. */
 export function planFaults(
   random: Random,
-  {
-    durationMs,
-    mix,
-    limits,
-  }: { readonly durationMs: number; readonly mix: FaultMix; readonly limits: SimulatedLimits },
+  { durationMs, longestMs = 800, mix, limits }: FaultPlanOptions,
 ): Schedule<PlannedFault> {
   let drawn = 0;
   return randomSchedule(random, {
@@ -87,7 +92,7 @@ export function planFaults(
       const row = catalogue.find((one) => one.name === name);
       if (row === undefined) throw new RangeError(`there is no fault ${name}`);
       const fault = row.draw(draws, limits);
-      const lasts = Math.ceil((100 + draws.below(700)) * row.share);
+      const lasts = Math.ceil((100 + draws.below(longestMs - 100)) * row.share);
       const toJSON = (): string => `${row.name} for ${lasts} ms: ${fault.text}`;
       return {
         action: {

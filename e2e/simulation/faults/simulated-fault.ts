@@ -17,6 +17,8 @@ export interface SimulatedSystem {
 
 export interface SimulatedLimits extends FaultLimits {
   readonly clients: number;
+  /** Returns the host of a client. @default clientName */
+  readonly hostOf?: ((index: number) => string) | undefined;
 }
 
 /** One row of the simulation's own faults, in the shape of the cluster's catalogue. */

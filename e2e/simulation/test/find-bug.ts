@@ -2,13 +2,14 @@ import { runSeed } from '@tikv-client/simulator';
 import { BrokenHistory } from '../broken-history.js';
 import { replayCommand } from '../replay.js';
 import { scenarios } from '../scenarios.js';
+import type { ScenarioName } from '../scenarios.js';
 import { testedSeeds } from './run-block.js';
 
 /**
  * Searches the tested seeds for one whose history shows a bug, beginning with `first`; when a change of the workload moves a find, the line
  * that it prints says where it went. Resolves to what the checkers say.
  */
-export async function findBug(name: 'raw' | 'txn' | 'feed', bug: string, first = 0): Promise<string> {
+export async function findBug(name: ScenarioName, bug: string, first = 0): Promise<string> {
   const scenario = scenarios[name].make({ bug });
   const others = Array.from({ length: testedSeeds }, (_, seed) => seed).filter((seed) => seed !== first);
   for (const seed of [first, ...others]) {

@@ -38,11 +38,17 @@ export async function runBlock(block: number, name: keyof typeof blockSizes = 'r
 }
 
 /** Seeds that hold because nothing happened in them prove nothing. */
-function shortcomings(totals: Totals, size: number, { faults, felt }: ScenarioRow): readonly string[] {
+function shortcomings(totals: Totals, size: number, row: ScenarioRow): readonly string[] {
   const found: string[] = [];
   if (totals.seeds < size) found.push(`${totals.seeds} seeds`);
   if (totals.leastOperations < leastOperations) found.push(`a seed of ${totals.leastOperations} operations`);
   if (totals.leastFaults < leastFaults) found.push(`a seed of ${totals.leastFaults} faults`);
+  return [...found, ...missedFaults(totals, row)];
+}
+
+/** Returns the faults and effects that a scenario has to have, and that its seeds did not. */
+export function missedFaults(totals: Totals, { faults, felt }: ScenarioRow): readonly string[] {
+  const found: string[] = [];
   for (const kind of faults) if (totals.faultsOf(kind) === 0) found.push(`no fault of kind ${kind}`);
   for (const counter of felt) {
     if (totals.get(counter) === 0) found.push(`the faults were not felt: ${counter} 0`);

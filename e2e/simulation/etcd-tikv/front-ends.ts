@@ -1,0 +1,121 @@
+import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
+import { createEtcdFrontEnd } from '@tikv-client/etcd-tikv';
+import type { EtcdFrontEnd } from '@tikv-client/etcd-tikv';
+import type { LogFields, Logger } from '@tikv-client/runtime';
+import { maxClockDrift } from '@tikv-client/simulator';
+import type { Machine, MachineProgram, World } from '@tikv-client/simulator';
+import { BrokenHistory } from '../broken-history.js';
+import { clientAddress } from '../etcd/etcd-operator.js';
+import { PausableProcess } from '../faults/pausable-process.js';
+import type { ScenarioOptions } from '../scenario-options.js';
+import { countWays } from '../tikv-txn/count-ways.js';
+import { traceAttempts } from '../trace-attempts.js';
+import type { BatchFaults } from './batch-faults.js';
+import { frontEndBugs } from './front-end-bugs.js';
+
+export const frontEndNames = ['f1', 'f2', 'f3'] as const;
+
+const hourMs = 3_600_000;
+const restartMs = 300;
+
+/** The front ends of one store, each on a machine with a wrong clock. */
+export class FrontEnds implements MachineProgram {
+  /** Rejects if a front end finds its store unusable. No fault justifies that. */
+  readonly failure: Promise<never>;
+  readonly #world: World;
+  readonly #cluster: EmbeddedCluster;
+  readonly #faults: BatchFaults;
+  readonly #options: ScenarioOptions;
+  readonly #running = new Map<string, { readonly frontEnd: EtcdFrontEnd; readonly process: PausableProcess }>();
+  #fail!: (error: Error) => void;
+
+  constructor(world: World, cluster: EmbeddedCluster, faults: BatchFaults, options: ScenarioOptions) {
+    this.#world = world;
+    this.#cluster = cluster;
+    this.#faults = faults;
+    this.#options = options;
+    this.failure = new Promise((_resolve, reject) => (this.#fail = reject));
+  }
+
+  /** The machine of the latest front end that takes itself for the sequencer. */
+  get sequencer(): string | undefined {
+    return Array.from(this.#running, ([name, { frontEnd }]) => ({ name, ...frontEnd.status }))
+      .filter(({ leader, memberId }) => leader === memberId)
+      .toSorted((a, b) => Number(b.term - a.term))[0]?.name;
+  }
+
+  memberIdOf(machine: string): bigint | undefined {
+    return this.#running.get(machine)?.frontEnd.status.memberId;
+  }
+
+  pause(machine: string, ms: number): void {
+    this.#running.get(machine)?.process.pause(ms, 0);
+  }
+
+  async boot(machine: Machine): Promise<void> {
+    const { name } = machine;
+    const random = machine.random.fork('skew');
+    const rate = 1 + (2 * random.next() - 1) * maxClockDrift;
+    this.#world.skew(name, { wallMs: random.below(12 * hourMs) - 6 * hourMs, rate });
+    const process = new PausableProcess(machine);
+    for (;;) {
+      try {
+        const frontEnd = await this.#open(machine, process);
+        this.#running.set(name, { frontEnd, process });
+        void frontEnd.failed.then(({ message }) => this.#fail(new BrokenHistory(`${name} gives up: ${message}`)));
+        return;
+      } catch (error) {
+        this.#world.note(`${name} does not start: ${String(error)}`);
+        await machine.clock.sleep(restartMs);
+      }
+    }
+  }
+
+  async stop(machine: string): Promise<void> {
+    const running = this.#running.get(machine);
+    await running?.process.running();
+    await running?.frontEnd.close();
+  }
+
+  hasFailed(): boolean {
+    return false;
+  }
+
+  onCrash(machine: string): void {
+    this.#running.delete(machine);
+  }
+
+  #open({ name, random }: Machine, process: PausableProcess): Promise<EtcdFrontEnd> {
+    const { bug, totals } = this.#options;
+    const { clock, network } = process;
+    const note = (line: string): void => this.#world.note(line);
+    const log = (message: string, fields: LogFields = {}): void => {
+      if (fields['problem'] === 'another front end has taken over') totals?.count('deposals');
+      note(`${name} ${message} ${Object.values(fields).join(' ')}`);
+    };
+    const logger: Logger = { debug: () => undefined, info: log, warn: log, error: log };
+    const { wrap, interceptor } = this.#faults.hooks(name, process);
+    const withBug = frontEndBugs[bug ?? ''];
+    return createEtcdFrontEnd(
+      {
+        tikv: { pd: this.#cluster.pdEndpoints },
+        name,
+        clientAddresses: [clientAddress(name)],
+        peerAddresses: [`${name}:2380`],
+        garbageCollector: false,
+      },
+      {
+        clock,
+        random,
+        logger,
+        clients: network,
+        peers: { transport: network, listener: network },
+        tikv: {
+          transport: network,
+          interceptors: [interceptor, countWays((way) => totals?.count(way)), traceAttempts(name, note)],
+        },
+        seams: { tikv: (tikv) => wrap(withBug?.(tikv) ?? tikv) },
+      },
+    );
+  }
+}
