@@ -20,16 +20,17 @@ export interface ClientUser {
 /** What was begun in the step before goes on in this one. */
 const afterKill = 'go on';
 
-/** Runs the steps on one and on three members of etcd and `etcd-raft`, and on three front ends of `etcd-tikv`. Results must match. */
+/** Runs the steps on one and on three members of etcd and `etcd-raft`, and optionally on three front ends of `etcd-tikv`. Results must match. */
 export async function compareClient(
   version: string,
   open: (endpoints: readonly string[]) => Promise<ClientUser>,
+  { withFrontEnds = false } = {},
 ): Promise<PeerResult> {
   const { etcd, etcdctl } = buildEtcd();
   const verdicts: Verdict[] = [];
   for (const size of [1, 3]) {
     const answersOf = (program: EtcdProgram): Promise<Answers> => takeSteps(program, size, etcdctl, open);
-    const programs = [ourProgram(), ...(size > 1 && comparesFrontEnds ? [frontEndProgram()] : [])];
+    const programs = [ourProgram(), ...(size > 1 && withFrontEnds && comparesFrontEnds ? [frontEndProgram()] : [])];
     const [theirs, ...ours] = await Promise.all([
       answersOf({ name: 'etcd', command: [etcd] }),
       ...programs.map(answersOf),

@@ -119,17 +119,21 @@ const steps: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
 
 /** The client `etcd3` of the npm registry, unmodified. */
 export async function runEtcd3(): Promise<PeerResult> {
-  return compareClient('1.1.2', async (hosts) => {
-    const user: User = { client: new Etcd3({ hosts: [...hosts] }), hosts: [...hosts] };
-    return {
-      steps: Object.keys(steps),
-      perform: async (step, endpoints) => {
-        user.hosts = [...endpoints];
-        return JSON.stringify(await steps[step]!(user));
-      },
-      close: async () => user.client.close(),
-    };
-  });
+  return compareClient(
+    '1.1.2',
+    async (hosts) => {
+      const user: User = { client: new Etcd3({ hosts: [...hosts] }), hosts: [...hosts] };
+      return {
+        steps: Object.keys(steps),
+        perform: async (step, endpoints) => {
+          user.hosts = [...endpoints];
+          return JSON.stringify(await steps[step]!(user));
+        },
+        close: async () => user.client.close(),
+      };
+    },
+    { withFrontEnds: true },
+  );
 }
 
 async function nextValue(puts: AsyncIterator<[IKeyValue]>): Promise<string> {
