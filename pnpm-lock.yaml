@@ -659,13 +659,6 @@ importers:
       tikv-client:
         specifier: workspace:^
         version: link:../tikv-client
-    devDependencies:
-      '@tikv-client/etcd-client':
-        specifier: workspace:^
-        version: link:../etcd-client
-      fast-check:
-        specifier: 'catalog:'
-        version: 4.10.2
 
   packages/http2:
     dependencies:

@@ -155,6 +155,6 @@ test.each([
     }
     // The pages themselves, and on each front end one count and the keys between its pages.
     expect(scanned).toBeGreaterThan(2000);
-    expect(scanned).toBeLessThan(5.1 * 2000);
+    expect(scanned).toBeLessThan(4.1 * 2000);
   }),
 );

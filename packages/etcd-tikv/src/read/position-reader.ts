@@ -7,7 +7,7 @@ import type { Budget } from './budget.js';
 import { findBatch, readLog } from './event-log.js';
 import { KeyView } from './key-view.js';
 import type { Span } from './key-view.js';
-import type { RangeCounts } from './range-counts.js';
+import type { Page, RangeCounts } from './range-counts.js';
 import { readRange } from './read-range.js';
 import type { RecentBatches } from './recent-batches.js';
 import { readAt } from './tikv-access.js';
@@ -67,7 +67,8 @@ export class PositionReader {
     const at = readRevision(request.revision, revision, compactRevision);
     const view = await this.viewAt(at);
     const { budget, nextTurn } = limits;
-    const count = countsAll ? (span: Span) => this.#parts.counts.count(view, at, span, nextTurn) : undefined;
+    const { counts } = this.#parts;
+    const count = countsAll ? (span: Span, page?: Page) => counts.count(view, at, span, nextTurn, page) : undefined;
     return readRange({ view, revision, count, budget, nextTurn }, request);
   }
 

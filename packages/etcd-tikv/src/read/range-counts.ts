@@ -2,9 +2,20 @@ import type { NextTurn } from '@tikv-client/etcd-raft/internal';
 import { costPerTurn, rowCost } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
 
-interface KnownCount extends Span {
-  readonly revision: number;
+/** The page of a list that has been read: the number of its keys, and the range that follows it. */
+export interface Page {
+  readonly keys: number;
+  readonly rest: Span;
+}
+
+interface CountedSpan extends Span {
   readonly count: number;
+}
+
+interface KnownCount extends CountedSpan {
+  readonly revision: number;
+  /** The range after the page that was read, which the next page of the list asks for. */
+  readonly rest: CountedSpan | undefined;
 }
 
 /** The number of paged lists that can be in progress before one has to be counted again. */
@@ -19,15 +30,17 @@ export class RangeCounts {
   /** In order of last use. */
   #known: KnownCount[] = [];
 
-  async count(view: KeyView, revision: number, span: Span, nextTurn: NextTurn): Promise<number> {
-    const near = this.#known.findLast((known) => known.revision === revision && isPageOf(known, span));
+  async count(view: KeyView, revision: number, span: Span, nextTurn: NextTurn, page?: Page): Promise<number> {
+    const earlier = this.#known.findLast((known) => known.revision === revision && isPageOf(known, span));
+    const near = earlier?.rest !== undefined && isPageOf(earlier.rest, span) ? earlier.rest : earlier;
     const counting = (part: Span): Promise<number> => countKeys(view, part, nextTurn);
     let count: number;
     if (near === undefined) count = await counting(span);
     else if (near.end === span.end) count = near.count - (await counting({ start: near.start, end: span.start }));
     else count = near.count - (await counting({ start: span.end!, end: near.end }));
-    this.#known = this.#known.filter((known) => known !== near).slice(1 - maxKnownCounts);
-    this.#known.push({ start: span.start, end: span.end, revision, count });
+    this.#known = this.#known.filter((known) => known !== earlier).slice(1 - maxKnownCounts);
+    const rest = page && { ...page.rest, count: count - page.keys };
+    this.#known.push({ start: span.start, end: span.end, revision, count, rest });
     return count;
   }
 }

@@ -19,6 +19,7 @@ import { noBytes } from '@tikv-client/wire';
 import { costPerTurn, rowCost } from './budget.js';
 import type { Budget } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
+import type { Page } from './range-counts.js';
 import type { Row } from './scan-rows.js';
 
 type RangeRequest = etcdserverpb.RangeRequest;
@@ -29,7 +30,7 @@ export interface RangeRead {
   /** The revision for the header. */
   readonly revision: number;
   /** Counts the keys of a range. Without it, only those that were read are counted. */
-  readonly count: ((span: Span) => Promise<number>) | undefined;
+  readonly count: ((span: Span, page?: Page) => Promise<number>) | undefined;
   readonly budget: Budget;
   readonly nextTurn: NextTurn;
 }
@@ -78,7 +79,7 @@ async function scanKeys(
     );
     budget.charge(costOf(passing));
     for (const state of passing) states.push(state);
-    if (scanned === limit) return { states, count: (await count?.(span)) ?? scanned };
+    if (scanned === limit) return { states, count: (await count?.(span, pageOf(span, states, request))) ?? scanned };
     if (states.length > 2 * needed) {
       const sorted = inResponseOrder(states, request);
       budget.charge(-costOf(sorted.slice(needed)));
@@ -90,6 +91,13 @@ async function scanKeys(
     await nextTurn();
   }
   return { states, count: scanned };
+}
+
+/** `states` is in the order of the scan, and ends with one key beyond the request's limit. */
+function pageOf({ start, end }: Span, states: readonly FoundKey[], request: RangeRequest): Page {
+  const last = states.at(-2)!.key;
+  const rest = isDescendingByKey(request) ? { start, end: last } : { start: `${last}\0`, end };
+  return { keys: states.length - 1, rest };
 }
 
 function foundKey({ name, value }: Row, request: RangeRequest): FoundKey {

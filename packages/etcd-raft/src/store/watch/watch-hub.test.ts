@@ -59,6 +59,23 @@ test('who reads history of large values gets some megabytes at a time, each revi
   expect(batches).toEqual(whole);
 });
 
+test('a watcher that is slightly behind does not wait for an older one', async () => {
+  const { hub, watch } = await watchLargeHistory();
+  const order: string[] = [];
+  await new Promise<void>((resolve) => {
+    const target = (name: string): WatchTarget => ({
+      isBlocked: false,
+      sendEvents: () => void order.push(name),
+      sendCompacted: () => expect.unreachable(),
+      sendFailure: () => expect.unreachable(),
+      caughtUp: () => name === 'old' && resolve(),
+    });
+    const old = watch(target('old'));
+    hub.watch({ ...old, startRevision: revisions + 1 }, target('new'), revisions + 1);
+  });
+  expect(order.slice(0, 3)).toEqual(['old', 'new', 'old']);
+});
+
 test('many watchers of one slow client are sent no more than it takes (etcd-io/etcd#16839)', async () => {
   const { hub, watch } = await watchLargeHistory();
   const batches = new Map<Watcher, (readonly number[])[]>();

@@ -220,8 +220,18 @@ export class WatchHub {
     for (const source of ['recent', 'kept', 'stored'] as const) {
       if (source === 'kept' && this.#kept === undefined) continue;
       const readers = this.#readersOf(source);
-      if (readers.length > 0) await this.#catchUp(readers, source === 'kept' ? this.#kept : undefined);
+      if (readers.length === 0) continue;
+      const upTo = await this.#catchUp(readers, source === 'kept' ? this.#kept : undefined);
+      if (source === 'stored') await this.#catchUpNewest(upTo);
     }
+  }
+
+  /** Serves the watchers that are least behind, if the last read ended before them. Older ones would starve them. */
+  async #catchUpNewest(upTo: number): Promise<void> {
+    const ahead = this.#readersOf('stored').filter(({ nextRevision }) => nextRevision > upTo + 1);
+    const latest = ahead.reduce((most, { nextRevision }) => Math.max(most, nextRevision), 0);
+    const newest = ahead.filter(({ nextRevision }) => latest - nextRevision < recordsPerPass);
+    if (newest.length > 0) await this.#catchUp(newest, undefined);
   }
 
   #readersOf(source: Source): readonly Watcher[] {
@@ -241,7 +251,8 @@ export class WatchHub {
     return this.#kept?.isFor(watcher) === true ? 'kept' : 'stored';
   }
 
-  async #catchUp(readers: readonly Watcher[], kept: KeptHistory | undefined): Promise<void> {
+  /** Reads one part of history, from the position of the oldest reader. Returns the last revision that was read. */
+  async #catchUp(readers: readonly Watcher[], kept: KeptHistory | undefined): Promise<number> {
     this.#reads += 1;
     let from = Infinity;
     for (const watcher of readers) {
@@ -269,6 +280,7 @@ export class WatchHub {
         watcher.target.caughtUp(watcher);
       }
     }
+    return upTo;
   }
 
   /**
