@@ -64,7 +64,7 @@ export type { StoredRange } from './store/mvcc/stored-range.js';
 // The parts of a server command. They load the libraries for TLS, JWTs and YAML on demand.
 export type { CommandProcess } from './cli/command-process.js';
 export { boolean, duration, integer, text, urls } from './cli/flag.js';
-export type { Flag, FlagTable } from './cli/flag.js';
+export type { Flag, FlagKind, FlagTable } from './cli/flag.js';
 export { flagGroups, flags, idleFlags } from './cli/flags.js';
 export { helpSection, helpText, wrap } from './cli/help-text.js';
 export { checkUrls, networkOf, portsOf, requireClientUrls } from './cli/network-config.js';
