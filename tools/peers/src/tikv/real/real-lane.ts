@@ -18,6 +18,7 @@ const demoWorkloads = [
   { mode: 'raw', workload: 'registers' },
   { mode: 'txn', workload: 'bank' },
   { mode: 'txn', workload: 'append' },
+  { mode: 'txn', workload: 'feed' },
 ] as const;
 
 /** The result of a job, before it is summed up. */
