@@ -11,10 +11,11 @@ const memberNames = async (node: Node): Promise<string[]> =>
 test('another front end takes over from a killed sequencer, and its watches miss nothing', () =>
   World.run(async (world) => {
     const [a, b, c] = [await world.start('a'), await world.start('b'), await world.start('c')];
+    for (const node of [b, c]) node.metadata = [['hasleader', 'true']];
     const watches = [await b.watch(everything), await c.watch(everything)];
     await b.put('k', '1');
     await a.frontEnd.kill();
-    await world.until(() => b.frontEnd.status.leader === undefined);
+    await world.clock.sleep(100);
 
     expect((await c.put('k', '2')).header).toMatchObject({ revision: 3n, raftTerm: 2n });
     expect(await b.get('k')).toBe('2');

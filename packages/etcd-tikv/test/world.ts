@@ -16,7 +16,7 @@ import type { EtcdFrontEnd, EtcdFrontEndDeps, EtcdFrontEndOptions } from '../src
 type Method<Request, Response> = Parameters<typeof callMethod<Request, Response>>[1];
 type PartialOf<Request> = Parameters<Method<Request, unknown>['request']['fromPartial']>[0];
 
-export const plainPasswords: Passwords = {
+const plainPasswords: Passwords = {
   hash: async (password) => `plain ${password}`,
   matches: async (password, hash) => hash === `plain ${password}`,
 };
@@ -108,7 +108,7 @@ export class Watch extends Stream<rpc.WatchRequest, rpc.WatchResponse> {
   }
 }
 
-export async function until(clock: SimulatedClock, isMet: () => unknown, limitMs = 120_000): Promise<void> {
+async function until(clock: SimulatedClock, isMet: () => unknown, limitMs = 120_000): Promise<void> {
   const end = clock.monotonic() + limitMs;
   while (!(await isMet())) {
     if (clock.monotonic() > end) throw new Error(`not met within ${limitMs} ms: ${String(isMet)}`);

@@ -25,14 +25,16 @@ export function sequencerMetrics(registry: Registry): SequencerMeter {
   });
   const barrier = new Gauge({
     name: 'etcd_tikv_gc_barrier_timestamp_seconds',
-    help: 'Unix time of the GC barrier that this front end last set.',
+    help: 'Unix time of the GC barrier that the sequencer has set. Other front ends report no value.',
     registers,
   });
+  barrier.remove();
   return {
     batchCommitted(commands, ms) {
       sizes.observe(commands);
       durations.observe(ms / 1000);
     },
+    stopped: () => barrier.remove(),
     batchFailed: () => failures.inc(),
     barrierSet: (timestamp) => barrier.set(Number(timestamp >> logicalBits) / 1000),
   };

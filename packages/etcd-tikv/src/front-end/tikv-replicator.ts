@@ -29,6 +29,8 @@ export class TikvReplicator implements Replicator<object> {
   readonly #calls: PendingCalls;
   readonly #listeners = new Set<(leader: bigint | undefined, term: bigint) => void>();
   #route: Route | undefined;
+  #leader: bigint | undefined;
+  #forgetLeader: Timer | undefined;
   #waiting: Waiting[] = [];
   #waitingBytes = 0;
   #leaseHandler: PeerHandler | undefined;
@@ -62,7 +64,7 @@ export class TikvReplicator implements Replicator<object> {
     return {
       clusterId: position.clusterId,
       memberId: this.#memberId,
-      leader: this.#route?.sequencerId,
+      leader: this.#leader,
       term: position.epoch,
       committedIndex: appliedIndex,
       appliedIndex,
@@ -157,6 +159,7 @@ export class TikvReplicator implements Replicator<object> {
   close(): void {
     this.#timer.cancel();
     this.election.close();
+    this.#forgetLeader?.cancel();
     this.#calls.close('stopped', 'the front end has stopped');
   }
 
@@ -179,10 +182,25 @@ export class TikvReplicator implements Replicator<object> {
   }
 
   #routeChanged(route: Route | undefined): void {
+    const { clock, timing } = this.#deps;
+    const former = this.#route;
     this.#route = route;
-    const { leader, term } = this.status;
-    for (const listener of this.#listeners) listener(leader, term);
+    this.#forgetLeader?.cancel();
+    if (route === undefined && former instanceof SequencerLink) {
+      // As a Raft follower does, it names the former leader until a successor is overdue. Otherwise every takeover would
+      // end the watches that require a leader, and Kubernetes would list everything again.
+      this.#forgetLeader = clock.setTimer(Math.max(0, timing.stallMs - former.silentMs), () =>
+        this.#setLeader(undefined),
+      );
+    } else {
+      this.#setLeader(route?.sequencerId);
+    }
     this.#dispatchWaiting();
+  }
+
+  #setLeader(leader: bigint | undefined): void {
+    this.#leader = leader;
+    for (const listener of this.#listeners) listener(leader, this.status.term);
   }
 
   #scheduleTick(): Timer {

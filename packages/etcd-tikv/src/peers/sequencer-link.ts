@@ -86,6 +86,11 @@ export class SequencerLink implements Route {
     return this.#state === 'open';
   }
 
+  /** How long nothing has arrived, in milliseconds. */
+  get silentMs(): number {
+    return this.#silentChecks * this.#deps.timing.probeMs;
+  }
+
   submit(proposal: Proposal): void {
     const { data } = proposal;
     if (this.#isFull) return proposal.reject(tooManyRequests());
@@ -167,7 +172,7 @@ export class SequencerLink implements Route {
     const { clock, timing } = this.#deps;
     return clock.setTimer(timing.probeMs, () => {
       this.#silentChecks += 1;
-      if (this.#silentChecks * timing.probeMs > timing.stallMs) this.#end('the sequencer does not respond', false);
+      if (this.silentMs > timing.stallMs) this.#end('the sequencer does not respond', false);
       else this.#timer = this.#scheduleCheck();
     });
   }

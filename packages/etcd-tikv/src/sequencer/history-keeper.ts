@@ -87,7 +87,7 @@ export class HistoryKeeper {
         : await findBatch(await reader.rows(), layout, oldest + 1);
     try {
       await admin.protectHistory({ id: `etcd-tikv-${layout.name}`, timestamp: baseTs, ttlSeconds: barrierTtlSeconds });
-      onBarrier(baseTs);
+      if (!this.#isClosed) onBarrier(baseTs);
     } catch (error) {
       if (!(error instanceof TxnAbortedByGcError) || oldest === revision) throw error;
       logger.warn('garbage collection has passed the old revisions; compacting to the current one', { revision });

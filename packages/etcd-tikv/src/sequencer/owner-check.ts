@@ -70,7 +70,7 @@ export class OwnerCheck {
         snapshot.release();
         const stored = await snapshot.get(layout.owner, { timeoutMs: timing.stallMs });
         if (stored !== undefined && Buffer.compare(decodeOwner(stored).secret, this.#owner.secret) === 0) break;
-        this.#stepDown('another front end has taken over');
+        this.#stepDown(stored === undefined ? 'the store has been deleted' : 'another front end has taken over');
       } catch (error) {
         if (!signal.aborted) logger.warn('failed to read the owner of the store', { error: String(error) });
         await clock.sleep(timing.retryMs, signal);

@@ -24,6 +24,7 @@ export interface SequencerMeter {
   batchCommitted(commands: number, ms: number): void;
   batchFailed(): void;
   barrierSet(timestamp: bigint): void;
+  stopped(): void;
 }
 
 export interface SequencerDeps extends RunBatchDeps {
@@ -113,7 +114,7 @@ export class Sequencer implements Route {
   /** Stops at once. Commands whose commit has started fail as undetermined, and all others are rerouted. */
   stop(problem?: string): void {
     if (!this.isOpen) return;
-    const { logger, onStop, store } = this.#deps;
+    const { logger, meter, onStop, store } = this.#deps;
     this.hasFailed = problem !== undefined && !this.#isHandingOver;
     if (this.hasFailed) logger.warn('stepping down as the sequencer', { problem });
     this.#stopping.abort();
@@ -124,6 +125,7 @@ export class Sequencer implements Route {
       else proposal.reroute();
     }
     for (const { proposal } of this.#queue.drain()) proposal.reroute();
+    meter.stopped();
     onStop();
     store.leases = new Map();
     this.#onEnded();

@@ -226,7 +226,7 @@ export class TikvStore implements ServedStore {
   }
 
   takeSnapshot(): Promise<never> {
-    return Promise.reject(notServed('snapshots', 'use `etcd-raft migrate`, or back up the TiKV cluster'));
+    return Promise.reject(notServed('snapshots', 'back up its prefix with `tikv dump`'));
   }
 
   /** Loads only the conditions and single keys. Ranges are read as they are outside a transaction. */
