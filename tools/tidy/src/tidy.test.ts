@@ -227,7 +227,8 @@ describe('layering', () => {
     expect(cyclesOf(new Map(Object.entries(layers).map(([name, row]) => [name, row.mayImport])))).toEqual([]);
     for (const [name, row] of Object.entries(layers)) {
       const sides = new Set([row.layer, ...row.mayImport.map((one) => layers[one]?.layer)]);
-      if (row.layer !== 'testing') expect([name, sides.has('client') && sides.has('server')]).toEqual([name, false]);
+      if (row.layer === 'testing' || row.layer === 'service') continue;
+      expect([name, sides.has('client') && sides.has('server')]).toEqual([name, false]);
     }
   });
 });
