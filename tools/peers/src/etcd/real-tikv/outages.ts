@@ -59,6 +59,8 @@ export async function surviveOutages(binaries: string, apiVersion: 'v1' | 'v2'):
       }
       await cluster.heal();
     }
+  } catch (error) {
+    verdicts.push({ id: `${apiVersion}: the servers start`, outcome: 'failed', detail: String(error) });
   } finally {
     await Promise.all(frontEnds.map((frontEnd) => frontEnd.kill()));
     await cluster.stop();
@@ -71,6 +73,8 @@ function splitStore(url: string): Promise<void> {
   return eventually('the regions split', async () => {
     await using tikv = await createTikvClient(url);
     await tikv.admin.splitRegions(['etcd/default/k', 'etcd/default/l'], { data: 'txn', scatter: false });
+    // A new region can lack a leader for a whole election timeout, which is longer than a starting front end waits.
+    await (await tikv.snapshot()).scan({ prefix: 'etcd/default/' });
     return true;
   });
 }
