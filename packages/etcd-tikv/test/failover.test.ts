@@ -201,3 +201,14 @@ test("a follower survives PD's timestamps falling behind the last commit", () =>
     expect(await b.get('k')).toBe('v');
     world.cluster.clearViolations();
   }));
+
+test('a front end that starts while the stores do not respond waits for them', () =>
+  World.run(async (world) => {
+    const heal = world.stall((from, to) => from === 'a' && to.startsWith('store'));
+    const a = await world.open('a');
+    await world.clock.sleep(15_000);
+    expect(world.warnings.join()).toContain('failed to find or become the sequencer');
+    heal();
+    await a.frontEnd.ready();
+    expect((await a.put('k', 'v')).header?.revision).toBe(2n);
+  }));

@@ -6,7 +6,7 @@ import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport';
 import type { Listener, Server } from '@tikv-client/transport';
 import { Registry } from 'prom-client';
-import { createTikvClient } from 'tikv-client';
+import { createTikvClient, DeadlineExceededError, RetriesExhaustedError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { Layout } from '../format/layout.js';
 import type { EtcdStoreError } from '../format/store-error.js';
@@ -125,7 +125,10 @@ export class EtcdFrontEnd {
     try {
       const layout = new Layout(settings.store, settings.tikv.txn.maxKeyBytes);
       // A store that cannot be served is reported before anything is changed.
-      await readOwnership({ tikv: client.txn, layout, random, logger });
+      await readOwnership({ tikv: client.txn, layout, random, logger }).catch((error: unknown) => {
+        // A region can be without a leader for a while. The election keeps trying, and makes the same check.
+        if (!(error instanceof DeadlineExceededError || error instanceof RetriesExhaustedError)) throw error;
+      });
       if (settings.garbageCollector !== false) await client.startGarbageCollector(settings.garbageCollector);
       frontEnd = new EtcdFrontEnd(client, layout, settings, { ...given, clock, random, logger });
       await frontEnd.#start();
