@@ -35,7 +35,8 @@ export function surroundingsOf(name: string, directive: string | undefined, sour
   }
   if (byProgram[name] !== undefined) return byProgram[name];
   if (!source.includes(defaultAddress)) return {};
-  if (source.includes('createEtcdClient')) return { before: etcdCluster, after: stop };
+  if (source.includes('createEtcdClient') && !source.includes('createEtcdFrontEnd'))
+    return { before: etcdCluster, after: stop };
   return { before: cluster(), after: stop };
 }
 
