@@ -137,7 +137,7 @@ export const jobs: readonly Job[] = [
   { name: 'etcd-suite', about: "etcd's client tests", long: true, run: () => runEtcdSuite('common') },
   { name: 'etcd-suite-e2e', about: "etcd's end-to-end tests", long: true, run: () => runEtcdSuite('e2e') },
   { name: 'etcd-check-perf', about: 'etcdctl check perf, compared with etcd', long: true, run: runCheckPerf },
-  { name: 'etcd-kill', about: 'members killed 25 times under load, on each engine', run: runKills },
+  { name: 'etcd-kill', about: 'members killed repeatedly under load, on each engine', run: runKills },
   { name: 'etcd-restart', about: 'a rolling restart under load, compared with etcd', run: runRestarts },
   {
     name: 'etcd-mixed-versions',
@@ -160,7 +160,7 @@ export const jobs: readonly Job[] = [
   },
   { name: 'pipelined-import', about: 'a million rows in one transaction', long: true, run: runPipelinedImport },
   { name: 'bulk', about: 'a million keys, and 100 MB in one call', run: runBulk },
-  { name: 'large-values', about: 'values too large for a single response', run: runLargeValues },
+  { name: 'large-values', about: 'values too large for a single response', long: true, run: runLargeValues },
   { name: 'soak', about: 'half a million transactions on one cluster', long: true, run: runSoak },
   { name: 'sql', about: 'the harness on MariaDB', lane: 'other', run: () => runSql('mariadb') },
   { name: 'mysql', about: 'the harness on MySQL', lane: 'other', run: () => runSql('mysql') },

@@ -5,7 +5,7 @@ import { Porcupine } from '../porcupine/porcupine.js';
 import type { JudgedHistory } from '../porcupine/porcupine.js';
 import { engineNames, ourProgram } from './our-program.js';
 
-const kills = 25;
+const killCounts = { short: 10, long: 25 } as const;
 const program = fileURLToPath(new URL('../../../../e2e/etcd/kill/main.ts', import.meta.url));
 
 interface KillRun {
@@ -20,12 +20,13 @@ interface KillRun {
  * On each engine members of three are killed under 32 writers, watches and leases, and started again on their data. No confirmed write may
  * be lost, no answer be older than an earlier one, no watch miss or repeat a change, no lease end early.
  */
-export async function runKills(): Promise<PeerResult> {
+export async function runKills(length: 'short' | 'long'): Promise<PeerResult> {
+  const kills = killCounts[length];
   const failed: { id: string; detail: string }[] = [];
   const notes: string[] = [];
   const porcupine = new Porcupine();
   for (const engine of engineNames) {
-    const result = await killMembers(engine);
+    const result = await killMembers(engine, kills);
     notes.push(`${engine}: ${kills} kills, ${result.operations} operations, ${result.changes ?? 0} changes`);
     if (!result.ok) failed.push({ id: `kill/${engine}`, detail: result.error ?? '' });
     // The program has judged it already, by the order of revisions: this is a second opinion.
@@ -46,7 +47,7 @@ export async function runKills(): Promise<PeerResult> {
   };
 }
 
-async function killMembers(engine: (typeof engineNames)[number]): Promise<KillRun> {
+async function killMembers(engine: (typeof engineNames)[number], kills: number): Promise<KillRun> {
   const conditions = process.env['PEERS_FROM_SOURCE'] === '1' ? ['--conditions=source'] : [];
   const args = [...conditions, '--import', 'tsx', program, String(kills), ...ourProgram(engine).command];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
