@@ -117,7 +117,7 @@ function peerUrlOf(values: FrontEndFlags['values'], warnings: string[]): string 
   return url;
 }
 
-/** A wildcard address or a Unix socket also reaches only the host of whoever dials it. */
+/** A wildcard address or a Unix socket also reaches only the caller's own host. */
 function isLoopback(url: string): boolean {
   return url.startsWith('unix') || /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|::1?)$/i.test(hostOf(url));
 }
@@ -126,7 +126,7 @@ function compactionOf({ values, given }: FrontEndFlags, warnings: string[]): Etc
   const mode = values['auto-compaction-mode'];
   const written = values['auto-compaction-retention'];
   const retention = retentionOf(mode, written);
-  // etcd reads a duration as so many revisions that nothing is ever compacted.
+  // etcd reads a duration as a huge number of revisions, and then never compacts.
   if (retention?.mode === 'revision' && !/^\d+$/.test(written)) {
     const got = given.has('auto-compaction-retention') ? `, got ${written}` : '';
     throw new FlagError(

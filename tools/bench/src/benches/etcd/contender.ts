@@ -11,11 +11,11 @@ import { runTool } from './tool.js';
 const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 30_000);
 /** Of these, the first are measured by themselves: what a server costs that has just been started. */
 const coldOperations = 4_000;
-/** Warm servers are the same for every table, so many clients make them so: one alone would take minutes. */
+/** The warm-up always uses many clients, because one would take minutes. */
 const warmingWidth: Width = { clients: 64, connections: 8 };
 /** Of fewer, CPU time in steps of 10 ms and the slowest hundredth say little: one call in flight on a slow disk takes longer. */
 const leastOperations = 1_000;
-/** V8 optimizes anew what a lone caller needs after many, and the other way round. */
+/** V8 optimizes the code again when the load changes between one caller and many. */
 const warmOperationsOfWidth = 4_000;
 /** What ranges look among. */
 const keysToRead = 1_000;
