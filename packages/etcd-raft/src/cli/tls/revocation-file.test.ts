@@ -4,7 +4,7 @@ import type { webcrypto } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { RevocationFile } from './revocation-file.js';
 
 interface Issued {
@@ -28,10 +28,8 @@ async function issue(name: string, serialNumber: string, issuer?: Issued): Promi
   return { name, keys, certificate: new X509Certificate(Buffer.from(rawData)) };
 }
 
-/** Checks `chain` against a list on which `issuer` has revoked one serial number. */
-async function check(chain: readonly Issued[], issuer: Issued, serialNumber: string): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), 'revocation-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+/** A list in DER on which `issuer` has revoked one serial number. */
+async function listOf(issuer: Issued, serialNumber: string): Promise<Buffer> {
   const { rawData } = await X509CrlGenerator.create({
     issuer: issuer.name,
     nextUpdate: new Date(8_640_000_000_000),
@@ -39,9 +37,23 @@ async function check(chain: readonly Issued[], issuer: Issued, serialNumber: str
     signingAlgorithm,
     signingKey: issuer.keys.privateKey,
   });
+  return Buffer.from(rawData);
+}
+
+function pemOf(list: Buffer): Buffer {
+  return Buffer.from(`-----BEGIN X509 CRL-----\r\n${list.toString('base64')}\r\n-----END X509 CRL-----\r\n`);
+}
+
+async function checkFile(chain: readonly Issued[], ...parts: readonly Buffer[]): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), 'revocation-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
   const path = join(folder, 'revoked.crl');
-  await writeFile(path, new Uint8Array(rawData));
+  await writeFile(path, Buffer.concat(parts));
   await new RevocationFile(path).check(chain.map(({ certificate }) => certificate));
+}
+
+async function check(chain: readonly Issued[], issuer: Issued, serialNumber: string): Promise<void> {
+  await checkFile(chain, await listOf(issuer, serialNumber));
 }
 
 // Each CA counts its own serial numbers. Those of `openssl ca` commonly start at 1000.
@@ -62,4 +74,40 @@ test('a CA is not revoked by a certificate that it issued with the same serial n
 test('a revoked link certificate, whose subject is its issuer, is rejected', async () => {
   const link = await issue('CN=root', '02', root);
   await expect(check([await issue('CN=leaf', '03', link), link, root], root, '02')).rejects.toThrow('02 revoked');
+});
+
+test("a client's serial number counts in any list if its issuer has none, as in etcd", async () => {
+  await expect(check([leaf, issuing, root], root, '1001')).rejects.toThrow('serial 1001 revoked');
+});
+
+describe.each([
+  ['PEM', pemOf],
+  ['DER', (list: Buffer) => list],
+])('a file with several lists in %s', (_format, encode) => {
+  const chain = [leaf, issuing, root];
+  const list = async (issuer: Issued, serialNumber: string) => encode(await listOf(issuer, serialNumber));
+
+  test('revokes what any of them lists', async () => {
+    const first = [await list(root, '77'), await list(issuing, '78')];
+    await expect(checkFile(chain, ...first)).resolves.toBeUndefined();
+    await expect(checkFile(chain, ...first, await list(issuing, '1001'))).rejects.toThrow('serial 1001 revoked');
+    await expect(checkFile(chain, ...first, await list(root, '1000'))).rejects.toThrow('serial 1000 revoked');
+  });
+
+  test('keeps the serial numbers of different issuers apart', async () => {
+    await expect(checkFile(chain, await list(root, '1001'), await list(issuing, '1000'))).resolves.toBeUndefined();
+  });
+
+  test('admits no client if one of them is cut off', async () => {
+    const cut = (await list(issuing, '78')).subarray(0, -40);
+    await expect(checkFile(chain, await list(root, '77'), cut)).rejects.toThrow('incomplete');
+  });
+});
+
+test('comments and certificates between lists are skipped, but a list in DER is not', async () => {
+  const before = [Buffer.from(`0: the root\n${root.certificate.toString()}`), pemOf(await listOf(root, '77'))];
+  const revoking = await listOf(issuing, '1001');
+  await expect(checkFile([leaf], ...before)).resolves.toBeUndefined();
+  await expect(checkFile([leaf], ...before, pemOf(revoking))).rejects.toThrow('serial 1001 revoked');
+  await expect(checkFile([leaf], ...before, revoking)).rejects.toThrow('follows other data');
 });

@@ -2,45 +2,79 @@ import { X509Certificate as ParsedCertificate, X509Crl } from '@peculiar/x509';
 import type { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 
-/** A list of revoked certificates that is read for each connection, so that it can be renewed. */
+/** One certificate revocation list (CRL). */
+interface RevocationList {
+  readonly issuer: string;
+  readonly serials: ReadonlySet<bigint>;
+}
+
+/** A file with one or more CRLs. It is read for each connection, so that it can be renewed. */
 export class RevocationFile {
   readonly #path: string;
   #bytes: Buffer | undefined;
-  #issuer = '';
-  #revoked: ReadonlySet<bigint> = new Set();
+  #lists: readonly RevocationList[] = [];
 
   constructor(path: string) {
     this.#path = path;
   }
 
-  /** Rejects if the client's certificate, which comes first, or an issuer is revoked, or the list cannot be read. */
+  /** Rejects if the client's certificate, which comes first, or an issuer is revoked, or any list cannot be read. */
   async check(certificates: readonly X509Certificate[]): Promise<void> {
     const bytes = await readFile(this.#path);
     if (this.#bytes?.equals(bytes) !== true) {
-      const list = new X509Crl(bytes);
-      this.#revoked = serialsIn(list);
-      this.#issuer = list.issuer;
+      this.#lists = splitLists(bytes).map(parseList);
       this.#bytes = bytes;
     }
-    const found = certificates.find(
-      (one, at) => this.#revoked.has(serial(one.serialNumber)) && (at === 0 || this.#covers(one)),
-    );
+    const found = certificates.find((one, at) => this.#isRevoked(one, at === 0));
     if (found !== undefined) throw new Error(`certificate serial ${found.serialNumber.toLowerCase()} revoked`);
   }
 
-  /** Serial numbers are unique only per issuer, so a CA can share its own with a certificate that it has revoked. */
-  #covers(ca: X509Certificate): boolean {
-    return new ParsedCertificate(ca.raw).issuer === this.#issuer && !ca.verify(ca.publicKey);
+  /**
+   * Serial numbers are unique only per issuer, so a certificate is looked up in its issuer's lists. If a client's issuer
+   * has none, every list counts, because etcd ignores the issuer.
+   */
+  #isRevoked(certificate: X509Certificate, isLeaf: boolean): boolean {
+    const listing = this.#lists.filter(({ serials }) => serials.has(serial(certificate.serialNumber)));
+    if (listing.length === 0) return false;
+    const { issuer } = new ParsedCertificate(certificate.raw);
+    const isFromIssuer = (list: RevocationList): boolean => list.issuer === issuer;
+    if (isLeaf) return listing.some(isFromIssuer) || !this.#lists.some(isFromIssuer);
+    return listing.some(isFromIssuer) && !certificate.verify(certificate.publicKey);
   }
 }
 
-function serialsIn({ entries, nextUpdate }: X509Crl): ReadonlySet<bigint> {
-  // RFC 5280 demands one, and without it the entries would not be found.
-  if (nextUpdate === undefined) throw new Error('the certificate revocation list has no nextUpdate time');
-  return new Set(entries.map(({ serialNumber }) => serial(serialNumber)));
+const sequenceTag = 0x30;
+
+/** Returns every list of a file. Throws if one is incomplete, because skipping it would admit what it revokes. */
+function splitLists(bytes: Buffer): Buffer[] {
+  const lists: Buffer[] = [];
+  let rest = bytes;
+  // DER is a sequence with a binary length. Text can start with the same byte, which is the digit 0.
+  while (rest[0] === sequenceTag && rest.length > 2 && (rest[1]! > 0x80 || rest[2] === sequenceTag)) {
+    const lengthBytes = Math.max(0, rest[1]! - 0x80);
+    const end = 2 + lengthBytes + (lengthBytes === 0 ? rest[1]! : rest.readUIntBE(2, lengthBytes));
+    if (end > rest.length) throw new Error('a certificate revocation list is incomplete');
+    lists.push(rest.subarray(0, end));
+    rest = rest.subarray(end);
+  }
+  const text = rest.toString('latin1');
+  const blocks = Array.from(text.matchAll(/-----BEGIN (?:X509 )?CRL-----([^-]+)-----END (?:X509 )?CRL-----/g));
+  const boundaries = text.match(/(?:BEGIN|END) (?:X509 )?CRL/g) ?? [];
+  if (boundaries.length !== 2 * blocks.length) throw new Error('a certificate revocation list is incomplete');
+  if (blocks.length === 0 && lists.length === 0) return [bytes];
+  // Text between PEM blocks is a comment. Every list in DER has a zero byte, at the start of its signature.
+  if (rest.includes(0)) throw new Error('a certificate revocation list in DER follows other data');
+  return [...lists, ...blocks.map(([, base64]) => Buffer.from(base64!, 'base64'))];
 }
 
-/** Some write a zero before it. */
+function parseList(bytes: Buffer): RevocationList {
+  const { entries, issuer, nextUpdate } = new X509Crl(bytes);
+  // RFC 5280 requires it, and the parser finds no entries without it.
+  if (nextUpdate === undefined) throw new Error('the certificate revocation list has no nextUpdate time');
+  return { issuer, serials: new Set(entries.map(({ serialNumber }) => serial(serialNumber))) };
+}
+
+/** Compared as a number, because some encoders add a leading zero. */
 function serial(hex: string): bigint {
   return BigInt(`0x${hex}`);
 }
