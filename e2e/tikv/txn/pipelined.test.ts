@@ -233,6 +233,29 @@ describe('pipelined transactions', () => {
       expect(await failure(again.commit())).toBeInstanceOf(KeyExistsError);
     }));
 
+  test.each(['abort', 'timeout', 'rollback', 'close'] as const)(
+    'a flush that reaches its store after the %s leaves no lock',
+    async (end) =>
+      withTxn(async ({ setup, client, cluster }) => {
+        const txn = await client.beginPipelined(small);
+        await fill(txn, 0, 10);
+        await setup.until(() => txn.bufferedBytes === 0);
+        const late = cluster.addFault({ method: 'KvFlush', on: 'request', action: 'delay', delayMs: 700 });
+        await fill(txn, 10, 20);
+        await setup.until(() => late.taken === 3);
+        if (end === 'rollback') await txn.rollback();
+        else if (end === 'close') await client.close();
+        else {
+          const stop = new AbortController();
+          const failed = failure(txn.commit({ timeoutMs: 100, signal: stop.signal }));
+          if (end === 'abort') stop.abort();
+          await failed;
+        }
+        await setup.sleep(1000);
+        expect([txn.state, setup.locks()]).toEqual(['rolledBack', []]);
+      }),
+  );
+
   test('a conflict with a transaction that was faster ends it', async () =>
     withTxn(async ({ client, other }) => {
       const txn = await client.beginPipelined();

@@ -57,13 +57,6 @@ export function toKeys(keys: unknown, field: string, maxBytes: number): Uint8Arr
   return list;
 }
 
-/** A value that can be stored: at least a byte, since TiKV's transactions take an empty one for an absent key. */
-export function toValue(value: unknown, field: string): Uint8Array {
-  const bytes = toBytes(value, field);
-  if (bytes.length === 0) throw new InvalidArgumentError(field, 'at least 1 byte long', '0 bytes');
-  return bytes;
-}
-
 /** A copy in memory of its own, for the caller to keep, change or transfer: answers are views into frames that others read too. */
 export function copyOf(bytes: Uint8Array): Uint8Array {
   return copyBytes(bytes);

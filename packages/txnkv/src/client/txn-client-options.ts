@@ -19,6 +19,12 @@ export interface TxnClientOptions {
   readonly maxEntryBytes?: number | undefined;
   /** Maximum size of all keys and values that a transaction writes. @default 100 MiB */
   readonly maxTxnBytes?: number | undefined;
+  /**
+   * Allows writing empty values, and returns a stored one as an empty array. Otherwise writing one throws `InvalidArgumentError`, and
+   * gets report its key as absent, as client-go does.
+   * @default false
+   */
+  readonly allowEmptyValues?: boolean | undefined;
   /** Largest `limit` of a scan. @default 10240 */
   readonly maxScanLimit?: number | undefined;
   /** Pairs per scan request. @default 256 */

@@ -1,6 +1,7 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { assertionOf, keyFlags } from '../state/membuffer/key-flags.js';
+import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { MemEntry } from '../state/membuffer/mem-buffer.js';
 
 /** The mutations that a transaction will prewrite, in key order. */
@@ -35,7 +36,7 @@ export function opOf(entry: Pick<MemEntry, 'value' | 'flags'>, pessimistic: bool
   const ofLock = has(keyFlags.locked) ? (has(keyFlags.lockedShared) ? Op.SharedLock : Op.Lock) : undefined;
   if (value === undefined) return ofLock;
   const absent = has(keyFlags.presumeNotExists);
-  if (value.length > 0) return absent ? Op.Insert : Op.Put;
+  if (value !== tombstone) return absent ? Op.Insert : Op.Put;
   if (absent && !pessimistic) return Op.CheckNotExists;
   // What was inserted and deleted again leaves nothing to delete.
   if (absent || has(keyFlags.newlyInserted)) return ofLock;

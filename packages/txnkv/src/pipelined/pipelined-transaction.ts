@@ -2,15 +2,15 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { jsonReady, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
-import { copyOf, textOf, toKey, toKeys, toValue } from '../arguments/bytes.js';
+import { copyOf, textOf, toBytes, toKey, toKeys } from '../arguments/bytes.js';
 import { callOptionNames, checkOptions } from '../arguments/call-options.js';
 import type { CommitOptions } from '../commit/commit-options.js';
 import { commitOptionNames, resolveCommitConstraints } from '../commit/commit-options.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
 import type { ReadComponents } from '../snapshot/components.js';
 import { SnapshotReader } from '../snapshot/snapshot-reader.js';
+import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { TransactionState } from '../state/transaction-state.js';
-import { readFlushed } from './own-writes.js';
 import type { PipelinedWrites } from './pipelined-writes.js';
 
 /**
@@ -69,12 +69,12 @@ export class PipelinedTransaction {
   }
 
   /**
-   * Writes a value of at least one byte, copying the key and value. Resolves when the buffer has capacity again. The
-   * write takes effect immediately unless the signal is already aborted. A timeout or a later abort ends only the wait,
-   * and the write stays in the transaction.
+   * Writes a value, which may be empty only with `allowEmptyValues`. Key and value are copied. Resolves when the buffer
+   * has capacity again. The write takes effect immediately unless the signal is already aborted. A timeout or a later
+   * abort ends only the wait, and the write stays in the transaction.
    */
   put(key: Bytes, value: Bytes, options?: CallOptions): Promise<void> {
-    return this.#write(key, options, (bytes, limits) => this.#writes.put(bytes, toValue(value, 'value'), limits));
+    return this.#write(key, options, (bytes, limits) => this.#writes.put(bytes, toBytes(value, 'value'), limits));
   }
 
   /**
@@ -82,7 +82,7 @@ export class PipelinedTransaction {
    * and otherwise by a later call.
    */
   insert(key: Bytes, value: Bytes, options?: CallOptions): Promise<void> {
-    return this.#write(key, options, (bytes, limits) => this.#writes.insert(bytes, toValue(value, 'value'), limits));
+    return this.#write(key, options, (bytes, limits) => this.#writes.insert(bytes, toBytes(value, 'value'), limits));
   }
 
   /** Deletes `key`, whether or not it exists. Waits as `put` does. */
@@ -110,10 +110,10 @@ export class PipelinedTransaction {
     for (const key of wanted) {
       const value = this.#writes.local(key);
       if (value !== undefined) own.set(textOf(key), value);
-      else if (this.#writes.mayBeFlushed(key)) away.push(key);
+      else if (this.#writes.flushed.locked.mayHave(key)) away.push(key);
     }
     if (away.length > 0) {
-      for (const [name, value] of await readFlushed(this.#components, this.startTs, away, limits)) own.set(name, value);
+      for (const [name, value] of await this.#writes.flushed.read(away, limits)) own.set(name, value);
     }
     const stored = wanted.filter((key) => !own.has(textOf(key)));
     const values = stored.length === 0 ? [] : await this.#reader.batchGet(stored, limits);
@@ -121,7 +121,7 @@ export class PipelinedTransaction {
     return wanted.map((key) => {
       const value = own.get(textOf(key));
       if (value === undefined) return values.shift();
-      return value.length === 0 ? undefined : copyOf(value);
+      return value === tombstone ? undefined : copyOf(value);
     });
   }
 

@@ -1,4 +1,3 @@
-import { compareBytes, nextKey } from '@tikv-client/codec';
 import { InvalidArgumentError, KeyExistsError, UndeterminedError } from '@tikv-client/errors';
 import type { CallLimits } from '@tikv-client/runtime';
 import { deadlineAfter, jsonReady } from '@tikv-client/runtime';
@@ -11,12 +10,11 @@ import type { Heartbeat, LargeTransaction } from '../lock/heartbeat.js';
 import { rollbackKeys } from '../lock/rollback-keys.js';
 import { until } from '../lock/until.js';
 import type { ReadComponents } from '../snapshot/components.js';
-import { MemBuffer } from '../state/membuffer/mem-buffer.js';
+import { MemBuffer, tombstone } from '../state/membuffer/mem-buffer.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 import { flushMutations } from './flush-mutations.js';
 import { FlushPace } from './flush-pace.js';
-import { FlushedDeletes } from './flushed-deletes.js';
-import { readFlushed } from './own-writes.js';
+import { FlushedWrites } from './flushed-writes.js';
 import type { FlushSettings } from './pipelined-options.js';
 import { resolveFlushed } from './resolve-flushed.js';
 
@@ -59,12 +57,12 @@ function memoryOf({ count, size }: MemBuffer): number {
 /** Buffers, flushes and commits the writes of a pipelined transaction. */
 export class PipelinedWrites {
   readonly core: TransactionCore;
+  readonly flushed: FlushedWrites;
   readonly #components: PipelinedComponents;
   readonly #heartbeat: Heartbeat;
   readonly #settings: FlushSettings;
   readonly #pace: FlushPace;
   readonly #onEnd: () => void;
-  readonly #deletes = new FlushedDeletes();
   readonly #end = new AbortController();
   #gathering: MemBuffer;
   #flushing: MemBuffer | undefined;
@@ -75,9 +73,8 @@ export class PipelinedWrites {
   #flushedKeys = 0;
   #flushedBytes = 0;
   #sinceTurn = 0;
-  /** Lowest and highest key that got a lock. */
-  #first: Uint8Array | undefined;
-  #last: Uint8Array | undefined;
+  /** The keys of the flush that is in flight or has failed. Its requests may still reach the stores. */
+  #unconfirmed: Uint8Array[] = [];
 
   constructor(
     components: PipelinedComponents,
@@ -87,6 +84,7 @@ export class PipelinedWrites {
     onEnd: () => void,
   ) {
     this.core = core;
+    this.flushed = new FlushedWrites(components, core.startTs);
     this.#components = components;
     this.#heartbeat = heartbeat;
     this.#settings = settings;
@@ -117,15 +115,9 @@ export class PipelinedWrites {
     this.core.assertActive();
   }
 
-  /** The buffered value of a key. An empty value is a delete. */
+  /** The buffered value of a key. A delete is `tombstone`. */
   local(key: Uint8Array): Uint8Array | undefined {
     return this.#gathering.get(key)?.value ?? this.#flushing?.get(key)?.value;
-  }
-
-  /** Whether the stores may have a write of this transaction to the key. */
-  mayBeFlushed(key: Uint8Array): boolean {
-    const [first, last] = [this.#first, this.#last];
-    return first !== undefined && last !== undefined && compareBytes(first, key) <= 0 && compareBytes(key, last) <= 0;
   }
 
   /**
@@ -138,7 +130,7 @@ export class PipelinedWrites {
 
   insert(key: Uint8Array, value: Uint8Array, limits: CallLimits): Promise<void> {
     const there = this.local(key);
-    if (there !== undefined && there.length > 0) {
+    if (there !== undefined && there !== tombstone) {
       throw new KeyExistsError({ key }, { redact: this.#components.settings.redactKeys });
     }
     if (there === undefined) this.#gathering.set(key, value, 'setPresumeNotExists', 'setNewlyInserted');
@@ -308,10 +300,7 @@ export class PipelinedWrites {
   async #send(buffer: MemBuffer, generation: bigint, limits: CallLimits): Promise<void> {
     const { core } = this;
     const plan = planMutations(buffer.entries(), { pessimistic: false, primary: core.primary });
-    const mutations = await this.#deletes.prepare(plan.mutations, (keys) =>
-      readFlushed(this.#components, core.startTs, keys, limits),
-    );
-    for (const mutation of mutations) if (leavesLock(mutation)) this.#widen(mutation.key);
+    const mutations = await this.flushed.prepare(plan.mutations, limits);
     let rest = mutations;
     const chosen = core.primary === undefined ? mutations[plan.primary] : undefined;
     if (chosen !== undefined) {
@@ -326,12 +315,9 @@ export class PipelinedWrites {
       this.#heartbeat.start(chosen.key, { large });
       rest = mutations.filter((mutation) => mutation !== chosen);
     }
+    this.#unconfirmed = rest.filter(leavesLock).map(({ key }) => key);
     await flushMutations(this.#components, core, rest, generation, limits);
-  }
-
-  #widen(key: Uint8Array): void {
-    if (this.#first === undefined || compareBytes(key, this.#first) < 0) this.#first = key;
-    if (this.#last === undefined || compareBytes(key, this.#last) > 0) this.#last = key;
+    this.#unconfirmed = [];
   }
 
   #finish(commitTs: bigint): void {
@@ -353,12 +339,13 @@ export class PipelinedWrites {
 
   /** Tells the stores, and then ends the locks region by region. */
   async #settle(commitTs: bigint, signal: AbortSignal): Promise<void> {
-    const [first, last] = [this.#first, this.#last];
-    if (first === undefined || last === undefined) return;
+    const range = this.flushed.locked.bounds;
+    if (range === undefined) return;
     await this.#tell({ state: commitTs === 0n ? 'rolledBack' : 'committed', commitTs }, signal);
     const limits = { deadline: deadlineAfter(this.#components.clock, resolveMs), signal };
-    const range = { start: first, end: nextKey(last) };
     await resolveFlushed(this.#components, this.core.startTs, commitTs, range, limits);
+    // That pass finds only existing locks. Rollback records make the stores reject a flush that arrives after it.
+    await rollbackKeys(this.#components, this.core, this.#unconfirmed.splice(0), limits);
     // Until then stores keep in mind what became of it.
     await this.#tell({ state: 'completed', commitTs }, signal);
   }

@@ -12,7 +12,7 @@ export interface KeyVersion {
   readonly startTs: bigint;
   /** The commit timestamp. For a rollback it equals `startTs`. */
   readonly commitTs: bigint;
-  /** The value of a `put`, or `undefined` if it has been garbage-collected. */
+  /** The value of a `put`, or `undefined` if it has been garbage-collected. So is an empty one without `allowEmptyValues`. */
   readonly value: Uint8Array | undefined;
 }
 
@@ -45,10 +45,16 @@ export function mvccGetByKeyRequest(key: Uint8Array): kvrpcpb.MvccGetByKeyReques
  * Copies a store's response. TiKV leaves `forUpdateTs`, `ttlMs` and `asyncCommit` of the lock at their zero values:
  * `TxnClient.history` fills them in.
  */
-export function keyHistoryOf(info: kvrpcpb.MvccInfo | undefined): KeyHistory {
+export function keyHistoryOf(
+  info: kvrpcpb.MvccInfo | undefined,
+  options: { readonly allowEmptyValues?: boolean | undefined } = {},
+): KeyHistory {
   const values = new Map(info?.values.map(({ startTs, value }) => [startTs, value]));
   const versions = (info?.writes ?? []).map(({ type, startTs, commitTs, shortValue }): KeyVersion => {
-    const value = shortValue.length > 0 ? shortValue : values.get(startTs);
+    const value =
+      shortValue.length > 0
+        ? shortValue
+        : (values.get(startTs) ?? (options.allowEmptyValues === true ? shortValue : undefined));
     const kind = versionKinds.get(type) ?? 'lock';
     return { kind, startTs, commitTs, value: kind === 'put' && value !== undefined ? copyOf(value) : undefined };
   });

@@ -10,6 +10,8 @@ export interface TxnSettings {
   readonly maxEntryBytes: number;
   /** Maximum size of a transaction's writes, in bytes. */
   readonly maxTxnBytes: number;
+  /** Whether an empty value can be written, and is read as a value instead of an absent key. */
+  readonly allowEmptyValues: boolean;
   /** Largest `limit` of scans. */
   readonly maxScanLimit: number;
   /** Pairs per scan request. */
@@ -50,6 +52,7 @@ export const defaultTxnSettings: TxnSettings = Object.freeze({
   maxKeyBytes: 8 * 1024,
   maxEntryBytes: 8 * 1024 * 1024,
   maxTxnBytes: 100 * 1024 * 1024,
+  allowEmptyValues: false,
   maxScanLimit: 10_240,
   scanPagePairs: 256,
   batchGetKeys: 5120,

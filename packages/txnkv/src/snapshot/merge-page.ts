@@ -2,6 +2,7 @@ import { compareBytes, nextKey } from '@tikv-client/codec';
 import { copyOf } from '../arguments/bytes.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
 import type { TxnPair } from './snapshot-options.js';
+import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { MemBuffer, MemEntry } from '../state/membuffer/mem-buffer.js';
 
 /**
@@ -38,7 +39,7 @@ export function* mergePage(
       last = key;
       if (order === 0) position += 1;
       // Copies: what is going to be committed is not the reader's to change.
-      if (value.length > 0) yield { key: copyOf(key), value: keyOnly ? new Uint8Array(0) : copyOf(value) };
+      if (value !== tombstone) yield { key: copyOf(key), value: keyOnly ? new Uint8Array(0) : copyOf(value) };
     } else if (pair !== undefined) {
       // The pair is the reader's once it is out, to change too.
       last = copyOf(pair.key);

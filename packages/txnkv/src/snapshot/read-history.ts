@@ -1,6 +1,7 @@
 import { backoffBudgets } from '@tikv-client/backoff';
 import { ServerError } from '@tikv-client/errors';
 import { commands } from '@tikv-client/kvproto';
+import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { CallLimits } from '@tikv-client/runtime';
 import { jsonReady } from '@tikv-client/runtime';
 import type { RequestComponents } from '../request/components.js';
@@ -9,7 +10,20 @@ import { keyHistoryOf, mvccGetByKeyRequest } from '../request/mvcc-get-by-key.js
 import { lazyBackoffer } from '../request/new-backoffer.js';
 
 /** Every version of a key that its store still has, and its lock: no read at a time, so no lock is in the way. */
-export function readHistory(components: RequestComponents, key: Uint8Array, limits: CallLimits): Promise<KeyHistory> {
+export async function readHistory(
+  components: RequestComponents,
+  key: Uint8Array,
+  limits: CallLimits,
+): Promise<KeyHistory> {
+  return jsonReady(keyHistoryOf(await readMvccInfo(components, key, limits), components.settings));
+}
+
+/** The same, as the store returns it. */
+export function readMvccInfo(
+  components: RequestComponents,
+  key: Uint8Array,
+  limits: CallLimits,
+): Promise<kvrpcpb.MvccInfo | undefined> {
   const backoffer = lazyBackoffer(components, backoffBudgets.snapshotGet, limits);
   return components.requester.send(
     commands.MvccGetByKey,
@@ -17,7 +31,7 @@ export function readHistory(components: RequestComponents, key: Uint8Array, limi
     { ...limits, key, backoffer, operation: 'key history' },
     ({ error, info }) => {
       if (error !== '') throw new ServerError({ command: 'MvccGetByKey', message: error });
-      return jsonReady(keyHistoryOf(info));
+      return info;
     },
   );
 }

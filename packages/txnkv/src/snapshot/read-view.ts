@@ -6,6 +6,7 @@ import { copyOf, toKey, toKeys } from '../arguments/bytes.js';
 import { callOptionNames, checkOptions, scanOptionNames } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import { toRange } from '../arguments/range.js';
+import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { MemBuffer } from '../state/membuffer/mem-buffer.js';
 import { CoveredRanges } from '../state/membuffer/covered-ranges.js';
 import { mergePage } from './merge-page.js';
@@ -43,7 +44,7 @@ export class ReadView {
       const limits = this.#limits(options, callOptionNames);
       const written = this.#buffer?.get(bytes)?.value;
       if (written === undefined) return this.#reader.perCall().get(bytes, limits);
-      return Promise.resolve(written.length === 0 ? undefined : copyOf(written));
+      return Promise.resolve(written === tombstone ? undefined : copyOf(written));
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -60,7 +61,7 @@ export class ReadView {
     const read = missing.length === 0 ? [] : await reader.batchGet(missing, limits);
     let position = 0;
     return written.map((value) => {
-      if (value !== undefined) return value.length === 0 ? undefined : copyOf(value);
+      if (value !== undefined) return value === tombstone ? undefined : copyOf(value);
       position += 1;
       return read[position - 1];
     });

@@ -207,8 +207,8 @@ export class SnapshotReader {
       },
       (response): GetAnswer => {
         if (response.error !== undefined) return new MetLock(this.#lockOf(response.error), sentWith);
-        // An empty value cannot be written by transactions: it is a deletion.
-        return response.notFound || response.value.length === 0 ? undefined : copyOf(response.value);
+        if (response.notFound) return undefined;
+        return response.value.length === 0 ? this.#emptyValue() : copyOf(response.value);
       },
       resolve,
       reject,
@@ -325,7 +325,7 @@ export class SnapshotReader {
       if (index === undefined) continue;
       if (lock === undefined) {
         // The decoder has copied it for the caller.
-        const value = pair.value.length === 0 ? undefined : pair.value;
+        const value = pair.value.length === 0 ? this.#emptyValue() : pair.value;
         wanted.values[index] = value;
         wanted.done[index] = true;
         this.#cache?.saveOneOfMany(pair.key, value, wanted.keys.length);
@@ -341,6 +341,11 @@ export class SnapshotReader {
       this.#cache?.saveOneOfMany(wanted.keys[index] ?? nothing, undefined, wanted.keys.length);
     }
     return locks;
+  }
+
+  /** The result of reading a stored empty value. */
+  #emptyValue(): Uint8Array | undefined {
+    return this.#components.settings.allowEmptyValues ? new Uint8Array(0) : undefined;
   }
 
   #lockOf(error: kvrpcpb.KeyError): kvrpcpb.LockInfo {

@@ -4,13 +4,14 @@ import { InvalidArgumentError, KeyExistsError } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, followSignals, resolveCall } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
-import { copyOf, toBytes, toKeys, toOwnKey, toValue } from '../arguments/bytes.js';
+import { copyOf, toBytes, toKeys, toOwnKey } from '../arguments/bytes.js';
 import { callOptionNames, checkOptions, rejectOptions } from '../arguments/call-options.js';
 import type { TxnRange } from '../arguments/range.js';
 import type { CommitResult, Committer } from '../commit/committer.js';
 import type { TransactionOutcome } from '../commit/outcome.js';
 import type { FlagOp } from '../state/membuffer/key-flags.js';
 import { keyFlags } from '../state/membuffer/key-flags.js';
+import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { Checkpoint } from '../state/membuffer/mem-buffer.js';
 import type { LockFinding, LockTarget } from '../request/pessimistic-lock.js';
 import type { LockKeysOptions, LockWaitOptions, LockSettings, LockedKey } from '../pessimistic/lock-options.js';
@@ -162,12 +163,12 @@ export class Transaction {
     return new TxnPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
   }
 
-  /** Writes a value of at least one byte. Key and value are copied. */
+  /** Writes a value, which may be empty only with `allowEmptyValues`. Key and value are copied. */
   put(key: Bytes, value: Bytes): void;
   put(key: Bytes, value: Bytes, options?: unknown): void {
     rejectOptions(options);
     const bytes = this.#writable(key);
-    this.#own.core.buffer.set(bytes, toValue(value, 'value'), ...this.#noInsert(bytes));
+    this.#own.core.buffer.set(bytes, toBytes(value, 'value'), ...this.#noInsert(bytes));
   }
 
   /**
@@ -181,10 +182,10 @@ export class Transaction {
     const bytes = this.#writable(key);
     const { buffer } = this.#own.core;
     const there = buffer.get(bytes);
-    const copy = toValue(value, 'value');
+    const copy = toBytes(value, 'value');
     const written = there?.value;
     const known = written === undefined && ((there?.flags ?? 0) & keyFlags.lockedValueExists) !== 0;
-    if ((written !== undefined && written.length > 0) || known) {
+    if ((written !== undefined && written !== tombstone) || known) {
       throw new KeyExistsError({ key: bytes }, { redact: this.#own.components.settings.redactKeys });
     }
     // A key that this transaction has deleted is absent, whatever the store says.
@@ -282,10 +283,11 @@ export class Transaction {
     checkOptions(options, lockWaitOptionNames);
     const targets = this.#keys(keys);
     const findings = await this.#lock(targets, options, { returnValues: true });
+    const { core, components } = this.#own;
     return targets.map(({ key }, index) => {
-      const written = this.#own.core.buffer.get(key)?.value;
-      const value = written ?? findings[index]?.value;
-      return value === undefined || value.length === 0 ? undefined : copyOf(value);
+      const value = core.buffer.get(key)?.value ?? findings[index]?.value;
+      if (value === undefined || value === tombstone) return undefined;
+      return value.length > 0 || components.settings.allowEmptyValues ? copyOf(value) : undefined;
     });
   }
 

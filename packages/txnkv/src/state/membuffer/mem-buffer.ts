@@ -12,12 +12,14 @@ export interface MemBufferLimits {
   readonly maxEntryBytes: number;
   /** Maximum size of all keys and values, in bytes. */
   readonly maxTxnBytes: number;
+  /** Whether a value may be empty. @default false */
+  readonly allowEmptyValues?: boolean;
 }
 
 /** An entry of the write buffer. */
 export interface MemEntry {
   readonly key: Uint8Array;
-  /** The value. It is empty for a delete, and `undefined` if the entry has only flags. */
+  /** The value. It is `tombstone` for a delete, and `undefined` if the entry has only flags. */
   readonly value: Uint8Array | undefined;
   /** Bits of `keyFlags`. */
   readonly flags: number;
@@ -43,7 +45,7 @@ interface Undo extends MemEntry {
   readonly before: number;
 }
 
-/** The value that stands for a deletion. */
+/** The value of a delete. Compare by identity: any other empty array is an empty value. */
 export const tombstone: Uint8Array = new Uint8Array(0);
 
 /**
@@ -95,11 +97,13 @@ export class MemBuffer {
   }
 
   /**
-   * Writes a value of at least one byte. Key and value are kept, not copied. Throws `InvalidArgumentError` for an empty value
-   * and `TooLargeError`; then nothing has changed.
+   * Writes a value. Key and value are kept, not copied. Throws `TooLargeError`, or `InvalidArgumentError` for an empty value that is
+   * not allowed. Nothing has changed then.
    */
   set(key: Uint8Array, value: Uint8Array, ...ops: FlagOp[]): void {
-    if (value.length === 0) throw new InvalidArgumentError('value', 'at least 1 byte long', '0 bytes');
+    if (value.length === 0 && this.#limits.allowEmptyValues !== true) {
+      throw new InvalidArgumentError('value', 'at least 1 byte long, unless txn.allowEmptyValues is set', '0 bytes');
+    }
     this.#write(key, value, ops);
   }
 
