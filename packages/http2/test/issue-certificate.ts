@@ -43,6 +43,7 @@ export const extensions = {
   extendedKeyUsage: (usage: keyof typeof usageIds) => extension('551d25', sequence(der(6, usageIds[usage]))),
   host: (name: string) => extension('551d11', sequence(der(0x82, Buffer.from(name)))),
   permittedDomain: (name: string) => extension('551d1e', sequence(der(0xa0, sequence(der(0x82, Buffer.from(name)))))),
+  excludedDomain: (name: string) => extension('551d1e', sequence(der(0xa1, sequence(der(0x82, Buffer.from(name)))))),
   malformed: (id: string) => extension(id, der(5)),
   unknownCritical: extension('2a0304', der(5), true),
 };

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { systemClock } from '@tikv-client/runtime';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { createHttp2Listener, createHttp2Transport, parseAddress } from '../src/index.js';
 import type { ChannelTls, ServerTls } from '../src/index.js';
 import { hostName } from './chain-cases.js';
@@ -76,4 +76,95 @@ test.each([null, 0, ''])('rejectUnauthorized: %j leaves verification on', async 
 test('a checkServer that returns null accepts the server', async () => {
   const checkServer = (() => null) as unknown as ChannelTls['checkServer'];
   expect(await call(await listen({}), { ca: root.cert, checkServer })).toBeUndefined();
+});
+
+describe('server names', () => {
+  const permitting = (domain: string, spec: Partial<CertificateSpec> = { issuer: root }) =>
+    authority('limited', { ...spec, extensions: [extensions.ca(), extensions.permittedDomain(domain)] });
+  const excluding = (domain: string) =>
+    authority('limited', { issuer: root, extensions: [extensions.ca(), extensions.excludedDomain(domain)] });
+  const named = (name: string, issuer = root) => [
+    issue('leaf', { issuer, extensions: [extensions.host(name)] }),
+    issuer,
+  ];
+  const common = (name: string, issuer = root) => [issue(name, { issuer, extensions: [] }), issuer];
+  const dial = async (serverName: string, chain: readonly Issued[], ca = root.cert) =>
+    call(await listen({ cert: chain.map(({ cert }) => cert).join(''), key: chain[0]!.key }), { ca, serverName });
+
+  test.each<[string, string, Issued[]]>([
+    ['a wildcard above one label', 'etcd-0.etcd', named('*.etcd')],
+    ['another case and a final dot', 'DB.corp.test.', named('db.CORP.test')],
+    ['a common name without constraints', 'pd0', common('pd0')],
+    ['a permitted common name', 'db.corp.test', common('*.corp.test', permitting('corp.test'))],
+    [
+      'a wildcard that cannot match the excluded name',
+      'db.corp.test',
+      named('*.corp.test', excluding('a.b.corp.test')),
+    ],
+  ])('accepts %s', async (_title, host, chain) => {
+    expect(await dial(host, chain)).toBeUndefined();
+  });
+
+  test.each<[string, string, Issued[]]>([
+    ['two labels for a wildcard', 'a.b.etcd', named('*.etcd')],
+    ['no label for a wildcard', 'etcd', named('*.etcd')],
+    ['a bare wildcard', 'etcd', named('*')],
+    ['a partial wildcard', 'db.corp.test', named('d*.corp.test')],
+    ['the common name beside a DNS name', 'leaf', named('other')],
+    ['an address in the common name', '127.0.0.1', common('127.0.0.1')],
+  ])('rejects %s', async (_title, host, chain) => {
+    expect(await dial(host, chain)).toMatch(/does not match certificate's altnames/);
+  });
+
+  test.each<[string, string, Issued[]]>([
+    ['a common name with one label', 'pd0', common('pd0', permitting('else.test'))],
+    ['a wildcard common name', 'db.corp.test', common('*.corp.test', permitting('else.test'))],
+    ['a domain of which only subdomains are permitted', 'corp', common('corp', permitting('.corp'))],
+    ['a wildcard that covers an excluded name', 'db.corp.test', named('*.corp.test', excluding('db.corp.test'))],
+  ])('name constraints reject %s', async (_title, host, chain) => {
+    expect(await dial(host, chain)).toMatch(/name constraints of the CA "CN=limited" do not permit/);
+  });
+
+  test('the constraints of a trust anchor count', async () => {
+    const anchor = permitting('else.test', {});
+    expect(await dial('pd0', common('pd0', anchor).slice(0, 1), anchor.cert)).toMatch(/name constraints/);
+  });
+
+  test('an expired copy of a CA does not hide its constraints', async () => {
+    const limited = permitting('else.test');
+    const expired = authority('limited', { issuer: root, keys: limited.keys, validDays: [-2, -1] });
+    expect(await dial('pd0', [common('pd0', limited)[0]!, expired, limited])).toMatch(/name constraints/);
+  });
+});
+
+describe('opensslOnly', () => {
+  // Go ignores the key usage bits of a peer's own certificate, and OpenSSL does not.
+  const odd = issue('odd', {
+    issuer: root,
+    extensions: [extensions.host(hostName), extensions.keyUsage('keyCertSign')],
+  });
+
+  test('makes a client reject what only Go accepts', async () => {
+    const address = await listen({ cert: odd.cert, key: odd.key });
+    expect(await call(address, { ca: root.cert })).toBeUndefined();
+    expect(await call(address, { ca: root.cert, opensslOnly: true })).toMatch(/purpose/);
+  });
+
+  test('makes a server reject what only Go accepts', async () => {
+    const from = ({ cert, key }: Issued) => ({ ca: root.cert, cert, key, opensslOnly: true });
+    expect(await call(await listen({ clientCa: root.cert }), from(odd))).toBeUndefined();
+    const address = await listen({ clientCa: root.cert, opensslOnly: true });
+    expect(await call(address, from(odd))).toBeDefined();
+    expect(await call(address, from(own))).toBeUndefined();
+  });
+
+  test('must be a boolean', async () => {
+    await expect(listen({ opensslOnly: 'false' as unknown as boolean })).rejects.toThrow('tls.opensslOnly');
+  });
+
+  test('still reads the CAs that follow a damaged one', async () => {
+    const damaged = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
+    const ca = authority('other').cert + damaged + root.cert;
+    expect(await call(await listen({}), { ca, opensslOnly: true })).toBeUndefined();
+  });
 });

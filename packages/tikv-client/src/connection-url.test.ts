@@ -26,6 +26,7 @@ describe('a connection URL', () => {
     ['tikv://a/?keyspaceName=shop&', { pd: ['a:2379'], keyspace: 'shop', apiVersion: 'v2' }],
     ['tikv://a?apiVersion=v1ttl&timeoutMs=5', { pd: ['a:2379'], apiVersion: 'v1ttl', timeoutMs: 5 }],
     ['tikv://a?tls=true&atomic=true&zone=a+b', { pd: ['a:2379'], tls: {}, raw: { atomic: true }, zone: 'a+b' }],
+    ['tikv://a?opensslOnly=true', { pd: ['a:2379'], tls: { opensslOnly: true } }],
     ['tikv://a?serverName=pd', { pd: ['a:2379'], tls: { serverName: 'pd' } }],
     ['tikv://a?tls=false', { pd: ['a:2379'] }],
   ])('%j', (url, expected) => {

@@ -26,14 +26,14 @@ const maxPemBytes = 4 * 2 ** 20;
 const textNames = ['keyspace', 'apiVersion', 'zone', 'resourceGroup', 'requestSource'];
 const durationNames = ['timeoutMs', 'startTimeoutMs', 'attemptTimeoutMs'];
 const fileNames = ['ca', 'cert', 'key'];
-const names = [...textNames, ...durationNames, ...fileNames, 'serverName', 'tls', 'atomic'];
+const names = [...textNames, ...durationNames, ...fileNames, 'serverName', 'opensslOnly', 'tls', 'atomic'];
 
 /**
  * Converts a connection URL, `tikv://host[:port][,host[:port]…][?name=value&…]`, to client options. The port defaults to 2379.
  *
- * The parameters are `keyspace`, `apiVersion`, `ca`, `cert`, `key`, `serverName`, `tls`, `timeoutMs`, `startTimeoutMs`,
- * `attemptTimeoutMs`, `zone`, `resourceGroup`, `requestSource` and `atomic`. `ca`, `cert` and `key` are paths of PEM files. They are read
- * now, and again for each new connection.
+ * The parameters are `keyspace`, `apiVersion`, `ca`, `cert`, `key`, `serverName`, `opensslOnly`, `tls`, `timeoutMs`,
+ * `startTimeoutMs`, `attemptTimeoutMs`, `zone`, `resourceGroup`, `requestSource` and `atomic`. `ca`, `cert` and `key` are paths of
+ * PEM files. They are read now, and again for each new connection.
  *
  * @throws ConfigError for a malformed URL, an unknown parameter or an unreadable file. Errors never quote a host or a value.
  * @example
@@ -151,13 +151,15 @@ function toBoolean(name: string, value: string): boolean {
 
 function toTls(parameters: ReadonlyMap<string, string>): ChannelTls | undefined {
   const serverName = parameters.get('serverName');
-  const isImplied = serverName !== undefined || fileNames.some((name) => parameters.has(name));
+  const opensslOnly = toBoolean('opensslOnly', parameters.get('opensslOnly') ?? 'false');
+  const isImplied = serverName !== undefined || opensslOnly || fileNames.some((name) => parameters.has(name));
   if (!toBoolean('tls', parameters.get('tls') ?? String(isImplied))) {
-    if (isImplied) throw new ConfigError('url.tls', 'cannot be false together with ca, cert, key or serverName');
+    if (isImplied)
+      throw new ConfigError('url.tls', 'cannot be false together with ca, cert, key, serverName or opensslOnly');
     return undefined;
   }
   if (parameters.has('cert') !== parameters.has('key')) throw new ConfigError('url', 'needs cert and key together');
-  const tls: ChannelTls = serverName === undefined ? {} : { serverName };
+  const tls: ChannelTls = { ...(serverName !== undefined && { serverName }), ...(opensslOnly && { opensslOnly }) };
   for (const [name, given] of parameters) {
     if (!fileNames.includes(name)) continue;
     // The working directory may change before the next connection.

@@ -33,7 +33,7 @@ export interface TikvClientOptions {
   readonly apiVersion?: ApiVersion | undefined;
   /** Keyspace name. Needs `apiVersion: 'v2'`. @default 'DEFAULT' */
   readonly keyspace?: string | undefined;
-  /** `{ ca, cert, key, serverName }`, with the certificates and key as PEM. @default plain text */
+  /** `{ ca, cert, key, serverName, opensslOnly }`, with the certificates and key as PEM. @default plain text */
   readonly tls?: ChannelTls | undefined;
   /**
    * Maps the addresses that PD advertises to reachable ones, for a cluster in Docker or behind port forwards:
@@ -151,7 +151,7 @@ export const depNames = {
   http: true,
 } as const;
 
-const tlsFields = new Set(['ca', 'cert', 'key', 'serverName']);
+const tlsFields = new Set(['ca', 'cert', 'key', 'serverName', 'opensslOnly']);
 
 /**
  * Validates all options, including nested ones, and fills in the defaults.
@@ -244,7 +244,10 @@ function checkTls(tls: unknown): void {
   if (typeof tls !== 'object' || tls === null) throw new ConfigError('tls', 'must be an object');
   refuseUnknown(tls, tlsFields, 'tls.');
   for (const [name, value] of Object.entries(tls) as [string, unknown][]) {
-    if (value !== undefined && typeof value !== 'string' && !types.isUint8Array(value)) {
+    if (name === 'opensslOnly') {
+      if (value !== undefined && typeof value !== 'boolean')
+        throw new ConfigError('tls.opensslOnly', 'must be a boolean');
+    } else if (value !== undefined && typeof value !== 'string' && !types.isUint8Array(value)) {
       throw new ConfigError(`tls.${name}`, 'must be PEM text');
     }
   }

@@ -1,5 +1,13 @@
 // The transport seam: gRPC channels and servers, HTTP on the same port, an in-memory network.
-export { StatusCode, StatusError, commonName, describeStatus, formatAddress, parseAddress } from '@tikv-client/http2';
+export {
+  StatusCode,
+  StatusError,
+  commonName,
+  describeStatus,
+  formatAddress,
+  isValidForHost,
+  parseAddress,
+} from '@tikv-client/http2';
 export type {
   Channel,
   ChannelOptions,

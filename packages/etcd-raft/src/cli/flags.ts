@@ -219,6 +219,9 @@ const allTls = {
   'tls-min-version': text('VERSION', 'Oldest TLS version to accept: TLS1.2 or TLS1.3.', 'TLS1.2'),
   'tls-max-version': text('VERSION', 'Newest TLS version to use: TLS1.2 or TLS1.3. Default: no limit'),
   'cipher-suites': text('NAME,...', 'Allowed TLS 1.2 cipher suites, by their names in Go.'),
+  'tls-openssl-only': boolean(
+    'Reject every certificate chain that OpenSSL rejects. By default, a chain that Go would accept is accepted too.',
+  ),
   'self-signed-cert-validity': integer(
     'YEARS',
     'Validity of the certificates that --auto-tls and --peer-auto-tls generate.',

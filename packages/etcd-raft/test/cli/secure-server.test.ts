@@ -137,12 +137,14 @@ test('a member warns at its start about a certificate that others will reject', 
     notAfterDate: new Date(86_400_000),
     extensions: [{ name: 'extKeyUsage', clientAuth: true }],
   });
-  await write({ ...certificates, server: { cert, key } });
+  await write({ ...certificates, server: { cert: `${cert}\n${cert}`, key } });
   const server = run();
   await endpointOf(server);
   expect(server.lines.filter((line) => line.includes('may be rejected'))).toEqual([
     expect.stringContaining('it expired on Jan  2 00:00:00 1970'),
     expect.stringContaining('lacks serverAuth'),
+    expect.stringContaining('in its chain: it expired'),
+    expect.stringContaining('in its chain: its extended key usage lacks serverAuth'),
   ]);
 });
 

@@ -51,6 +51,7 @@ const tlsNames = new Set([
   'minVersion',
   'maxVersion',
   'ciphers',
+  'opensslOnly',
 ]);
 
 /**

@@ -1,8 +1,9 @@
 import { isIP } from 'node:net';
 import type { Socket } from 'node:net';
-import { checkServerIdentity, connect } from 'node:tls';
+import { connect } from 'node:tls';
 import type { SecureContext, TLSSocket } from 'node:tls';
 import { RenewedTls } from '../protocol/renewed-tls.js';
+import { checkServerName } from '../tls/server-name.js';
 import { TlsContext, verifyWithOpenSsl } from '../tls/tls-context.js';
 import type { ChannelTls } from './channel.js';
 
@@ -11,7 +12,7 @@ export interface TlsTarget extends Pick<ChannelTls, 'serverName' | 'checkServer'
   /** The context with the trust anchors and the client certificate. */
   readonly context: SecureContext;
   /** The verifier of the server's chain. @default only OpenSSL's verification */
-  readonly verifier?: Pick<TlsContext, 'verifyPeer'> | undefined;
+  readonly verifier?: (Pick<TlsContext, 'verifyPeer'> & Partial<Pick<TlsContext, 'serverIssuers'>>) | undefined;
   /** The host to verify, unless `serverName` is set. */
   readonly host: string;
 }
@@ -88,7 +89,8 @@ function verifyServer(socket: TLSSocket, name: string, { verifier, checkServer }
   const { presented, error } = verifier?.verifyPeer(socket, 'server') ?? verifyWithOpenSsl(socket);
   if (error !== undefined) return error;
   const certificate = presented[0]!;
-  return checkServerIdentity(name, certificate.toLegacyObject()) ?? checkServer?.(certificate);
+  const issuers = () => verifier?.serverIssuers?.(socket, presented) ?? presented.slice(1);
+  return checkServerName(certificate, name, issuers) ?? checkServer?.(certificate);
 }
 
 /**

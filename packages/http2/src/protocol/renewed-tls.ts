@@ -1,9 +1,9 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import type { SecureContextOptions } from 'node:tls';
-import { ConfigError } from '@tikv-client/errors';
+import { ConfigError, describeValue } from '@tikv-client/errors';
 import { pemOf } from './pem.js';
 
-/** Restrictions on TLS versions and cipher suites. */
+/** Restrictions on TLS versions, cipher suites and certificate chains. */
 export interface TlsLimits {
   /** The oldest TLS version to accept: `'TLSv1.2'` or `'TLSv1.3'`. @default 'TLSv1.2' */
   readonly minVersion?: 'TLSv1.2' | 'TLSv1.3' | undefined;
@@ -11,10 +11,15 @@ export interface TlsLimits {
   readonly maxVersion?: 'TLSv1.2' | 'TLSv1.3' | undefined;
   /** The allowed cipher suites, as OpenSSL names separated by colons. @default Node's list */
   readonly ciphers?: string | undefined;
+  /**
+   * Whether a chain that OpenSSL rejects stays rejected. Otherwise this package searches for a chain that Go would accept.
+   * @default false
+   */
+  readonly opensslOnly?: boolean | undefined;
 }
 
 /** What a secure context is built from. */
-type ContextOptions = SecureContextOptions & Pems;
+type ContextOptions = SecureContextOptions & Pems & Pick<TlsLimits, 'opensslOnly'>;
 
 interface Pems {
   readonly ca: string | undefined;
@@ -44,13 +49,16 @@ export class RenewedTls<Made> {
     make: (options: ContextOptions) => Made,
     onRefused: (error: unknown) => void,
   ) {
-    const { minVersion, maxVersion, ciphers } = tls;
+    const { minVersion, maxVersion, ciphers, opensslOnly } = tls;
+    if (opensslOnly !== undefined && typeof opensslOnly !== 'boolean') {
+      throw new ConfigError('tls.opensslOnly', `must be a boolean, got ${describeValue(opensslOnly)}`);
+    }
     const text = (name: 'ca' | 'clientCa' | 'cert' | 'key'): string | undefined => {
       const value = tls[name];
       return value === undefined ? undefined : pemOf(`tls.${name}`, value).toString();
     };
     this.#read = () => ({ ca: text(caField), cert: text('cert'), key: text('key') });
-    this.#make = (pems) => make({ ...pems, minVersion, maxVersion, ciphers });
+    this.#make = (pems) => make({ ...pems, minVersion, maxVersion, ciphers, opensslOnly });
     this.#onRefused = onRefused;
     this.#pems = this.#read();
     this.#made = this.#makeOf(this.#pems);

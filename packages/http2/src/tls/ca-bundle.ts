@@ -10,7 +10,7 @@ export function readBundle(pem: string): X509Certificate[] {
 /**
  * Removes each certificate that closes a cycle of issuers, such as the second of two CAs that cross-sign each other.
  * Node follows issuers through the trust store without detecting cycles, and would block the event loop forever.
- * The first certificate is always kept.
+ * The first certificate is always kept. Damaged blocks are removed too, because OpenSSL stops reading at the first.
  */
 export function withoutCycles(pem: string): string {
   const kept: X509Certificate[] = [];
@@ -26,7 +26,8 @@ export function withoutCycles(pem: string): string {
   };
   return pem.replaceAll(certificateBlock, (block) => {
     const certificate = parse(block);
-    if (certificate === undefined || certificate.checkIssued(certificate)) return block;
+    if (certificate === undefined) return '';
+    if (certificate.checkIssued(certificate)) return block;
     if (leadsTo(certificate.issuer, certificate.subject)) return '';
     kept.push(certificate);
     return block;

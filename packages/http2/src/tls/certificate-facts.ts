@@ -49,19 +49,24 @@ export function readFacts(certificate: X509Certificate): CertificateFacts | unde
   }
 }
 
+/** A certificate's extensions. Throws if the certificate is not DER. */
+export function readExtensions(certificate: X509Certificate): { id: string; isCritical: boolean; value: Buffer }[] {
+  const [body] = readSequence(certificate.raw);
+  const list = readElements(body!.content).find(({ tag }) => tag === tags.extensions);
+  return (list === undefined ? [] : readSequence(list.content)).map(({ content }) => {
+    const parts = readElements(content);
+    const isCritical = parts.length === 3 && hex(parts[1]!) !== '00';
+    return { id: hex(parts[0]!), isCritical, value: parts.at(-1)!.content };
+  });
+}
+
 function parse(certificate: X509Certificate): CertificateFacts | undefined {
   const [body, algorithm] = readSequence(certificate.raw);
-  const fields = readElements(body!.content).filter(({ tag }) => tag !== tags.version);
-  const [, , issuer, , subject] = fields;
+  const [, , issuer, , subject] = readElements(body!.content).filter(({ tag }) => tag !== tags.version);
   const extensions = new Map<string, Buffer>();
-  const list = fields.find(({ tag }) => tag === tags.extensions);
-  for (const { content } of list === undefined ? [] : readSequence(list.content)) {
-    const parts = readElements(content);
-    const id = hex(parts[0]!);
-    const isCritical = parts.length === 3 && hex(parts[1]!) !== '00';
+  for (const { id, isCritical, value } of readExtensions(certificate)) {
     if (extensions.has(id) || constraintExtensions.has(id)) return undefined;
     if (isCritical && !supportedExtensions.has(id)) return undefined;
-    const value = parts.at(-1)!.content;
     if (valueTags.has(id) && readElements(value)[0]?.tag !== valueTags.get(id)) return undefined;
     extensions.set(id, value);
   }

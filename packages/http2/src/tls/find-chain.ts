@@ -50,7 +50,14 @@ export function findChain(
   return extend([leaf])?.map(({ certificate }) => certificate);
 }
 
+/** Whether `now`, in milliseconds since 1970, is within a certificate's validity period. */
+export function isCurrent({ validFrom, validTo }: X509Certificate, now: number): boolean {
+  return Date.parse(validFrom) <= now && now <= Date.parse(validTo);
+}
+
 function isUsable({ certificate, extendedKeyUsages }: CertificateFacts, role: TlsRole, now: number): boolean {
-  const isCurrent = Date.parse(certificate.validFrom) <= now && now <= Date.parse(certificate.validTo);
-  return isCurrent && (extendedKeyUsages?.some((usage) => usage === usageOf[role] || usage === anyUsage) ?? true);
+  return (
+    isCurrent(certificate, now) &&
+    (extendedKeyUsages?.some((usage) => usage === usageOf[role] || usage === anyUsage) ?? true)
+  );
 }

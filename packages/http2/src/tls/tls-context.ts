@@ -1,11 +1,11 @@
 import { X509Certificate } from 'node:crypto';
-import { createSecureContext } from 'node:tls';
+import { createSecureContext, rootCertificates } from 'node:tls';
 import type { DetailedPeerCertificate, SecureContext, SecureContextOptions, TLSSocket } from 'node:tls';
 import { systemClock } from '@tikv-client/runtime';
 import { readBundle, withoutCycles } from './ca-bundle.js';
 import { readFacts } from './certificate-facts.js';
 import type { CertificateFacts } from './certificate-facts.js';
-import { findChain } from './find-chain.js';
+import { findChain, isCurrent } from './find-chain.js';
 import type { TlsRole } from './find-chain.js';
 
 /** Node's only way to get OpenSSL's verdict as an error. Its types omit it. */
@@ -20,6 +20,12 @@ export interface PeerVerification {
   readonly error: Error | undefined;
 }
 
+/** Node's options, with the trust anchors as text and the option `opensslOnly` of `TlsLimits`. */
+export interface TlsContextOptions extends SecureContextOptions {
+  readonly ca?: string | undefined;
+  readonly opensslOnly?: boolean | undefined;
+}
+
 /**
  * The certificates of one side of a connection. It trusts the same peers as a Go program with the same files: every
  * certificate in `ca` is a trust anchor, whether it is self-signed or not.
@@ -27,11 +33,13 @@ export interface PeerVerification {
 export class TlsContext {
   readonly secureContext: SecureContext;
   readonly #ca: string | undefined;
+  readonly #opensslOnly: boolean;
   #anchors: readonly CertificateFacts[] | undefined;
 
-  constructor(options: SecureContextOptions & { readonly ca?: string | undefined }) {
+  constructor({ opensslOnly = false, ...options }: TlsContextOptions) {
     const { ca } = options;
     this.#ca = ca;
+    this.#opensslOnly = opensslOnly;
     const trust = ca === undefined ? {} : { ca: withoutCycles(ca), allowPartialTrustChain: holdsOnlyCas(ca) };
     this.secureContext = createSecureContext({ ...options, ...trust });
   }
@@ -39,7 +47,7 @@ export class TlsContext {
   /** Verifies the peer's chain after the handshake. OpenSSL goes first, and `findChain` tries the chains it skipped. */
   verifyPeer(socket: TLSSocket, role: TlsRole): PeerVerification {
     const { presented, error } = verifyWithOpenSsl(socket);
-    if (error === undefined) return { presented, error };
+    if (error === undefined || this.#opensslOnly) return { presented, error };
     return { presented, error: this.#findChain(presented, role) === undefined ? error : undefined };
   }
 
@@ -49,6 +57,31 @@ export class TlsContext {
    */
   clientChain(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
     return this.#findChain(presented, 'client') ?? sentCertificates(socket);
+  }
+
+  /**
+   * Returns CAs that include all issuers of a trusted server. These are the issuers in `presented` if they form a valid
+   * chain. Otherwise the server may have sent a decoy to hide a constrained CA, so every possible issuer is returned.
+   */
+  serverIssuers(socket: TLSSocket, presented: readonly X509Certificate[]): readonly X509Certificate[] {
+    if (this.#isSignedChain(presented)) return presented.slice(1);
+    const found = this.#opensslOnly ? undefined : this.#findChain(presented, 'server');
+    if (found !== undefined) return found.slice(1);
+    const anchors = readBundle(this.#ca ?? '');
+    const issuers = new Set([...presented, ...sentCertificates(socket)]);
+    for (const one of issuers) for (const anchor of anchors) if (one.checkIssued(anchor)) issuers.add(anchor);
+    return [...issuers].slice(1);
+  }
+
+  /** Whether each certificate is signed by the next, a current CA, and the last one is a trust anchor. */
+  #isSignedChain(chain: readonly X509Certificate[]): boolean {
+    const now = systemClock.now();
+    const last = chain.at(-1)!.raw.toString('base64');
+    const bundles = this.#ca === undefined ? rootCertificates : [this.#ca];
+    return (
+      bundles.some((pem) => pem.replaceAll(/\s/g, '').includes(last)) &&
+      chain.slice(1).every((issuer, at) => issuer.ca && isCurrent(issuer, now) && chain[at]!.verify(issuer.publicKey))
+    );
   }
 
   #findChain(presented: readonly X509Certificate[], role: TlsRole): X509Certificate[] | undefined {

@@ -44,7 +44,8 @@ async function openChannels(discovery: RegistryDiscovery, clock: Clock): Promise
   const read = async (path: string) => (path === '' ? undefined : readFile(path));
   const [ca, cert, key] = await Promise.all([files.ca, files.cert, files.key].map(read));
   const options: ChannelOptions = { connectTimeoutMs, keepaliveTimeMs, keepaliveTimeoutMs };
-  const secure: ChannelOptions = { ...options, tls: { ca, cert, key, rejectUnauthorized: verifiesServer } };
+  const tls = { ca, cert, key, rejectUnauthorized: verifiesServer, opensslOnly: discovery.opensslOnly };
+  const secure: ChannelOptions = { ...options, tls };
   const transport = createGrpcTransport({ clock });
   return discovery.endpoints.map((endpoint) => {
     const speaksTls = /^(?:https|unixs):/.test(endpoint) || (isSecure && !endpoint.startsWith('http://'));

@@ -17,6 +17,7 @@ export interface RegistryDiscovery {
   /** Endpoints that do not say it speak TLS. */
   readonly isSecure: boolean;
   readonly verifiesServer: boolean;
+  readonly opensslOnly: boolean;
   readonly connectTimeoutMs: number;
   readonly requestTimeoutMs: number;
   readonly keepaliveTimeMs: number;
@@ -72,6 +73,7 @@ export function discoveryOf(values: GivenFlags['values']): Discovery | undefined
       !verifiesServer ||
       Object.values(files).some((file) => file !== ''),
     verifiesServer,
+    opensslOnly: isTrue(values['tls-openssl-only']),
     connectTimeoutMs: durationMs(values['discovery-dial-timeout'])!,
     requestTimeoutMs: durationMs(values['discovery-request-timeout'])!,
     keepaliveTimeMs: durationMs(values['discovery-keepalive-time'])!,

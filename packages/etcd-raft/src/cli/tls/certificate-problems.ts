@@ -23,13 +23,21 @@ export function certificateProblems(
 }
 
 function problemsOf(file: string, usages: readonly Usage[], now: number): Problem[] {
-  let certificate: X509Certificate;
+  let chain: X509Certificate[];
   try {
-    certificate = new X509Certificate(readFileSync(file));
+    const blocks = readFileSync(file, 'latin1').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
+    chain = (blocks ?? []).map((block) => new X509Certificate(block));
   } catch {
     // Opening the port reports a file that cannot be read.
     return [];
   }
+  return chain.flatMap((certificate, at) => {
+    const prefix = at === 0 ? '' : `CA ${JSON.stringify(certificate.subject)} in its chain: `;
+    return reasonsOf(certificate, usages, now).map((reason) => ({ file, reason: prefix + reason }));
+  });
+}
+
+function reasonsOf(certificate: X509Certificate, usages: readonly Usage[], now: number): string[] {
   const { validFrom, validTo } = certificate;
   // Node calls the extended key usages `keyUsage`. It is undefined if they are not restricted.
   const allowed = certificate.keyUsage as readonly string[] | undefined;
@@ -40,5 +48,5 @@ function problemsOf(file: string, usages: readonly Usage[], now: number): Proble
     ...(now > Date.parse(validTo) ? [`it expired on ${validTo}`] : []),
     ...(now < Date.parse(validFrom) ? [`it is not valid before ${validFrom}`] : []),
     ...missing.map((usage) => `its extended key usage lacks ${usage}`),
-  ].map((reason) => ({ file, reason }));
+  ];
 }

@@ -12,6 +12,7 @@ beforeAll(async () => {
   const altNames = [
     { type: 2, value: 'm1.example' },
     { type: 2, value: '*.members.example' },
+    { type: 2, value: '*.etcd' },
     { type: 7, ip: '10.0.0.1' },
   ] as const;
   const made = await generate(subject, {
@@ -27,6 +28,8 @@ beforeAll(async () => {
 describe('whom a port takes', () => {
   test.each<[readonly string[], readonly string[], boolean]>([
     [[], [], true],
+    [[], ['etcd-0.etcd'], true],
+    [[], ['.example'], false],
     [['m2', 'm1'], [], true],
     [['m1.example'], [], false],
     [[], ['m1.example'], true],
@@ -55,7 +58,7 @@ describe('a certificate counts where it belongs', () => {
   test('and nowhere else, unless it names no host', async () => {
     const refused = requireOrigin(certificate, '10.0.0.4', hostNames);
     await expect(refused).rejects.toThrow(
-      'tls: "10.0.0.4" does not match any of DNSNames ["m1.example" "*.members.example"]',
+      'tls: "10.0.0.4" does not match any of DNSNames ["m1.example" "*.members.example" "*.etcd"]',
     );
     await requireOrigin(unbound, '10.0.0.4', hostNames);
   });

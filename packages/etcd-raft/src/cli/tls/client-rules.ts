@@ -1,7 +1,6 @@
 import { SubjectAlternativeNameExtension, X509Certificate as ParsedCertificate } from '@peculiar/x509';
-import { commonName } from '@tikv-client/transport';
+import { commonName, isValidForHost } from '@tikv-client/transport';
 import type { X509Certificate } from 'node:crypto';
-import { isIP } from 'node:net';
 
 /** Whom a port takes, of those whose certificates are good as such. Lists are of alternatives; an empty one rules nothing out. */
 export interface ClientRules {
@@ -29,7 +28,7 @@ export function notAllowedError(certificate: X509Certificate, { names, hosts }: 
 
 export function isAllowed(certificate: X509Certificate, { names, hosts }: ClientRules): boolean {
   if (names.length > 0) return names.includes(commonName(certificate.toLegacyObject()));
-  return hosts.length === 0 || hosts.some((host) => isFor(certificate, host));
+  return hosts.length === 0 || hosts.some((host) => isValidForHost(certificate, host));
 }
 
 /** Rejects for a certificate that names hosts or addresses, none of which `address` is. */
@@ -41,7 +40,7 @@ export async function requireOrigin(
   const names = new ParsedCertificate(certificate.raw).getExtension(SubjectAlternativeNameExtension)?.names.items ?? [];
   const hosts = names.filter(({ type }) => type === 'dns').map(({ value }) => value);
   if (hosts.length === 0 && !names.some(({ type }) => type === 'ip')) return;
-  if (isFor(certificate, address)) return;
+  if (isValidForHost(certificate, address)) return;
   // In the words of etcd, which people look for.
   if (hosts.length === 0) {
     const addresses = names.filter(({ type }) => type === 'ip').map(({ value }) => value);
@@ -55,10 +54,4 @@ export async function requireOrigin(
   }
   const listed = hosts.map((host) => JSON.stringify(host)).join(' ');
   throw new Error(`tls: ${JSON.stringify(address)} does not match any of DNSNames [${listed}]`);
-}
-
-function isFor(certificate: X509Certificate, host: string): boolean {
-  // As in Go, the common name is no name of a host.
-  const found = isIP(host) === 0 ? certificate.checkHost(host, { subject: 'never' }) : certificate.checkIP(host);
-  return found !== undefined;
 }

@@ -139,5 +139,5 @@ function limitsOf(values: GivenFlags['values']): TlsLimits {
   if (minVersion === 'TLSv1.3' && suites.length > 0) {
     throw new FlagError('cipher suites cannot be configured when only TLS1.3 is enabled');
   }
-  return { minVersion, maxVersion, ciphers: cipherList(suites) };
+  return { minVersion, maxVersion, ciphers: cipherList(suites), opensslOnly: isTrue(values['tls-openssl-only']) };
 }
