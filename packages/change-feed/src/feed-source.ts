@@ -2,12 +2,17 @@ import type { KeyspaceCodec } from '@tikv-client/codec';
 import { FutureTimestampError, InvalidArgumentError, TooLargeError, TxnAbortedByGcError } from '@tikv-client/errors';
 import type { CallLimits } from '@tikv-client/runtime';
 import { followSignals, resolveCall } from '@tikv-client/runtime';
-import type { ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from './api/change-feed.js';
+import type { Change, ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from './api/change-feed.js';
 import { FeedState } from './core/feed-state.js';
 import { includesRKeys } from './core/range-table.js';
 import type { Span } from './core/range-table.js';
-import { toBytes, toText } from './core/stored-change.js';
-import type { FeedDeps, FeedLocks } from './api/feed-deps.js';
+import { Positions, copying } from './core/position.js';
+import type { StoredChange } from './core/stored-change.js';
+import { toBytes, toChange, toChangeOrError, toText } from './core/stored-change.js';
+import type { FeedDeps, FeedLocks, FeedScan } from './api/feed-deps.js';
+import type { FollowOptions } from './api/follow-options.js';
+import { checkFollowOptions } from './api/follow-options.js';
+import { Follower } from './shell/follower.js';
 import { OpenFeed } from './shell/open-feed.js';
 import { Protection } from './shell/protection.js';
 import type { WatchOptions } from './api/watch-options.js';
@@ -35,51 +40,72 @@ export interface FeedSource {
    * `ChangeFeed`.
    */
   watch<K = Uint8Array, V = Uint8Array>(request: FeedRequest<K, V>, options?: WatchOptions): Promise<ChangeFeed<K, V>>;
+  /** Copies a range with `scan` and follows it. See `TxnClient.follow`. */
+  follow<K = Uint8Array, V = Uint8Array>(
+    request: Omit<FeedRequest<K, V>, 'after'> & { readonly scan: FeedScan },
+    options: FollowOptions<Change<K, V>>,
+  ): Promise<never>;
   /** Returns the state of every open feed. */
   debugSnapshot(): ChangeFeedSnapshot[];
 }
+
+type OpenFeeds = Set<Pick<ChangeFeed, 'debugSnapshot'>>;
 
 const asBytes: ChangeDecoder<Uint8Array, Uint8Array> = { key: (bytes) => bytes, value: (bytes) => bytes };
 
 /** Creates a source of feeds. Applications use `client.txn.watch` and `client.raw.watch` of `tikv-client` instead. */
 export function createFeedSource(deps: FeedDeps): FeedSource {
-  const open = new Set<Pick<ChangeFeed, 'debugSnapshot'>>();
+  const open: OpenFeeds = new Set();
   return {
     watch: async (request, options) => watch(deps, open, request, options),
+    follow: async (request, options) => follow(deps, open, request, options),
     debugSnapshot: () => Array.from(open, (feed) => feed.debugSnapshot()),
   };
 }
 
 async function watch<K, V>(
   deps: FeedDeps,
-  open: Set<Pick<ChangeFeed, 'debugSnapshot'>>,
+  open: OpenFeeds,
   request: FeedRequest<K, V>,
   options: WatchOptions | undefined,
 ): Promise<ChangeFeed<K, V>> {
   const { codec, clock, cache } = deps;
-  const { after: given = request.after, progress, protect, bufferBytes } = resolveWatchOptions(options);
-  const range = { start: toText(request.start), end: toText(request.end) };
-  checkWatchable(range, codec);
+  const { progress, previous, deliversErrors, protect, autoAcknowledge, bufferBytes } = resolveWatchOptions(options);
+  const { range, positions, convert } = prepare(deps, request, deliversErrors);
+  const given = options?.after === undefined ? request.after : positions.timestampOf('options.after', options.after);
   const { deadline, signal: callerSignal } = resolveCall(clock, options, deps.timeoutMs, InvalidArgumentError.of);
   const { signal, release } = followSignals(callerSignal, cache.closing);
   const limits = { deadline, signal };
-  const { decoder = asBytes as ChangeDecoder<K, V>, locks } = request;
+  const { locks } = request;
+  const bounds = { start: toBytes(range.start), end: toBytes(range.end) };
 
   async function start(after: bigint, protection: Protection | undefined): Promise<ChangeFeed<K, V>> {
     signal.throwIfAborted();
-    const state = new FeedState({ range, prefix: codec.prefix, after, bufferBytes });
+    const state = new FeedState({ range, prefix: codec.prefix, after, bufferBytes, previous });
     const lifetime = followSignals(callerSignal, cache.closing);
     const onEnd = (): void => {
       lifetime.release();
       open.delete(feed);
     };
-    const feed = new OpenFeed({ state, decoder, progress, protection, locks, signal: lifetime.signal, onEnd }, deps);
+    const parts = { state, convert, positions, progress, protection, autoAcknowledge, locks };
+    const feed = new OpenFeed({ ...parts, signal: lifetime.signal, onEnd }, deps);
     open.add(feed);
-    // Stores stamp raw writes with timestamps fetched seconds ago. Until they have resolved past the start, a write
-    // made after this call returns could be stamped before the start and never be delivered.
-    const mustPassStart = codec.mode === 'raw' && given === undefined;
+    // A write made after this call returns must not be stamped before the start, or it would never be delivered. Stores
+    // stamp raw writes with timestamps fetched seconds ago, and a commit with `causalConsistency` just above their
+    // `max_ts`. A resolved timestamp past the start rules out both. Raising `max_ts` is only faster, so it may fail.
+    let mustPassStart = codec.mode === 'raw' ? given === undefined : locks?.raiseMaxTs !== undefined;
+    const raising = new AbortController();
+    const onRaised = (): void => {
+      mustPassStart = false;
+      feed.wake();
+    };
+    locks?.raiseMaxTs?.(bounds, after, { deadline, signal: raising.signal }).then(onRaised, () => undefined);
     const isRegistered = (): boolean => state.isFull || state.verifiedParts === state.table.parts.length;
-    await feed.start(() => (mustPassStart ? state.resolvedTs > after : isRegistered()), limits);
+    try {
+      await feed.start(() => (mustPassStart ? state.resolvedTs > after : isRegistered()), limits);
+    } finally {
+      raising.abort();
+    }
     return feed;
   }
 
@@ -94,13 +120,49 @@ async function watch<K, V>(
       } catch (error) {
         if (!isFirst || !(error instanceof TooLargeError) || locks === undefined) throw error;
         // The locks of a large transaction whose client has crashed would overflow every scan.
-        if (!(await locks.resolveAbandoned({ start: toBytes(range.start), end: toBytes(range.end) }, limits)))
-          throw error;
+        if (!(await locks.resolveAbandoned(bounds, limits))) throw error;
       }
     }
   } finally {
     release();
   }
+}
+
+async function follow<K, V>(
+  deps: FeedDeps,
+  open: OpenFeeds,
+  request: FeedRequest<K, V> & { readonly scan: FeedScan },
+  options: FollowOptions<Change<K, V>>,
+): Promise<never> {
+  checkFollowOptions(options);
+  const { after, previous, bufferBytes, decodeErrors } = options;
+  const shared = { previous, bufferBytes, decodeErrors, progress: true };
+  const { protect, deliversErrors } = resolveWatchOptions({ ...shared, protect: options.protect });
+  const { positions, convert } = prepare(deps, request, deliversErrors);
+  const saved = after === undefined ? 'start' : positions.read('options.after', after);
+  const limits = resolveCall(deps.clock, options, Infinity, InvalidArgumentError.of);
+  const { signal, release } = followSignals(limits.signal, deps.cache.closing);
+  const watchFrom = async (timestamp: bigint): Promise<ChangeFeed<K, V>> =>
+    watch(deps, open, request, { ...shared, after: timestamp, signal, timeoutMs: Infinity });
+  const parts = { callbacks: options, positions, protect, watch: watchFrom, scan: request.scan, convert, signal };
+  try {
+    return await new Follower(saved === copying ? 'interruptedCopy' : saved, parts, deps).run();
+  } finally {
+    release();
+  }
+}
+
+/** Checks a request's range, and derives what feeds and consumers share. Views widen the type of changes with errors. */
+function prepare<K, V>(
+  { clusterId, codec }: FeedDeps,
+  { start, end, decoder = asBytes as ChangeDecoder<K, V> }: FeedRequest<K, V>,
+  deliversErrors: boolean,
+): { range: Span; positions: Positions; convert: (stored: StoredChange) => Change<K, V> } {
+  const range = { start: toText(start), end: toText(end) };
+  checkWatchable(range, codec);
+  const convert = (stored: StoredChange): Change<K, V> =>
+    deliversErrors ? (toChangeOrError(stored, decoder) as Change<K, V>) : toChange(stored, decoder);
+  return { range, positions: new Positions({ clusterId, codec, range }), convert };
 }
 
 /** Rejects the feeds that would crash a store, or could not work. */

@@ -52,9 +52,9 @@ describe('Matcher', () => {
       ['k=2 (old)'],
     ],
     [
-      'a repeated prewrite without a value does not',
+      'a repeated prewrite with an empty value does too',
       [initialized, prewrite('k', 11, '1'), prewrite('k', 11, ''), commit('k', 11, 12, '')],
-      ['k=1'],
+      ['k='],
     ],
     [
       'a commit keeps its own operation',
@@ -90,9 +90,9 @@ describe('Matcher', () => {
       ['k=v'],
     ],
     [
-      'a heartbeat without a value overtakes the scan',
+      'an empty value overtakes the older one of the scan',
       [prewrite('k', 11, ''), commit('k', 11, 12, ''), prewrite('k', 11, 'v'), initialized],
-      ['k=v'],
+      ['k='],
     ],
     [
       'a short value in the commit settles two prewrites',

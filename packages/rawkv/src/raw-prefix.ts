@@ -1,4 +1,11 @@
-import type { ChangeDecoder, ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
+import type {
+  Change,
+  ChangeDecoder,
+  ChangeFeed,
+  FeedSource,
+  UndecodableChange,
+  WatchOptions,
+} from '@tikv-client/change-feed';
 import { PrefixView } from '@tikv-client/codec';
 import type {
   KeyBounds,
@@ -81,9 +88,13 @@ export class RawPrefix<V, K extends string | TupleKey = string> extends PrefixVi
 
   /**
    * Opens a feed of the changes to this view, or to its keys from `start` to `end`. See `RawClient.watch`. A key or value
-   * that cannot be decoded ends the feed with `DecodeError`.
+   * that cannot be decoded ends the feed with `DecodeError`, unless `decodeErrors` is `'deliver'`.
    */
-  async watch(options: WatchOptions & KeyBounds<K> = {}): Promise<ChangeFeed<K, V>> {
+  watch(
+    options: WatchOptions & KeyBounds<K> & { readonly decodeErrors: 'deliver' },
+  ): Promise<ChangeFeed<K, V, Change<K, V> | UndecodableChange<K, V>>>;
+  watch(options?: WatchOptions & KeyBounds<K>): Promise<ChangeFeed<K, V>>;
+  async watch(options: WatchOptions & KeyBounds<K> = {}): Promise<ChangeFeed<K, V, unknown>> {
     if (!isRecord(options)) throw InvalidArgumentError.of('options', 'an object', options);
     const { start, end, ...rest } = options;
     const decoder: ChangeDecoder<K, V> = {

@@ -97,7 +97,11 @@ export type {
   ChangeBatch,
   ChangeFeed,
   ChangeFeedSnapshot,
+  CopyReason,
   FeedProtection,
+  FollowBatch,
+  FollowOptions,
+  UndecodableChange,
   WatchOptions,
 } from '@tikv-client/change-feed';
 export type { GroupUse } from '@tikv-client/resource-control';
@@ -125,6 +129,7 @@ export type {
   CollectedGarbage,
   CommitOptions,
   CommitResult,
+  FollowedPrefix,
   GcCallOptions,
   GcControl,
   HeldLock,

@@ -4,6 +4,7 @@ export { toKey } from './arguments/bytes.js';
 export type { Bytes } from './arguments/bytes.js';
 export { toRange } from './arguments/range.js';
 export type { TxnRange } from './arguments/range.js';
+export type { FollowedPrefix } from './snapshot/follow-range.js';
 export type { ResolvingLock } from './lock/lock-resolver.js';
 export type { TxnStatus } from './lock/txn-status.js';
 export type { CollectedGarbage, GcCallOptions, GcControl, TxnKeyspace } from './gc/collect-garbage.js';

@@ -7,8 +7,13 @@ export type Change<K = Uint8Array, V = Uint8Array> = {
   readonly commitTs: bigint;
   /** The start timestamp of the transaction. Together with `commitTs` it identifies the transaction. */
   readonly startTs: bigint;
-  /** The value before the write. It is undefined if the key was absent, and always for raw keys. */
+  /**
+   * The value before the write. It is undefined if the key was absent or its value was empty, which TiKV reports alike. It
+   * is always undefined for raw keys and with `previous: false`.
+   */
   readonly previous: V | undefined;
+  /** With `decodeErrors: 'deliver'`, why `previous` is undefined although the key had a value. */
+  readonly previousError?: Error;
 } & (
   | {
       readonly type: 'put';
@@ -19,12 +24,31 @@ export type Change<K = Uint8Array, V = Uint8Array> = {
   | { readonly type: 'delete'; readonly value?: undefined }
 );
 
+/** A change whose key or new value a view's codec has rejected. It is delivered only with `decodeErrors: 'deliver'`. */
+export interface UndecodableChange<K = Uint8Array, V = Uint8Array> extends Omit<
+  Change<K, V>,
+  'type' | 'key' | 'value'
+> {
+  readonly type: 'error';
+  /** The codec's error, a `DecodeError`. */
+  readonly error: Error;
+  /** Undefined if it is the key that does not decode. */
+  readonly key: K | undefined;
+  readonly value?: undefined;
+  /** The whole key as it is stored, with the view's prefix. */
+  readonly storedKey: Uint8Array;
+  /** The new value as it is stored. Undefined for a deletion. */
+  readonly storedValue: Uint8Array | undefined;
+}
+
 /** The changes between the previous batch's timestamp and this one's. A transaction is never split between batches. */
-export interface ChangeBatch<K = Uint8Array, V = Uint8Array> {
+export interface ChangeBatch<K = Uint8Array, V = Uint8Array, C = Change<K, V>> {
   /** The changes, ordered by `commitTs`, `startTs` and key. Empty only with the option `progress`. */
-  readonly changes: readonly Change<K, V>[];
-  /** The position of the feed: all changes up to it have been delivered. Pass it as `after` to resume. */
+  readonly changes: readonly C[];
+  /** All changes up to this timestamp have been delivered. */
   readonly timestamp: bigint;
+  /** An opaque token for the timestamp that also names cluster, keyspace and range. Save it, and pass it as `after`. */
+  readonly position: string;
 }
 
 /** The state of a feed, for diagnostics. It holds no keys or values. */
@@ -57,9 +81,17 @@ export interface ChangeFeedSnapshot {
  * - `ServerError` or `ClusterMismatchError` if a store rejects the feed or violates the protocol
  * - `ClosedError` if the client is closed, and `signal.reason` if the signal is aborted
  */
-export interface ChangeFeed<K = Uint8Array, V = Uint8Array> extends AsyncIterable<ChangeBatch<K, V>>, AsyncDisposable {
+export interface ChangeFeed<K = Uint8Array, V = Uint8Array, C = Change<K, V>>
+  extends AsyncIterable<ChangeBatch<K, V, C>>, AsyncDisposable {
   /** The timestamp of the last batch. Before the first batch it is the timestamp that the feed started after. */
   readonly timestamp: bigint;
+  /** The position of `timestamp`. */
+  readonly position: string;
+  /**
+   * Lets the protection advance to a batch's position or timestamp, once the consumer has saved it. Use it with
+   * `protect.autoAcknowledge: false`. Throws `InvalidArgumentError` for one that the feed has not delivered.
+   */
+  acknowledge(position: string | bigint): void;
   /** Closes the streams and ends the loop without an error. A protection stays until its TTL expires. Never rejects. */
   close(): Promise<void>;
   /** Removes the protection that the option `protect` set, if any. It also works after `close`. */
@@ -68,7 +100,7 @@ export interface ChangeFeed<K = Uint8Array, V = Uint8Array> extends AsyncIterabl
   debugSnapshot(): ChangeFeedSnapshot;
 }
 
-/** Converts the keys and values of a feed. An error that it throws ends the feed before the batch is delivered. */
+/** Converts the keys and values of a feed. By default, an error that it throws ends the feed before the batch is delivered. */
 export interface ChangeDecoder<K, V> {
   key(bytes: Uint8Array): K;
   value(bytes: Uint8Array, key: K): V;

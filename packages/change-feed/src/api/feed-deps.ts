@@ -28,7 +28,20 @@ export interface FeedLocks {
    * rollback record, the store writes a rollback record, which every feed of the region then receives.
    */
   checkPrewrite(key: Uint8Array, startTs: bigint, limits: CallLimits): Promise<boolean>;
+  /** Raises `max_ts` on every leader of a range, so that later 1PC and async commits there are stamped after `timestamp`. */
+  raiseMaxTs?(
+    range: { readonly start: Uint8Array; readonly end: Uint8Array },
+    timestamp: bigint,
+    limits: CallLimits,
+  ): Promise<void>;
 }
+
+/** Reads a consumer's range at a timestamp, in key order. `from` replaces the start of the range. */
+export type FeedScan = (
+  timestamp: bigint,
+  from: Uint8Array | undefined,
+  signal: AbortSignal,
+) => AsyncIterable<{ readonly key: Uint8Array; readonly value: Uint8Array }>;
 
 /** Why a feed registers a region again. */
 export type FeedRetryReason =

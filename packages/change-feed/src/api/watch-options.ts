@@ -1,4 +1,4 @@
-import { InvalidArgumentError, checkTimestamp, isRecord } from '@tikv-client/errors';
+import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 import type { CallOptions } from '@tikv-client/runtime';
 
 /** A named hold on garbage collection, stored in PD. */
@@ -7,16 +7,25 @@ export interface FeedProtection {
   readonly id: string;
   /** How long the hold outlives the feed, in seconds. @default 86400n */
   readonly ttlSeconds?: bigint | undefined;
+  /**
+   * Whether a request for the next batch acknowledges the last one. Turn it off if anything reads ahead, as a stream does,
+   * and call `feed.acknowledge`. @default true
+   */
+  readonly autoAcknowledge?: boolean | undefined;
 }
 
 /** Options of `watch`. */
 export interface WatchOptions extends CallOptions {
-  /** Delivers the changes that were committed after this timestamp. @default now */
-  readonly after?: bigint | undefined;
+  /** Delivers the changes that were committed after this position or timestamp. A position of another cluster, keyspace or range is rejected. @default now */
+  readonly after?: string | bigint | undefined;
   /** Also yields batches without changes, so that a saved position stays recent. @default true with `protect`, else false */
   readonly progress?: boolean | undefined;
-  /** Keeps garbage collection from passing the last batch that the loop has finished. */
+  /** Keeps garbage collection from passing the last acknowledged batch: by default, the last that the loop has finished. */
   readonly protect?: FeedProtection | undefined;
+  /** Delivers the value that each key had before its change. Without them, the buffer holds more changes. @default true */
+  readonly previous?: boolean | undefined;
+  /** Whether a change that a view cannot decode ends the feed, or is delivered with the type `'error'`. @default 'throw' */
+  readonly decodeErrors?: 'throw' | 'deliver' | undefined;
   /** The most memory for undelivered changes and open transactions, in bytes. At least 64 KiB. @default 64 MiB */
   readonly bufferBytes?: number | undefined;
   /** Cancels the start, and later ends the feed. The call or the loop then throws `signal.reason`. */
@@ -31,8 +40,10 @@ export interface ResolvedProtection {
 }
 
 export interface ResolvedWatchOptions {
-  readonly after: bigint | undefined;
   readonly progress: boolean;
+  readonly previous: boolean;
+  readonly deliversErrors: boolean;
+  readonly autoAcknowledge: boolean;
   readonly protect: ResolvedProtection | undefined;
   readonly bufferBytes: number;
 }
@@ -44,26 +55,43 @@ const defaultTtlSeconds = 86_400n;
 const maxTtlSeconds = 2n ** 63n - 1n;
 
 export const callOptionNames: readonly string[] = ['signal', 'timeoutMs'];
-const watchOptionNames = ['after', 'progress', 'protect', 'bufferBytes', ...callOptionNames];
+const watchOptionNames = [
+  'after',
+  'progress',
+  'protect',
+  'previous',
+  'decodeErrors',
+  'bufferBytes',
+  ...callOptionNames,
+];
 
-/** Validates the options and fills in defaults. Throws `InvalidArgumentError`. */
+/** Validates the options, except `after`, and fills in defaults. Throws `InvalidArgumentError`. */
 export function resolveWatchOptions(options: WatchOptions = {}): ResolvedWatchOptions {
   checkNames('options', options, watchOptionNames);
-  const { after, protect, progress = protect !== undefined, bufferBytes = defaultBufferBytes } = options;
-  if (typeof progress !== 'boolean') throw InvalidArgumentError.of('options.progress', 'a boolean', progress);
+  const { protect, decodeErrors = 'throw', bufferBytes = defaultBufferBytes } = options;
+  if (decodeErrors !== 'throw' && decodeErrors !== 'deliver') {
+    throw InvalidArgumentError.of('options.decodeErrors', "'throw' or 'deliver'", decodeErrors);
+  }
   if (!Number.isSafeInteger(bufferBytes) || bufferBytes < minBufferBytes) {
     throw InvalidArgumentError.of('options.bufferBytes', `an integer of at least ${minBufferBytes}`, bufferBytes);
   }
   return {
-    after: after === undefined ? undefined : checkTimestamp('options.after', after, 0n),
-    progress,
+    progress: resolveFlag('options.progress', options.progress, protect !== undefined),
+    previous: resolveFlag('options.previous', options.previous, true),
+    deliversErrors: decodeErrors === 'deliver',
     protect: protect === undefined ? undefined : resolveProtection(protect),
+    autoAcknowledge: resolveFlag('options.protect.autoAcknowledge', protect?.autoAcknowledge, true),
     bufferBytes,
   };
 }
 
+function resolveFlag(field: string, given: unknown, fallback: boolean): boolean {
+  if (given !== undefined && typeof given !== 'boolean') throw InvalidArgumentError.of(field, 'a boolean', given);
+  return given ?? fallback;
+}
+
 function resolveProtection(protect: FeedProtection): ResolvedProtection {
-  checkNames('options.protect', protect, ['id', 'ttlSeconds']);
+  checkNames('options.protect', protect, ['id', 'ttlSeconds', 'autoAcknowledge']);
   const { id, ttlSeconds = defaultTtlSeconds } = protect;
   // PD uses the id in a storage path and in URLs.
   if (typeof id !== 'string' || !/^[\w.:-]{1,128}$/.test(id)) {

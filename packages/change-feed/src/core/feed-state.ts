@@ -23,6 +23,8 @@ export interface FeedStateOptions {
   readonly prefix: Uint8Array;
   readonly after: bigint;
   readonly bufferBytes: number;
+  /** Whether to keep previous values. @default true */
+  readonly previous?: boolean;
 }
 
 export interface StoredBatch {
@@ -31,6 +33,12 @@ export interface StoredBatch {
 }
 
 const noCeiling = 2n ** 64n;
+const lateChange = 'the store sent a change committed at';
+
+/** Whether an error reports a change that earlier batches should have had. */
+export function isLateChange(error: unknown): boolean {
+  return error instanceof ServerError && error.text.startsWith(lateChange);
+}
 
 /**
  * What a feed has received, and what it may deliver. It does no I/O.
@@ -89,8 +97,9 @@ export class FeedState {
     if (part === undefined) return undefined;
     const checkpointTs = part.resolvedTs;
     const ceiling = (): bigint => this.#ceiling;
+    const { prefix, previous = true } = this.#options;
     const matcher = new Matcher(
-      { start: part.start, end: part.end, prefix: this.#options.prefix, checkpointTs },
+      { start: part.start, end: part.end, prefix, checkpointTs, previous },
       {
         get ceiling() {
           return ceiling();
@@ -164,7 +173,7 @@ export class FeedState {
     const resolvedTs = reportedTs > part.resolvedTs ? reportedTs : part.resolvedTs;
     if (change.commitTs <= resolvedTs) {
       const message =
-        `the store sent a change committed at ${change.commitTs} after the resolved timestamp ${resolvedTs}, ` +
+        `${lateChange} ${change.commitTs} after the resolved timestamp ${resolvedTs}, ` +
         'so earlier batches may be incomplete; start again from a new snapshot';
       throw new ServerError({ command: 'EventFeed', message });
     }

@@ -20,6 +20,8 @@ export interface MatchScope extends Span {
   readonly prefix: Uint8Array;
   /** Changes up to this timestamp have been received before. */
   readonly checkpointTs: bigint;
+  /** Whether to keep previous values. Stores send them in any case. @default true */
+  readonly previous?: boolean;
 }
 
 interface Prewrite {
@@ -105,7 +107,7 @@ export class Matcher {
       this.#finish({ startTs, key, commit: { commitTs, isDelete, value: toText(row.value) } });
     } else if (type === COMMITTED && this.#wants(commitTs)) {
       const value = isDelete ? undefined : toText(row.value);
-      const previous = toText(row.oldValue);
+      const previous = this.#previousOf(row);
       this.#sink.add({ commitTs, startTs, key, value, previous, expiresAtSeconds: row.expireTsUnixSecs });
     }
   }
@@ -140,6 +142,10 @@ export class Matcher {
     return commitTs > this.#scope.checkpointTs && commitTs <= this.#sink.ceiling;
   }
 
+  #previousOf({ oldValue }: cdcpb.Event_Row): string {
+    return this.#scope.previous === false ? '' : toText(oldValue);
+  }
+
   #prewrite(key: string, row: cdcpb.Event_Row): void {
     const { startTs, generation } = row;
     if (startTs >= this.#sink.ceiling) return;
@@ -148,12 +154,12 @@ export class Matcher {
     const value = toText(row.value);
     let isAmbiguous = false;
     if (known !== undefined) {
-      // A lock that is rewritten, as by a heartbeat, may come without its value.
-      if (value === '' || generation < known.generation) return;
-      const conflicts = known.isAmbiguous || (known.value !== '' && known.value !== value);
+      if (generation < known.generation) return;
+      // An empty value counts like any other. Stores send no row for a lock that is rewritten without its value.
+      const conflicts = known.isAmbiguous || known.value !== value;
       isAmbiguous = !this.#isInitialized && generation === known.generation && conflicts;
     }
-    const previous = toText(row.oldValue) || (known?.previous ?? '');
+    const previous = this.#previousOf(row) || (known?.previous ?? '');
     this.#keep(id, { key, startTs, value, previous, generation, isAmbiguous });
   }
 
@@ -164,7 +170,7 @@ export class Matcher {
     if (this.#isInitialized) {
       if (prewrite !== undefined) this.#forget(id);
       if (commit !== undefined) this.#commit(outcome, commit, prewrite);
-    } else if (commit !== undefined && prewrite !== undefined && (commit.isDelete || prewrite.value !== '')) {
+    } else if (commit !== undefined && prewrite !== undefined) {
       // Live rows are in order, so the scan cannot bring a newer value. Matching now keeps a long scan from piling up
       // values that the buffer cannot evict.
       this.#forget(id);

@@ -1,4 +1,4 @@
-import type { Change, ChangeDecoder } from '../api/change-feed.js';
+import type { Change, ChangeDecoder, UndecodableChange } from '../api/change-feed.js';
 
 /**
  * A change while it waits for delivery. Bytes are latin1 strings: a string does not keep the received frame alive, has
@@ -11,7 +11,7 @@ export interface StoredChange {
   readonly key: string;
   /** Undefined for a deletion. */
   readonly value: string | undefined;
-  /** Empty if the key was absent. */
+  /** Empty if the key was absent or empty, or if previous values are not wanted. */
   readonly previous: string;
   /** 0n for no expiry. */
   readonly expiresAtSeconds: bigint;
@@ -68,4 +68,27 @@ export function toChange<K, V>(stored: StoredChange, decoder: ChangeDecoder<K, V
     startTs,
   } as const;
   return expiresAtSeconds === 0n ? put : { ...put, expiresAtSeconds };
+}
+
+/** As `toChange`, but the decoder's errors become part of the result. */
+export function toChangeOrError<K, V>(
+  stored: StoredChange,
+  decoder: ChangeDecoder<K, V>,
+): Change<K, V> | UndecodableChange<K, V> {
+  let key: K | undefined;
+  let before: Pick<Change<K, V>, 'previous' | 'previousError'> = { previous: undefined };
+  try {
+    key = decoder.key(toBytes(stored.key));
+    try {
+      if (stored.previous !== '') before = { previous: decoder.value(toBytes(stored.previous), key) };
+    } catch (error) {
+      // A write that repairs a value must arrive as an ordinary put.
+      before = { previous: undefined, previousError: error as Error };
+    }
+    return { ...toChange({ ...stored, previous: '' }, decoder), ...before };
+  } catch (error) {
+    const { commitTs, startTs, value } = stored;
+    const bytes = { storedKey: toBytes(stored.key), storedValue: value === undefined ? undefined : toBytes(value) };
+    return { type: 'error', error: error as Error, key, ...before, ...bytes, commitTs, startTs };
+  }
 }

@@ -1,19 +1,22 @@
 import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
 import { EndableIterator, jsonReady, resolveCall, waitWithin } from '@tikv-client/runtime';
-import type { ChangeBatch, ChangeDecoder, ChangeFeed, ChangeFeedSnapshot } from '../api/change-feed.js';
+import type { ChangeBatch, ChangeFeed, ChangeFeedSnapshot } from '../api/change-feed.js';
 import type { FeedState } from '../core/feed-state.js';
-import { toChange } from '../core/stored-change.js';
+import type { Positions } from '../core/position.js';
+import type { StoredChange } from '../core/stored-change.js';
 import type { FeedDeps, FeedLocks } from '../api/feed-deps.js';
 import { callOptionNames, checkNames } from '../api/watch-options.js';
 import type { Protection } from './protection.js';
 import { Puller } from './puller.js';
 
-export interface OpenFeedParts<K, V> {
+export interface OpenFeedParts<C> {
   readonly state: FeedState;
-  readonly decoder: ChangeDecoder<K, V>;
+  readonly convert: (stored: StoredChange) => C;
+  readonly positions: Positions;
   readonly progress: boolean;
   readonly protection: Protection | undefined;
+  readonly autoAcknowledge: boolean;
   readonly locks: FeedLocks | undefined;
   /** Fails the feed with its reason. It must not be aborted yet. */
   readonly signal: AbortSignal;
@@ -21,11 +24,11 @@ export interface OpenFeedParts<K, V> {
 }
 
 /** A backlog is delivered in batches of about this size, which take a few milliseconds to build. */
-const batchBytes = 1024 * 1024;
+export const batchBytes = 1024 * 1024;
 
 /** The consumer's side of a feed: the iterator, and the feed's lifetime. */
-export class OpenFeed<K, V> implements ChangeFeed<K, V> {
-  readonly #parts: OpenFeedParts<K, V>;
+export class OpenFeed<C> implements ChangeFeed<unknown, unknown, C> {
+  readonly #parts: OpenFeedParts<C>;
   readonly #deps: FeedDeps;
   readonly #stop = new AbortController();
   readonly #puller: Puller;
@@ -34,7 +37,7 @@ export class OpenFeed<K, V> implements ChangeFeed<K, V> {
   #failure: { readonly error: unknown } | undefined;
   #wake: (() => void) | undefined;
 
-  constructor(parts: OpenFeedParts<K, V>, deps: FeedDeps) {
+  constructor(parts: OpenFeedParts<C>, deps: FeedDeps) {
     const { state, signal } = parts;
     this.#parts = parts;
     this.#deps = deps;
@@ -47,6 +50,22 @@ export class OpenFeed<K, V> implements ChangeFeed<K, V> {
 
   get timestamp(): bigint {
     return this.#timestamp;
+  }
+
+  get position(): string {
+    return this.#parts.positions.at(this.#timestamp);
+  }
+
+  acknowledge(position: string | bigint): void {
+    const { positions, protection } = this.#parts;
+    const timestamp = positions.timestampOf('position', position);
+    if (timestamp > this.#timestamp) throw InvalidArgumentError.of('position', 'that of a delivered batch', position);
+    if (protection !== undefined && timestamp > protection.position) protection.position = timestamp;
+  }
+
+  /** Makes `start` check its condition again. */
+  wake(): void {
+    this.#wake?.();
   }
 
   /** Waits until `isReady` holds. If it fails or the deadline passes, the feed ends. */
@@ -67,7 +86,7 @@ export class OpenFeed<K, V> implements ChangeFeed<K, V> {
     }
   }
 
-  [Symbol.asyncIterator](): AsyncIterator<ChangeBatch<K, V>> {
+  [Symbol.asyncIterator](): AsyncIterator<ChangeBatch<unknown, unknown, C>> {
     return this.#iterator;
   }
 
@@ -99,8 +118,8 @@ export class OpenFeed<K, V> implements ChangeFeed<K, V> {
     });
   }
 
-  async *#batches(): AsyncGenerator<ChangeBatch<K, V>, void, undefined> {
-    const { state, protection } = this.#parts;
+  async *#batches(): AsyncGenerator<ChangeBatch<unknown, unknown, C>, void, undefined> {
+    const { state, autoAcknowledge } = this.#parts;
     try {
       while (this.#isOpen()) {
         const batch = this.#take();
@@ -110,7 +129,7 @@ export class OpenFeed<K, V> implements ChangeFeed<K, V> {
         }
         yield batch;
         // The consumer wants the next batch, so it has finished this one.
-        if (protection !== undefined) protection.position = this.#timestamp;
+        if (autoAcknowledge) this.acknowledge(batch.timestamp);
         // A backlog must not keep the event loop from reading the streams.
         if (state.hasChanges) await new Promise<void>((resolve) => this.#deps.clock.nextTurn(resolve));
       }
@@ -122,15 +141,15 @@ export class OpenFeed<K, V> implements ChangeFeed<K, V> {
     }
   }
 
-  #take(): ChangeBatch<K, V> | undefined {
-    const { state, decoder, progress } = this.#parts;
+  #take(): ChangeBatch<unknown, unknown, C> | undefined {
+    const { state, convert, progress } = this.#parts;
     const stored = state.take(batchBytes);
     this.#puller.resumeIfDrained();
     if (stored === undefined || (stored.changes.length === 0 && !progress)) return undefined;
-    const changes = stored.changes.map((change) => toChange(change, decoder));
+    const changes = stored.changes.map(convert);
     this.#timestamp = stored.timestamp;
     this.#deps.observer?.onBatch(changes.length);
-    return { changes, timestamp: stored.timestamp };
+    return { changes, timestamp: stored.timestamp, position: this.position };
   }
 
   /** Throws the error that has ended the feed, if any. */

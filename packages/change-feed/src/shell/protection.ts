@@ -7,7 +7,7 @@ const renewalTimeoutMs = 5000;
 
 /** A feed's hold on garbage collection. It follows the consumer's position, and is renewed while the feed is open. */
 export class Protection {
-  /** The timestamp of the last batch that the consumer has finished. */
+  /** The timestamp that the consumer has acknowledged. */
   position: bigint;
   readonly #options: ResolvedProtection;
   readonly #deps: FeedDeps;

@@ -1,4 +1,12 @@
-import type { ChangeFeed, FeedSource, WatchOptions } from '@tikv-client/change-feed';
+import type {
+  Change,
+  ChangeFeed,
+  FeedSource,
+  FollowOptions,
+  UndecodableChange,
+  WatchOptions,
+} from '@tikv-client/change-feed';
+import type { TupleKey } from '@tikv-client/codec';
 import { ClosedError, InvalidArgumentError, checkTimestamp } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 import { LatchScheduler } from '@tikv-client/latch';
@@ -39,6 +47,7 @@ import type { CollectedGarbage, GcControl, TxnKeyspace } from '../gc/collect-gar
 import { collectGarbage } from '../gc/collect-garbage.js';
 import { deleteRange } from '../gc/delete-range.js';
 import { describeKey } from '../gc/describe-key.js';
+import { raiseMaxTs } from '../gc/raise-max-ts.js';
 import { checkPrewrite, resolveAbandonedLocks } from '../gc/resolve-abandoned.js';
 import type { ResolvedLocks } from '../gc/resolve-locks.js';
 import { resolveLocks } from '../gc/resolve-locks.js';
@@ -49,6 +58,8 @@ import { timestampGate } from '../timestamp/timestamp-gate.js';
 import type { KeyHistory } from '../request/mvcc-get-by-key.js';
 import type { ObserveWork } from '../request/observed-work.js';
 import { withRequestSettings } from '../request/request-settings.js';
+import type { FollowedPrefix } from '../snapshot/follow-range.js';
+import { followRange } from '../snapshot/follow-range.js';
 import type { OpenSnapshotOptions } from '../snapshot/open-snapshot.js';
 import { checkReadTimestamp, openSnapshot } from '../snapshot/open-snapshot.js';
 import type { ReadHold } from '../snapshot/read-hold.js';
@@ -139,6 +150,7 @@ export class TxnClient {
       feedLocks: {
         resolveAbandoned: async (range, limits) => resolveAbandonedLocks(this.#components, range, limits),
         checkPrewrite: async (key, startTs, limits) => checkPrewrite(this.#components, key, startTs, limits),
+        raiseMaxTs: async (range, timestamp, limits) => raiseMaxTs(this.#components, range, timestamp, limits),
       },
     };
     this.#open = new OpenTransactions(clock, logger, settings.warnOnLeak);
@@ -249,6 +261,30 @@ export class TxnClient {
   async watch(range: TxnRange, options?: WatchOptions): Promise<ChangeFeed> {
     this.#assertOpen();
     return watchRange(this.#components, toRange(range), options);
+  }
+
+  /**
+   * Keeps a copy of a range up to date. It copies the range, applies its changes, and saves its position. It copies again
+   * when history is gone or a commit exceeds the buffer, and it waits out outages. The limits of `watch` apply.
+   *
+   * It runs until it rejects: with `signal.reason`, `ClosedError`, a callback's error, `DecodeError`, or
+   * `InvalidArgumentError` for the position of another cluster, keyspace or range.
+   *
+   * @example
+   * await client.txn.follow({ prefix: 'jobs/', codec: json<Job>() }, { after: await load(), clear, apply, save });
+   */
+  follow<V, K extends string | TupleKey = string>(
+    range: FollowedPrefix<V, K>,
+    options: FollowOptions<Change<K, V> | UndecodableChange<K, V>> & { readonly decodeErrors: 'deliver' },
+  ): Promise<never>;
+  follow<V, K extends string | TupleKey = string>(
+    range: FollowedPrefix<V, K>,
+    options: FollowOptions<Change<K, V>>,
+  ): Promise<never>;
+  follow(range: TxnRange, options: FollowOptions): Promise<never>;
+  async follow(range: unknown, options: FollowOptions<never>): Promise<never> {
+    this.#assertOpen();
+    return followRange(this.#components, range, options);
   }
 
   /**

@@ -17,7 +17,7 @@ import type {
 } from './snapshot-options.js';
 import { SnapshotPrefix } from './snapshot-prefix.js';
 import { SnapshotReader } from './snapshot-reader.js';
-import { watchRange } from './watch-range.js';
+import { watchAfter } from './watch-range.js';
 
 /**
  * A read-only view of the database at one timestamp. The caller owns the arrays that it returns.
@@ -69,7 +69,7 @@ export class Snapshot {
   prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown> = bytesAsTheyAre): unknown {
     const start = Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix');
     return new SnapshotPrefix(this, start, codec, async (request, options) =>
-      watchRange(this.#components, { ...request, after: this.timestamp }, options),
+      watchAfter(this, this.#components, request, options),
     );
   }
 
