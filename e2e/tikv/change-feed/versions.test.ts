@@ -88,6 +88,19 @@ describe.each(tikvVersions)('a change feed on TiKV %s', (version) => {
       expect(feed.debugSnapshot()).toMatchObject({ bufferedBytes: 0, registrations });
     }));
 
+  test('passes a lock that is older than the feed and that a range deletion removes', () =>
+    onVersion(version, async ({ client, other, setup }) => {
+      await (await ForeignTxn.begin(setup, other, 'a1')).prewrite({ a1: '1' }, { lockTtl: 60_000n });
+      const feed = await client.txn.watch(range, { progress: true });
+      await other.txn.deleteRange({ prefix: 'a' });
+      await put(other, { a2: '2' });
+      const now = await other.pd.getTimestamp();
+      await setup.sleep(2000);
+      // From 8.5 on, the store waits for the lock until the feed has checked it.
+      expect(feed.debugSnapshot().resolvedTs < now).toBe(version === '8.5' || version === 'main');
+      expect(await catchUp(feed, client)).toEqual(['a2=2']);
+    }));
+
   test('protects the last finished batch from garbage collection, until it is unprotected', () =>
     onVersion(version, async ({ client, other, setup }) => {
       const collect = async (): Promise<unknown> => other.admin.collectGarbage(await other.pd.getTimestamp());

@@ -2,5 +2,6 @@
 export { appliedChanges } from './changes/applied-changes.js';
 export { changeRow } from './changes/change-row.js';
 export { resolvedTsOf } from './changes/resolved-ts.js';
+export { startTsOfDataLock } from './mvcc/lock-codec.js';
 export { scanChanges } from './changes/scan-changes.js';
 export type { ChangePage } from './changes/scan-changes.js';

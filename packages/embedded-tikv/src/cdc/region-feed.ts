@@ -28,6 +28,11 @@ export class RegionFeed implements RegionObserver {
     this.#peer = peer;
     this.#options = options;
     this.#host = host;
+    try {
+      if (options.release.feedIgnoresLockDeletions) this.#tracked.load(peer.data);
+    } catch {
+      // The column family of locks holds raw data. The incremental scan ends the registration for that.
+    }
   }
 
   add(registration: Registration): void {

@@ -1,17 +1,27 @@
 import { encodeBytes } from '@tikv-client/codec';
-import type { EngineRange } from '@tikv-client/engine';
+import type { EngineRange, SyncEngineReader } from '@tikv-client/engine';
 import { cdcpb } from '@tikv-client/kvproto';
+import { startTsOfDataLock } from '@tikv-client/percolator/internal';
 
 const { PREWRITE, COMMIT, ROLLBACK } = cdcpb.Event_LogType;
 
 /**
- * The locks that the live rows of a region have announced and not ended. From 8.5 on, TiKV's CDC service ignores the
- * deletion of a lock. A lock that is removed without a commit or rollback record therefore holds the resolved timestamp
- * back until its key is prewritten again, a record is written, or the region has no registration left.
+ * The locks of a region as TiKV's CDC service knows them: those at the first registration, and those that live rows have
+ * announced since. From 8.5 on, it ignores the deletion of a lock. A lock that is removed without a commit or rollback
+ * record therefore holds the resolved timestamp back
+ * until its key is prewritten again, a record is written, or the region has no registration left.
  */
 export class TrackedLocks {
   /** Start timestamps by encoded key, as a latin1 string. */
   readonly #locks = new Map<string, bigint>();
+
+  /** Reads the locks that are older than the region's first registration. */
+  load(data: SyncEngineReader): void {
+    data.iterate({ family: 'lock' }, (key, bytes) => {
+      const startTs = startTsOfDataLock(bytes);
+      if (startTs !== undefined) this.#locks.set(nameOf(key), startTs);
+    });
+  }
 
   apply(rows: readonly cdcpb.Event_Row[]): void {
     for (const { type, key, startTs } of rows) {
