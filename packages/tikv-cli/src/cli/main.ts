@@ -7,10 +7,11 @@ import type { CommandOutput } from '../context/io.js';
 import { runTikvCommand } from './run.js';
 
 const interruption = new AbortController();
-for (const name of ['SIGINT', 'SIGTERM'] as const) {
+for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   // The first signal lets the command report its state and release its locks. The second one does not wait for that.
   process.on(name, () => {
-    if (interruption.signal.aborted) process.exit(exitCodes.interrupted);
+    // A terminal that closes can send SIGHUP twice: through the shell and through the kernel.
+    if (interruption.signal.aborted && name !== 'SIGHUP') process.exit(exitCodes.interrupted);
     interruption.abort(new Error('interrupted'));
   });
 }

@@ -2,7 +2,7 @@ import { CommanderError } from 'commander';
 import { exitCodes } from '../command-error.js';
 import { Context } from '../context/context.js';
 import type { CommandIo } from '../context/io.js';
-import { writeMessage } from '../context/printer.js';
+import { StdoutClosedError, writeMessage } from '../context/printer.js';
 import { escapeMessage } from '../format/escape.js';
 import { describeFailure } from './describe-failure.js';
 import { createProgram } from './program.js';
@@ -32,8 +32,8 @@ export async function runTikvCommand(args: readonly string[], io: CommandIo): Pr
     await context.print.flush();
     return exitCodes.ok;
   } catch (error) {
-    // A reader such as `head` has seen enough.
-    if ((error as NodeJS.ErrnoException | undefined)?.code === 'EPIPE') return exitCodes.ok;
+    // A reader such as `head` has seen enough. Ctrl-C also ends the reader, and is still an interruption.
+    if (error instanceof StdoutClosedError && !context.signal.aborted) return exitCodes.ok;
     const { kind, message, code } = describeFailure(error, context.signal.aborted);
     // The results before the failure are valid. If they cannot be written, the first failure is still the one to report.
     await context.print.flush().catch(() => undefined);

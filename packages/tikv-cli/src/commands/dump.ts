@@ -27,15 +27,15 @@ export interface DumpFlags extends RangeFlags {
 export async function dump(context: Context, name: string, flags: DumpFlags): Promise<void> {
   const { print } = context;
   const path = name === '/dev/stdout' ? '-' : name;
-  const isPipe = path === '-' || (await isNamedPipe(path));
+  const isPipe = path === '-' || (await isNamedPipe(context, path));
   const range = parseRange(flags, context.formats);
   if (isPipe && flags.resume === true) throw new CommandError('usage', '--resume needs a file, not stdout or a pipe');
   if (path === '-' && context.io.stdout.isTerminal === true) {
     throw new CommandError('usage', 'stdout is a terminal: redirect it, or name a file');
   }
-  const resume = flags.resume === true ? await findResumePoint(path, context.signal) : undefined;
+  const resume = flags.resume === true ? await findResumePoint(context, path) : undefined;
   // With --at, the dump in the file can have the same protection, which a later failure would remove.
-  if (!isPipe && resume === undefined) await assertAbsent(path);
+  if (!isPipe && resume === undefined) await assertAbsent(context, path);
   const client = await context.connect();
   const begun = resume?.position.header;
   if (begun !== undefined) checkSameDump(path, begun, client, range, flags.at);
@@ -92,7 +92,7 @@ async function writeProtected(
   try {
     await checkNotCollected(context, client, header);
     await protection.start();
-    sink = isPipe ? await pipeSink(context, path) : await openDumpFile(path, resume);
+    sink = isPipe ? await pipeSink(context, path) : await openDumpFile(context, path, resume);
     if (resume !== undefined && isResumable) {
       const discarded =
         resume.discardedBytes === 0 ? '' : `; discarded ${formatSize(resume.discardedBytes)} after them`;

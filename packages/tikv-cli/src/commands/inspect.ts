@@ -37,7 +37,7 @@ export async function locks(context: Context, flags: LocksFlags): Promise<void> 
   ]);
   for (const [index, { key, primary, ...lock }] of listed.entries()) {
     await print.result(
-      () => (index === 0 ? `${heading}\n${lines[0]}` : lines[index]),
+      () => (index === 0 ? `${heading}\n${lines[0]}` : lines[index]!),
       () => ({ ...formats.keyJson('key', key), ...lock, ...formats.keyJson('primary', primary) }),
     );
   }

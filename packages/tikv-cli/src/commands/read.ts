@@ -1,6 +1,7 @@
 import type { RawClient, Snapshot } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
+import { joinFields } from '../format/long-text.js';
 import { allKeys, parseRange } from '../format/range.js';
 import type { RangeFlags } from '../format/range.js';
 
@@ -57,7 +58,7 @@ export async function scan(context: Context, flags: ScanFlags): Promise<void> {
     }
     count += 1;
     await print.result(
-      () => (keyOnly ? formats.keyText(key) : `${formats.keyText(key)}\t${formats.valueText(value)}`),
+      () => (keyOnly ? formats.keyText(key) : joinFields(formats.keyText(key), formats.valueText(value))),
       () => ({ ...formats.keyJson('key', key), ...(keyOnly ? {} : formats.valueJson('value', value)) }),
     );
   }

@@ -1,4 +1,3 @@
-import { stat } from 'node:fs/promises';
 import { TextFileError, transcodeToUtf8 } from '@tikv-client/text-file';
 import type { TxnPair } from 'tikv-client';
 import { CommandError } from '../command-error.js';
@@ -33,7 +32,7 @@ export async function restore(context: Context, name: string, flags: RestoreFlag
     );
   }
   // A pipe can be read only once. Its blocks are still verified before they are written.
-  const canReread = path !== '-' && (await stat(path)).isFile();
+  const canReread = path !== '-' && (await context.files.stat(path)).isFile();
   const verified = canReread ? await verify(context, path) : undefined;
   const { position, written, empty } = await write(context, path, flags, verified);
   if (empty > 0) context.print.warn(`skipped ${formatCount(empty, 'key')} with an empty value, which reads as absent`);
@@ -121,8 +120,9 @@ async function compareWithTarget(
 }
 
 async function* entriesOf(context: Context, path: string): AsyncGenerator<DumpEntry, void> {
-  if (path !== '-' && (await stat(path)).isDirectory()) throw new CommandError('usage', `${path} is a directory`);
-  const source = path === '-' ? context.stdin() : await openSource(path, context.signal);
+  if (path !== '-' && (await context.files.stat(path)).isDirectory())
+    throw new CommandError('usage', `${path} is a directory`);
+  const source = path === '-' ? context.stdin() : await openSource(context, path);
   try {
     // Windows PowerShell saves redirected output as UTF-16.
     yield* readDump(transcodeToUtf8(source, nameOf(path)), nameOf(path));

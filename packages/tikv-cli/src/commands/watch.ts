@@ -6,6 +6,8 @@ import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import type { Printer } from '../context/printer.js';
 import type { Formats } from '../format/formats.js';
+import { joinFields } from '../format/long-text.js';
+import type { LongText } from '../format/long-text.js';
 import { formatTimestamp } from '../format/quantities.js';
 import { allKeys, parseRange } from '../format/range.js';
 import type { Range, RangeFlags } from '../format/range.js';
@@ -74,10 +76,10 @@ function watchedRange(keyText: string | undefined, flags: WatchFlags, formats: F
   return { start: key, end: nextKey(key) };
 }
 
-function changeText({ commitTs, type, key, value, previous }: Change, flags: WatchFlags, formats: Formats): string {
+function changeText({ commitTs, type, key, value, previous }: Change, flags: WatchFlags, formats: Formats): LongText {
   const values = flags.previous === true ? [value, previous] : value === undefined ? [] : [value];
   const cells = values.map((bytes) => (bytes === undefined ? '' : formats.valueText(bytes)));
-  return [commitTs, type, formats.keyText(key), ...cells].join('\t');
+  return joinFields(String(commitTs), type, formats.keyText(key), ...cells);
 }
 
 function changeJson(change: Change, flags: WatchFlags, formats: Formats): object {

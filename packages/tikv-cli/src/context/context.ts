@@ -5,6 +5,8 @@ import { Formats } from '../format/formats.js';
 import type { FormatFlags } from '../format/formats.js';
 import { clientOptions } from './client-options.js';
 import type { ConnectionFlags } from './client-options.js';
+import { systemFiles } from './files.js';
+import type { CommandFiles } from './files.js';
 import type { CommandIo } from './io.js';
 import { Printer, untilAborted } from './printer.js';
 
@@ -18,6 +20,7 @@ export interface CommonFlags extends ConnectionFlags, FormatFlags {
 export class Context {
   readonly io: CommandIo;
   readonly clock: Clock;
+  readonly files: CommandFiles;
   readonly signal: AbortSignal;
   readonly print: Printer;
   readonly formats: Formats;
@@ -29,6 +32,7 @@ export class Context {
   constructor(io: CommandIo, flags: CommonFlags) {
     this.io = io;
     this.clock = io.deps?.clock ?? systemClock;
+    this.files = io.files ?? systemFiles;
     this.signal = io.signal ?? new AbortController().signal;
     this.print = new Printer(io, this.clock, this.signal, flags);
     this.formats = new Formats(flags);

@@ -1,4 +1,5 @@
 import type { TikvClientDeps } from 'tikv-client';
+import type { CommandFiles } from './files.js';
 
 /** An output stream of the command. */
 export interface CommandOutput {
@@ -8,7 +9,7 @@ export interface CommandOutput {
   readonly isTerminal?: boolean | undefined;
 }
 
-/** The environment in which the command runs. Dump files and certificates are on the real file system. */
+/** The environment in which the command runs. Certificates and named pipes are on the real file system. */
 export interface CommandIo {
   /** The standard input. It is read only by `put --stdin` and `restore -`. */
   readonly stdin: AsyncIterable<Uint8Array>;
@@ -24,4 +25,6 @@ export interface CommandIo {
   readonly version?: string | undefined;
   /** The clock, transport and other dependencies of the command's client. @default the system's */
   readonly deps?: TikvClientDeps | undefined;
+  /** The file system that holds dump files. @default node:fs/promises */
+  readonly files?: CommandFiles | undefined;
 }

@@ -1,11 +1,19 @@
 import type { Clock } from 'tikv-client';
 import { escapeMessage, toJson } from '../format/escape.js';
+import { toLongJson } from '../format/long-text.js';
+import type { LongText } from '../format/long-text.js';
 import type { CommandIo } from './io.js';
 
 /** Lines are batched up to this many characters, because each write is a system call. */
 const batchLength = 2 ** 16;
 const progressIntervalMs = { terminal: 200, log: 5000 };
 const clearLine = '\r\u001b[K';
+
+/** The reader of stdout is gone. */
+export class StdoutClosedError extends Error {
+  override readonly name = 'StdoutClosedError';
+  readonly code = 'EPIPE';
+}
 
 /** Writes results to stdout as text or JSON lines, and messages and progress to stderr. */
 export class Printer {
@@ -27,11 +35,14 @@ export class Printer {
     this.#progressAt = clock.monotonic();
   }
 
-  /** Queues one result. Only the requested form is computed. `text` must already be escaped, and may be undefined for no line. */
-  async result(text: () => string | undefined, json: () => object): Promise<void> {
-    const line = this.#json ? toJson(json()) : text();
-    if (line !== undefined) this.#pending += `${line}\n`;
-    if (this.#pending.length >= batchLength) await this.flush();
+  /** Queues one result as a line. Only the requested form is computed. `text` must already be escaped. */
+  async result(text: () => LongText, json: () => object): Promise<void> {
+    const line = this.#json ? toLongJson(json()) : text();
+    for (const piece of typeof line === 'string' ? [line] : line) {
+      if (this.#pending.length >= batchLength) await this.flush();
+      this.#pending += piece;
+    }
+    this.#pending += '\n';
   }
 
   async flush(): Promise<void> {
@@ -41,9 +52,18 @@ export class Printer {
     if (text !== '') await this.write(text);
   }
 
-  /** Writes to stdout unchanged. An interruption ends the wait for a reader that has stalled. */
+  /**
+   * Writes to stdout unchanged. An interruption ends the wait for a reader that has stalled.
+   *
+   * @throws StdoutClosedError
+   */
   async write(chunk: string | Uint8Array): Promise<void> {
-    await untilAborted(Promise.resolve(this.#io.stdout.write(chunk)), this.#signal);
+    try {
+      await untilAborted(Promise.resolve(this.#io.stdout.write(chunk)), this.#signal);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException | undefined)?.code !== 'EPIPE') throw error;
+      throw new StdoutClosedError('stdout was closed', { cause: error });
+    }
   }
 
   /** Prints a status message, unless `--quiet` is set. */

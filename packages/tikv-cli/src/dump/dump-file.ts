@@ -1,8 +1,7 @@
-import { createReadStream } from 'node:fs';
-import { open, readFile, stat } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { CommandError } from '../command-error.js';
+import { readChunks } from '../context/files.js';
+import type { CommandFile, CommandFiles, FileAccess } from '../context/files.js';
 import { startOfDump } from './dump-format.js';
 import type { DumpPosition } from './dump-format.js';
 import { isTornHeader, readDump } from './read-dump.js';
@@ -24,6 +23,7 @@ export interface ResumePoint {
 }
 
 const maxTornHeaderBytes = 2 ** 16;
+const ownerOnly = 0o600;
 
 /**
  * Finds where an interrupted dump can continue. It changes nothing.
@@ -31,16 +31,20 @@ const maxTornHeaderBytes = 2 ** 16;
  * @returns undefined if the file does not exist
  * @throws CommandError if the file is not a dump that this version can continue
  */
-export async function findResumePoint(path: string, signal: AbortSignal): Promise<ResumePoint | undefined> {
-  const stats = await stat(path).catch((error: NodeJS.ErrnoException) => {
+export async function findResumePoint(access: FileAccess, path: string): Promise<ResumePoint | undefined> {
+  const stats = await access.files.stat(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT') throw error;
   });
   if (stats === undefined) return undefined;
   if (!stats.isFile()) throw new CommandError('usage', `cannot resume ${path}: it is not a regular file`);
   let point: ResumePoint = { position: startOfDump, offset: 0, discardedBytes: stats.size };
-  if (stats.size <= maxTornHeaderBytes && isTornHeader(await readFile(path))) return point;
+  if (stats.size <= maxTornHeaderBytes) {
+    const chunks: Uint8Array[] = [];
+    for await (const chunk of readChunks(access, path)) chunks.push(chunk);
+    if (isTornHeader(Buffer.concat(chunks))) return point;
+  }
   try {
-    for await (const { position, endOffset } of readDump(createReadStream(path, { signal }), path)) {
+    for await (const { position, endOffset } of readDump(readChunks(access, path), path)) {
       const offset = endOffset ?? (position.isComplete ? stats.size : undefined);
       if (offset !== undefined) point = { position, offset, discardedBytes: stats.size - offset };
     }
@@ -51,9 +55,13 @@ export async function findResumePoint(path: string, signal: AbortSignal): Promis
   return point;
 }
 
-/** Creates a new file that only its owner can read, or cuts an existing one back to its resume point. */
-export async function openDumpFile(path: string, resume: ResumePoint | undefined): Promise<DumpSink> {
-  const file = resume === undefined ? await create(path) : await open(path, 'r+');
+/** Creates a new file, or cuts an existing one back to its resume point. Only its owner can then read it. */
+export async function openDumpFile(
+  { files }: FileAccess,
+  path: string,
+  resume: ResumePoint | undefined,
+): Promise<DumpSink> {
+  const file = resume === undefined ? await create(files, path) : await files.open(path, 'r+');
   let offset = resume?.offset ?? 0;
   // Node has no file locks. A second dump into the file shows as a size that this one did not cause.
   const assertSize = async (expected: number): Promise<void> => {
@@ -62,6 +70,8 @@ export async function openDumpFile(path: string, resume: ResumePoint | undefined
   };
   try {
     await assertSize(offset + (resume?.discardedBytes ?? 0));
+    // A file to resume may come from `touch` or from a copy.
+    if (((await file.stat()).mode & 0o077) !== 0) await file.chmod(ownerOnly);
     await file.truncate(offset);
   } catch (error) {
     await file.close();
@@ -79,23 +89,23 @@ export async function openDumpFile(path: string, resume: ResumePoint | undefined
     async sync() {
       await file.sync();
       await assertSize(offset);
-      await syncDirectory(dirname(path));
+      await syncDirectory(files, dirname(path));
     },
     close: () => file.close(),
   };
 }
 
-async function create(path: string): Promise<FileHandle> {
+async function create(files: CommandFiles, path: string): Promise<CommandFile> {
   try {
-    return await open(path, 'wx', 0o600);
+    return await files.open(path, 'wx', ownerOnly);
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === 'EEXIST' ? alreadyExists(path) : error;
   }
 }
 
 /** Throws `CommandError` if a new dump cannot be created because the path exists. */
-export async function assertAbsent(path: string): Promise<void> {
-  if ((await stat(path).catch(() => undefined)) !== undefined) throw alreadyExists(path);
+export async function assertAbsent({ files }: FileAccess, path: string): Promise<void> {
+  if ((await files.stat(path).catch(() => undefined)) !== undefined) throw alreadyExists(path);
 }
 
 function alreadyExists(path: string): CommandError {
@@ -103,10 +113,10 @@ function alreadyExists(path: string): CommandError {
   return new CommandError('unsafe', `${path} already exists. ${advice}`);
 }
 
-async function syncDirectory(path: string): Promise<void> {
-  let directory: FileHandle | undefined;
+async function syncDirectory(files: CommandFiles, path: string): Promise<void> {
+  let directory: CommandFile | undefined;
   try {
-    directory = await open(path, 'r');
+    directory = await files.open(path, 'r');
     await directory.sync();
   } catch (error) {
     // Windows and some network file systems cannot sync a directory, and a drop folder cannot be opened.

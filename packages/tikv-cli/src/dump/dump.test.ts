@@ -6,6 +6,7 @@ import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import type { TxnPair } from 'tikv-client';
 import { expect, onTestFinished, test } from 'vitest';
+import { systemFiles } from '../context/files.js';
 import { inBlocks } from './blocks.js';
 import { findResumePoint } from './dump-file.js';
 import { encodeLine, startOfDump } from './dump-format.js';
@@ -108,7 +109,7 @@ test('after a kill at any byte, a dump resumes behind its last whole line', asyn
   for (let length = 0; length <= whole.length; length += 1) {
     const partial = whole.subarray(0, length);
     writeFileSync(file, partial);
-    const point = await findResumePoint(file, new AbortController().signal);
+    const point = await findResumePoint({ files: systemFiles, signal: new AbortController().signal }, file);
     const isComplete = length >= whole.length - 1;
     const offset = isComplete ? length : partial.lastIndexOf('\n') + 1;
     expect(point, `${length} bytes`).toMatchObject({ offset, position: { isComplete } });

@@ -50,7 +50,9 @@ export async function* readDump(source: AsyncIterable<Uint8Array>, name: string)
 /** Whether these bytes are all that a dump had written when it was killed inside its first line. */
 export function isTornHeader(contents: Buffer): boolean {
   const start = contents.toString('latin1', 0, magic.length + 2);
-  return !contents.includes('\n') && `${magic}1,`.startsWith(start);
+  // A dump whose line feeds were lost in a transfer goes on after its header's closing brace.
+  const hasMore = contents.includes('\n') || contents.subarray(0, -1).includes('}');
+  return !hasMore && `${magic}1,`.startsWith(start);
 }
 
 async function* splitLines(

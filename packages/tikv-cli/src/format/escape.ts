@@ -5,6 +5,7 @@ import { isUtf8 } from 'node:buffer';
  * separators. U+FFFD is included because an argument cannot contain it.
  */
 const unsafe = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\ufffd]/gu;
+const byteEscapes = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).padStart(2, '0')}`);
 
 /** Returns the bytes as a `Buffer`, for its encodings. */
 export function asBuffer(bytes: Uint8Array): Buffer {
@@ -23,11 +24,13 @@ export function escapeBytes(bytes: Uint8Array): string {
   for (let at = 0; at < buffer.length;) {
     const first = buffer[at]!;
     const length = first < 0x80 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    if (length === 1 || (at + length <= buffer.length && isUtf8(buffer.subarray(at, at + length)))) {
+    const isContinued = first >= 0xc2 && at + length <= buffer.length && (buffer[at + 1]! & 0xc0) === 0x80;
+    if (length === 1 || (isContinued && isUtf8(buffer.subarray(at, at + length)))) {
       at += length;
       continue;
     }
-    escaped += escapeText(buffer.toString('utf8', validFrom, at)) + hexEscapes(buffer.subarray(at, at + 1));
+    if (validFrom < at) escaped += escapeText(buffer.toString('utf8', validFrom, at));
+    escaped += byteEscapes[first]!;
     at += 1;
     validFrom = at;
   }
@@ -42,7 +45,7 @@ export function unescapeBytes(text: string): Uint8Array {
 
 /** Makes a message safe to print. It may quote a server or a file. Line feeds are kept. */
 export function escapeMessage(message: string): string {
-  return message.replace(unsafe, (character) => (character === '\n' ? character : hexEscapes(Buffer.from(character))));
+  return message.replace(unsafe, (character) => (character === '\n' ? character : hexEscapes(character)));
 }
 
 /** Serializes a value as one line of JSON that is safe to print. A `bigint` becomes a decimal string. */
@@ -54,11 +57,10 @@ export function toJson(value: unknown): string {
 }
 
 function escapeText(text: string): string {
-  return text
-    .replace(/\\(?=x[0-9a-fA-F]{2})/g, '\\x5c')
-    .replace(unsafe, (character) => hexEscapes(Buffer.from(character)));
+  return text.replace(/\\(?=x[0-9a-fA-F]{2})/g, '\\x5c').replace(unsafe, hexEscapes);
 }
 
-function hexEscapes(bytes: Buffer): string {
-  return bytes.toString('hex').replace(/../g, '\\x$&');
+function hexEscapes(character: string): string {
+  const code = character.charCodeAt(0);
+  return code < 0x80 ? byteEscapes[code]! : Array.from(Buffer.from(character), (byte) => byteEscapes[byte]).join('');
 }

@@ -1,8 +1,10 @@
+import { isUtf8 } from 'node:buffer';
 import fc from 'fast-check';
 import { encodeTuple } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { escapeBytes, escapeMessage, toJson } from './escape.js';
-import { Formats, keyFormats } from './formats.js';
+import { Formats, keyFormats, valueFormats } from './formats.js';
+import { joinFields, pieceBytes, toLongJson } from './long-text.js';
 import { formatSize, parseDuration, parseTimestamp } from './quantities.js';
 
 const pieces = [
@@ -45,6 +47,26 @@ describe('keys and values', () => {
         const text = formats.keyText(key);
         expect(text).not.toMatch(/[\p{Cc}\p{Cf}]/u);
         expect(Buffer.from(formats.parseKey(text, 'the key'))).toEqual(key);
+      }),
+      { numRuns: 300, seed: 1 },
+    );
+  });
+
+  test('a long value prints in pieces, and the same wherever they are cut', () => {
+    const tails = fc.oneof(
+      keys,
+      fc.constantFrom('é\\x41😀\\\\x4😀', '😀\u202e😀').map((text) => Buffer.from(text)),
+    );
+    fc.assert(
+      fc.property(tails, fc.nat(12), fc.constantFrom(...valueFormats), (tail, shift, valueFormat) => {
+        const value = Buffer.concat([Buffer.alloc(pieceBytes - shift, 'a'), tail, Buffer.alloc(13, 'z')]);
+        const formats = new Formats({ valueFormat });
+        const text = [...joinFields('k', formats.valueText(value))];
+        expect(text).toHaveLength(4);
+        expect(text.join('')).toBe(`k\t${valueFormat === 'text' ? escapeBytes(value) : value.toString(valueFormat)}`);
+        const json = [...toLongJson({ n: 1n, absent: undefined, ...formats.valueJson('v', value) })].join('');
+        const asText = isUtf8(value) ? { v: value.toString() } : { vBase64: value.toString('base64') };
+        expect(json).toBe(toJson({ n: 1n, ...(valueFormat === 'text' ? asText : { v: value.toString(valueFormat) }) }));
       }),
       { numRuns: 300, seed: 1 },
     );

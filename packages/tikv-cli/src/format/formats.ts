@@ -2,6 +2,8 @@ import { isUtf8 } from 'node:buffer';
 import { concatBytes } from '@tikv-client/codec';
 import { CommandError } from '../command-error.js';
 import { asBuffer, escapeBytes, unescapeBytes } from './escape.js';
+import { renderBytes, textBoundary } from './long-text.js';
+import type { LongText } from './long-text.js';
 import { rangeOfPrefix } from './range.js';
 import type { Range } from './range.js';
 import { formatTupleKey, parseTupleKey } from './tuple-text.js';
@@ -53,15 +55,16 @@ export class Formats {
     return this.#key === 'tuple' ? formatTupleKey(key) : toText(key, this.#key);
   }
 
-  valueText(value: Uint8Array): string {
-    return toText(value, this.#value);
+  valueText(value: Uint8Array): LongText {
+    const format = this.#value;
+    return renderBytes(asBuffer(value), (piece) => toText(piece, format), format === 'text' ? textBoundary : undefined);
   }
 
-  keyJson(field: string, key: Uint8Array): Record<string, string> {
+  keyJson(field: string, key: Uint8Array): Record<string, LongText> {
     return this.#key === 'tuple' ? { [field]: formatTupleKey(key) } : toField(field, key, this.#key);
   }
 
-  valueJson(field: string, value: Uint8Array): Record<string, string> {
+  valueJson(field: string, value: Uint8Array): Record<string, LongText> {
     return toField(field, value, this.#value);
   }
 
@@ -109,8 +112,10 @@ function toText(bytes: Uint8Array, format: ValueFormat): string {
 }
 
 /** JSON cannot hold bytes that are not UTF-8. In the text format they get a field with another name. */
-function toField(field: string, bytes: Uint8Array, format: ValueFormat): Record<string, string> {
-  if (format !== 'text') return { [field]: toText(bytes, format) };
+function toField(field: string, bytes: Uint8Array, format: ValueFormat): Record<string, LongText> {
   const buffer = asBuffer(bytes);
-  return isUtf8(buffer) ? { [field]: buffer.toString() } : { [`${field}Base64`]: buffer.toString('base64') };
+  if (format !== 'text') return { [field]: renderBytes(buffer, (piece) => piece.toString(format)) };
+  return isUtf8(buffer)
+    ? { [field]: renderBytes(buffer, (piece) => piece.toString(), textBoundary) }
+    : { [`${field}Base64`]: renderBytes(buffer, (piece) => piece.toString('base64')) };
 }
