@@ -49,13 +49,21 @@ async function bundleAs(format, folder, files) {
     sourcemap: true,
     // What is not the package's own is imported from where its user installed it.
     skipNodeModulesBundle: true,
-    // In CommonJS, code that reads files beside it needs a stand-in for `import.meta.url`.
-    shims: format === 'cjs',
     esbuildOptions(options) {
       // The sources lie in the package already.
       options.sourcesContent = false;
+      if (format === 'cjs') useOnlyCommonJs(options);
     },
   });
+}
+
+/** Replaces the syntax of ES modules that Jest, the main user of the CommonJS build, cannot run. */
+function useOnlyCommonJs(options) {
+  // `import()` throws in Jest's sandbox. It becomes a `require` that is just as lazy.
+  options.supported = { ...options.supported, 'dynamic-import': false };
+  // tsup's own replacement returns the URL of the page wherever `document` exists, as it does under jsdom.
+  options.define = { ...options.define, 'import.meta.url': 'importMetaUrl' };
+  options.inject = [join(root, 'tools/import-meta-url.mjs')];
 }
 
 /**

@@ -6,7 +6,16 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { node, npm, npx, readManifest, root } from '../commands.mjs';
-import { createProject, run, runDemo, runFrontEnd, shortDemo, userProgram } from './user-project.mjs';
+import {
+  createProject,
+  run,
+  runBundledServers,
+  runDemo,
+  runFrontEnd,
+  runJest,
+  shortDemo,
+  userProgram,
+} from './user-project.mjs';
 import { entryPoints, publishedPackages } from './workspace.mjs';
 
 /** `packed` was packed with `--no-rocksdb`. */
@@ -19,6 +28,7 @@ export async function checkNpm(folder, packed) {
   assert.ok(!existsSync(join(folder, 'node_modules/rocksdb-native')), 'rocksdb-native was installed');
   await runDemo(folder, npx('--no-install', 'tikv-harness', ...shortDemo));
   await runUserProgram(folder, node());
+  await runBundledServers(folder);
 }
 
 /**
@@ -43,6 +53,10 @@ export async function checkPnpm(folder, packed) {
   }
   await runDemo(project, npx('--no-install', 'tikv-harness', ...shortDemo));
   await runFrontEnd(project, node('node_modules/@tikv-client/etcd-tikv/dist/cli/main.js'));
+  await runJest(
+    project,
+    publishedPackages().flatMap(({ manifest }) => entryPoints(manifest)),
+  );
 }
 
 /** `yarn` is the npm package of a Yarn release. Current releases install with Plug'n'Play, without `node_modules`. */

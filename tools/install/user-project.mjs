@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { root } from '../commands.mjs';
+import { node, root } from '../commands.mjs';
 
 const timeoutMs = 600_000;
 
@@ -62,6 +62,25 @@ export async function runFrontEnd(cwd, [program, ...args]) {
     child.kill();
     await exited;
   }
+}
+
+/** Loads each of `entryPoints` under the workspace's Jest, and uses every feature that loads code on demand. */
+export async function runJest(cwd, entryPoints) {
+  createProject(cwd, {
+    'on-demand.test.cjs': readFileSync(join(root, 'e2e/install/on-demand.test.cjs'), 'utf8'),
+    'jest.config.json': { globals: { entryPoints }, cacheDirectory: '<rootDir>/.jest', testTimeout: 60_000 },
+  });
+  await run(cwd, node(join(root, 'examples/node_modules/jest/bin/jest.js')));
+}
+
+/** Bundles a program that uses the servers with the esbuild command of the manual, and runs the bundle. */
+export async function runBundledServers(cwd) {
+  const manual = readFileSync(join(root, 'docs/installing.md'), 'utf8');
+  const [, command] = /^esbuild (app\.js [^`]*)/m.exec(manual);
+  const args = command.match(/(?:[^\s"\\]|"[^"]*")+/g).map((word) => word.replaceAll('"', ''));
+  createProject(cwd, { 'app.js': readFileSync(join(root, 'e2e/install/bundled-servers.mjs'), 'utf8') });
+  await run(cwd, [join(root, 'e2e/node_modules/esbuild/bin/esbuild'), ...args]);
+  assert.match(await run(cwd, node('app.mjs')), /used the servers/);
 }
 
 /** The source of a program that uses both clients and both servers. */
