@@ -1,43 +1,56 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import type { TestProjectInlineConfiguration } from 'vitest/config';
 
 /**
- * `npm test` sets this after its build: neighbours are then taken as they are published, which shows what users get and spares
- * transforming them. Without it, as in an editor, everything is read from its sources and nothing needs a build.
+ * `npm test` sets this after its build. Tests then import other packages as they are published, which is what users get and
+ * needs no transform. Without it, as in an editor, everything is read from the sources and nothing needs a build.
  */
 const built = process.env.TEST_BUILT_PACKAGES === '1';
 
-/** Files that need a process of their own: they count its handles or watch its memory. */
+/** Extra seeds and long runs. `npm test` leaves them to `npm run soak`. */
+const soak = '{packages/*/{src,test},e2e}/**/*.soak.test.ts';
+
+/** Files that need a process to themselves, because they count its handles or watch its memory. */
 const alone = ['e2e/tikv/component/closing.test.ts', 'packages/transport/test/robustness.test.ts'];
 
+/** Projects do not extend the root configuration: an inherited `maxWorkers` would override the flag `--maxWorkers`. */
+function project(test: NonNullable<TestProjectInlineConfiguration['test']>): TestProjectInlineConfiguration {
+  return {
+    resolve: built ? {} : { conditions: ['source'] },
+    ssr: built ? {} : { resolve: { conditions: ['source', 'node', 'development|production'] } },
+    test: {
+      testTimeout: 60_000,
+      hookTimeout: 60_000,
+      // Files share the modules of their worker, because loading takes longer than most tests. No package has module state.
+      isolate: false,
+      setupFiles: ['./tools/vitest-setup.ts'],
+      // Tests trust only certificates that they generate. With this variable, every child process parses a CA bundle first.
+      env: { NODE_EXTRA_CA_CERTS: '' },
+      // Most garbage is short-lived, so a larger young generation saves a sixth of the time.
+      execArgv: ['--max-semi-space-size=32'],
+      // Sources are transformed once, not once per file and run.
+      experimental: { fsModuleCache: true },
+      server: { deps: { external: built ? [/\/packages\/[^/]+\/dist\//] : [] } },
+      ...test,
+    },
+  };
+}
+
 export default defineConfig({
-  resolve: built ? {} : { conditions: ['source'] },
-  ssr: built ? {} : { resolve: { conditions: ['source', 'node', 'development|production'] } },
   test: {
-    environment: 'node',
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
-    // More than cores: many files wait for real sockets and deadlines. Left alone, vitest would even keep a core to itself.
+    // More workers than cores, because many files wait for real sockets and deadlines.
     maxWorkers: Math.ceil(availableParallelism() * 1.5),
-    // Garbage is young here: a larger nursery saves a sixth of the time.
-    execArgv: ['--max-semi-space-size=32'],
-    // Sources are transformed once, not once per file and run.
     experimental: { fsModuleCache: true },
-    server: { deps: { external: built ? [/\/packages\/[^/]+\/dist\//] : [] } },
     reporters: ['default', './tools/vitest-closing-line.ts'],
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'together',
-          include: ['{packages,tools}/*/{src,test}/**/*.test.ts', 'e2e/**/*.test.ts'],
-          exclude: [...alone, '**/node_modules/**'],
-          // Files share the modules of their worker: loading them takes longer than most tests. No package has module state.
-          isolate: false,
-          setupFiles: ['./tools/vitest-setup.ts'],
-        },
-      },
-      { extends: true, test: { name: 'alone', include: alone } },
+      project({
+        name: 'together',
+        include: ['{packages,tools}/*/{src,test}/**/*.test.ts', 'e2e/**/*.test.ts'],
+        exclude: [...alone, soak, '**/node_modules/**'],
+      }),
+      project({ name: 'alone', include: alone, isolate: true }),
+      project({ name: 'soak', include: [soak] }),
     ],
   },
 });

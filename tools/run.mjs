@@ -60,15 +60,13 @@ const jobs = {
     await step('demo', node('packages/test-harness/dist/cli/main.js', 'demo', ...args), { failFast: false });
   },
   async test() {
-    await bundle();
-    mkdirSync(join(root, 'reports'), { recursive: true });
-    const reporters = ['--reporter=default', '--reporter=./tools/vitest-closing-line.ts', '--reporter=json'];
-    const output = '--outputFile.json=reports/tests.json';
-    await step('tests', node('node_modules/vitest/vitest.mjs', 'run', ...reporters, output, ...args), {
-      env: { ...environment, TEST_BUILT_PACKAGES: '1' },
-    });
-    if (args.length === 0)
-      await step('coverage map', node(...tsx, 'tools/coverage-map/src/main.ts', '--results', 'reports/tests.json'));
+    await vitest('tests', '!soak');
+    if (args.length > 0) return;
+    await step('coverage map', node(...tsx, 'tools/coverage-map/src/main.ts', '--totals'));
+  },
+  /** The extra seeds and long runs that `test` leaves out. */
+  async soak() {
+    await vitest('soak', 'soak');
   },
   async check() {
     await bundle();
@@ -176,6 +174,22 @@ async function bundle(needs) {
   await step('build', node('tools/bundle.mjs'));
 }
 
+/** Builds, runs the tests of `project`, and writes their results to `reports/NAME.json`. */
+async function vitest(name, project) {
+  await bundle();
+  mkdirSync(join(root, 'reports'), { recursive: true });
+  const reporters = ['minimal', './tools/vitest-progress.ts', './tools/vitest-closing-line.ts', 'json'];
+  const flags = [
+    `--project=${project}`,
+    ...reporters.map((reporter) => `--reporter=${reporter}`),
+    `--outputFile.json=reports/${name}.json`,
+    ...(process.stdout.isTTY ? [] : ['--no-color']),
+  ];
+  await step(name, node('node_modules/vitest/vitest.mjs', 'run', ...flags, ...args), {
+    env: { ...environment, TEST_BUILT_PACKAGES: '1' },
+  });
+}
+
 /** Checks the types of everything and writes the packages' declarations. */
 async function types() {
   await step('types', node('tools/emit-types.mjs'));
@@ -218,7 +232,7 @@ function finish(status, failedPart) {
 function firstSign() {
   if (!existsSync(firstSignFile)) return '';
   const seconds = (statSync(firstSignFile).mtimeMs - performance.timeOrigin) / 1000;
-  return `; the first ${job === 'test' ? 'test' : 'line'} after ${seconds.toFixed(1)} s`;
+  return `; the first ${job === 'start' ? 'line' : 'test'} after ${seconds.toFixed(1)} s`;
 }
 
 if (!Object.hasOwn(jobs, job)) {

@@ -1,4 +1,4 @@
-// coverage-map --results FILE [--adopt]: checks tools/coverage-map/maps against a run of our tests and prints the counts.
+// coverage-map [--results FILE] [--adopt] [--totals]: checks tools/coverage-map/maps against a run of our tests and prints the counts.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,6 +11,7 @@ const { values } = parseArgs({
   options: {
     results: { type: 'string', default: join(root, 'reports/tests.json') },
     adopt: { type: 'boolean', default: false },
+    totals: { type: 'boolean', default: false },
   },
 });
 
@@ -25,16 +26,19 @@ for (const name of readdirSync(folder)
     rows = adopt(rows, results);
     writeFileSync(file, `[\n${rows.map((row) => `  ${JSON.stringify(row)}`).join(',\n')}\n]\n`);
   }
-  const table = counts(rows);
-  console.log(`\n${name.replace(/\.json$/, '')}: ${rows.length} cases`);
-  console.log(
-    ['', ...statuses].map((title, column) => (column === 0 ? title.padEnd(32) : title.padStart(15))).join(''),
-  );
-  for (const { folder: of, by } of table) {
-    console.log(of.padEnd(32) + statuses.map((status) => String(by[status]).padStart(15)).join(''));
-  }
+  const title = `${name.replace(/\.json$/, '')}: ${rows.length} cases`;
+  if (values.totals) console.log(`  ${title}`);
+  else printTable(title, rows);
   for (const problem of problems(rows, results)) {
     console.error(`coverage map: ${problem}`);
     process.exitCode = 1;
+  }
+}
+
+function printTable(title: string, rows: readonly Row[]): void {
+  console.log(`\n${title}`);
+  console.log(''.padEnd(32) + statuses.map((status) => status.padStart(15)).join(''));
+  for (const { folder: of, by } of counts(rows)) {
+    console.log(of.padEnd(32) + statuses.map((status) => String(by[status]).padStart(15)).join(''));
   }
 }
