@@ -1,3 +1,4 @@
+import { encodeBytes } from '@tikv-client/codec';
 import { PdError } from '@tikv-client/errors';
 import { describe, expect, test } from 'vitest';
 import { Simulated, expectSuccess, expectTypedFailure } from '../hostile/simulated.js';
@@ -71,6 +72,19 @@ describe('followers of the placement driver', () => {
 });
 
 describe('what the placement driver does when it is asked', () => {
+  test.each(['v1', 'v2'] as const)('does not split encoded regions at an unencoded key: API %s', async (apiVersion) => {
+    const simulated = await Simulated.start({ stores: 1, apiVersion });
+    const client = await simulated.client({ apiVersion });
+    if (apiVersion === 'v1') await simulated.run(client.runTransaction(async (txn) => txn.put('a', '1')));
+    const before = simulated.cluster.regions().length;
+    const encoded = encodeBytes(key('xg'));
+    for (const wrong of [key('g'), Buffer.concat([encoded, key('g')]), 'g' as never]) {
+      await expect(client.pd.operations.split([encoded, wrong])).rejects.toThrow(/^keys\[1].*admin\.splitRegions/);
+    }
+    await simulated.run(client.pd.operations.split([encoded]));
+    expect(simulated.cluster.regions()).toHaveLength(before + 1);
+  });
+
   test('splits, scatters, and tells of it', async () => {
     const simulated = await Simulated.start({ regions: 1 });
     const client = await simulated.client();

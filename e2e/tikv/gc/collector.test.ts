@@ -145,6 +145,61 @@ describe('the garbage collector', () => {
     });
   });
 
+  test.each(generations)('keeps a long retention through a restart with rounds in it: %j', async (kind) => {
+    await simulate(kind, async (world) => {
+      const long = { retentionMs: 3_600_000 };
+      const before = await world.start(long);
+      const timestamp = await before.client.pd.getTimestamp();
+      const { client, collector } = await world.start();
+      await before.client.close();
+      await world.until(() => collector.status().rounds >= 4);
+      expect(collector.status().lastResult?.blockedBy).toContain(before.collector.status().id);
+
+      const after = await world.start(long);
+      expect(after.collector.status().missingHistoryMs).toBe(0);
+      await client.admin.removeHold(before.collector.status().id);
+      await world.sleep(10_000);
+      await client.admin.checkHistory(timestamp);
+    });
+  });
+
+  test.each(generations)('releases open reads on close, and lets a kept hold expire: %j', async (kind) => {
+    await simulate(kind, async (world) => {
+      const { client, collector } = await world.start({ keepHoldOnClose: true });
+      const snapshot = await client.snapshot();
+      await world.sleep(10_000);
+      await collector.close();
+      const [hold] = await client.admin.holds();
+      expect(hold?.timestamp).toBeGreaterThan(snapshot.timestamp);
+      await world.start({ intervalMs: 20_000 });
+      expect(await world.passes(client, hold?.timestamp ?? 0n)).toBeGreaterThanOrEqual(quick.holdTtlMs - 1000);
+    });
+  });
+
+  test.each(generations)('reports a retention that has already been collected, until it is whole: %j', async (kind) => {
+    await simulate(kind, async (world) => {
+      const other = await world.connect();
+      const { safePoint } = await other.admin.collectGarbage(await other.pd.getTimestamp());
+      const { collector, log, errors } = await world.start({ retentionMs: 10_000 });
+      expect(collector.status().heldTimestamp).toBe(safePoint);
+      expect(collector.status().missingHistoryMs).toBeGreaterThan(9000);
+      await world.until(() => collector.status().missingHistoryMs === 0);
+      expect([log.filter((line) => line.includes('less than retentionMs')).length, errors]).toEqual([1, []]);
+    });
+  });
+
+  test.each(generations)('reports that another collector has ignored its hold: %j', async (kind) => {
+    await simulate(kind, async (world) => {
+      const { client, collector, errors } = await world.start({ retentionMs: 10_000 });
+      await world.until(() => collector.status().rounds > 0);
+      const safePoint = await client.pd.updateGcSafePoint(await client.pd.getTimestamp());
+      await world.until(() => errors.length > 0);
+      expect(collector.status()).toMatchObject({ heldTimestamp: safePoint, lastError: errors[0] });
+      await world.until(() => collector.status().missingHistoryMs === 0);
+      expect(errors).toMatchObject([{ code: 'TXN_ABORTED_BY_GC', safePoint }]);
+    });
+  });
+
   test.each(generations)('keeps the history of a protected feed whose consumer is down: %j', async (kind) => {
     await simulate(kind, async (world) => {
       const { client, collector } = await world.start();

@@ -37,6 +37,104 @@ test.each([{}, { apiVersion: 'v2' }, { version: '8.5' }, { version: '6.5' }] as 
     }),
 );
 
+const generations = [{}, { version: '8.5' }, { version: '6.5' }] as const;
+const lost = { name: 'TxnAbortedByGcError' };
+
+test.each(generations)('history that a blocked collection has left can still be protected: %j', (kind) =>
+  withClient(kind, async ({ admin, pd }) => {
+    const protection = { id: 'export', timestamp: await pd.getTimestamp(), ttlSeconds: 600n };
+    await admin.protectHistory(protection);
+    await admin.collectGarbage(await pd.getTimestamp());
+    await admin.unprotectHistory('export');
+    await admin.protectHistory(protection);
+    expect((await admin.collectGarbage(await pd.getTimestamp())).safePoint).toBe(protection.timestamp);
+  }),
+);
+
+test.each(generations)('a collector that ignores holds is noticed by every call: %j', (kind) =>
+  withClient(kind, async ({ admin, pd }) => {
+    const protection = { id: 'export', timestamp: await pd.getTimestamp(), ttlSeconds: 600n };
+    await admin.protectHistory(protection);
+    await admin.checkHistory(protection.timestamp);
+    const safePoint = await pd.updateGcSafePoint(await pd.getTimestamp());
+
+    await expect(admin.checkHistory(protection.timestamp)).rejects.toMatchObject({ ...lost, safePoint });
+    await expect(admin.protectHistory(protection)).rejects.toMatchObject(lost);
+    await expect(admin.protectHistory({ ...protection, id: 'late' })).rejects.toMatchObject(lost);
+    expect(await admin.holds()).toMatchObject([{ id: 'export', isPassed: true }]);
+    await admin.checkHistory(safePoint);
+  }),
+);
+
+test('a collection between the check and the hold is noticed', () =>
+  withClient({ version: '8.5' }, async ({ admin, pd }, { cluster, clock }) => {
+    const timestamp = await pd.getTimestamp();
+    cluster.addFault({ method: 'UpdateServiceGCSafePoint', on: 'request', action: 'delay', delayMs: 500 });
+    const protecting = admin.protectHistory({ id: 'export', timestamp, ttlSeconds: 600n });
+    await clock.sleep(200);
+    await pd.updateGcSafePoint(await pd.getTimestamp());
+    await expect(protecting).rejects.toMatchObject(lost);
+  }));
+
+test.each(generations)('holds are listed oldest first until they expire or are removed: %j', (kind) =>
+  withClient(kind, async ({ admin, pd }, { clock }) => {
+    const [first = 0n, second = 0n] = await pd.getTimestamps(2);
+    const odd = 'a/"safe_point":1';
+    await admin.protectHistory({ id: 'short', timestamp: first, ttlSeconds: 2n });
+    await admin.protectHistory({ id: 'z', timestamp: first, ttlSeconds: 600n });
+    await pd.updateServiceGcSafePoint({ serviceId: odd, safePoint: second, ttlSeconds: 2n ** 63n - 1n });
+    await clock.sleep(5000);
+
+    const holds = await admin.holds();
+    expect(holds).toMatchObject([
+      { id: 'z', scope: 'cluster', timestamp: first, isPassed: false },
+      { id: odd, timestamp: second, ttlSeconds: undefined },
+    ]);
+    expect(holds[0]?.ageMs).toBeCloseTo(5000, -3);
+    expect(Number(holds[0]?.ttlSeconds)).toBeCloseTo(595, -1);
+    expect(await admin.removeHold(odd)).toMatchObject([{ id: odd }]);
+    expect(await admin.removeHold('none')).toEqual([]);
+    expect(await admin.holds()).toMatchObject([{ id: 'z' }]);
+  }),
+);
+
+test('graceMs makes an unprotected read fail before its versions can be dropped', () =>
+  withClient({ version: '8.5' }, async ({ admin, pd }, { clock }) => {
+    const [timestamp = 0n, target = 0n] = await pd.getTimestamps(2);
+    await expect(admin.collectGarbage(target, { graceMs: 5000, timeoutMs: 1000 })).rejects.toThrow('grace period');
+    const collecting = admin.collectGarbage(target, { graceMs: 5000 });
+    await clock.sleep(4000);
+    expect(await pd.getGcSafePoint()).toBe(0n);
+    await expect(admin.checkHistory(timestamp)).rejects.toMatchObject(lost);
+    expect((await collecting).safePoint).toBe(target);
+    // The safe point does not move again, so there is nothing to wait for.
+    await admin.collectGarbage(target, { graceMs: 5000, timeoutMs: 1000 });
+  }));
+
+test('no name that PD would resolve to another record is sent', () =>
+  withClient({ version: '8.5' }, async ({ admin, pd }) => {
+    const timestamp = await pd.getTimestamp();
+    const setService = (serviceId: string) =>
+      pd.updateServiceGcSafePoint({ serviceId, safePoint: timestamp, ttlSeconds: 60n });
+    for (const id of ['.', '..', '/', '../x', 'a/../gc_worker', 'a/.']) {
+      for (const call of [
+        () => admin.protectHistory({ id, timestamp, ttlSeconds: 60n }),
+        () => admin.unprotectHistory(id),
+        () => admin.removeHold(id),
+        () => setService(id),
+        () => pd.gcBarriers.set({ id, timestamp }),
+        () => pd.gcBarriers.remove(id),
+        () => pd.resourceGroups.put({ name: id, unitsPerSecond: 1 }),
+        () => pd.resourceGroups.remove(id),
+      ]) {
+        await expect(call(), id).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
+      }
+    }
+    await expect(setService('gc_worker/')).rejects.toMatchObject({ field: 'serviceId' });
+    for (const id of ['...', '.a', 'a..b']) await admin.protectHistory({ id, timestamp, ttlSeconds: 60n });
+    expect(await admin.holds()).toHaveLength(3);
+  }));
+
 test('cachedSafePoint opens a snapshot without PD, and still rejects a safe point that the client knows', () =>
   withClient({}, async (client, { cluster }) => {
     const timestamp = await client.pd.getTimestamp();

@@ -1,3 +1,4 @@
+import { PdError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { put, values } from '../txn/txn-setup.js';
@@ -12,6 +13,16 @@ async function overwrite(client: TikvClient, key: string): Promise<void> {
 
 async function versionsOf(client: TikvClient, key: string): Promise<number> {
   return (await client.txn.history(key)).versions.length;
+}
+
+async function hasBarriers({ pd }: TikvClient): Promise<boolean> {
+  try {
+    await pd.gcBarriers.list();
+    return true;
+  } catch (error) {
+    if (error instanceof PdError && error.kind === 'unimplemented') return false;
+    throw error;
+  }
 }
 
 describe('garbage collection', () => {
@@ -45,9 +56,10 @@ describe('garbage collection', () => {
     }
   });
 
-  it('of the cluster stops at the barrier of a keyspace', async () => {
+  it('of the cluster stops at the barrier of a keyspace', async (context) => {
     const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded });
     const client = await cluster.connect({ keyspace: await cluster.createKeyspace() });
+    context.skip(!(await hasBarriers(client)), 'PD up to 8.5 has no GC barriers');
     const backup = await cluster.connect({ keyspace: await cluster.createKeyspace(ownGc) });
     const scope = { keyspaceId: backup.keyspace?.id };
     const timestamp = await backup.pd.getTimestamp();
@@ -58,6 +70,39 @@ describe('garbage collection', () => {
     });
     expect(safePoint).toBe(timestamp);
     expect(blockedBy).toMatch(/^keyspace 'case\w+': .*backup/);
+  });
+
+  it.each(['8.5', 'main'] as const)('lists holds of every scope and removes them (embedded: %s)', async (version) => {
+    const cluster = await clusterUnderTest({ apiVersion: 'v2', embedded: { ...embedded, version } });
+    const client = await cluster.connect({ keyspace: await cluster.createKeyspace(ownGc) });
+    const { admin, pd } = await cluster.connect();
+    const id = `backup@${client.keyspace?.id}`;
+    const timestamp = await pd.getTimestamp();
+    await client.admin.protectHistory({ id: 'backup', timestamp, ttlSeconds: 600n });
+    const scopes = (await hasBarriers(client)) ? ['cluster', 'global', 'keyspace'] : ['cluster'];
+    if (scopes.includes('global')) await pd.gcBarriers.set({ id, timestamp }, { everywhere: true });
+    const listed = async () => (await admin.holds()).filter((hold) => hold.id === id);
+    expect(await listed()).toMatchObject(scopes.map((scope) => ({ scope, timestamp, isPassed: false })));
+    expect(await admin.removeHold(id)).toHaveLength(scopes.length);
+    expect(await listed()).toEqual([]);
+  });
+
+  it('on PD up to 8.5 passes a hold if the collector ignores it, which the client notices', async (context) => {
+    const client = await (await clusterUnderTest({ embedded: { ...embedded, version: '8.5' } })).connect();
+    context.skip(await hasBarriers(client), 'a PD with GC barriers enforces holds');
+    const { admin, pd } = client;
+    const protection = { id: 'export', timestamp: await pd.getTimestamp(), ttlSeconds: 600n };
+    onTestFinished(() => admin.unprotectHistory('export'));
+    await admin.protectHistory(protection);
+    await admin.collectGarbage(await pd.getTimestamp());
+    // The blocked collection has not raised PD's minimum, so the hold can be set again.
+    await admin.unprotectHistory('export');
+    await admin.protectHistory(protection);
+
+    await pd.updateGcSafePoint(await pd.getTimestamp());
+    const renewal = { serviceId: 'export', safePoint: protection.timestamp, ttlSeconds: 600n };
+    expect(await pd.updateServiceGcSafePoint(renewal)).toBe(protection.timestamp);
+    await expect(admin.protectHistory(protection)).rejects.toMatchObject({ code: 'TXN_ABORTED_BY_GC' });
   });
 
   it.each([

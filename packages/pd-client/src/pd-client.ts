@@ -217,8 +217,9 @@ export interface RegionOperator {
 /** Region operations that PD carries out. Keys must be encoded like region boundaries. */
 export interface RegionOperations {
   /**
-   * Splits regions at these keys, which nothing checks. In transactional or API v2 data an unencoded key makes both regions unusable
-   * until they are merged. `admin.splitRegions` of `tikv-client` encodes keys for you.
+   * Splits regions at these keys. In transactional or API v2 data an unencoded key makes both regions unusable until they are merged, so
+   * prefer `admin.splitRegions` of `tikv-client`, which encodes keys. The `pd` of a `TikvClient` rejects an unencoded key under API v2, and
+   * once that client has used transactions. Otherwise the key is taken for one of raw data under API v1.
    */
   split(keys: readonly Uint8Array[], options?: PdCallOptions): Promise<SplitResult>;
   /**
@@ -270,10 +271,14 @@ export interface PdClient {
   getGcSafePoint(options?: PdCallOptions): Promise<bigint>;
   /**
    * Moves the GC safe point forward; resolves to the one in force, which may be later. Rejects with `FutureTimestampError` for a
-   * timestamp that PD has not reached, as `advanceTxnSafePoint` does.
+   * timestamp that PD has not reached, as `advanceTxnSafePoint` does. PD up to 8.5 does not compare it with service safe points, so
+   * pass the result of `advanceTxnSafePoint`.
    */
   updateGcSafePoint(safePoint: bigint, options?: PdCallOptions): Promise<bigint>;
-  /** Registers a service's safe point; resolves to the lowest over all services. */
+  /**
+   * Registers a service's safe point, and resolves to the lowest over all services. **PD has ignored the request if that is above
+   * `safePoint`.** Up to 8.5, PD also accepts one below the GC safe point. `admin.protectHistory` of `tikv-client` checks both.
+   */
   updateServiceGcSafePoint(args: UpdateServiceGcSafePointArgs, options?: PdCallOptions): Promise<bigint>;
   /** The GC safe points of the keyspaces that have their own. Empty on a PD before 7.5. */
   getKeyspaceGcSafePoints?(options?: PdCallOptions): Promise<{ keyspaceId: number; safePoint: bigint }[]>;

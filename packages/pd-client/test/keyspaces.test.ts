@@ -19,6 +19,9 @@ describe('loadKeyspace', () => {
     const shop = await run(client.loadKeyspace('shop'));
     expect(shop).toMatchObject({ id: 4242, state: 'ARCHIVED' });
     expect(shop?.config.get('gc_management_type')).toBe('keyspace_level');
+    // PD would resolve this path to `shop`, so it is not asked.
+    pd.headerErrors.set('LoadKeyspace', { type: pdpb.ErrorType.UNKNOWN, message: 'PD was asked' });
+    expect(await run(client.loadKeyspace('a/../shop'))).toBeUndefined();
     const message = '[PD:keyspace:ErrKeyspaceNotFound]keyspace does not exist';
     pd.headerErrors.set('LoadKeyspace', { type: pdpb.ErrorType.ENTRY_NOT_FOUND, message });
     expect(await run(client.loadKeyspace('nowhere'))).toBeUndefined();

@@ -4,6 +4,7 @@ export type { ConnectionUrlOptions } from './connection-url.js';
 export { resolveTikvClientOptions } from './options.js';
 export type { ApiVersion, ResolvedTikvClientOptions, TikvClientOptions } from './options.js';
 export { TikvClient, createTikvClient } from './tikv-client.js';
+export type { GcHold } from './admin/gc-holds.js';
 export type { HistoryProtection } from './admin/history-protection.js';
 export type { AdminClient, AdminRangeOptions, CompactOptions, SplitRegionsOptions } from './admin/admin-client.js';
 export type { ClusterGcResult, CollectGarbageOptions } from './admin/collect-cluster-garbage.js';

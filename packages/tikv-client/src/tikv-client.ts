@@ -24,6 +24,7 @@ import type {
 import type { MinimalTransport } from '@tikv-client/transport';
 import { createGrpcTransport } from '@tikv-client/transport';
 import { AdminClient } from './admin/admin-client.js';
+import { rejectUnencodedSplitKeys } from './admin/split-keys.js';
 import type { TikvClientSnapshot } from './client-snapshot.js';
 import { toDrainMs } from './close-options.js';
 import type { CloseOptions } from './close-options.js';
@@ -127,6 +128,7 @@ export class TikvClient {
     const rpc = createStoreRpc({ ...options.rpc, ...connectionOptions(options) }, { transport, clock, logger });
     this.#rpc = rpc;
     const modeOf = (data: KeyMode): ModeRequester => (data === 'raw' ? this.#raw : this.#openedTxn.mode);
+    rejectUnencodedSplitKeys(pd, () => apiVersion === 'v2' || this.#txn !== undefined);
     this.admin = new AdminClient({
       pd,
       rpc,

@@ -82,7 +82,7 @@ function placementDriver(
     allocId: () => state.allocId(),
     timestamp: () => (state.members.leader === undefined ? undefined : state.freshTimestamp()),
     newestTimestamp: () => state.oracle.newest,
-    collectBelow: (safePoint) => state.gc.collectBelow(safePoint, state.now()),
+    collectBelow: (safePoint) => state.collectBelow(safePoint),
     // Not the whole state: of that, anybody may have spoilt a part in etcd.
     gcSafePoints: () => state.gc.gcSafePoints(),
     setLeaderless(leaderless) {

@@ -92,6 +92,10 @@ export interface Release {
   readonly managesKeyspaces: boolean;
   readonly hasGetAllKeyspaces: boolean;
   readonly hasLoadKeyspaceById: boolean;
+  /** PD's errors about keyspaces start with a code. */
+  readonly hasKeyspaceErrorCodes: boolean;
+  /** The config of `DEFAULT` has `region_bound_type`. Otherwise it is empty. */
+  readonly hasRegionBoundType: boolean;
   /** The kinds of keys for which PD splits regions at the boundaries of each keyspace. */
   readonly keyspaceSplits: readonly ('raw' | 'txn')[];
   /** `/pd/api/v1/min-resolved-ts` reads the parameter `scope` and lists stores. */
@@ -147,6 +151,8 @@ const v6_5: Release = {
   managesKeyspaces: false,
   hasGetAllKeyspaces: false,
   hasLoadKeyspaceById: false,
+  hasKeyspaceErrorCodes: false,
+  hasRegionBoundType: false,
   keyspaceSplits: [],
   scopesMinResolvedTs: false,
   reportsFailedScatters: false,
@@ -230,6 +236,8 @@ const main: Release = {
   hasModeratedBursts: true,
   hasGcStates: true,
   hasLoadKeyspaceById: true,
+  hasKeyspaceErrorCodes: true,
+  hasRegionBoundType: true,
   keyspaceSplits: ['txn'],
 };
 

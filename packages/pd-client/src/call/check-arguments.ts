@@ -1,6 +1,7 @@
 import { types } from 'node:util';
 import { InvalidArgumentError, checkTimestamp, isRecord } from '@tikv-client/errors';
 import type { BatchScanOptions, PdCallOptions, UpdateServiceGcSafePointArgs } from '../pd-client.js';
+import { checkPathName } from './path-names.js';
 
 const largest = 2n ** 64n - 1n;
 const largestLimit = 2 ** 31 - 1;
@@ -26,8 +27,8 @@ export function checkUint64(field: string, value: unknown): void {
   throw InvalidArgumentError.of(field, `a bigint from 0 to ${largest}`, value);
 }
 
-export function checkKey(field: string, value: unknown): void {
-  if (!types.isUint8Array(value)) throw InvalidArgumentError.of(field, 'a Uint8Array', value);
+export function checkKey(field: string, value: unknown, limit = 'a Uint8Array'): void {
+  if (!types.isUint8Array(value)) throw InvalidArgumentError.of(field, limit, value);
 }
 
 /** Zero and less is none, as in PD. */
@@ -58,6 +59,10 @@ export function checkOptions(options: PdCallOptions | undefined | null): void {
 export function checkServicePoint(args: UpdateServiceGcSafePointArgs): void {
   checkNames('args', args, servicePoint);
   if (typeof args.serviceId !== 'string') throw InvalidArgumentError.of('serviceId', 'a string', args.serviceId);
+  checkPathName('serviceId', args.serviceId);
+  // PD would store it under the collector's key, without the checks for that service.
+  if (args.serviceId.includes('/') && /^\/*gc_worker\/*$/.test(args.serviceId))
+    throw InvalidArgumentError.of('serviceId', "a name that PD does not resolve to 'gc_worker'", args.serviceId);
   checkTimestamp('safePoint', args.safePoint, 0n);
   const seconds: unknown = args.ttlSeconds;
   if (typeof seconds !== 'bigint' || BigInt.asIntN(64, seconds) !== seconds) {

@@ -3,6 +3,7 @@ import { pdMethods } from '@tikv-client/kvproto';
 import type { pdpb } from '@tikv-client/kvproto';
 import { jsonReady } from '@tikv-client/runtime';
 import { checkNames } from '../call/check-arguments.js';
+import { checkPathName } from '../call/path-names.js';
 import type { PdCaller } from '../call/pd-caller.js';
 import { scopeOf } from '../keyspace.js';
 import type { GcBarrier, GcBarrierScope, GcBarriers, PdCallOptions } from '../pd-client.js';
@@ -66,6 +67,7 @@ export class GcBarrierCalls implements GcBarriers {
 
 function checkId(id: unknown): void {
   if (typeof id !== 'string' || id === '') throw InvalidArgumentError.of('id', 'a name', id);
+  checkPathName('id', id);
 }
 
 function barrierOf({ barrierId, barrierTs, ttlSeconds }: pdpb.GCBarrierInfo): GcBarrier {

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, PdError } from '@tikv-client/errors';
 import { keyspaceMethods } from '@tikv-client/kvproto';
+import { escapesFolder } from '../call/path-names.js';
 import type { PdCaller } from '../call/pd-caller.js';
 import { keyspaceOf, stateNumber } from '../keyspace.js';
 import type { Keyspace, KeyspaceState } from '../keyspace.js';
@@ -17,6 +18,8 @@ export class KeyspaceCalls implements Keyspaces {
 
   async byName(name: string, options?: PdCallOptions): Promise<Keyspace | undefined> {
     if (typeof name !== 'string') throw InvalidArgumentError.of('name', 'a string', name);
+    // No keyspace has such a name, but PD would resolve `a/../b` to the keyspace `b`.
+    if (escapesFolder(name)) return undefined;
     return ifKnown(this.#caller.call(keyspaceMethods.LoadKeyspace, { name }, options));
   }
 

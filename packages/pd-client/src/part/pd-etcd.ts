@@ -16,6 +16,8 @@ export interface PdEtcd {
   get(key: string, options?: PdCallOptions): Promise<PdEtcdEntry | undefined>;
   /** The first key that is at least `start` and below `end`. */
   first(start: string, end: string, options?: PdCallOptions): Promise<PdEtcdEntry | undefined>;
+  /** All keys that start with `path` and a slash. */
+  below(path: string, options?: PdCallOptions): Promise<PdEtcdEntry[]>;
   /** Writes a key if it is still at `revision`, or still absent for `0n`. Resolves to whether the key now has `value`. */
   swap(key: string, revision: bigint, value: string, options?: PdCallOptions): Promise<boolean>;
 }
@@ -40,9 +42,12 @@ export class PdEtcdCalls implements PdEtcd {
   }
 
   async first(start: string, end: string, options?: PdCallOptions): Promise<PdEtcdEntry | undefined> {
-    const request = { key: Buffer.from(start), rangeEnd: Buffer.from(end), limit: 1n };
-    const [found] = (await this.#call(kvMethods.Range, request, options)).kvs;
-    return found && { key: textOf(found.key), value: textOf(found.value), revision: found.modRevision };
+    return (await this.#range(start, end, 1n, options))[0];
+  }
+
+  below(path: string, options?: PdCallOptions): Promise<PdEtcdEntry[]> {
+    // `0` follows `/`.
+    return this.#range(`${path}/`, `${path}0`, 0n, options);
   }
 
   async swap(name: string, revision: bigint, value: string, options?: PdCallOptions): Promise<boolean> {
@@ -68,6 +73,16 @@ export class PdEtcdCalls implements PdEtcd {
     const read = responses[0]?.response;
     const found = read?.$case === 'responseRange' ? read.responseRange.kvs[0] : undefined;
     return found !== undefined && textOf(found.value) === value;
+  }
+
+  async #range(start: string, end: string, limit: bigint, options?: PdCallOptions): Promise<PdEtcdEntry[]> {
+    const request = { key: Buffer.from(start), rangeEnd: Buffer.from(end), limit };
+    const { kvs } = await this.#call(kvMethods.Range, request, options);
+    return kvs.map(({ key, value, modRevision }) => ({
+      key: textOf(key),
+      value: textOf(value),
+      revision: modRevision,
+    }));
   }
 
   /** Drops etcd's response header, whose cluster id is not PD's. */

@@ -16,6 +16,21 @@ const statuses: ReadonlyMap<number, OperatorStatus> = new Map([
 /** PD rounds its percentage up: in a larger request, one failure would still count as 100. */
 const regionsPerScatter = 100;
 
+/** What a split key must be, for error messages. */
+export const encodedSplitKey =
+  'a Uint8Array that is encoded like a region boundary. An unencoded key makes two regions of transactional or API v2 data unusable: ' +
+  'call admin.splitRegions, which encodes keys';
+
+type SplitKeyGuard = (field: string, key: Uint8Array) => void;
+
+/** A registered symbol, so that it is the same in every bundle. */
+const splitKeyGuard = Symbol.for('@tikv-client/pd-client.splitKeyGuard');
+
+/** Makes `split` pass each key to `guard`, which throws to reject the call. */
+export function guardSplitKeys(operations: RegionOperations, guard: SplitKeyGuard): void {
+  Object.defineProperty(operations, splitKeyGuard, { value: guard, configurable: true });
+}
+
 /** Splits and moves of regions that PD sees to. */
 export class RegionOperationCalls implements RegionOperations {
   readonly #caller: PdCaller;
@@ -25,7 +40,7 @@ export class RegionOperationCalls implements RegionOperations {
   }
 
   async split(keys: readonly Uint8Array[], options?: PdCallOptions): Promise<SplitResult> {
-    const splitKeys = checkedKeys(keys);
+    const splitKeys = checkedKeys(keys, (this as { readonly [splitKeyGuard]?: SplitKeyGuard })[splitKeyGuard]);
     const answer = await this.#caller.call(pdMethods.SplitRegions, { splitKeys }, options);
     return jsonReady({ regionIds: [...answer.regionsId], finishedPercent: Number(answer.finishedPercentage) });
   }
@@ -78,8 +93,11 @@ export class RegionOperationCalls implements RegionOperations {
   }
 }
 
-function checkedKeys(keys: unknown): Uint8Array[] {
+function checkedKeys(keys: unknown, guard: SplitKeyGuard | undefined): Uint8Array[] {
   if (!Array.isArray(keys)) throw InvalidArgumentError.of('keys', 'an array', keys);
-  for (const [i, key] of keys.entries()) checkKey(`keys[${i}]`, key);
+  for (const [i, key] of keys.entries()) {
+    checkKey(`keys[${i}]`, key, encodedSplitKey);
+    guard?.(`keys[${i}]`, key as Uint8Array);
+  }
   return [...(keys as Uint8Array[])];
 }

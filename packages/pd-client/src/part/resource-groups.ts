@@ -2,6 +2,7 @@ import { InvalidArgumentError, PdError } from '@tikv-client/errors';
 import { metaStorageMethods, resourceManagerMethods as methods, resource_manager } from '@tikv-client/kvproto';
 import type { Method, meta_storagepb } from '@tikv-client/kvproto';
 import { checkNames } from '../call/check-arguments.js';
+import { checkPathName } from '../call/path-names.js';
 import type { PdCaller, PdFields, RunningLimits, WithHeader } from '../call/pd-caller.js';
 import type {
   PdCallOptions,
@@ -165,8 +166,10 @@ function scopeOf(scope: ResourceGroupScope = {}): KeyspaceValue {
 }
 
 function named(name: unknown): string {
-  if (typeof name === 'string' && name !== '') return name;
-  throw InvalidArgumentError.of('name', 'the name of a resource group', name);
+  if (typeof name !== 'string' || name === '')
+    throw InvalidArgumentError.of('name', 'the name of a resource group', name);
+  checkPathName('name', name);
+  return name;
 }
 
 function settingsOf(group: ResourceGroup): resource_manager.ResourceGroup {

@@ -31,12 +31,16 @@ export async function advanceTxnSafePoint(
   if (target <= oldTxnSafePoint) {
     return jsonReady({ oldTxnSafePoint, newTxnSafePoint: oldTxnSafePoint, blockerDescription: '' });
   }
-  const fields = { serviceId: new TextEncoder().encode(collectorServiceId), TTL: forEver, safePoint: target };
-  const { minSafePoint, serviceId } = await caller.callWithin(pdMethods.UpdateServiceGCSafePoint, fields, limits);
+  const moveCollector = (safePoint: bigint) => {
+    const fields = { serviceId: new TextEncoder().encode(collectorServiceId), TTL: forEver, safePoint };
+    return caller.callWithin(pdMethods.UpdateServiceGCSafePoint, fields, limits);
+  };
+  const { minSafePoint, serviceId } = await moveCollector(target);
   if (minSafePoint >= target) return jsonReady({ oldTxnSafePoint, newTxnSafePoint: target, blockerDescription: '' });
-  return jsonReady({
-    oldTxnSafePoint,
-    newTxnSafePoint: minSafePoint > oldTxnSafePoint ? minSafePoint : oldTxnSafePoint,
-    blockerDescription: `service ${new TextDecoder().decode(serviceId)}`,
-  });
+  const newTxnSafePoint = minSafePoint > oldTxnSafePoint ? minSafePoint : oldTxnSafePoint;
+  // PD ignores a service safe point below the minimum. Left at the target, the collector would become that minimum when the blocking
+  // service goes away, and history that still exists could no longer be protected.
+  await moveCollector(newTxnSafePoint);
+  const blockerDescription = `service ${new TextDecoder().decode(serviceId)}`;
+  return jsonReady({ oldTxnSafePoint, newTxnSafePoint, blockerDescription });
 }

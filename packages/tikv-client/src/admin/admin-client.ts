@@ -12,7 +12,7 @@ import { commands, debugCommands } from '@tikv-client/kvproto';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import { RpcError } from '@tikv-client/rpc';
 import type { CallLimits, CallOptions, Logger } from '@tikv-client/runtime';
-import { jsonReady, resolveCall } from '@tikv-client/runtime';
+import { jsonReady, resolveCall, runWithin } from '@tikv-client/runtime';
 import { toKey, toRange } from '@tikv-client/txnkv';
 import type { Bytes, TxnClient, TxnRange } from '@tikv-client/txnkv';
 import type { ModeParts, ModeRequester } from '../mode/mode-requester.js';
@@ -23,13 +23,23 @@ import type { RegionPlace } from '../regions/list-regions.js';
 import { scatterRegions, splitRegionsAt, waitUntilReported } from '../regions/split-regions.js';
 import { askEveryStore, askStore } from '../stores/ask-stores.js';
 import type { StoreAccess } from '../stores/ask-stores.js';
+import { announceSafePoint } from '../txn/announced-safe-point.js';
+import { gcSafePoint } from '../txn/gc-safe-point.js';
 import { collectClusterGarbage } from './collect-cluster-garbage.js';
 import type { ClusterGcResult, CollectGarbageOptions } from './collect-cluster-garbage.js';
 import { bottommostLevels, compactStore } from './compaction.js';
 import type { BottommostCompaction } from './compaction.js';
-import { findTidb } from './find-tidb.js';
+import { etcdOf, findTidb } from './find-tidb.js';
 import type { TidbPresence } from './find-tidb.js';
-import { checkProtection, checkProtectionId, protectHistory, unprotectHistory } from './history-protection.js';
+import { checkHoldId, listHolds, removeHold } from './gc-holds.js';
+import type { GcHold } from './gc-holds.js';
+import {
+  checkHistory,
+  checkProtection,
+  checkProtectionId,
+  protectHistory,
+  unprotectHistory,
+} from './history-protection.js';
 import type { HistoryProtection } from './history-protection.js';
 import { findTransaction } from './find-transaction.js';
 import type { WrittenKey } from './find-transaction.js';
@@ -86,6 +96,7 @@ const destroyTimeoutMs = 300_000;
 const compactTimeoutMs = 3_600_000;
 /** Regions move one after the other. */
 const splitTimeoutMs = 300_000;
+const collectTimeoutMs = 3_600_000;
 const findTimeoutMs = 300_000;
 const lookTimeoutMs = 30_000;
 /** How long `unsafeDestroyRange` waits for the client's background commits. */
@@ -152,30 +163,45 @@ export class AdminClient {
   /**
    * Collects garbage in the whole cluster, including all keyspaces. Under API v2, only this collection frees space. It
    * forbids reads below `target`, resolves all locks below it, and then advances the cluster's GC safe point. With PD
-   * 8.5 or earlier, readers learn of the limit only when the stores do. Stores drop the old versions as they compact,
-   * and `compact` makes them do it immediately.
+   * 8.5 or earlier, readers learn of the limit only when the stores do, unless `graceMs` is set. Stores drop the old
+   * versions as they compact, and `compact` makes them do it immediately.
    *
    * The safe point stops at GC barriers, at service safe points, and at the safe points of other keyspaces that have
    * their own. The result names what stopped it. **Keyspaces without their own safe point lose their old versions
    * too.** Do not call it on a cluster that TiDB uses: TiDB runs the collection there.
    *
    * Rejects with `FutureTimestampError` for a target that PD has not reached.
-   * @default timeoutMs 3600000
+   * @default timeoutMs 3600000 plus `graceMs`
    */
   async collectGarbage(target: bigint, options: CollectGarbageOptions = {}): Promise<ClusterGcResult> {
-    checkOptionNames(options, ['allKeyspaces', ...callOptionNames]);
-    const { allKeyspaces = false } = options;
+    checkOptionNames(options, ['allKeyspaces', 'graceMs', ...callOptionNames]);
+    const { allKeyspaces = false, graceMs = 0 } = options;
+    if (!Number.isSafeInteger(graceMs) || graceMs < 0)
+      throw InvalidArgumentError.of('options.graceMs', 'an integer of at least 0', graceMs);
     if (typeof allKeyspaces !== 'boolean')
       throw InvalidArgumentError.of('options.allKeyspaces', 'a boolean', allKeyspaces);
-    const { pd, apiVersion, modeParts } = this.#parts;
+    const { pd, apiVersion, modeParts, clock } = this.#parts;
     if (apiVersion === 'v1ttl')
       throw new ConfigError('apiVersion', "is 'v1ttl', which keeps no old versions to collect");
-    return this.#counted(async () => collectClusterGarbage({ pd, modeParts: modeParts() }, target, options));
+    const limits = this.#limits(options, graceMs + collectTimeoutMs);
+    const afterTxnSafePoint = async (safePoint: bigint): Promise<void> => {
+      if (graceMs === 0 || safePoint <= (await pd.getGcSafePoint(limits))) return;
+      await announceSafePoint(etcdOf(pd), safePoint, limits);
+      const late = (): Error => new DeadlineExceededError({ what: 'the grace period of a garbage collection' });
+      await runWithin((signal) => clock.sleep(graceMs, signal), clock, limits, late);
+    };
+    const call = { allKeyspaces, ...this.#remaining(limits) };
+    return this.#counted(async () =>
+      collectClusterGarbage({ pd, modeParts: modeParts(), afterTxnSafePoint }, target, call),
+    );
   }
 
   /**
    * Keeps garbage collection from passing a timestamp, on any version of PD. It lasts until `unprotectHistory` or the end
-   * of its TTL. Rejects with `TxnAbortedByGcError` if it is too late. @default timeoutMs 30000
+   * of its TTL. Rejects with `TxnAbortedByGcError` if it is too late, which leaves an earlier protection of this id in place.
+   *
+   * PD up to 8.5 does not stop a collector that ignores service safe points, as client-go's does. Call `checkHistory` after the read.
+   * @default timeoutMs 30000
    */
   async protectHistory(protection: HistoryProtection, options: CallOptions = {}): Promise<void> {
     checkOptionNames(options, callOptionNames);
@@ -193,11 +219,38 @@ export class AdminClient {
   }
 
   /**
+   * Asks PD whether a timestamp is still readable, and rejects with `TxnAbortedByGcError` if it is not. If it resolves after a read at that
+   * timestamp, no garbage collection has affected the read. @default timeoutMs 30000
+   */
+  async checkHistory(timestamp: bigint, options: CallOptions = {}): Promise<void> {
+    checkOptionNames(options, callOptionNames);
+    checkTimestamp('timestamp', timestamp);
+    const source = gcSafePoint(this.#parts.pd, this.#parts.keyspaceId);
+    return this.#counted(async () => checkHistory(source, timestamp, this.#limits(options, lookTimeoutMs)));
+  }
+
+  /** Lists the service safe points and GC barriers of the whole cluster, oldest first. @default timeoutMs 30000 */
+  async holds(options: CallOptions = {}): Promise<GcHold[]> {
+    checkOptionNames(options, callOptionNames);
+    return this.#counted(async () => listHolds(this.#parts.pd, this.#limits(options, lookTimeoutMs)));
+  }
+
+  /**
+   * Removes the holds that `holds` lists under this id, whichever program set them, and resolves to them. An owner that is still running
+   * sets its hold again at its next renewal, unless the history is gone by then. @default timeoutMs 30000
+   */
+  async removeHold(id: string, options: CallOptions = {}): Promise<GcHold[]> {
+    checkOptionNames(options, callOptionNames);
+    checkHoldId(id);
+    return this.#counted(async () => removeHold(this.#parts.pd, id, this.#limits(options, lookTimeoutMs)));
+  }
+
+  /**
    * Looks in PD for a TiDB whose history `collectGarbage` would remove. Resolves to undefined if there is none. A TiDB in another keyspace
    * that has its own safe point counts only with `allKeyspaces`. @default timeoutMs 30000
    */
   async findTidb(options: CollectGarbageOptions = {}): Promise<TidbPresence | undefined> {
-    checkOptionNames(options, ['allKeyspaces', ...callOptionNames]);
+    checkOptionNames(options, ['allKeyspaces', 'graceMs', ...callOptionNames]);
     const { allKeyspaces = false } = options;
     if (typeof allKeyspaces !== 'boolean')
       throw InvalidArgumentError.of('options.allKeyspaces', 'a boolean', allKeyspaces);

@@ -2,6 +2,7 @@ import { PdError } from '@tikv-client/errors';
 import type { pdpb } from '@tikv-client/kvproto';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { GcCallOptions, GcControl } from '@tikv-client/txnkv';
+import { isKeyspaceLevel, liveKeyspaces } from './live-keyspaces.js';
 
 export type ClusterGcPd = Pick<
   PdClient,
@@ -12,8 +13,6 @@ export type ClusterGcPd = Pick<
   | 'keyspaces'
   | 'updateGcSafePoint'
 >;
-
-const keyspacesPerPage = 1000;
 
 /**
  * The safe points of one cluster-wide collection. Stores apply the cluster's GC safe point to all keys, so it must not pass the
@@ -55,9 +54,8 @@ export class ClusterGc implements GcControl {
     if (cluster === undefined) {
       await this.#respectOlderKeyspaces(options);
     } else {
-      for await (const keyspace of this.#keyspaces(options)) {
-        if (keyspace.config.get('gc_management_type') === 'keyspace_level')
-          await this.#visit(keyspace, target, options);
+      for await (const keyspace of liveKeyspaces(this.#pd, options)) {
+        if (isKeyspaceLevel(keyspace)) await this.#visit(keyspace, target, options);
       }
     }
     // PD rejects a target below its transaction safe point.
@@ -106,7 +104,7 @@ export class ClusterGc implements GcControl {
       this.#limitTo(safePoint, `the GC safe point of keyspace ${keyspaceId}`);
     }
     try {
-      for await (const { id, name, config } of this.#keyspaces(options)) {
+      for await (const { id, name, config } of liveKeyspaces(this.#pd, options)) {
         const isSelfManaged =
           config.get('gc_management_type') === 'keyspace_level_gc' || config.get('safe_point_version') === 'v2';
         if (!isSelfManaged || collected.has(id) || this.#mayAdvance(id)) continue;
@@ -118,20 +116,6 @@ export class ClusterGc implements GcControl {
     } catch (error) {
       // The oldest releases cannot list keyspaces, and have no such settings.
       if (!(error instanceof PdError && error.kind === 'unimplemented')) throw error;
-    }
-  }
-
-  /** Keyspaces that can hold data. Disabled ones count, because they can be enabled again. */
-  async *#keyspaces(options: GcCallOptions | undefined): AsyncGenerator<Keyspace> {
-    // Pages overlap by one keyspace: the id after the last one may be out of range.
-    for (let lastId: number | undefined; ;) {
-      const page = await this.#pd.keyspaces.list(lastId, keyspacesPerPage, options);
-      for (const keyspace of page) {
-        const isGone = keyspace.state === 'ARCHIVED' || keyspace.state === 'TOMBSTONE';
-        if (!isGone && keyspace.id !== lastId) yield keyspace;
-      }
-      if (page.length < keyspacesPerPage) return;
-      lastId = page.at(-1)?.id;
     }
   }
 

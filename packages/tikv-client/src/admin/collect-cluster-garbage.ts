@@ -14,6 +14,11 @@ export interface CollectGarbageOptions extends CallOptions {
    * barriers allow. Without it, the lowest of those safe points limits the collection. @default false
    */
   readonly allKeyspaces?: boolean | undefined;
+  /**
+   * Announces the safe point to readers, and waits this many milliseconds before it acts on it. Clients trust a cached safe point for 90 s,
+   * so with 100,000 an unprotected read fails instead of missing versions. There is no wait if the safe point does not move. @default 0
+   */
+  readonly graceMs?: number | undefined;
 }
 
 /** The result of a cluster-wide garbage collection. `regions` were scanned, and `locks` were resolved. */
@@ -35,7 +40,7 @@ export interface ClusterGcParts {
 export async function collectClusterGarbage(
   { pd, modeParts, afterTxnSafePoint }: ClusterGcParts,
   target: bigint,
-  { allKeyspaces = false, ...options }: CollectGarbageOptions,
+  { allKeyspaces = false, ...options }: Omit<CollectGarbageOptions, 'graceMs'>,
 ): Promise<ClusterGcResult> {
   // Keys without a keyspace prefix reach everything. Stores of API v2 accept such requests for locks, as TiDB's collector sends them.
   const { requester, cache } = createModeRequester('txn', { ...modeParts, apiVersion: 'v1', keyspaceId: undefined });

@@ -1,9 +1,16 @@
 import { checkTimestamp, InvalidArgumentError, isRecord, PdError, TxnAbortedByGcError } from '@tikv-client/errors';
 import type { Keyspace, PdCallOptions, PdClient } from '@tikv-client/pd-client';
+import type { SafePointSource } from '@tikv-client/txnkv';
+import { gcSafePoint } from '../txn/gc-safe-point.js';
+import { checkHoldId, ifSupported } from './gc-holds.js';
+import { isKeyspaceLevel } from './live-keyspaces.js';
 
 /** A named limit on garbage collection, for `admin.protectHistory`. */
 export interface HistoryProtection {
-  /** The name, which must be unique in the keyspace. Using it again moves the protection and restarts its TTL. */
+  /**
+   * The name. Using it again in the keyspace moves the protection and restarts its TTL, also from another process, so give each reader
+   * its own.
+   */
   readonly id: string;
   /** The oldest timestamp that must stay readable. */
   readonly timestamp: bigint;
@@ -29,30 +36,49 @@ export function checkProtectionId(id: unknown): void {
   if (typeof id !== 'string' || !/^[\w.-]+$/.test(id) || id === 'gc_worker') {
     throw InvalidArgumentError.of('id', "a name of letters, digits, '.', '_' and '-', other than 'gc_worker'", id);
   }
+  checkHoldId(id);
 }
 
-type Pd = Pick<PdClient, 'gcBarriers' | 'updateServiceGcSafePoint'>;
+/** The calls of PD that protections need. */
+export type HistoryPd = Pick<PdClient, 'gcBarriers' | 'updateServiceGcSafePoint' | 'getGcState' | 'getGcSafePoint'>;
 
 /**
- * Sets a service safe point of the cluster, which every PD has and every collector respects. A keyspace with its own
- * safe point gets a GC barrier as well.
+ * Sets a service safe point of the cluster, which every PD has. A keyspace with its own safe point gets a GC barrier as well.
+ *
+ * PD up to 8.5 accepts a service safe point below the GC safe point, so this checks the safe point itself. The first check keeps a useless
+ * hold from blocking collectors or replacing a valid one, and the second catches a collection in between.
  */
 export async function protectHistory(
-  pd: Pd,
+  pd: HistoryPd,
   keyspace: Keyspace | undefined,
   { id, timestamp, ttlSeconds }: HistoryProtection,
   limits: PdCallOptions,
 ): Promise<void> {
   const name = nameOf(id, keyspace);
+  const source = gcSafePoint(pd, keyspace?.id);
+  await checkHistory(source, timestamp, limits);
   const lowest = await pd.updateServiceGcSafePoint({ serviceId: name, safePoint: timestamp, ttlSeconds }, limits);
   // PD ignores a service safe point below the lowest one.
   if (lowest > timestamp) throw new TxnAbortedByGcError(timestamp, lowest);
   const scope = scopeOf(keyspace);
-  if (scope !== undefined) await ifSupported(pd.gcBarriers.set({ id: name, timestamp, ttlSeconds }, scope, limits));
+  try {
+    if (scope !== undefined) await ifSupported(pd.gcBarriers.set({ id: name, timestamp, ttlSeconds }, scope, limits));
+  } catch (error) {
+    if (error instanceof PdError && /BehindTxnSafePoint/.test(error.message))
+      await checkHistory(source, timestamp, limits);
+    throw error;
+  }
+  await checkHistory(source, timestamp, limits);
+}
+
+/** Reads the safe point from PD. @throws TxnAbortedByGcError if it has passed `timestamp` */
+export async function checkHistory(source: SafePointSource, timestamp: bigint, limits: PdCallOptions): Promise<void> {
+  const safePoint = (await source.txnSafePoint(limits)) ?? 0n;
+  if (safePoint > timestamp) throw new TxnAbortedByGcError(timestamp, safePoint);
 }
 
 export async function unprotectHistory(
-  pd: Pd,
+  pd: HistoryPd,
   keyspace: Keyspace | undefined,
   id: string,
   limits: PdCallOptions,
@@ -68,14 +94,5 @@ function nameOf(id: string, keyspace: Keyspace | undefined): string {
 }
 
 function scopeOf(keyspace: Keyspace | undefined): { readonly keyspaceId: number } | undefined {
-  return keyspace?.config.get('gc_management_type') === 'keyspace_level' ? { keyspaceId: keyspace.id } : undefined;
-}
-
-/** A PD without GC barriers (up to 8.5) ignores the keyspace's setting too. */
-async function ifSupported(call: Promise<unknown>): Promise<void> {
-  try {
-    await call;
-  } catch (error) {
-    if (!(error instanceof PdError && error.kind === 'unimplemented')) throw error;
-  }
+  return keyspace !== undefined && isKeyspaceLevel(keyspace) ? { keyspaceId: keyspace.id } : undefined;
 }

@@ -1,14 +1,11 @@
 import type { FeedGc } from '@tikv-client/change-feed';
-import type { Keyspace, PdClient } from '@tikv-client/pd-client';
+import type { Keyspace } from '@tikv-client/pd-client';
 import type { SafePointSource } from '@tikv-client/txnkv';
 import { protectHistory, unprotectHistory } from '../admin/history-protection.js';
+import type { HistoryPd } from '../admin/history-protection.js';
 
 /** Garbage collection as feeds see it. */
-export function feedGc(
-  pd: Pick<PdClient, 'gcBarriers' | 'updateServiceGcSafePoint'>,
-  source: SafePointSource,
-  keyspace: Keyspace | undefined,
-): FeedGc {
+export function feedGc(pd: HistoryPd, source: SafePointSource, keyspace: Keyspace | undefined): FeedGc {
   return {
     safePoint: async (limits) => (await source.txnSafePoint(limits)) ?? 0n,
     protect: async (id, timestamp, ttlSeconds, limits) =>

@@ -26,9 +26,18 @@ export interface GarbageCollectorOptions {
   readonly allKeyspaces?: boolean | undefined;
   /** Collects on a cluster that TiDB has used, as long as no TiDB server is running. @default false */
   readonly ignoreStoppedTidb?: boolean | undefined;
+  /**
+   * Leaves the hold on `retentionMs` of history in PD after `close()`, until `holdTtlMs` has passed, so that other collectors do not remove
+   * that history while this process restarts.
+   * @default true if `retentionMs` is above the 10 minutes that collectors keep by default
+   */
+  readonly keepHoldOnClose?: boolean | undefined;
   /** Called after each round that this collector completes. */
   readonly onCollected?: ((result: ClusterGcResult) => unknown) | undefined;
-  /** Called for each failure in the background. The collector retries by itself. */
+  /**
+   * Called for each failure in the background, which the collector retries by itself. It gets a `TxnAbortedByGcError` when the safe point
+   * has passed history that this collector held.
+   */
   readonly onError?: ((error: Error) => unknown) | undefined;
 }
 
@@ -43,6 +52,7 @@ const durations = {
 const others = {
   allKeyspaces: 'boolean',
   ignoreStoppedTidb: 'boolean',
+  keepHoldOnClose: 'boolean',
   onCollected: 'function',
   onError: 'function',
 } as const;
@@ -73,5 +83,6 @@ export function resolveCollectorOptions(options: GarbageCollectorOptions): Colle
       throw InvalidArgumentError.of(`options.${name}`, `a ${type}`, value);
     settings[name] = value;
   }
+  settings['keepHoldOnClose'] ??= (settings['retentionMs'] as number) > durations.retentionMs[0];
   return { ...settings, tickMs: Math.min(settings['intervalMs'] as number, maxTickMs) } as CollectorSettings;
 }

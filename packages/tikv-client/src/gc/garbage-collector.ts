@@ -18,6 +18,11 @@ export interface GarbageCollectorStatus {
   readonly state: GarbageCollectorState;
   /** The oldest timestamp whose history this process protects. Undefined once the collector is closed. */
   readonly heldTimestamp: bigint | undefined;
+  /**
+   * How much of `retentionMs` had already been collected at the last renewal, in milliseconds. It is 0 when the whole retention is held, and
+   * on a cluster with TiDB.
+   */
+  readonly missingHistoryMs: number;
   /** The number of rounds that this collector has completed. */
   readonly rounds: number;
   /** The result of the last round that this collector completed. */
@@ -30,6 +35,9 @@ export interface GarbageCollectorStatus {
 export interface GarbageCollector extends AsyncDisposable {
   /** Returns the current status. It sends no request. */
   status(): GarbageCollectorStatus;
-  /** Cancels a round in progress and removes this process's hold, waiting at most 2 s for PD. It never rejects, and is idempotent. */
+  /**
+   * Cancels a round in progress and removes this process's hold, waiting at most 2 s for PD. With `keepHoldOnClose` it releases only the open
+   * reads. It never rejects, and is idempotent.
+   */
   close(): Promise<void>;
 }

@@ -1,26 +1,29 @@
 import { PdError } from '@tikv-client/errors';
 import type { PdCallOptions, PdClient } from '@tikv-client/pd-client';
+import type { SafePointSource } from '@tikv-client/txnkv';
+import { gcSafePoint } from '../txn/gc-safe-point.js';
 
-/** Chooses the timestamp to hold, given the lowest one that PD still accepts. */
+/** Chooses the timestamp to hold, given the lowest one that can still be protected. */
 type ChooseHold = (floor: bigint) => bigint;
 
 /** Each further attempt means that a collector moved the safe point between two requests. */
 const maxAttempts = 3;
 
 /**
- * One process's limit on the safe point, which PD enforces against every collector. It is a GC barrier, or a service safe point on PD up
- * to 8.5.
+ * One process's limit on the safe point. It is a GC barrier, or a service safe point on PD up to 8.5.
  */
 export class ProcessHold {
   readonly #pd: PdClient;
   readonly #id: string;
   readonly #ttlSeconds: bigint;
+  readonly #clusterSafePoint: SafePointSource;
   /** A keyspace with its own safe point needs two barriers, because stores apply the cluster's safe point to it too. */
   readonly #scopes: readonly (number | undefined)[];
 
   constructor(pd: PdClient, id: string, ttlMs: number, ownKeyspaceId: number | undefined) {
     this.#pd = pd;
     this.#id = id;
+    this.#clusterSafePoint = gcSafePoint(pd, undefined);
     this.#ttlSeconds = BigInt(Math.ceil(ttlMs / 1000));
     this.#scopes = ownKeyspaceId === undefined ? [undefined] : [undefined, ownKeyspaceId];
   }
@@ -51,7 +54,8 @@ export class ProcessHold {
 
   async #setBarrier(keyspaceId: number | undefined, choose: ChooseHold, options: PdCallOptions): Promise<bigint> {
     for (let attempt = 1; ; attempt += 1) {
-      const timestamp = choose((await this.#pd.getGcState(keyspaceId, options))?.txnSafePoint ?? 0n);
+      const { txnSafePoint = 0n, gcSafePoint: applied = 0n } = (await this.#pd.getGcState(keyspaceId, options)) ?? {};
+      const timestamp = choose(applied > txnSafePoint ? applied : txnSafePoint);
       try {
         await this.#pd.gcBarriers.set(
           { id: this.#id, timestamp, ttlSeconds: this.#ttlSeconds },
@@ -66,9 +70,12 @@ export class ProcessHold {
     }
   }
 
-  /** PD ignores a service safe point below the minimum of all services, and responds with that minimum. */
+  /**
+   * PD ignores a service safe point below the minimum of all services, and responds with that minimum. It accepts one below the GC safe
+   * point, which a collector may have moved without regard to the services.
+   */
   async #setServiceSafePoint(choose: ChooseHold, options: PdCallOptions): Promise<bigint> {
-    let floor = 0n;
+    let floor = (await this.#clusterSafePoint.txnSafePoint(options)) ?? 0n;
     for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
       const safePoint = choose(floor);
       const args = { serviceId: this.#id, safePoint, ttlSeconds: this.#ttlSeconds };

@@ -1,5 +1,5 @@
 import { extractPhysical } from '@tikv-client/codec';
-import { ClosedError } from '@tikv-client/errors';
+import { ClosedError, TxnAbortedByGcError } from '@tikv-client/errors';
 import type { PdCallOptions, PdClient } from '@tikv-client/pd-client';
 import type { PdEtcd } from '@tikv-client/pd-client/internal';
 import { jsonReady } from '@tikv-client/runtime';
@@ -73,10 +73,14 @@ class RunningCollector implements GarbageCollector {
   #ticking: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   #heldTimestamp: bigint | undefined;
+  /** The start of the retention at the last renewal. */
+  #retainedFrom: bigint | undefined;
+  #missingHistoryMs = 0;
   #wasTidbRunning = false;
   #rounds = 0;
   #lastResult: ClusterGcResult | undefined;
   #tickError: Error | undefined;
+  #holdError: Error | undefined;
   #roundError: Error | undefined;
 
   constructor(parts: CollectorParts, settings: CollectorSettings, id: string, ownKeyspaceId: number | undefined) {
@@ -111,11 +115,12 @@ class RunningCollector implements GarbageCollector {
       id: this.#id,
       state: isClosed ? 'closed' : this.#state,
       heldTimestamp: isClosed ? undefined : this.#heldTimestamp,
+      missingHistoryMs: this.#missingHistoryMs,
       rounds: this.#rounds,
       lastResult: this.#lastResult,
       lastError: undefined,
     });
-    return Object.assign(status, { lastError: this.#tickError ?? this.#roundError });
+    return Object.assign(status, { lastError: this.#tickError ?? this.#holdError ?? this.#roundError });
   }
 
   close(): Promise<void> {
@@ -142,18 +147,53 @@ class RunningCollector implements GarbageCollector {
   }
 
   async #tick(options: PdCallOptions): Promise<void> {
-    const { pd, openReads, clock } = this.#parts;
-    const { retentionMs, maxReadAgeMs, intervalMs } = this.#settings;
+    const { pd, clock } = this.#parts;
     const tickedAt = clock.monotonic();
     const now = await pd.getTimestamp(options);
-    const nowMs = extractPhysical(now);
-    // The hold is below `now` even without open reads, so it also covers every read that begins before the next tick.
-    const limit = before(now, this.#state === 'tidb' ? this.#settings.tickMs : retentionMs);
-    const tooOld = before(now, maxReadAgeMs);
-    const choose = (floor: bigint): bigint =>
-      max(floor, min(limit, openReads.oldestBetween(max(floor, tooOld), limit)));
-    this.#heldTimestamp = await this.#hold.renew(choose, options);
+    const missingMs = await this.#renewHold(now, options);
+    await this.#takeTurn(now, tickedAt, options);
+    this.#noteMissingHistory(this.#state === 'tidb' ? 0 : missingMs);
+  }
 
+  /** Resolves to the part of the retention that can no longer be protected, in milliseconds. */
+  async #renewHold(now: bigint, options: PdCallOptions): Promise<number> {
+    const { retentionMs, maxReadAgeMs, tickMs } = this.#settings;
+    // The hold is below `now` even without open reads, so it also covers every read that begins before the next tick.
+    const limit = before(now, this.#state === 'tidb' ? tickMs : retentionMs);
+    const tooOld = before(now, maxReadAgeMs);
+    const neededFrom = (floor: bigint): bigint =>
+      max(floor, min(limit, this.#parts.openReads.oldestBetween(max(floor, tooOld), limit)));
+    let safePoint = 0n;
+    const held = await this.#hold.renew((floor) => {
+      safePoint = max(safePoint, floor);
+      return neededFrom(floor);
+    }, options);
+    const promised = this.#heldTimestamp === undefined ? undefined : neededFrom(this.#heldTimestamp);
+    this.#heldTimestamp = held;
+    this.#retainedFrom = limit;
+    this.#holdError = undefined;
+    if (promised !== undefined && safePoint > promised) {
+      const message = "history is lost: this process's hold expired or was removed, or another collector ignores holds";
+      this.#holdError = this.#report(message, new TxnAbortedByGcError(promised, safePoint));
+    }
+    return Math.max(0, extractPhysical(safePoint) - extractPhysical(limit));
+  }
+
+  /** This is not an error: it also happens when `retentionMs` is raised, and ends as the history grows. */
+  #noteMissingHistory(missingHistoryMs: number): void {
+    if (missingHistoryMs > 0 && this.#missingHistoryMs === 0) {
+      const fields = { id: this.#id, retentionMs: this.#settings.retentionMs, missingHistoryMs };
+      this.#parts.logger.warn(
+        'the hold covers less than retentionMs, because older history has been collected',
+        fields,
+      );
+    }
+    this.#missingHistoryMs = missingHistoryMs;
+  }
+
+  async #takeTurn(now: bigint, tickedAt: number, options: PdCallOptions): Promise<void> {
+    const { intervalMs } = this.#settings;
+    const nowMs = extractPhysical(now);
     const entry = await this.#etcd.get(this.#key, options);
     const record = decodeRecord(entry?.value);
     const write = (state: RoundRecord['state'], atMs: number): Promise<boolean> =>
@@ -261,7 +301,7 @@ class RunningCollector implements GarbageCollector {
     this.#round?.abort.abort();
     await Promise.all([this.#ticking, this.#round?.finished]);
     const options = { deadline: clock.monotonic() + closeTimeoutMs };
-    for (const result of await Promise.allSettled([this.#hold.remove(options), this.#resign(options)])) {
+    for (const result of await Promise.allSettled([this.#releaseHold(options), this.#resign(options)])) {
       if (result.status === 'fulfilled') continue;
       const error: unknown = result.reason;
       logger.warn("could not remove the garbage collector's entry from PD, where it will expire", {
@@ -270,6 +310,13 @@ class RunningCollector implements GarbageCollector {
       });
     }
     running.delete(this);
+  }
+
+  #releaseHold(options: PdCallOptions): Promise<unknown> {
+    const from = this.#retainedFrom;
+    if (from === undefined || this.#settings.keepHoldOnClose !== true || this.#state === 'tidb')
+      return this.#hold.remove(options);
+    return this.#hold.renew((floor) => max(floor, from), options);
   }
 
   /** Records the end of this collector's round, so that the others need not wait for its lease. */

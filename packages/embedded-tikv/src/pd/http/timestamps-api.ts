@@ -61,7 +61,7 @@ function storeMinResolvedTs({ state, params }: HttpCall) {
 
 function safePoints({ state }: HttpCall) {
   const [worker, ...services] = state.gc.serviceSafePoints();
-  const rows = [...services, ...(worker === undefined ? [] : [worker])];
+  const rows = state.legacySafePoints?.list() ?? [...services, ...(worker === undefined ? [] : [worker])];
   const minimum = rows
     .filter((row) => row.expiredAt > state.unixSeconds())
     .reduce<bigint | undefined>(
@@ -81,7 +81,10 @@ function safePoints({ state }: HttpCall) {
 
 function deleteSafePoint({ state, params }: HttpCall) {
   const service = Buffer.from(percentDecode(params['service'] ?? '')).toString();
-  if (service !== gcWorker) {
+  if (state.legacySafePoints !== undefined) {
+    if (service === gcWorker) return v1(500, 'cannot remove service safe point of gc_worker');
+    state.legacySafePoints.remove(service);
+  } else if (service !== gcWorker) {
     state.gc.deleteBarrier(nullKeyspaceId, service);
   }
   return v1(200, 'Delete service GC safepoint successfully.');

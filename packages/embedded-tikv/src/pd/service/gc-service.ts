@@ -142,10 +142,10 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
   const { gc, legacySafePoints, release, now } = context.state;
   const secondsLeft = (least: ServiceSafePoint) => least.expiredAt - BigInt(Math.floor(now() / 1000));
   return {
-    [pdMethods.GetGCSafePoint.path]: unaryMethod(context, leaderOnly, pdMethods.GetGCSafePoint, (_, { header }) => ({
-      header,
-      safePoint: gc.state(nullKeyspaceId).gcSafePoint,
-    })),
+    [pdMethods.GetGCSafePoint.path]: unaryMethod(context, leaderOnly, pdMethods.GetGCSafePoint, (_, { header }) => {
+      orStatus(() => legacySafePoints?.checkGcSafePoint());
+      return { header, safePoint: gc.state(nullKeyspaceId).gcSafePoint };
+    }),
     [pdMethods.UpdateGCSafePoint.path]: unaryMethod(
       context,
       leaderOnly,
@@ -159,9 +159,9 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
       (request, { header }) => {
         const service = Buffer.from(request.serviceId).toString();
         const least = orStatus(() =>
-          release.hasGcStates
+          legacySafePoints === undefined
             ? gc.updateServiceSafePoint(nullKeyspaceId, service, request.safePoint, request.TTL, now())
-            : legacySafePoints.update(service, request.safePoint, request.TTL, now()),
+            : legacySafePoints.update(service, request.safePoint, request.TTL, context.state.unixSeconds()),
         );
         return {
           header,

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { releases } from '../../version/release.js';
 import { KeyspaceTable } from './keyspaces.js';
 
 describe('KeyspaceTable', () => {
@@ -49,4 +50,13 @@ describe('KeyspaceTable', () => {
     expect(table.list(0, 1)).toHaveLength(1);
     expect(table.list(1, 0).map((one) => one.name)).toEqual(['ks']);
   });
+});
+
+test('up to 8.5, DEFAULT has no config and errors have no code', () => {
+  const table = new KeyspaceTable(0n, releases['8.5']);
+  expect(table.byId(0).config).toEqual({});
+  expect(() => table.byId(9)).toThrow(/^keyspace does not exist$/);
+  expect(() => table.setState(0, 'DISABLED', 1n)).toThrow(/^cannot modify default keyspace's state$/);
+  table.create('taken', {}, 1n);
+  expect(() => table.create('taken', {}, 1n)).toThrow(/^keyspace already exists$/);
 });

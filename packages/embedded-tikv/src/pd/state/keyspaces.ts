@@ -1,4 +1,5 @@
 import { encodeBytes, keyspaceEnd, keyspacePrefix } from '@tikv-client/codec';
+import { releases } from '../../version/release.js';
 import type { Release } from '../../version/release.js';
 import { PdStateError } from './pd-error.js';
 
@@ -28,10 +29,6 @@ const stateTransitions: Readonly<Record<KeyspaceStateName, readonly KeyspaceStat
   TOMBSTONE: [],
 };
 
-function keyspaceNotFound(): PdStateError {
-  return new PdStateError('keyspace:ErrKeyspaceNotFound', 'keyspace does not exist');
-}
-
 /** The encoded keys at which PD splits regions for a keyspace. */
 export function keyspaceBorders(id: number, release: Release): Uint8Array[] {
   return release.keyspaceSplits.flatMap((mode) => {
@@ -43,18 +40,20 @@ export function keyspaceBorders(id: number, release: Release): Uint8Array[] {
 /** The keyspaces of the cluster. DEFAULT (id 0) is there from the start. */
 export class KeyspaceTable {
   readonly #byId = new Map<number, KeyspaceRecord>();
+  readonly #release: Release;
   #nextId = 1;
   #changes = 0;
 
   /** `now`: Unix seconds. */
-  constructor(now: bigint) {
+  constructor(now: bigint, release: Release = releases.main) {
+    this.#release = release;
     this.#byId.set(defaultKeyspaceId, {
       id: defaultKeyspaceId,
       name: defaultKeyspaceName,
       state: 'ENABLED',
       createdAt: now,
       stateChangedAt: now,
-      config: { region_bound_type: 'txn' },
+      config: release.hasRegionBoundType ? { region_bound_type: 'txn' } : {},
     });
   }
 
@@ -72,7 +71,7 @@ export class KeyspaceTable {
       throw new PdStateError('', `illegal keyspace name ${name}, collides with a protected keyspace name`);
     }
     if (this.#find(name) !== undefined) {
-      throw new PdStateError('keyspace:ErrKeyspaceExists', 'keyspace already exists');
+      throw this.#error('ErrKeyspaceExists', 'keyspace already exists');
     }
     if (this.#nextId > maxKeyspaceId) {
       throw new PdStateError('', `no keyspace id below ${maxKeyspaceId} is left`);
@@ -92,7 +91,7 @@ export class KeyspaceTable {
   byName(name: string): KeyspaceRecord {
     const found = this.#find(name);
     if (found === undefined) {
-      throw keyspaceNotFound();
+      throw this.#error('ErrKeyspaceNotFound', 'keyspace does not exist');
     }
     return found;
   }
@@ -100,7 +99,7 @@ export class KeyspaceTable {
   byId(id: number): KeyspaceRecord {
     const found = this.#byId.get(id);
     if (found === undefined) {
-      throw keyspaceNotFound();
+      throw this.#error('ErrKeyspaceNotFound', 'keyspace does not exist');
     }
     return found;
   }
@@ -114,7 +113,7 @@ export class KeyspaceTable {
   setState(id: number, state: KeyspaceStateName, now: bigint): KeyspaceRecord {
     const keyspace = this.byId(id);
     if (id === defaultKeyspaceId) {
-      throw new PdStateError('keyspace:ErrModifyDefaultKeyspace', "cannot modify default keyspace's state");
+      throw this.#error('ErrModifyDefaultKeyspace', "cannot modify default keyspace's state");
     }
     if (keyspace.state === state) {
       return keyspace;
@@ -131,6 +130,10 @@ export class KeyspaceTable {
     const merged = Object.entries({ ...keyspace.config, ...patch });
     const config = merged.filter((item): item is [string, string] => item[1] !== null);
     return this.#save({ ...keyspace, config: Object.fromEntries(config) });
+  }
+
+  #error(code: string, text: string): PdStateError {
+    return new PdStateError(`keyspace:${code}`, text, this.#release.hasKeyspaceErrorCodes);
   }
 
   #save(keyspace: KeyspaceRecord): KeyspaceRecord {

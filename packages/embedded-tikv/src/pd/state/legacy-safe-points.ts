@@ -1,36 +1,94 @@
-import { forever, gcWorker, nullKeyspaceId } from './gc-states.js';
-import type { GcStates, ServiceSafePoint } from './gc-states.js';
+import { posix } from 'node:path';
+import { forever, gcWorker } from './gc-states.js';
+import type { ServiceSafePoint } from './gc-states.js';
+import type { MetaKv } from './meta-kv.js';
+import { PdStateError } from './pd-error.js';
+
+const noEnd = new Uint8Array(0);
 
 /**
- * `UpdateServiceGCSafePoint` on a PD without GC states, where `gc_worker` is a service like any other. A value below
- * the minimum of all services is ignored without an error, and the response names the service that holds the minimum.
- * The minimum is kept as the unified transaction safe point.
+ * The service safe points of a PD without GC states (up to 8.5), kept where that PD keeps them in its etcd.
+ *
+ * They are only advice. `gc_worker` is a service like any other, and a collector learns the minimum when it moves that service.
+ * `UpdateGCSafePoint` neither reads nor moves them. Times are Unix seconds.
  */
 export class LegacySafePoints {
-  readonly #gc: GcStates;
-  /** What `gc_worker` asked for. Other services may hold the minimum below it. */
-  #worker = 0n;
+  readonly #meta: MetaKv;
+  readonly #gcSafePointKey: string;
+  readonly #folder: string;
 
-  constructor(gc: GcStates) {
-    this.#gc = gc;
+  constructor(meta: MetaKv, clusterId: bigint) {
+    this.#meta = meta;
+    this.#gcSafePointKey = `/pd/${clusterId}/gc/safe_point`;
+    this.#folder = `${this.#gcSafePointKey}/service`;
   }
 
-  /** Returns the minimum. `ttlSeconds` of 0 or less removes the service. `now`: ms since the Unix epoch. */
-  update(serviceId: string, safePoint: bigint, ttlSeconds: bigint, now: number): ServiceSafePoint {
-    const minimum = this.#minimum(now).safePoint;
-    if (serviceId !== gcWorker || ttlSeconds !== forever) {
-      this.#gc.updateServiceSafePoint(nullKeyspaceId, serviceId, safePoint, ttlSeconds, now);
-    } else if (safePoint >= minimum) {
-      this.#worker = safePoint;
-    }
+  /** All services in the order of their ids, including expired ones that no update has removed yet. */
+  list(): ServiceSafePoint[] {
+    const { kvs } = this.#meta.range(Buffer.from(`${this.#folder}/`), Buffer.from(`${this.#folder}0`));
+    return kvs.map(({ value }) => decode(Buffer.from(value).toString()));
+  }
+
+  /** Returns the minimum of all services. A value below it is ignored without an error. `ttlSeconds` of 0 or less removes the service. */
+  update(serviceId: string, safePoint: bigint, ttlSeconds: bigint, now: bigint): ServiceSafePoint {
+    if (ttlSeconds <= 0n) this.remove(serviceId);
+    const minimum = this.#minimum(now);
+    if (ttlSeconds <= 0n || safePoint < minimum.safePoint) return minimum;
+    const expiredAt = now + ttlSeconds < forever ? now + ttlSeconds : forever;
+    if (serviceId === '') throw new PdStateError('', 'service id of service safepoint cannot be empty');
+    if (serviceId === gcWorker && expiredAt !== forever)
+      throw new PdStateError('', "TTL of gc_worker's service safe point must be infinity");
+    this.#save({ serviceId, expiredAt, safePoint });
     return this.#minimum(now);
   }
 
-  #minimum(now: number): ServiceSafePoint {
-    const { txnSafePoint } = this.#gc.state(nullKeyspaceId);
-    const target = this.#worker > txnSafePoint ? this.#worker : txnSafePoint;
-    const { after, blocker } = this.#gc.advanceTxnSafePoint(nullKeyspaceId, target, now);
-    const holder = this.#gc.serviceSafePoints().find(({ serviceId }) => serviceId === blocker?.id);
-    return { serviceId: gcWorker, expiredAt: forever, ...holder, safePoint: after };
+  remove(serviceId: string): void {
+    if (serviceId === gcWorker) throw new PdStateError('', 'cannot remove service safe point of gc_worker');
+    this.#meta.delete(this.#keyOf(serviceId), noEnd);
   }
+
+  /** Moves `gc_worker` towards `target` as far as the other services allow, and returns how far a collector may go. */
+  advance(target: bigint, now: bigint): bigint {
+    const { safePoint } = this.update(gcWorker, target, forever, now);
+    if (safePoint >= target) return target;
+    this.update(gcWorker, safePoint, forever, now);
+    return safePoint;
+  }
+
+  /** Throws while the service `..` occupies the key of the GC safe point, which PD then cannot parse. */
+  checkGcSafePoint(): void {
+    const [found] = this.#meta.range(Buffer.from(this.#gcSafePointKey), noEnd).kvs;
+    if (found === undefined) return;
+    const text = JSON.stringify(Buffer.from(found.value).toString());
+    throw new PdStateError('strconv:ErrStrconvParseUint', `strconv.ParseUint: parsing ${text}: invalid syntax`);
+  }
+
+  #minimum(now: bigint): ServiceSafePoint {
+    let minimum: ServiceSafePoint | undefined;
+    for (const service of this.list()) {
+      if (service.expiredAt < now) this.#meta.delete(this.#keyOf(service.serviceId), noEnd);
+      else if (minimum === undefined || service.safePoint < minimum.safePoint) minimum = service;
+    }
+    return minimum ?? this.#save({ serviceId: gcWorker, expiredAt: forever, safePoint: 0n });
+  }
+
+  #save(service: ServiceSafePoint): ServiceSafePoint {
+    const { serviceId, expiredAt, safePoint } = service;
+    const text = `{"service_id":${JSON.stringify(serviceId)},"expired_at":${expiredAt},"safe_point":${safePoint}}`;
+    this.#meta.put(this.#keyOf(serviceId), Buffer.from(text));
+    return service;
+  }
+
+  /** PD joins the id into a path without checking it. */
+  #keyOf(serviceId: string): Buffer {
+    return Buffer.from(posix.join(this.#folder, serviceId).replace(/\/$/, ''));
+  }
+}
+
+function decode(text: string): ServiceSafePoint {
+  const [, id, expiredAt, safePoint] =
+    /^\{"service_id":(".*"),"expired_at":(\d+),"safe_point":(\d+)\}$/s.exec(text) ?? [];
+  if (id === undefined || expiredAt === undefined || safePoint === undefined)
+    throw new PdStateError('', `${JSON.stringify(text)} is not a service safe point`);
+  return { serviceId: JSON.parse(id) as string, expiredAt: BigInt(expiredAt), safePoint: BigInt(safePoint) };
 }

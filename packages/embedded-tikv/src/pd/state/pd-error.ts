@@ -3,8 +3,8 @@ export class PdStateError extends Error {
   override readonly name = 'PdStateError';
   readonly code: string;
 
-  constructor(code: string, text: string) {
-    super(code === '' ? text : `[PD:${code}]${text}`);
+  constructor(code: string, text: string, showsCode = true) {
+    super(code === '' || !showsCode ? text : `[PD:${code}]${text}`);
     this.code = code;
   }
 }

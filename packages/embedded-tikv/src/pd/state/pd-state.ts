@@ -43,7 +43,8 @@ export class PdState {
   readonly oracle: TimestampOracle;
   readonly keyspaces: KeyspaceTable;
   readonly gc: GcStates;
-  readonly legacySafePoints: LegacySafePoints;
+  /** Undefined on a PD with GC states, whose service safe points are barriers. */
+  readonly legacySafePoints: LegacySafePoints | undefined;
   readonly meta = new MetaKv();
   readonly resourceGroups: ResourceGroups;
   /** By name, in milliseconds since the Unix epoch. */
@@ -69,10 +70,10 @@ export class PdState {
       if (this.members.leader === undefined) this.oracle.leaderLost();
       else this.oracle.leaderChanged();
     });
-    this.keyspaces = new KeyspaceTable(this.unixSeconds());
+    this.keyspaces = new KeyspaceTable(this.unixSeconds(), this.release);
     // Before GC states, PD does not write the safe point that readers poll in etcd: the collector does.
     this.gc = new GcStates(this.keyspaces, { meta: this.release.hasGcStates ? this.meta : undefined });
-    this.legacySafePoints = new LegacySafePoints(this.gc);
+    this.legacySafePoints = this.release.hasGcStates ? undefined : new LegacySafePoints(this.meta, this.clusterId);
     this.splitReports = new SplitReports(this.#regions, options.splitReportDelayMs, options.monotonic);
   }
 
@@ -88,6 +89,11 @@ export class PdState {
 
   unixSeconds(): bigint {
     return BigInt(Math.floor(this.now() / 1000));
+  }
+
+  /** Moves the safe points up to `target` where the holds allow it, as TiDB's GC worker does. */
+  collectBelow(target: bigint): void {
+    this.gc.collectBelow(this.legacySafePoints?.advance(target, this.unixSeconds()) ?? target, this.now());
   }
 
   /** First of `count` new ids in a row. */
