@@ -127,7 +127,7 @@ test('no name that PD would resolve to another record is sent', () =>
         () => pd.resourceGroups.put({ name: id, unitsPerSecond: 1 }),
         () => pd.resourceGroups.remove(id),
       ]) {
-        await expect(call(), id).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
+        await expect(call()).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
       }
     }
     await expect(setService('gc_worker/')).rejects.toMatchObject({ field: 'serviceId' });
