@@ -43,6 +43,12 @@ export interface RaftNodeOptions {
   /** The memory limit for pending proposals, in bytes, including their bookkeeping. @default 256 MiB */
   readonly maxPendingBytes?: number | undefined;
   /**
+   * The memory limit for entries that a follower has not applied yet, in bytes, including their bookkeeping. Above it,
+   * the follower logs a warning and accepts no entries until it has applied half of them.
+   * @default 64 MiB
+   */
+  readonly maxUnappliedBytes?: number | undefined;
+  /**
    * Removes all other members at startup and keeps the data. Use it for one start, after a quorum has been lost for
    * good.
    * @default false
@@ -101,6 +107,7 @@ export function resolveNodeOptions(options: RaftNodeOptions): ResolvedNodeOption
     maxLearners: count('maxLearners', options.maxLearners ?? 1, 0),
     maxProposalBytes: count('maxProposalBytes', options.maxProposalBytes ?? 1.5 * 1024 * 1024, 1),
     maxPendingBytes: count('maxPendingBytes', options.maxPendingBytes ?? 256 * 1024 * 1024, 1),
+    maxUnappliedBytes: count('maxUnappliedBytes', options.maxUnappliedBytes ?? 64 * 1024 * 1024, 1),
     forceNewCluster: options.forceNewCluster ?? false,
     fsync: options.fsync ?? true,
   };

@@ -35,6 +35,10 @@ export function peerHandlers(driver: RaftDriver, peerCalls: PeerCalls): Handlers
       },
       [peerPaths.snapshot]: (stream, call) => {
         const { from } = admit(call, driver);
+        // Snapshots that cannot be installed would pile up on the disk.
+        if (driver.stats.isInstalling || !driver.backlog.admits()) {
+          throw new StatusError(StatusCode.RESOURCE_EXHAUSTED, "the member's state machine is still busy");
+        }
         return receiveSnapshot(stream, snapshots.receive.bind(snapshots), (reason) =>
           logger.warn('could not receive a snapshot', { peer: from.toString(16), reason }),
         );

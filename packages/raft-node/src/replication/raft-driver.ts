@@ -16,8 +16,10 @@ import { PendingCalls } from '../model/pending-calls.js';
 import { Peers } from '../peers/peers.js';
 import { Applier } from './applier.js';
 import type { ApplierDriver } from './applier.js';
+import { ApplyBacklog } from './apply-backlog.js';
 import { createRawNode } from './create-raw-node.js';
 import { DelayedAcks } from './delayed-acks.js';
+import { entryOverheadBytes } from './entry-memory.js';
 import { LeaderTracker } from './leader-tracker.js';
 import { MemberProposals } from './member-proposals.js';
 import type { MemberProposalsDriver } from './member-proposals.js';
@@ -52,6 +54,7 @@ export class RaftDriver
   readonly memberProposals: MemberProposals;
   readonly reads: ReadIndex;
   readonly applier: Applier;
+  readonly backlog: ApplyBacklog;
   readonly snapshots: SnapshotExchange;
   readonly #raft: RawNode;
   readonly #wal: WalWriter;
@@ -100,6 +103,7 @@ export class RaftDriver
     this.memberProposals = new MemberProposals(this);
     this.reads = new ReadIndex(this, deps);
     this.applier = new Applier(this, opened, options, deps);
+    this.backlog = new ApplyBacklog(this, options.maxUnappliedBytes);
     this.snapshots = new SnapshotExchange(this, opened, options, deps);
     this.#wal = new WalWriter(this, log, storage);
   }
@@ -196,6 +200,7 @@ export class RaftDriver
   receive(message: Message): void {
     const { type, from, logTerm } = message;
     if (type === MessageType.MsgAppResp) this.peers.link(from)?.onAppendResponse();
+    if (type === MessageType.MsgApp && !this.backlog.admits()) return;
     if (type === MessageType.MsgReadIndex && this.#isRemoved) return;
     if (type === MessageType.MsgProp && (logTerm !== 0n || this.leader.id === this.id)) {
       if (this.#isRunning) this.proposals.addForwarded(message);
@@ -212,6 +217,7 @@ export class RaftDriver
       const { to, type } = message;
       if (to === localAppendThread) {
         this.#appended = message.entries.at(-1)?.index ?? this.#appended;
+        this.backlog.onAppended(message.entries);
         this.#wal.push(message);
       } else if (to === localApplyThread) toApply.push(message);
       else if (to === this.id) this.withRaft((raft) => raft.step(message));
@@ -242,13 +248,14 @@ export class RaftDriver
 
   /** The applier has applied all entries up to `index`. `bytes` is the size of their data. */
   onApplied(index: bigint, responses: readonly Message[], bytes: number): void {
-    const entries = Number(index - this.#applied);
+    const memory = bytes + Number(index - this.#applied) * entryOverheadBytes;
     this.#applied = index;
+    this.backlog.onApplied(memory);
     this.route(responses);
     this.reads.onApplied(index);
     this.proposals.resume();
     if (this.#pendingCampaign !== undefined) this.campaign(this.#pendingCampaign);
-    this.snapshots.onApplied(entries, bytes);
+    this.snapshots.onApplied(memory);
   }
 
   /** A snapshot from the leader has replaced the state. */

@@ -1,6 +1,7 @@
 import { createMessage } from '@tikv-client/raft';
 import type { ConfState, Message, RawNode, Snapshot } from '@tikv-client/raft';
 import type { Logger } from '@tikv-client/runtime';
+import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import type { NodeStats } from '../model/node-stats.js';
 import type { Peers } from '../peers/peers.js';
@@ -29,10 +30,12 @@ export interface SnapshotDriver {
   fail(reason: unknown): void;
 }
 
-/** The size of the in-memory log that triggers a snapshot, however few entries it has. A larger state raises it. */
+/** The size of the in-memory log at which it is truncated, however few entries it has. */
 const maxLogBytes = 64 * 1024 * 1024;
 /** How long the log is retained for a member that installs a snapshot: ten minutes at the default heartbeat. */
 const maxInstallTicks = 6_000;
+/** How long a member that was too busy for a snapshot is not offered another. */
+const busyTicks = 10;
 
 /** Takes this member's snapshots, sends them to followers that are behind the log, and installs those of the leader. */
 export class SnapshotExchange {
@@ -41,6 +44,8 @@ export class SnapshotExchange {
   readonly #snapshots: Snapshots;
   /** The members that have received a snapshot and have not acknowledged its index yet. */
   readonly #installing = new Map<bigint, { readonly index: bigint; ticks: number }>();
+  /** The members that were too busy for a snapshot, and the ticks until Raft learns of it and tries again. */
+  readonly #busy = new Map<bigint, number>();
 
   constructor(
     driver: SnapshotDriver,
@@ -63,10 +68,10 @@ export class SnapshotExchange {
     );
   }
 
-  /** Counts applied entries and the bytes of their data, and takes a snapshot when one is due. */
-  onApplied(entries: number, bytes: number): void {
+  /** Counts the memory of applied entries, and takes a snapshot or truncates the log when that is due. */
+  onApplied(bytes: number): void {
     const { applied: index, confState, applier } = this.#driver;
-    this.#snapshots.onApplied({ index, bytes: bytes + entries * entryOverheadBytes }, confState, applier.membership);
+    this.#snapshots.onApplied({ index, bytes }, confState, applier.membership);
   }
 
   /** Takes a snapshot now. */
@@ -74,7 +79,7 @@ export class SnapshotExchange {
     await this.#snapshots.drain();
     await this.#driver.applier.betweenBatches(() => {
       const { isRunning, applied, confState, applier } = this.#driver;
-      if (!isRunning || applied <= this.#opened.storage.snapshot().metadata.index) return;
+      if (!isRunning || applied <= this.#snapshots.savedIndex) return;
       this.#snapshots.take(applied, confState, applier.membership);
     });
     await this.#snapshots.drain();
@@ -86,6 +91,7 @@ export class SnapshotExchange {
     const { data, metadata } = message.snapshot!;
     const { peers, rateLimitedLogger } = this.#driver;
     this.#installing.delete(to);
+    this.#busy.delete(to);
     // Raft continues after the snapshot that it knows, even if a newer one is sent.
     this.#snapshots.retainLog(to, metadata.index);
     try {
@@ -98,7 +104,9 @@ export class SnapshotExchange {
     } catch (error) {
       this.#snapshots.releaseLog(to);
       rateLimitedLogger.warn('could not send a snapshot', { peer: to.toString(16), reason: String(error) });
-      this.#driver.withRaft((raft) => raft.reportSnapshot(to, 'failure'));
+      if (error instanceof StatusError && error.status.code === StatusCode.RESOURCE_EXHAUSTED)
+        this.#busy.set(to, busyTicks);
+      else this.#driver.withRaft((raft) => raft.reportSnapshot(to, 'failure'));
     }
   }
 
@@ -142,11 +150,18 @@ export class SnapshotExchange {
     if (stateMachine.persist !== undefined) await store.writeHead(stored.head);
     // A member that keeps falling behind would otherwise fill its disk.
     await store.removeBefore(metadata.index);
+    this.#snapshots.onInstalled(metadata.index);
     this.#driver.onSnapshotInstalled(metadata);
   }
 
-  /** Stops retaining the log for members that have installed their snapshot, or have taken too long. */
+  /** Stops retaining the log for members that have installed their snapshot, or have taken too long. Retries busy ones. */
   tick(): void {
+    for (const [member, ticks] of this.#busy) {
+      this.#busy.set(member, ticks - 1);
+      if (ticks > 1) continue;
+      this.#busy.delete(member);
+      this.#driver.withRaft((raft) => raft.reportSnapshot(member, 'failure'));
+    }
     for (const [member, install] of this.#installing) {
       const match = this.#driver.matchOf(member);
       install.ticks += 1;
@@ -163,7 +178,7 @@ export class SnapshotExchange {
 
   async #snapshotFor(member: bigint): Promise<OutgoingSnapshot> {
     const driver = this.#driver;
-    if (this.#opened.stateMachine.persist !== undefined) {
+    if (!this.#snapshots.isFileUsable) {
       const { applier } = driver;
       return applier.betweenBatches(() =>
         this.#snapshots.current(driver.applied, driver.confState, applier.membership),

@@ -7,7 +7,8 @@ import type { SnapshotHead } from './snapshot-head.js';
 
 const folder = 'snapshots';
 const namePattern = /^([0-9a-f]{16})-([0-9a-f]{16})\.snapshot$/;
-const chunkBytes = 256 * 1024;
+/** The size of the chunks in which a snapshot is stored and sent. */
+export const chunkBytes = 256 * 1024;
 
 /** A snapshot that is being read. */
 export interface StoredSnapshot {

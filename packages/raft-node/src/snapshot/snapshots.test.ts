@@ -94,10 +94,10 @@ test('large entries count by their bytes, and a large state is not written for a
   const { storage, snapshots } = await prepare({ count: 1_000, catchUp: 1_000, bytes: 500 }, 100, 1_000);
   const taken: number[] = [];
   for (let index = 1; index <= 30; index += 1) {
-    const before = storage.snapshot().metadata.index;
+    const before = snapshots.savedIndex;
     snapshots.onApplied({ index: BigInt(index), bytes: 100 }, confState, new Membership());
     await snapshots.drain();
-    if (storage.snapshot().metadata.index > before) taken.push(index);
+    if (snapshots.savedIndex > before) taken.push(index);
     // Of those before a snapshot as many stay as the limit allows.
     if (taken.at(-1) === index) expect(storage.firstIndex()).toBe(BigInt(Math.max(1, index - 4)));
   }
@@ -111,14 +111,27 @@ test.each([
 ])(
   'a %s state is written after the entry count, and after its own size in entries if it is large',
   async (_size, stateBytes, expected) => {
-    const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 16_000 }, 100, stateBytes);
+    const { snapshots } = await prepare({ count: 10, catchUp: 0, bytes: 16_000 }, 100, stateBytes);
     const taken: number[] = [];
     for (let index = 1; index <= 30; index += 1) {
-      const before = storage.snapshot().metadata.index;
+      const before = snapshots.savedIndex;
       snapshots.onApplied({ index: BigInt(index), bytes: 100 }, confState, new Membership());
       await snapshots.drain();
-      if (storage.snapshot().metadata.index > before) taken.push(index);
+      if (snapshots.savedIndex > before) taken.push(index);
     }
     expect(taken).toEqual(expected);
   },
 );
+
+test.each([
+  ['count', { count: 4, catchUp: 2, bytes: 16_000 }],
+  ['size', { count: 1_000, catchUp: 2, bytes: 400 }],
+])('between the snapshots of a large state, the log in memory is bounded by its %s', async (_limit, limits) => {
+  const { storage, snapshots } = await prepare(limits, 100, 100_000);
+  for (let index = 1n; index <= 30n; index += 1n) {
+    snapshots.onApplied({ index, bytes: 100 }, confState, new Membership());
+    await snapshots.drain();
+    expect(index - storage.firstIndex()).toBeLessThan(4 + 2);
+  }
+  expect(snapshots.savedIndex).toBe(4n);
+});

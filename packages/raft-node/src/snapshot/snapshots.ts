@@ -2,7 +2,9 @@ import type { ConfState, MemoryStorage } from '@tikv-client/raft';
 import type { Logger } from '@tikv-client/runtime';
 import type { RaftLog } from '../log/raft-log.js';
 import { Membership } from '../membership/membership.js';
+import { packChunks } from './pack-chunks.js';
 import type { SnapshotHead } from './snapshot-head.js';
+import { chunkBytes } from './snapshot-store.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
 import type { StateMachine } from '../model/state-machine.js';
 
@@ -42,6 +44,9 @@ const smallFraction = 1 / 16;
 /**
  * Takes periodic snapshots and truncates the log. An in-memory state machine is written to a snapshot file, which is
  * also what followers receive. A state machine with `persist` only syncs, and followers receive its current state.
+ *
+ * A large state is written rarely. In between, the log is truncated in memory only, and the WAL keeps the entries for a
+ * restart. The file is then too old for a follower to continue from, so followers receive the current state too.
  */
 export class Snapshots {
   readonly #deps: SnapshotsDeps;
@@ -50,8 +55,11 @@ export class Snapshots {
   readonly #maxBytes: number;
   readonly #maxRetainedBytes: number;
   readonly #entryOverheadBytes: number;
+  #savedIndex: bigint;
   /** Of the entries that were applied since the last snapshot. */
   #bytes = 0;
+  /** Of the entries that were applied since the last snapshot or truncation. */
+  #recentBytes = 0;
   #snapshotBytes = 0;
   #writing: Promise<void> | undefined;
   /** Members that install a snapshot, and the entry after which they will ask for more. */
@@ -59,6 +67,7 @@ export class Snapshots {
 
   constructor(limits: SnapshotLimits, deps: SnapshotsDeps) {
     this.#deps = deps;
+    this.#savedIndex = deps.storage.snapshot().metadata.index;
     this.#count = BigInt(limits.count);
     this.#catchUp = BigInt(limits.catchUp);
     this.#maxBytes = limits.bytes;
@@ -66,22 +75,50 @@ export class Snapshots {
     this.#entryOverheadBytes = limits.entryOverheadBytes ?? 0;
   }
 
-  /** Takes a snapshot if one is due. Call it between two calls of `apply`. `bytes` includes the entries' overhead. */
+  /** The index of the newest snapshot on disk. */
+  get savedIndex(): bigint {
+    return this.#savedIndex;
+  }
+
+  /** Whether the newest snapshot on disk has the state, and the log in memory continues it. */
+  get isFileUsable(): boolean {
+    const { stateMachine, storage } = this.#deps;
+    return stateMachine.persist === undefined && storage.snapshot().metadata.index <= this.#savedIndex;
+  }
+
+  /** A snapshot from the leader has been stored and installed. */
+  onInstalled(index: bigint): void {
+    this.#savedIndex = index;
+  }
+
+  /**
+   * Takes a snapshot or truncates the log in memory, if either is due. Call it between two calls of `apply`. `bytes`
+   * includes the entries' overhead.
+   */
   onApplied(
     { index, bytes }: { readonly index: bigint; readonly bytes: number },
     confState: ConfState,
     membership: Membership,
   ): void {
     this.#bytes += bytes;
-    const last = this.#deps.storage.snapshot().metadata.index;
-    const isLong = index - last >= this.#count || this.#bytes >= this.#maxBytes;
-    const isAmortized = this.#snapshotBytes <= smallFraction * this.#maxBytes || this.#bytes >= this.#snapshotBytes;
-    if (isLong && isAmortized) this.take(index, confState, membership);
+    this.#recentBytes += bytes;
+    const isLong = index - this.#savedIndex >= this.#count || this.#bytes >= this.#maxBytes;
+    if (!isLong) return;
+    const isLarge = this.#snapshotBytes > smallFraction * this.#maxBytes;
+    if (this.#writing === undefined && (!isLarge || this.#bytes >= this.#snapshotBytes)) {
+      this.take(index, confState, membership);
+    } else if (isLarge) {
+      const last = this.#deps.storage.snapshot().metadata.index;
+      if (index - last < this.#count && this.#recentBytes < this.#maxBytes) return;
+      this.#recentBytes = 0;
+      this.#truncateInMemory(index, confState);
+    }
   }
 
   take(index: bigint, confState: ConfState, membership: Membership): void {
     if (this.#writing !== undefined) return;
     this.#bytes = 0;
+    this.#recentBytes = 0;
     const { fail, stateMachine, store } = this.#deps;
     const head = this.#headOf(index, confState, membership);
     const written =
@@ -105,11 +142,13 @@ export class Snapshots {
     return snapshot;
   }
 
-  /** The current state of a state machine with `persist`. Call it between two calls of `apply`. */
+  /** The state machine's current state. Call it between two calls of `apply`. */
   current(index: bigint, confState: ConfState, membership: Membership): OutgoingSnapshot {
     const { stateMachine } = this.#deps;
     if (stateMachine.appliedIndex > index) throw new Error('the log is still being replayed');
-    return { head: this.#headOf(index, confState, membership), ...closable(stateMachine.snapshot().chunks) };
+    const head = this.#headOf(index, confState, membership);
+    // The receiver buffers whole chunks, and a state machine's own can have any size.
+    return { head, ...closable(packChunks(stateMachine.snapshot().chunks, chunkBytes)) };
   }
 
   /** Retains the log after `index` until `releaseLog`. Without it, the member would need another snapshot. */
@@ -125,14 +164,14 @@ export class Snapshots {
   #compactIndexFor(index: bigint, count: bigint, maxBytes: number): bigint {
     const { storage } = this.#deps;
     const first = storage.firstIndex();
-    let cut = index;
-    let bytes = 0;
-    while (cut >= first && index - cut < count) {
-      bytes += storage.entries(cut, cut + 1n, Infinity)[0]!.data.length + this.#entryOverheadBytes;
+    if (index < first || count === 0n) return index;
+    const entries = storage.entries(index - count < first ? first : index - count + 1n, index + 1n, Infinity);
+    let kept = 0;
+    for (let bytes = 0; kept < entries.length; kept += 1) {
+      bytes += entries[entries.length - 1 - kept]!.data.length + this.#entryOverheadBytes;
       if (bytes > maxBytes) break;
-      cut -= 1n;
     }
-    return cut;
+    return index - BigInt(kept);
   }
 
   #headOf(index: bigint, confState: ConfState, membership: Membership): SnapshotHead {
@@ -143,14 +182,27 @@ export class Snapshots {
 
   async #truncateLog({ index, confState }: SnapshotHead): Promise<void> {
     const { log, logger, storage, store } = this.#deps;
-    const last = storage.snapshot().metadata.index;
     // A snapshot from the leader may have been installed in the meantime.
-    if (index <= last) return store.removeBefore(last);
+    if (index <= this.#savedIndex) return store.removeBefore(this.#savedIndex);
+    this.#savedIndex = index;
+    this.#truncateInMemory(index, confState);
+    await log.release(index);
+    await store.removeBefore(index);
+    logger.info('saved a snapshot and truncated the log', { index, 'first-index': storage.firstIndex() });
+  }
+
+  /**
+   * Drops the entries before `index` that no follower is expected to need. Raft's snapshot moves to `index` even if no
+   * file has it, because Raft probes a follower from there after sending it a snapshot.
+   */
+  #truncateInMemory(index: bigint, confState: ConfState): void {
+    const { logger, storage } = this.#deps;
+    if (index <= storage.snapshot().metadata.index) return;
     storage.createSnapshot(index, confState, new Uint8Array());
     let cut = this.#compactIndexFor(index, this.#catchUp, this.#maxBytes);
     const maxBytes = Math.max(this.#maxRetainedBytes, this.#snapshotBytes);
     for (const [member, from] of this.#installing) {
-      if (from >= cut) continue;
+      if (from >= cut || from + 1n < storage.firstIndex()) continue;
       const retained = this.#compactIndexFor(index, index - from, maxBytes);
       if (retained > from) {
         const limit = { peer: member.toString(16), 'snapshot-catchup-bytes': this.#maxRetainedBytes };
@@ -162,9 +214,6 @@ export class Snapshots {
       if (retained < cut) cut = retained;
     }
     if (cut >= storage.firstIndex()) storage.compact(cut);
-    await log.release(index);
-    await store.removeBefore(index);
-    logger.info('saved a snapshot and truncated the log', { index, 'first-index': storage.firstIndex() });
   }
 }
 
