@@ -21,6 +21,7 @@ export { StatusError } from './protocol/status-error.js';
 export type { StatusFailure } from './protocol/status-error.js';
 export { StatusCode, describeStatus } from './protocol/status.js';
 export type { Status } from './protocol/status.js';
+export { handOver } from './protocol/hand-over.js';
 export { isValidForHost } from './tls/host-names.js';
 export { commonName } from './server/client-name.js';
 export { createHttp2Listener } from './server/http2/http2-listener.js';

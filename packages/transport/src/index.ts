@@ -5,6 +5,7 @@ export {
   commonName,
   describeStatus,
   formatAddress,
+  handOver,
   isValidForHost,
   parseAddress,
 } from '@tikv-client/http2';

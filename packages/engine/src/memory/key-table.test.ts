@@ -1,7 +1,8 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { aboveAllKeys } from './key-string.js';
 import { KeyTable } from './key-table.js';
+import { PackedValues } from './packed-values.js';
 
 const value = Uint8Array.of(1);
 
@@ -100,4 +101,20 @@ describe('key table', () => {
     table.set(keyOf(1), value);
     expect(found(table)).toEqual([keyOf(1)]);
   });
+});
+
+test('one delete repacks few chunks, however large the table is', () => {
+  const table = new KeyTable(undefined, true);
+  const keys = Array.from({ length: 100_000 }, (_, index) => String(index).padStart(6, '0'));
+  for (const key of keys) table.set(key, value);
+  const repack = vi.spyOn(PackedValues.prototype, 'repack');
+  let most = 0;
+  for (let index = 0; index < keys.length; index += 2) {
+    const before = repack.mock.calls.length;
+    table.delete(keys[index]!);
+    most = Math.max(most, repack.mock.calls.length - before);
+  }
+  repack.mockRestore();
+  expect(table.size).toBe(50_000);
+  expect(most).toBeLessThan(10);
 });

@@ -33,8 +33,8 @@ export class KeyTable {
   #token = {};
   /** Whether short values are copied into one buffer per chunk. */
   readonly #packsValues: boolean;
-  /** Calls of `set` since the last merge. */
-  #recentSets = 0;
+  /** Calls of `set` and `delete` since the last merge. */
+  #recentWrites = 0;
 
   constructor(from?: KeyTable, packsValues = false) {
     this.#packsValues = packsValues;
@@ -69,8 +69,6 @@ export class KeyTable {
 
   set(key: string, value: Uint8Array): void {
     this.#note(key, value);
-    // Values that are not packed yet should die young.
-    if (this.#packsValues && ++this.#recentSets >= minRecent) this.#settle();
   }
 
   delete(key: string): void {
@@ -134,7 +132,11 @@ export class KeyTable {
 
   #note(key: string, value: Uint8Array | undefined): void {
     this.#recent.set(key, value);
-    if (this.#recent.size >= minRecent && this.#recent.size >= Math.min(maxRecent, this.#size >> 3)) this.#settle();
+    // Packing copies values, so a long merge would stall the event loop. Values that are not packed should also die young.
+    const isDue = this.#packsValues
+      ? ++this.#recentWrites >= minRecent
+      : this.#recent.size >= Math.max(minRecent, Math.min(maxRecent, this.#size >> 3));
+    if (isDue) this.#settle();
   }
 
   /** Merges what is recent into the chunks, those with the highest keys first: what is cut or goes then moves nothing still to come. */
@@ -154,7 +156,7 @@ export class KeyTable {
       to = from;
     }
     this.#recent.clear();
-    this.#recentSets = 0;
+    this.#recentWrites = 0;
   }
 
   /** Brings `run[from..to)` into one chunk, without a new array unless something was deleted. */

@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import type { Connection } from '../connection/connection.js';
 import { Stream } from '../connection/stream.js';
 import { readUint32, writeUint32 } from '../frames/frame.js';
+import { isHandedOver } from '../protocol/hand-over.js';
 import { StatusCode } from '../protocol/status.js';
 import { decompressors } from './encodings.js';
 
@@ -73,11 +74,16 @@ export abstract class MessageStream extends Stream {
       onSent();
       return;
     }
-    // A copy: the message is the caller's again as soon as this returns.
-    const copy = Buffer.allocUnsafeSlow(prefixBytes + body.length);
-    prefix.copy(copy);
-    copy.set(body, prefixBytes);
-    sender.queue(this, copy, onSent);
+    if (isHandedOver(body)) {
+      sender.queue(this, Buffer.from(prefix), nothing);
+      sender.queue(this, Buffer.from(body.buffer, body.byteOffset, body.length), onSent);
+    } else {
+      // A copy: the message is the caller's again as soon as this returns.
+      const copy = Buffer.allocUnsafeSlow(prefixBytes + body.length);
+      prefix.copy(copy);
+      copy.set(body, prefixBytes);
+      sender.queue(this, copy, onSent);
+    }
     if (isEnd) sender.finish(this, 'plain');
   }
 
