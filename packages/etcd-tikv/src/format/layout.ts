@@ -31,6 +31,9 @@ export class Table {
   }
 }
 
+/** The name of the small row that holds the key for signing tokens. No other small row may sort after it. */
+export const tokenSecretName = 't';
+
 /** Where one store's data is in TiKV. `docs/internals/etcd-on-tikv.md` describes the rows. */
 export class Layout {
   readonly name: string;
@@ -44,6 +47,11 @@ export class Layout {
   readonly log: Table;
   /** Users, roles, alarms and the token secret. */
   readonly small: Table;
+  /**
+   * The token secret, which exists from the store's creation and sorts last. `tikv restore` writes in key order, so a
+   * store that has this row is complete.
+   */
+  readonly lastRow: Uint8Array;
   /** The length of the longest etcd key that fits in every table. */
   readonly maxKeyBytes: number;
   readonly #attachments: Table;
@@ -60,6 +68,7 @@ export class Layout {
     this.keys = this.all.within('k');
     this.log = this.all.within('l');
     this.small = this.all.within('s');
+    this.lastRow = this.small.keyOf(tokenSecretName);
     this.maxKeyBytes = maxTikvKeyBytes - this.attachmentsOf(0n).keyOf('').length;
   }
 

@@ -1,5 +1,7 @@
 /** Why a store in TiKV cannot be served. */
 export type EtcdStoreErrorCode =
+  /** Its last rows are missing, because a restore is still running or was interrupted. */
+  | 'incomplete'
   /** A newer release wrote it. */
   | 'newer-format'
   /** Its prefix holds other data. */

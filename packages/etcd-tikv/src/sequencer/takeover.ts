@@ -42,9 +42,11 @@ export interface Term {
 export async function readOwnership({ tikv, layout }: TakeoverDeps): Promise<Ownership | undefined> {
   const snapshot = await tikv.snapshot();
   snapshot.release();
-  const [head, owner] = await snapshot.batchGet([layout.head, layout.owner]);
-  if (head !== undefined && owner !== undefined) {
-    return { head: decodeHead(head), owner: decodeOwner(owner), readTs: snapshot.timestamp };
+  const [stored, owner, lastRow] = await snapshot.batchGet([layout.head, layout.owner, layout.lastRow]);
+  if (stored !== undefined) {
+    const head = decodeHead(stored);
+    if (owner === undefined || lastRow === undefined) throw incomplete(layout);
+    return { head, owner: decodeOwner(owner), readTs: snapshot.timestamp };
   }
   const found = await snapshot.scan({ prefix: layout.prefix }, { limit: 1, keyOnly: true });
   if (found.length === 0) return undefined;
@@ -69,6 +71,8 @@ export function takeOver(
     const tables = new SmallTables(await loadSmallRows(reader, layout));
     const leases = await loadLeases(reader, layout);
     if (seen === undefined) tables.setTokenSecret(random.bytes(secretBytes));
+    // The store may have been deleted and partly restored since its head was seen.
+    else if (tables.tokenSecret === undefined) throw incomplete(layout);
     const before = seen ?? emptyHead(random);
     const compactRevision = (await hasHistory(deps, reader, before)) ? before.compactRevision : before.revision;
     const head = { ...before, epoch: before.epoch + 1n, batch: before.batch + 1, compactRevision };
@@ -101,6 +105,11 @@ export function release({ tikv, layout }: TakeoverDeps, epoch: bigint, heir: big
 /** Returns a random, nonzero cluster or member ID. */
 export function randomId(random: Random): bigint {
   return Buffer.from(random.bytes(8)).readBigUInt64BE() || 1n;
+}
+
+function incomplete({ name }: Layout): EtcdStoreError {
+  const problem = `the store ${JSON.stringify(name)} is incomplete, because its restore is running or was interrupted`;
+  return new EtcdStoreError('incomplete', `${problem}; wait for it, or finish it with \`tikv restore FILE --resume\``);
 }
 
 function emptyHead(random: Random): Head {

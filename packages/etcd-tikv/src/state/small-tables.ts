@@ -1,12 +1,12 @@
 import { AlarmTable, AuthTable, DowngradeTarget, keyFromString, keyToString } from '@tikv-client/etcd-raft/internal';
 import type { KeyString, WriteSink } from '@tikv-client/etcd-raft/internal';
+import { tokenSecretName } from '../format/layout.js';
 
 /** The stored form of the small tables. */
 export type SmallRows = ReadonlyMap<KeyString, Uint8Array>;
 
 /** The first byte of a row's name, by the column family that `etcd-raft` keeps it in. */
 const tags: Readonly<Record<string, string>> = { auth: 'a', alarm: 'l', meta: 'm' };
-const secretName = 't';
 
 /** Users, roles, alarms, the downgrade target and the token secret. Every front end holds them in memory. */
 export class SmallTables {
@@ -35,11 +35,11 @@ export class SmallTables {
 
   /** The key that signs the default tokens. */
   get tokenSecret(): Uint8Array | undefined {
-    return this.#rows.get(secretName);
+    return this.#rows.get(tokenSecretName);
   }
 
   setTokenSecret(secret: Uint8Array): void {
-    this.#write(secretName, secret);
+    this.#write(tokenSecretName, secret);
   }
 
   /** Replaces the contents. The table objects stay the same, because calls in flight hold them. */

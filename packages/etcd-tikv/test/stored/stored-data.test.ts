@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { authMethods, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { silentLogger } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
+import { decodeHead } from '../../src/format/head.js';
+import { Layout } from '../../src/format/layout.js';
+import { takeOver } from '../../src/sequencer/takeover.js';
 import { bytes, everything, text, World } from '../world.js';
 
 /** The rows of a store in format 1, without their prefix. Never regenerate them. */
@@ -59,6 +63,25 @@ test('a prefix that holds other data is left alone', () =>
     await tikv.runTransaction(async (txn) => txn.put('etcd/default/mine', 'v'));
     await expect(world.open('a')).rejects.toMatchObject({ name: 'EtcdStoreError', code: 'not-a-store' });
     expect(await (await tikv.snapshot()).scan({})).toHaveLength(1);
+  }));
+
+test('a store is neither served nor changed until its restore has written the last row', () =>
+  World.run(async (world) => {
+    const tikv = await world.tikv();
+    const stored = async () => (await (await tikv.snapshot()).scan({})).map(({ value }) => text(value));
+    const deps = { tikv: tikv.txn, layout: new Layout('default', 4096), random: world.random, logger: silentLogger };
+    const incomplete = { code: 'incomplete', message: expect.stringContaining('--resume') };
+    for (const [at, [name, value]] of rows.entries()) {
+      if (at > 0) {
+        await expect(world.open('a')).rejects.toMatchObject(incomplete);
+        // A front end that saw the head before the store was emptied.
+        const taking = takeOver(deps, decodeHead(rows[0]![1]), { memberId: 1n, peerUrl: 'http://a:2380' });
+        await expect(taking).rejects.toMatchObject(incomplete);
+        expect(await stored()).toEqual(rows.slice(0, at).map((row) => text(row[1])));
+      }
+      await tikv.runTransaction(async (txn) => txn.insert(Buffer.concat([bytes('etcd/default/'), name]), value));
+    }
+    await expect((await world.start('a')).get('twice')).rejects.toThrow('user name is empty');
   }));
 
 test.each(['deleted', 'restored'])('front ends fail if their store is %s under them', (what) =>
