@@ -309,6 +309,9 @@ importers:
       '@tikv-client/etcd-raft':
         specifier: workspace:^
         version: link:../packages/etcd-raft
+      '@tikv-client/etcd-server':
+        specifier: workspace:^
+        version: link:../packages/etcd-server
       '@tikv-client/etcd-tikv':
         specifier: workspace:^
         version: link:../packages/etcd-tikv
@@ -345,6 +348,9 @@ importers:
       '@tikv-client/region-request':
         specifier: workspace:^
         version: link:../packages/region-request
+      '@tikv-client/replication':
+        specifier: workspace:^
+        version: link:../packages/replication
       '@tikv-client/resource-control':
         specifier: workspace:^
         version: link:../packages/resource-control
@@ -562,6 +568,61 @@ importers:
 
   packages/etcd-raft:
     dependencies:
+      '@tikv-client/engine':
+        specifier: workspace:^
+        version: link:../engine
+      '@tikv-client/errors':
+        specifier: workspace:^
+        version: link:../errors
+      '@tikv-client/etcd-proto':
+        specifier: workspace:^
+        version: link:../etcd-proto
+      '@tikv-client/etcd-server':
+        specifier: workspace:^
+        version: link:../etcd-server
+      '@tikv-client/raft-node':
+        specifier: workspace:^
+        version: link:../raft-node
+      '@tikv-client/replication':
+        specifier: workspace:^
+        version: link:../replication
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+      '@tikv-client/text-file':
+        specifier: workspace:^
+        version: link:../text-file
+      '@tikv-client/transport':
+        specifier: workspace:^
+        version: link:../transport
+      bcrypt:
+        specifier: 'catalog:'
+        version: 6.0.0
+      prom-client:
+        specifier: 'catalog:'
+        version: 15.1.3
+      selfsigned:
+        specifier: 'catalog:'
+        version: 5.5.0
+    devDependencies:
+      '@peculiar/x509':
+        specifier: 'catalog:'
+        version: 1.14.3
+      '@tikv-client/engine-rocksdb':
+        specifier: workspace:^
+        version: link:../engine-rocksdb
+      '@tikv-client/simulator':
+        specifier: workspace:^
+        version: link:../simulator
+      '@types/ws':
+        specifier: 'catalog:'
+        version: 8.18.2
+      ws:
+        specifier: 'catalog:'
+        version: 8.23.4
+
+  packages/etcd-server:
+    dependencies:
       '@peculiar/x509':
         specifier: 'catalog:'
         version: 1.14.3
@@ -574,9 +635,9 @@ importers:
       '@tikv-client/etcd-proto':
         specifier: workspace:^
         version: link:../etcd-proto
-      '@tikv-client/raft-node':
+      '@tikv-client/replication':
         specifier: workspace:^
-        version: link:../raft-node
+        version: link:../replication
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
@@ -638,12 +699,12 @@ importers:
       '@tikv-client/etcd-proto':
         specifier: workspace:^
         version: link:../etcd-proto
-      '@tikv-client/etcd-raft':
+      '@tikv-client/etcd-server':
         specifier: workspace:^
-        version: link:../etcd-raft
-      '@tikv-client/raft-node':
+        version: link:../etcd-server
+      '@tikv-client/replication':
         specifier: workspace:^
-        version: link:../raft-node
+        version: link:../replication
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
@@ -659,6 +720,10 @@ importers:
       tikv-client:
         specifier: workspace:^
         version: link:../tikv-client
+    devDependencies:
+      '@tikv-client/etcd-raft':
+        specifier: workspace:^
+        version: link:../etcd-raft
 
   packages/http2:
     dependencies:
@@ -752,6 +817,9 @@ importers:
       '@tikv-client/raft':
         specifier: workspace:^
         version: link:../raft
+      '@tikv-client/replication':
+        specifier: workspace:^
+        version: link:../replication
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
@@ -846,6 +914,12 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+
+  packages/replication:
+    dependencies:
+      '@tikv-client/runtime':
+        specifier: workspace:^
+        version: link:../runtime
 
   packages/resource-control:
     dependencies:

@@ -1,4 +1,13 @@
 // A replicated state machine on Raft, and the etcd-v3-compatible store built on it.
+export { engineFamilies, EtcdStore } from '@tikv-client/etcd-server';
+export type {
+  EtcdServiceOptions,
+  EtcdServices,
+  Passwords,
+  StoreDeps,
+  StoreObserver,
+  StoreResult,
+} from '@tikv-client/etcd-server';
 export type { ClusterMember, EtcdCluster } from './cluster/etcd-cluster.js';
 export type { EtcdClusterOptions } from './cluster/cluster-options.js';
 export type { ClusterClientTls } from './cluster/cluster-tls.js';
@@ -6,6 +15,8 @@ export type { PartitionDirection } from './cluster/peer-network.js';
 export { createEtcdCluster } from './cluster/create-etcd-cluster.js';
 export type { EtcdClusterDeps } from './cluster/create-etcd-cluster.js';
 export type { Beginning, QuestionHandler } from './deprecated.js';
+export { createEtcdServices } from './member/create-etcd-services.js';
+export type { EtcdServicesDeps } from './member/create-etcd-services.js';
 export { EtcdMember } from './member/etcd-member.js';
 export type { EtcdMemberDeps, EtcdMemberOptions, EtcdMemberSeams } from './member/etcd-member.js';
 export {
@@ -33,11 +44,3 @@ export type {
   StopReason,
   StorageErrorCode,
 } from '@tikv-client/raft-node';
-export { createEtcdServices } from './server/etcd-services.js';
-export type { EtcdServices, EtcdServicesDeps } from './server/etcd-services.js';
-export type { Passwords } from './server/passwords.js';
-export type { EtcdServiceOptions } from './server/server-options.js';
-export { engineFamilies } from './store/store-space.js';
-export { EtcdStore } from './store/etcd-store.js';
-export type { StoreDeps, StoreResult } from './store/etcd-store.js';
-export type { StoreObserver } from './store/served-store.js';

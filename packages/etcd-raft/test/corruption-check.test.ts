@@ -1,10 +1,10 @@
+import { decodeCommand } from '@tikv-client/etcd-server/internal';
 import type { Member } from '@tikv-client/raft-node';
 import { SimulatedClock, silentLogger } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { CorruptionCheck, hashHandlers } from '../src/member/corruption-check.js';
-import { decodeCommand } from '../src/store/command.js';
-import { anonymous, StoreDriver } from './store-driver.js';
+import { anonymous, StoreDriver } from '../../etcd-server/test/store-driver.js';
 
 const never = { atStart: false, everyMs: 0, compactionsEveryMs: 0 };
 

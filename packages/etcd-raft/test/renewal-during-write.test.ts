@@ -1,8 +1,8 @@
 import { createMemoryEngine } from '@tikv-client/engine';
+import { engineFamilies } from '@tikv-client/etcd-server';
 import { expect, test } from 'vitest';
-import { engineFamilies } from '../src/store/store-space.js';
 import { ServedCluster } from './cluster/clients.js';
-import { HeldWrites } from './held-writes.js';
+import { HeldWrites } from '../../etcd-server/test/held-writes.js';
 
 test('leases are renewed, through any member, while the leader applies a write that takes longer than they last', async () => {
   const engines = new Map<string, HeldWrites>();

@@ -2,7 +2,7 @@ import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedCluster, EmbeddedClusterOptions } from '@tikv-client/embedded-tikv';
 import { kvMethods, watchMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
-import type { Passwords } from '@tikv-client/etcd-raft';
+import type { Passwords } from '@tikv-client/etcd-server';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import type { LogFields, Logger } from '@tikv-client/runtime';
 import { callMethod, MemoryNetwork } from '@tikv-client/transport';

@@ -1,13 +1,23 @@
 // A replicated state machine on Raft: write-ahead log, snapshots, peer transport and membership changes.
+export { ReplicationError } from '@tikv-client/replication';
+export type {
+  CommittedEntry,
+  Member,
+  NewMember,
+  PeerHandler,
+  ReadCall,
+  ReplicationErrorCode,
+  ReplicationOutcome,
+  ReplicatorCall,
+  ReplicatorStatus,
+  StateMachine,
+  StateMachineSnapshot,
+} from '@tikv-client/replication';
 export type { Identity } from './directory/identity-file.js';
 export { clusterId, memberId } from './membership/member-id.js';
-export type { Member, NewMember } from './model/member.js';
 export type { RaftNodeDeps, RaftNodeOptions } from './model/node-options.js';
 export type { NodeStats } from './model/node-stats.js';
-export { ReplicationError } from './model/replication-error.js';
-export type { ReplicationErrorCode, ReplicationOutcome } from './model/replication-error.js';
-export type { PeerHandler, ReadCall, Replicator, ReplicatorCall, ReplicatorStatus } from './model/replicator.js';
-export type { CommittedEntry, StateMachine, StateMachineSnapshot } from './model/state-machine.js';
+export type { Replicator } from './model/replicator.js';
 export { StorageError } from './model/storage-error.js';
 export type { StorageErrorCode } from './model/storage-error.js';
 export type { RaftNode, StopReason } from './node/raft-node.js';

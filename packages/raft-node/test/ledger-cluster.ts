@@ -1,10 +1,10 @@
+import type { Member } from '@tikv-client/replication';
 import { MemoryDisk, SeededRandom, silentLogger, SimulatedClock } from '@tikv-client/runtime';
 import type { MemoryDiskOptions } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
 import type { Handlers, Server } from '@tikv-client/transport';
 import { inspect } from 'node:util';
 import type { BootstrapPlan } from '../src/startup/bootstrap-member.js';
-import type { Member } from '../src/model/member.js';
 import { clusterId, memberId } from '../src/membership/member-id.js';
 import type { RaftNodeOptions } from '../src/model/node-options.js';
 import { openRaftNode } from '../src/startup/open-raft-node.js';

@@ -1,4 +1,4 @@
-import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '../src/model/state-machine.js';
+import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/replication';
 
 /** A state machine that remembers every line it was given, in order. The result of a line is how many there are. */
 export class Ledger implements StateMachine<number> {

@@ -1,5 +1,5 @@
+import type { ReplicationError } from '@tikv-client/replication';
 import { expect, test } from 'vitest';
-import type { ReplicationError } from '../src/model/replication-error.js';
 import { LedgerCluster } from './ledger-cluster.js';
 import { asEarlierVersion } from './other-peer-ports.js';
 

@@ -1,6 +1,6 @@
+import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/replication';
 import type { Disk, DiskFile } from '@tikv-client/runtime';
 import { crc32 } from 'node:zlib';
-import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '../src/model/state-machine.js';
 import { Ledger } from './ledger.js';
 
 const folder = 'ledger';

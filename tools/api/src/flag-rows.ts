@@ -1,10 +1,10 @@
 import { sqlWorkloads } from '../../../packages/sql-test/src/workloads/sql-workloads.js';
 import { Command } from 'commander';
 import { parseCli } from '../../../packages/embedded-tikv/src/cli/cli-options.js';
-import { flags, idleFlags } from '../../../packages/etcd-raft/src/cli/flags.js';
-import { parseFlags as parseEtcdFlags, parseFlagsOf } from '../../../packages/etcd-raft/src/cli/parse-flags.js';
+import { flags, idleFlags } from '../../../packages/etcd-server/src/cli/flags.js';
+import { parseFlags as parseEtcdFlags, parseFlagsOf } from '../../../packages/etcd-server/src/cli/parse-flags.js';
 import { serverConfig } from '../../../packages/etcd-raft/src/cli/server-config.js';
-import { serverLogLevel } from '../../../packages/etcd-raft/src/cli/server-log.js';
+import { serverLogLevel } from '../../../packages/etcd-server/src/cli/server-log.js';
 import { snapshotFlags } from '../../../packages/etcd-raft/src/cli/snapshot-flags.js';
 import { activeFlags, flagTable, ignoredFlags } from '../../../packages/etcd-tikv/src/cli/flags.js';
 import { frontEndConfig } from '../../../packages/etcd-tikv/src/cli/front-end-config.js';
@@ -124,9 +124,9 @@ function frontEndRows(): Row[] {
 
 /** The values that both etcd servers read from the same tables. */
 function sharedServerRows(command: string): Row[] {
-  const logLevels = wordsIn('etcd-raft/src/cli/server-log.ts').map((word) => word.toLowerCase());
+  const logLevels = wordsIn('etcd-server/src/cli/server-log.ts').map((word) => word.toLowerCase());
   return [
-    [`${command} --feature-gates`, keysOfTable('etcd-raft/src/cli/feature-gates.ts', 'defaults')],
+    [`${command} --feature-gates`, keysOfTable('etcd-server/src/cli/feature-gates.ts', 'defaults')],
     [`${command} --log-level`, logLevels.filter((word) => serverLogLevel(word) !== undefined)],
   ];
 }

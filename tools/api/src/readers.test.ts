@@ -40,7 +40,7 @@ test('a value that the parser no longer accepts is a removal, even if the help s
 });
 
 test('a table that has moved is an error, not an empty list', () => {
-  expect(() => keysOfTable('etcd-raft/src/cli/flags.ts', 'noSuchTable')).toThrow('has no table "noSuchTable"');
+  expect(() => keysOfTable('etcd-server/src/cli/flags.ts', 'noSuchTable')).toThrow('has no table "noSuchTable"');
 });
 
 test('flags are read from each program, with deprecated values', async () => {

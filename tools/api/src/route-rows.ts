@@ -5,7 +5,7 @@ import { statusHandler } from '../../../packages/embedded-tikv/src/cluster/front
 import type { Route } from '../../../packages/embedded-tikv/src/pd/http/route-table.js';
 import type { Store } from '../../../packages/embedded-tikv/src/store/store.js';
 import { createEtcdCluster } from '../../../packages/etcd-raft/src/cluster/create-etcd-cluster.js';
-import { gatewayRoutes } from '../../../packages/etcd-raft/src/gateway/gateway-routes.js';
+import { gatewayRoutes } from '../../../packages/etcd-server/src/gateway/gateway-routes.js';
 import { createEtcdFrontEnd } from '../../../packages/etcd-tikv/src/index.js';
 import type { Row } from './name-list.js';
 import { keysOfTable, wordsIn } from './source-tables.js';
@@ -91,14 +91,14 @@ async function etcdClientRows(server: string, endpoint: string): Promise<Row[]> 
   return [
     ...Object.keys(gatewayRoutes).map((path): Row => [`${server} client ${path}`, ['POST']]),
     ...(await etcdStatusRows(server, endpoint)),
-    [`${server} kv /{key}`, keysOfTable('etcd-raft/src/gateway/key-api.ts', 'methods')],
-    ...pathsIn('etcd-raft/src/gateway/key-api.ts').map((path): Row => [`${server} kv ${path}`]),
+    [`${server} kv /{key}`, keysOfTable('etcd-server/src/gateway/key-api.ts', 'methods')],
+    ...pathsIn('etcd-server/src/gateway/key-api.ts').map((path): Row => [`${server} kv ${path}`]),
   ];
 }
 
 /** These routes have no table. A server on loopback is asked for every path that the handlers' sources mention. */
 async function etcdStatusRows(server: string, endpoint: string): Promise<Row[]> {
-  const words = ['health-endpoints', 'client-http'].flatMap((name) => wordsIn(`etcd-raft/src/member/${name}.ts`));
+  const words = ['health-endpoints', 'client-http'].flatMap((name) => wordsIn(`etcd-server/src/member/${name}.ts`));
   const names = [...new Set(words)].filter((word) => /^\/?[a-z][a-z_/]*$/.test(word));
   const served = async (paths: readonly string[]): Promise<string[]> => {
     const found: string[] = [];

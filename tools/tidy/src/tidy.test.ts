@@ -136,6 +136,12 @@ describe('layering', () => {
       'reaches out of packages/codec',
     ],
     [
+      'a test helper of a package that is not below',
+      'packages/codec/src/encode.test.ts',
+      "import '../../engine/test/engines.js';\n",
+      'reaches out of packages/codec',
+    ],
+    [
       'a path that is not exported',
       'e2e/node.test.ts',
       "import '@tikv-client/codec/src/encode';\n",

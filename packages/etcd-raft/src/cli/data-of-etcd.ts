@@ -1,3 +1,4 @@
+import { messageOf } from '@tikv-client/etcd-server/internal';
 import { StorageError } from '@tikv-client/raft-node';
 
 /** The remedy for a data directory that etcd itself wrote. */
@@ -7,6 +8,14 @@ const wayFromEtcd =
 /** Returns an error's message, with the remedy if the data directory is etcd's. */
 export function directoryProblem(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const isOfEtcd = error instanceof StorageError && error.code === 'foreign' && error.file === 'member';
-  return isOfEtcd ? `${error.message}, and ${wayFromEtcd}` : error.message;
+  return isOfEtcd(error) ? `${error.message}, and ${wayFromEtcd}` : error.message;
+}
+
+/** Like `directoryProblem`, with etcd's text for a missing file. */
+export function startProblem(error: unknown): string {
+  return isOfEtcd(error) ? directoryProblem(error) : messageOf(error);
+}
+
+function isOfEtcd(error: unknown): boolean {
+  return error instanceof StorageError && error.code === 'foreign' && error.file === 'member';
 }

@@ -1,8 +1,6 @@
+import { FlagError, listOf, urlProblem } from '@tikv-client/etcd-server/internal';
 import type { InitialCluster } from '@tikv-client/raft-node';
 import { sameUrls } from '@tikv-client/raft-node/internal';
-import { FlagError } from './parse-flags.js';
-import { urlProblem } from './url-problem.js';
-import { listOf } from './urls.js';
 
 /** Who the members are, by `--initial-cluster` or, without it, this one alone. What is wrong counts only once a member has to begin. */
 export function initialClusterOf(

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-import type { CommandProcess } from './command-process.js';
-import { runProcess } from './run-process.js';
+import { runProcess } from '@tikv-client/etcd-server/internal';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { runServer } from './run-server.js';
 
 /** Subcommands are loaded on demand, to keep the server's startup fast. */

@@ -1,4 +1,4 @@
-import { helpSection, helpText, wrap } from './help-text.js';
+import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal';
 
 const commands = `Usage:
   etcd-raft migrate --from URL,... [--to URL,...] [flags]

@@ -1,8 +1,6 @@
+import { durationMs, featureGates, FlagError, flags, idleFlags, parseFlags } from '@tikv-client/etcd-server/internal';
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
-import { featureGates } from './feature-gates.js';
-import { flags, idleFlags } from './flags.js';
-import { durationMs, FlagError, parseFlags } from './parse-flags.js';
 import { serverConfig } from './server-config.js';
 import { usage } from './usage.js';
 

@@ -1,3 +1,5 @@
+import { clientTlsFlags, withFlagNames } from '@tikv-client/etcd-server/internal';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { systemClock } from '@tikv-client/runtime';
 import type { Channel } from '@tikv-client/transport';
 import { randomBytes } from 'node:crypto';
@@ -5,10 +7,8 @@ import { parseArgs } from 'node:util';
 import { EtcdEnd } from '../migrate/etcd-end.js';
 import { migrate } from '../migrate/migrate.js';
 import { openChannel } from './client-channel.js';
-import type { CommandProcess } from './command-process.js';
 import { migrateUsage, migrateUsageLine } from './migrate-usage.js';
 import { parseLogin, readPasswordList } from './password-list.js';
-import { clientTlsFlags, withFlagNames } from './tls-hints.js';
 
 const text = { type: 'string' } as const;
 

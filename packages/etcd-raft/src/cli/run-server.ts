@@ -1,11 +1,23 @@
+import {
+  announceReady,
+  discoveryTlsFlags,
+  etcdVersion,
+  loggerWithFlagNames,
+  messageOf,
+  peerTlsFlags,
+  runServerCommand,
+  serverResources,
+  withFlagNames,
+} from '@tikv-client/etcd-server/internal';
+import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal';
 import { createSystemDisk, systemClock, systemRandom } from '@tikv-client/runtime';
 import { join } from 'node:path';
 import { CorruptionError } from '../member/corruption-check.js';
 import { EtcdMember } from '../member/etcd-member.js';
 import type { EtcdMemberDeps } from '../member/etcd-member.js';
 import { openEngine } from '../member/open-engine.js';
-import { etcdVersion } from '../server/server-options.js';
 import { makeDataFolder } from './data-folder.js';
+import { startProblem } from './data-of-etcd.js';
 import type { DiscoverDeps } from './discovery/discover.js';
 import { DiscoveryError } from './discovery/discovery-error.js';
 import type { Discovery } from './discovery/discovery-flags.js';
@@ -14,15 +26,10 @@ import { systemResolver } from './discovery/system-resolver.js';
 import { measuredDisk } from './metrics/measured-disk.js';
 import { measuredEngine } from './metrics/measured-engine.js';
 import { measuredPeers } from './metrics/measured-peers.js';
-import type { CommandProcess } from './command-process.js';
-import { readFlags } from './read-flags.js';
 import { serverConfig } from './server-config.js';
 import type { ServerConfig } from './server-config.js';
-import { announceReady, messageOf, runServerCommand } from './server-command.js';
-import type { ServerLogger } from './server-log.js';
-import { serverResources } from './server-resources.js';
-import { discoveryTlsFlags, loggerWithFlagNames, peerTlsFlags, withFlagNames } from './tls-hints.js';
 import { usage, usageLine } from './usage.js';
+import { readFlags } from './member-flags.js';
 
 /** Runs one member until the process is asked to stop. Resolves with the exit code. */
 export function runServer(io: CommandProcess, resolver: Resolver = systemResolver): Promise<number> {
@@ -76,7 +83,7 @@ async function serve(config: ServerConfig, log: ServerLogger, io: CommandProcess
       log.warn('failed to bootstrap; discovery token was already used', { error: error.message });
       log.warn('do not reuse discovery token; generate a new one to bootstrap a cluster');
     }
-    log.fatal('failed to start the etcd server', { error: withFlagNames(messageOf(error), peerTlsFlags) });
+    log.fatal('failed to start the etcd server', { error: withFlagNames(startProblem(error), peerTlsFlags) });
     return 1;
   }
   const { clusterId, memberId } = member.node.status;

@@ -1,24 +1,22 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
+import { EtcdStore } from '@tikv-client/etcd-server';
+import { bumpRevision, clientTlsFlags, UsageError, withFlagNames } from '@tikv-client/etcd-server/internal';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import { callMethod, StatusCode } from '@tikv-client/transport';
 import type { Channel } from '@tikv-client/transport';
 import { open, rename, rm } from 'node:fs/promises';
-import { bumpRevision } from '../store/bump-revision.js';
-import { EtcdStore } from '../store/etcd-store.js';
 import { openChannel } from './client-channel.js';
-import type { CommandProcess } from './command-process.js';
 import { makeDataFolder } from './data-folder.js';
 import { directoryProblem } from './data-of-etcd.js';
 import { systemResolver } from './discovery/system-resolver.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
-import { UsageError } from './parse-flags.js';
 import { openSnapshotFile } from './snapshot-file.js';
 import { snapshotFlags } from './snapshot-flags.js';
 import type { SnapshotFlags } from './snapshot-flags.js';
 import { writtenStatus } from './snapshot-status.js';
 import { snapshotUsage, snapshotUsageLine } from './snapshot-usage.js';
-import { clientTlsFlags, withFlagNames } from './tls-hints.js';
 import { walDirOf } from './wal-dir.js';
 
 const loginMs = 10_000;

@@ -1,5 +1,5 @@
+import { parseFlags } from '@tikv-client/etcd-server/internal';
 import { expect, test } from 'vitest';
-import { parseFlags } from './parse-flags.js';
 import { serverConfig } from './server-config.js';
 
 const configOf = (...args: string[]) => serverConfig(parseFlags(args, {}));

@@ -1,3 +1,20 @@
+import {
+  checkElectionTimeout,
+  checkUrls,
+  durationMs,
+  featuresOf,
+  FlagError,
+  flags,
+  isTrue,
+  maxRequestBytesOf,
+  networkOf,
+  portsOf,
+  requireClientUrls,
+  retentionOf,
+  servicesOf,
+  settingsOf,
+} from '@tikv-client/etcd-server/internal';
+import type { GivenFlags, NetworkConfig } from '@tikv-client/etcd-server/internal';
 import type { LogFields } from '@tikv-client/runtime';
 import type { CorruptionChecks } from '../member/corruption-check.js';
 import type { EtcdMemberOptions } from '../member/etcd-member.js';
@@ -5,14 +22,7 @@ import { engineNames, isEngineName } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
 import { discoveryOf } from './discovery/discovery-flags.js';
 import type { Discovery } from './discovery/discovery-flags.js';
-import { flags } from './flags.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
-import { checkUrls, networkOf, portsOf, requireClientUrls } from './network-config.js';
-import type { NetworkConfig } from './network-config.js';
-import { durationMs, FlagError, isTrue } from './parse-flags.js';
-import type { GivenFlags } from './parse-flags.js';
-import { checkElectionTimeout, featuresOf, maxRequestBytesOf, retentionOf, servicesOf } from './service-config.js';
-import { settingsOf } from './settings-of.js';
 import { walDirOf } from './wal-dir.js';
 
 /** The validated configuration of a server. */

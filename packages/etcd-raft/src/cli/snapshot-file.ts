@@ -1,13 +1,10 @@
+import { endOfLog, EtcdDatabase, isBbolt, readInBlocks } from '@tikv-client/etcd-server/internal';
+import type { DatabaseStatus } from '@tikv-client/etcd-server/internal';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { open, readdir, readFile } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { isBbolt } from '../migrate/database/bbolt-file.js';
-import type { DatabaseStatus } from '../migrate/database/database-status.js';
-import { EtcdDatabase } from '../migrate/database/etcd-database.js';
-import { endOfLog } from '../migrate/database/etcd-log.js';
-import { readInBlocks } from '../migrate/database/read-in-blocks.js';
 
 /** What is wrong with a snapshot file. */
 class SnapshotFileError extends Error {

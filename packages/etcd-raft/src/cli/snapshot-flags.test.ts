@@ -1,5 +1,5 @@
+import { UsageError } from '@tikv-client/etcd-server/internal';
 import { expect, test } from 'vitest';
-import { UsageError } from './parse-flags.js';
 import { snapshotFlags } from './snapshot-flags.js';
 
 test('flags stand before and after the file, and -w is --write-out', () => {

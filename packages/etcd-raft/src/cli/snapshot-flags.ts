@@ -1,5 +1,5 @@
+import { UsageError } from '@tikv-client/etcd-server/internal';
 import { nearestName } from './nearest-name.js';
-import { UsageError } from './parse-flags.js';
 
 const defaults = {
   endpoints: '127.0.0.1:2379',

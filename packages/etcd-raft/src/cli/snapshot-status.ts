@@ -1,4 +1,4 @@
-import type { DatabaseStatus } from '../migrate/database/database-status.js';
+import type { DatabaseStatus } from '@tikv-client/etcd-server/internal';
 import type { StatusFormat } from './snapshot-flags.js';
 
 /** The status of a snapshot as `etcdutl snapshot status` prints it. */

@@ -1,4 +1,4 @@
-import { helpSection, helpText, wrap } from './help-text.js';
+import { helpSection, helpText, wrap } from '@tikv-client/etcd-server/internal';
 
 const commands = helpSection('Usage', [
   ['etcd-raft snapshot save FILE [flags]', 'Save a snapshot of a running member to FILE.'],

@@ -1,7 +1,4 @@
-import type { Flag } from './flag.js';
-import { flagGroups, idleFlags } from './flags.js';
-import { helpSection, helpText, wrap } from './help-text.js';
-import type { HelpEntry } from './help-text.js';
+import { flagGroups, flagSections, helpSection, helpText, idleFlags, wrap } from '@tikv-client/etcd-server/internal';
 
 const commands = helpSection('Usage', [
   ['etcd-raft [flags]', 'Run one member of an etcd-compatible cluster.'],
@@ -26,21 +23,4 @@ export function usage(): string {
       'Exit codes: 0 stopped, 1 invalid configuration or failure, 2 usage error. After SIGTERM or SIGINT, the member shuts down and exits by that signal.',
     ),
   );
-}
-
-/** Formats the flags by group, and then the names of those without effect. */
-export function flagSections(
-  groups: Readonly<Record<string, Readonly<Record<string, Flag>>>>,
-  idleNames: readonly string[],
-): string[] {
-  const idle = idleNames.map((name) => `--${name}`);
-  return [
-    ...Object.entries(groups).map(([title, group]) => helpSection(title, Object.entries(group).map(entryOf))),
-    `Accepted for compatibility with etcd, without effect:\n${wrap(idle.sort().join(' '), 2)}`,
-  ];
-}
-
-function entryOf([name, flag]: readonly [string, Flag]): HelpEntry {
-  const showsDefault = flag.default !== '' && flag.default !== 'false';
-  return [`--${name} ${flag.placeholder}`.trimEnd() + (showsDefault ? `  (default: ${flag.default})` : ''), flag.help];
 }

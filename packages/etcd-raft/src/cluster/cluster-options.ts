@@ -1,13 +1,13 @@
 import type { OrderedEngine } from '@tikv-client/engine';
 import { ConfigError, describeValue } from '@tikv-client/errors';
+import type { EtcdServiceOptions } from '@tikv-client/etcd-server';
+import { resolveServiceOptions } from '@tikv-client/etcd-server/internal';
 import type { RaftNodeOptions } from '@tikv-client/raft-node';
 import { resolveNodeOptions } from '@tikv-client/raft-node/internal';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import type { Listener, ServerTls } from '@tikv-client/transport';
 import { engineNames, isEngineName } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
-import { resolveServiceOptions } from '../server/server-options.js';
-import type { EtcdServiceOptions } from '../server/server-options.js';
 import type { ClusterTls } from './cluster-tls.js';
 
 /** The options of `createEtcdCluster`. */

@@ -1,6 +1,7 @@
 import { createMemoryEngine } from '@tikv-client/engine';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { checkDeps, ConfigError } from '@tikv-client/errors';
+import { engineFamilies } from '@tikv-client/etcd-server';
 import { MemoryDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcListener, MemoryNetwork } from '@tikv-client/transport';
@@ -11,7 +12,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openEngine } from '../member/open-engine.js';
 import type { EngineName } from '../member/open-engine.js';
-import { engineFamilies } from '../store/store-space.js';
 import { depNames, resolveClusterOptions } from './cluster-options.js';
 import type { ClusterEnvironment, EtcdClusterOptions } from './cluster-options.js';
 import { generateClusterTls } from './cluster-tls.js';

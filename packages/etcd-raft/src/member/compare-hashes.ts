@@ -1,4 +1,4 @@
-import type { StoreHash } from '../store/mvcc/store-hash.js';
+import type { StoreHash } from '@tikv-client/etcd-server/internal';
 
 /** A member's hash of its keys at a revision. */
 export interface MemberHash extends StoreHash {

@@ -1,11 +1,11 @@
 import { etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
+import type { EtcdStore } from '@tikv-client/etcd-server';
+import { encodeCommand } from '@tikv-client/etcd-server/internal';
 import type { Member, Replicator } from '@tikv-client/raft-node';
-import { addressOfUrl } from '@tikv-client/raft-node/internal';
+import { addressOfUrl } from '@tikv-client/replication/internal';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import { callMethod, methodHandler } from '@tikv-client/transport';
 import type { Handlers, Transport } from '@tikv-client/transport';
-import { encodeCommand } from '../store/command.js';
-import type { EtcdStore } from '../store/etcd-store.js';
 import { corruptMembers, everyMember } from './compare-hashes.js';
 import type { MemberHash } from './compare-hashes.js';
 

@@ -1,4 +1,14 @@
 import type { OrderedEngine } from '@tikv-client/engine';
+import { EtcdStore } from '@tikv-client/etcd-server';
+import type { EtcdServices, StoreResult } from '@tikv-client/etcd-server';
+import {
+  ClientPorts,
+  MemberMetrics,
+  resolveServiceOptions,
+  serveBackend,
+  startAutoCompaction,
+} from '@tikv-client/etcd-server/internal';
+import type { ClientPortOptions, Retention, SignedTokens } from '@tikv-client/etcd-server/internal';
 import { openRaftNode } from '@tikv-client/raft-node';
 import type { InitialCluster, RaftNode, RaftNodeOptions, Replicator, StateMachine } from '@tikv-client/raft-node';
 import { ownPeerUrls, planBootstrap } from '@tikv-client/raft-node/internal';
@@ -6,20 +16,11 @@ import type { AddressOf } from '@tikv-client/raft-node/internal';
 import type { Clock, Disk, Logger, Random } from '@tikv-client/runtime';
 import type { Listener, Server, Transport } from '@tikv-client/transport';
 import { Registry } from 'prom-client';
-import { createEtcdServices } from '../server/etcd-services.js';
-import type { EtcdServices } from '../server/etcd-services.js';
-import { resolveServiceOptions } from '../server/server-options.js';
-import type { SignedTokens } from '../server/signed-tokens.js';
-import { EtcdStore } from '../store/etcd-store.js';
-import type { StoreResult } from '../store/etcd-store.js';
-import { ClientPorts } from './client-ports.js';
-import type { ClientPortOptions } from './client-ports.js';
 import { CorruptionCheck, hashHandlers } from './corruption-check.js';
 import type { CorruptionChecks } from './corruption-check.js';
 import { withMemberList } from './members-endpoint.js';
-import { MemberMetrics } from './member-metrics.js';
-import { startAutoCompaction } from './auto-compaction.js';
-import type { Retention } from './auto-compaction.js';
+import { addNodeMetrics } from './node-metrics.js';
+import { RaftBackend } from './raft-backend.js';
 
 /** The options of one member: its cluster, its addresses and its limits. */
 export interface EtcdMemberOptions extends ClientPortOptions {
@@ -81,6 +82,8 @@ export class EtcdMember {
   readonly store: EtcdStore;
   readonly #options: EtcdMemberOptions;
   readonly #deps: EtcdMemberDeps;
+  /** The node without `seams`, for the health checks and automatic compaction. */
+  readonly #backend: RaftBackend;
   readonly #services: EtcdServices;
   readonly #metrics: MemberMetrics;
   readonly #peerServers: Server[] = [];
@@ -90,24 +93,24 @@ export class EtcdMember {
 
   private constructor(store: EtcdStore, node: RaftNode<StoreResult>, options: EtcdMemberOptions, deps: EtcdMemberDeps) {
     const { clock, random, logger, seams, signedTokens } = deps;
-    const replicator = seams?.replicator?.(node) ?? node;
+    const served = new RaftBackend(store, seams?.replicator?.(node) ?? node);
+    this.#backend = new RaftBackend(store, node);
     this.store = store;
     this.node = node;
     this.#options = options;
     this.#deps = deps;
-    this.#services = createEtcdServices({ store, replicator, clock, random, logger, signedTokens }, options.services);
+    this.#services = serveBackend(served, { clock, random, logger, signedTokens }, options.services ?? {});
     this.#corruption = new CorruptionCheck({ store, replicator: node, transport: deps.peers.transport, clock, logger });
     const registry = deps.metrics ?? new Registry();
     this.#metrics = new MemberMetrics({
       registry,
-      store,
-      replicator,
-      node: node.stats,
+      backend: served,
       services: this.#services.stats,
       clock,
       quotaBytes: resolveServiceOptions(options.services ?? {}).quotaBytes,
     });
-    const parts = { services: this.#services, store, replicator: node, listener: deps.clients, registry };
+    addNodeMetrics(registry, node.stats);
+    const parts = { services: this.#services, backend: this.#backend, listener: deps.clients, registry };
     this.#ports = new ClientPorts(options, { ...parts, clock, logger });
   }
 
@@ -164,7 +167,7 @@ export class EtcdMember {
     this.#ports.setReady(true);
     if (retention === undefined) return;
     const { clock, logger } = this.#deps;
-    this.#stopCompaction = startAutoCompaction(retention, { store: this.store, replicator: this.node, clock, logger });
+    this.#stopCompaction = startAutoCompaction(retention, { backend: this.#backend, clock, logger });
   }
 
   /**

@@ -1,9 +1,9 @@
 import { createMemoryEngine } from '@tikv-client/engine';
 import type { OrderedEngine } from '@tikv-client/engine';
 import { ConfigError } from '@tikv-client/errors';
+import { engineFamilies } from '@tikv-client/etcd-server';
 import { StorageError } from '@tikv-client/raft-node';
 import { stat } from 'node:fs/promises';
-import { engineFamilies } from '../store/store-space.js';
 
 /** The storage engines for a member's keys. */
 export const engineNames = ['memory', 'rocksdb'] as const;

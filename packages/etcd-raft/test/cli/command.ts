@@ -1,4 +1,4 @@
-import type { CommandProcess } from '../../src/cli/command-process.js';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 
 /** The command within this process. */
 export class Command {

@@ -1,13 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
+const server = new URL('../../../etcd-server/src/', import.meta.url).href;
+
 /** Returns the URLs of the source files and the names of the packages that loading `entry` loads. */
 function staticImports(entry: URL): ReadonlySet<string> {
   const found = new Set([entry.href]);
   for (const file of found) {
     if (!file.startsWith('file:')) continue;
-    for (const [, name = ''] of readFileSync(new URL(file), 'utf8').matchAll(/^import (?!type )[^;]*?'([^']+)';/gm)) {
-      found.add(name.startsWith('.') ? new URL(name.replace(/\.js$/, '.ts'), file).href : name);
+    const statements = readFileSync(new URL(file), 'utf8').matchAll(
+      /^(?:import (?!type )|export \{)[^;]*?'([^']+)';/gm,
+    );
+    for (const [, name = ''] of statements) {
+      const path = name.replace(
+        /^@tikv-client\/etcd-server(?:\/(.*))?$/,
+        (_, entry = 'index') => `${server}${entry}.js`,
+      );
+      found.add(/^(\.|file:)/.test(path) ? new URL(path.replace(/\.js$/, '.ts'), file).href : name);
     }
   }
   return found;

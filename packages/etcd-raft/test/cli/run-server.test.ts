@@ -14,7 +14,7 @@ import { runSnapshot } from '../../src/cli/run-snapshot.js';
 
 import { Command, endpointOf } from './command.js';
 import { makeCertificates } from '../certificates.js';
-import { needEngine } from '../engines.js';
+import { needEngine } from '../../../etcd-server/test/engines.js';
 
 let folder: string;
 beforeEach(async () => {

@@ -6,7 +6,7 @@ import type { Channel } from '@tikv-client/transport';
 import type { EtcdClusterOptions } from '../../src/cluster/cluster-options.js';
 import { createEtcdCluster } from '../../src/cluster/create-etcd-cluster.js';
 import type { EtcdCluster } from '../../src/cluster/etcd-cluster.js';
-import { TestEngines } from '../engines.js';
+import { TestEngines } from '../../../etcd-server/test/engines.js';
 
 type Served<Request, Response> = Parameters<typeof callMethod<Request, Response>>[1];
 

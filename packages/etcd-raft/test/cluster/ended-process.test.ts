@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { needEngine } from '../engines.js';
+import { needEngine } from '../../../etcd-server/test/engines.js';
 
 const program = `
   import { createEtcdCluster } from '@tikv-client/etcd-raft';

@@ -3,7 +3,7 @@ import { MemoryDisk, systemClock } from '@tikv-client/runtime';
 import { callMethod, createGrpcTransport } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { createEtcdCluster } from '../../src/index.js';
-import { needEngine } from '../engines.js';
+import { needEngine } from '../../../etcd-server/test/engines.js';
 
 const key = Buffer.from('key');
 

@@ -1,7 +1,7 @@
 import { kvMethods, etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createEtcdCluster } from '../../src/index.js';
-import { everyEngine, needEngine } from '../engines.js';
+import { everyEngine, needEngine } from '../../../etcd-server/test/engines.js';
 import { bytes, ServedCluster } from './clients.js';
 
 const { Compare_CompareResult: Result, Compare_CompareTarget: Target } = rpc;

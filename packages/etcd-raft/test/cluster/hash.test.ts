@@ -1,6 +1,6 @@
 import { kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { afterEach, expect, test } from 'vitest';
-import { everyEngine, needEngine } from '../engines.js';
+import { everyEngine, needEngine } from '../../../etcd-server/test/engines.js';
 import { ServedCluster } from './clients.js';
 
 let served: ServedCluster | undefined;

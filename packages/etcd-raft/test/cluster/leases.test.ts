@@ -1,8 +1,8 @@
 import { createMemoryEngine } from '@tikv-client/engine';
 import { kvMethods, leaseMethods, lockMethods } from '@tikv-client/etcd-proto';
+import { engineFamilies } from '@tikv-client/etcd-server';
 import { expect, test } from 'vitest';
-import { engineFamilies } from '../../src/store/store-space.js';
-import { AsyncEngine } from '../async-engine.js';
+import { AsyncEngine } from '../../../etcd-server/test/async-engine.js';
 import { bytes, ServedCluster } from './clients.js';
 
 test('a member that applies late says that a lease is gone only once its keys are gone there', async () => {

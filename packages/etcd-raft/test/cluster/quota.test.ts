@@ -1,6 +1,6 @@
 import { etcdserverpb, kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { afterEach, expect, test } from 'vitest';
-import { everyEngine, needEngine } from '../engines.js';
+import { everyEngine, needEngine } from '../../../etcd-server/test/engines.js';
 import { ServedCluster } from './clients.js';
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);

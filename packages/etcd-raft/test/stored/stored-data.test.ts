@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { runServer } from '../../src/cli/run-server.js';
 import { runSnapshot } from '../../src/cli/run-snapshot.js';
 import { Command, endpointOf } from '../cli/command.js';
-import { everyEngine, needEngine } from '../engines.js';
+import { everyEngine, needEngine } from '../../../etcd-server/test/engines.js';
 import { dataDirectories, memberFlags, passwords } from './fixture-settings.js';
 import { base64, JsonClient } from './json-client.js';
 import { readContents } from './read-contents.js';

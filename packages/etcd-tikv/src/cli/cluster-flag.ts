@@ -1,5 +1,5 @@
-import { FlagError, listOf } from '@tikv-client/etcd-raft/internal';
-import type { CommandProcess } from '@tikv-client/etcd-raft/internal';
+import { FlagError, listOf } from '@tikv-client/etcd-server/internal';
+import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { parseConnectionUrl } from 'tikv-client';
 import type { ConnectionUrlOptions } from 'tikv-client';
 import type { FlagName, FrontEndFlags } from './flags.js';

@@ -7,8 +7,8 @@ import {
   integer,
   text,
   urls,
-} from '@tikv-client/etcd-raft/internal';
-import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-raft/internal';
+} from '@tikv-client/etcd-server/internal';
+import type { Flag, FlagTable, GivenFlags } from '@tikv-client/etcd-server/internal';
 
 const mib = 1024 * 1024;
 

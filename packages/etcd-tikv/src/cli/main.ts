@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { runProcess } from '@tikv-client/etcd-raft/internal';
+import { runProcess } from '@tikv-client/etcd-server/internal';
 import { runFrontEnd } from './run-front-end.js';
 
 runProcess(runFrontEnd);

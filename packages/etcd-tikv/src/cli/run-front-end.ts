@@ -1,3 +1,4 @@
+import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import {
   announceReady,
   etcdVersion,
@@ -6,9 +7,8 @@ import {
   readFlagsOf,
   runServerCommand,
   serverResources,
-} from '@tikv-client/etcd-raft/internal';
-import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-raft/internal';
-import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
+} from '@tikv-client/etcd-server/internal';
+import type { CommandProcess, ServerLogger } from '@tikv-client/etcd-server/internal';
 import { createEtcdFrontEnd } from '../front-end/front-end.js';
 import type { EtcdFrontEnd } from '../front-end/front-end.js';
 import { listenerWithFlagNames, messageWithFlags, pdTlsFlags } from './flag-names.js';

@@ -1,4 +1,4 @@
-import type { LeaseTtl } from '@tikv-client/etcd-raft/internal';
+import type { LeaseTtl } from '@tikv-client/etcd-server/internal';
 import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
 
 /** A stored lease. */

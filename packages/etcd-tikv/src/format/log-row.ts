@@ -1,5 +1,5 @@
-import { keyToString, readRecordHead } from '@tikv-client/etcd-raft/internal';
-import type { Change, KeyString } from '@tikv-client/etcd-raft/internal';
+import { keyToString, readRecordHead } from '@tikv-client/etcd-server/internal';
+import type { Change, KeyString } from '@tikv-client/etcd-server/internal';
 import { BinaryReader, BinaryWriter } from '@tikv-client/wire';
 import { logName } from './layout.js';
 

@@ -1,4 +1,4 @@
-import type { Member, PeerHandler } from '@tikv-client/raft-node';
+import type { Member, PeerHandler } from '@tikv-client/replication';
 import { waitWithin } from '@tikv-client/runtime';
 import type { ServerStream, ServerStreamHandlers, Transport } from '@tikv-client/transport';
 import { FutureTimestampError } from 'tikv-client';

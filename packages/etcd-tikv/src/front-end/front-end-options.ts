@@ -1,8 +1,8 @@
 import { ConfigError, describeValue, isRecord } from '@tikv-client/errors';
-import type { EtcdServiceOptions, Passwords } from '@tikv-client/etcd-raft';
-import { resolveServiceOptions } from '@tikv-client/etcd-raft/internal';
-import type { ClientPortOptions, Retention, SignedTokens } from '@tikv-client/etcd-raft/internal';
-import { checkPeerUrls } from '@tikv-client/raft-node/internal';
+import type { EtcdServiceOptions, Passwords } from '@tikv-client/etcd-server';
+import { resolveServiceOptions } from '@tikv-client/etcd-server/internal';
+import type { ClientPortOptions, Retention, SignedTokens } from '@tikv-client/etcd-server/internal';
+import { checkPeerUrls } from '@tikv-client/replication/internal';
 import type { Clock, Logger, Random } from '@tikv-client/runtime';
 import type { Listener, Transport } from '@tikv-client/transport';
 import type { Registry } from 'prom-client';

@@ -1,6 +1,13 @@
 import { checkDeps } from '@tikv-client/errors';
-import type { EtcdServices, ReplicatorStatus } from '@tikv-client/etcd-raft';
-import { ClientPorts, MemberMetrics, serveStore, startAutoCompaction, turnsOf } from '@tikv-client/etcd-raft/internal';
+import type { EtcdServices } from '@tikv-client/etcd-server';
+import {
+  ClientPorts,
+  MemberMetrics,
+  serveBackend,
+  startAutoCompaction,
+  turnsOf,
+} from '@tikv-client/etcd-server/internal';
+import type { ReplicatorStatus } from '@tikv-client/replication';
 import { rateLimitedLogger, silentLogger, systemClock, systemRandom, waitWithin } from '@tikv-client/runtime';
 import type { CallOptions, Clock, Logger, Random } from '@tikv-client/runtime';
 import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport';
@@ -18,7 +25,7 @@ import { TikvStore } from '../store/tikv-store.js';
 import { resolveFrontEndOptions } from './front-end-options.js';
 import type { EtcdFrontEndDeps, EtcdFrontEndOptions, FrontEndSettings } from './front-end-options.js';
 import { sequencerMetrics } from './sequencer-metrics.js';
-import { TikvReplicator } from './tikv-replicator.js';
+import { TikvBackend } from './tikv-backend.js';
 
 const depNames = {
   clock: true,
@@ -38,7 +45,7 @@ export class EtcdFrontEnd {
   readonly #settings: FrontEndSettings;
   readonly #client: TikvClient;
   readonly #clock: Clock;
-  readonly #replicator: TikvReplicator;
+  readonly #backend: TikvBackend;
   readonly #services: EtcdServices;
   readonly #ports: ClientPorts;
   readonly #peerListener: Listener;
@@ -59,7 +66,7 @@ export class EtcdFrontEnd {
     const slackMs = 2 * timing.probeMs;
     const store = new TikvStore({ ...base, maxReadBytes, renewalReadMs: slackMs });
     const leaseTime = new LeaseTime(clock, slackMs);
-    const replicator = new TikvReplicator(
+    const backend = new TikvBackend(
       {
         ...base,
         store,
@@ -74,12 +81,13 @@ export class EtcdFrontEnd {
       },
       randomId(random),
     );
-    const catchUp = (): Promise<void> => replicator.linearize().catch(() => undefined);
+    const catchUp = (): Promise<void> => backend.linearize().catch(() => undefined);
     const { signedTokens = new StoreTokens({ tables: store.tables, clock, ttlMs: limits.authTokenTtlMs, catchUp }) } =
       deps;
-    const served = { store, replicator, clock, logger: deps.logger };
-    const services = serveStore(
-      { ...served, random, signedTokens, passwords: deps.passwords, leaseTime: () => leaseTime.now() },
+    const served = { backend, clock, logger: deps.logger };
+    const services = serveBackend(
+      backend,
+      { clock, random, logger: deps.logger, signedTokens, passwords: deps.passwords },
       limits,
     );
     const listener = deps.clients ?? createGrpcListener({ clock, logger });
@@ -89,7 +97,7 @@ export class EtcdFrontEnd {
       retention !== false && retention.mode === 'revision' ? startAutoCompaction(retention, served) : undefined;
     this.#ready = new Promise((resolve, reject) => {
       this.#onStopped = reject;
-      const unlisten = replicator.onLeaderChange((leader) => {
+      const unlisten = backend.onLeaderChange((leader) => {
         if (leader === undefined) return;
         unlisten();
         ports.setReady(true);
@@ -97,14 +105,14 @@ export class EtcdFrontEnd {
       });
     });
     this.#ready.catch(() => undefined);
-    void replicator.failed.then((error) => {
+    void backend.failed.then((error) => {
       ports.setReady(false);
       this.#onStopped(error);
     });
     this.#settings = settings;
     this.#client = client;
     this.#clock = clock;
-    this.#replicator = replicator;
+    this.#backend = backend;
     this.#services = services;
     this.#ports = ports;
     this.#peerListener = peers.listener;
@@ -151,12 +159,12 @@ export class EtcdFrontEnd {
 
   /** The front end's view of the store. The leader is the sequencer, and the term counts takeovers. */
   get status(): ReplicatorStatus {
-    return this.#replicator.status;
+    return this.#backend.status;
   }
 
   /** Resolves if the store can no longer be served. The front end then rejects all calls, and should be closed. */
   get failed(): Promise<EtcdStoreError> {
-    return this.#replicator.failed;
+    return this.#backend.failed;
   }
 
   /**
@@ -177,7 +185,7 @@ export class EtcdFrontEnd {
       const drained = this.#ports.close({ graceMs });
       this.#services.endWaits();
       await drained;
-      await this.#replicator.election.leave();
+      await this.#backend.election.leave();
       // The last responses to the other front ends may still be on their way.
       await Promise.all(this.#peerServers.map((server) => server.close({ graceMs: this.#settings.timing.probeMs })));
       await this.kill();
@@ -190,7 +198,7 @@ export class EtcdFrontEnd {
     this.#ports.setReady(false);
     const closed = [this.#ports.close(), ...this.#peerServers.map((server) => server.close())];
     this.#onStopped(new Error('the front end was closed'));
-    this.#replicator.close();
+    this.#backend.close();
     this.#stopParts();
     await Promise.all([...closed, this.#client.close()]);
   }
@@ -202,7 +210,7 @@ export class EtcdFrontEnd {
 
   async #start(): Promise<void> {
     const { name, peerAddresses, peerUrl } = this.#settings;
-    const { election, status } = this.#replicator;
+    const { election, status } = this.#backend;
     const handlers = { stream: { [followPath]: election.serve.bind(election) }, http: this.#ports.statusHandler };
     for (const address of peerAddresses) {
       this.#peerServers.push(await this.#peerListener.listen(handlers, { address, maxReceiveBytes: maxMessageBytes }));

@@ -1,6 +1,6 @@
-import { commandKind } from '@tikv-client/etcd-raft/internal';
-import type { NextTurn } from '@tikv-client/etcd-raft/internal';
-import type { Member, PeerHandler } from '@tikv-client/raft-node';
+import { commandKind } from '@tikv-client/etcd-server/internal';
+import type { NextTurn } from '@tikv-client/etcd-server/internal';
+import type { Member, PeerHandler } from '@tikv-client/replication';
 import type { Clock } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { ServerStream } from '@tikv-client/transport';

@@ -1,8 +1,8 @@
-import { timingSafeEqual } from 'node:crypto';
-import type { Member } from '@tikv-client/raft-node';
+import type { Member } from '@tikv-client/replication';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { ServerStream, ServerStreamHandlers } from '@tikv-client/transport';
+import { timingSafeEqual } from 'node:crypto';
 import { batchCost } from '../read/recent-batches.js';
 import type { Timing } from '../sequencer/timing.js';
 import type { TikvStore } from '../store/tikv-store.js';

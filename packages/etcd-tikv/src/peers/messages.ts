@@ -1,6 +1,6 @@
-import { keyFromString, keyToString } from '@tikv-client/etcd-raft/internal';
-import type { KeyString } from '@tikv-client/etcd-raft/internal';
-import type { Member } from '@tikv-client/raft-node';
+import { keyFromString, keyToString } from '@tikv-client/etcd-server/internal';
+import type { KeyString } from '@tikv-client/etcd-server/internal';
+import type { Member } from '@tikv-client/replication';
 import { BinaryReader, BinaryWriter, noBytes } from '@tikv-client/wire';
 import { decodeHead, encodeHead } from '../format/head.js';
 import { decodeLogRow, encodeLogRow } from '../format/log-row.js';

@@ -1,5 +1,5 @@
 import { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
-import { encodeResponse, headerAt, Refusal } from '@tikv-client/etcd-raft/internal';
+import { encodeResponse, headerAt, Refusal } from '@tikv-client/etcd-server/internal';
 import type {
   CommandKind,
   EtcdErrorReason,
@@ -7,9 +7,9 @@ import type {
   StoredDeletion,
   StoredResponse,
   StoredTxn,
-} from '@tikv-client/etcd-raft/internal';
-import { ReplicationError } from '@tikv-client/raft-node';
-import type { ReplicationErrorCode, ReplicationOutcome } from '@tikv-client/raft-node';
+} from '@tikv-client/etcd-server/internal';
+import { ReplicationError } from '@tikv-client/replication';
+import type { ReplicationErrorCode, ReplicationOutcome } from '@tikv-client/replication';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 
 // Results cross the network as etcd's response messages, whose encoding does not change between releases.

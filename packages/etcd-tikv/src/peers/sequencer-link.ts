@@ -1,7 +1,7 @@
-import { commandKind, Refusal } from '@tikv-client/etcd-raft/internal';
-import { ReplicationError } from '@tikv-client/raft-node';
-import type { Member } from '@tikv-client/raft-node';
-import { addressOfUrl } from '@tikv-client/raft-node/internal';
+import { commandKind, Refusal } from '@tikv-client/etcd-server/internal';
+import { ReplicationError } from '@tikv-client/replication';
+import type { Member } from '@tikv-client/replication';
+import { addressOfUrl } from '@tikv-client/replication/internal';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, ClientStream, Transport } from '@tikv-client/transport';

@@ -1,4 +1,4 @@
-import type { Change } from '@tikv-client/etcd-raft/internal';
+import type { Change } from '@tikv-client/etcd-server/internal';
 import { logName } from '../format/layout.js';
 import type { Layout } from '../format/layout.js';
 import { decodeLogRow } from '../format/log-row.js';

@@ -1,6 +1,6 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { readRevision } from '@tikv-client/etcd-raft/internal';
-import type { Change, KeyString, NextTurn, StoredRange } from '@tikv-client/etcd-raft/internal';
+import { readRevision } from '@tikv-client/etcd-server/internal';
+import type { Change, KeyString, NextTurn, StoredRange } from '@tikv-client/etcd-server/internal';
 import type { Position } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
 import type { Budget } from './budget.js';

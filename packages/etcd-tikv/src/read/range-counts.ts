@@ -1,4 +1,4 @@
-import type { NextTurn } from '@tikv-client/etcd-raft/internal';
+import type { NextTurn } from '@tikv-client/etcd-server/internal';
 import { costPerTurn, rowCost } from './budget.js';
 import type { KeyView, Span } from './key-view.js';
 

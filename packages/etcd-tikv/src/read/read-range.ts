@@ -13,8 +13,8 @@ import {
   recordsOf,
   scanLimit,
   selectKeys,
-} from '@tikv-client/etcd-raft/internal';
-import type { KeyState, NextTurn, StoredRange } from '@tikv-client/etcd-raft/internal';
+} from '@tikv-client/etcd-server/internal';
+import type { KeyState, NextTurn, StoredRange } from '@tikv-client/etcd-server/internal';
 import { noBytes } from '@tikv-client/wire';
 import { costPerTurn, rowCost } from './budget.js';
 import type { Budget } from './budget.js';

@@ -1,6 +1,6 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import { applyCommand, Refusal, TurnBudget } from '@tikv-client/etcd-raft/internal';
-import type { Command, NextTurn } from '@tikv-client/etcd-raft/internal';
+import { applyCommand, Refusal, TurnBudget } from '@tikv-client/etcd-server/internal';
+import type { Command, NextTurn } from '@tikv-client/etcd-server/internal';
 import type { Random } from '@tikv-client/runtime';
 import type { Head } from '../format/head.js';
 import type { Layout } from '../format/layout.js';

@@ -1,4 +1,4 @@
-import type { ApplyEvents, Change, KeyString, Lease, LeaseTable } from '@tikv-client/etcd-raft/internal';
+import type { ApplyEvents, Change, KeyString, Lease, LeaseTable } from '@tikv-client/etcd-server/internal';
 import type { LeaseRow } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
 import type { Footprint } from '../state/footprint.js';

@@ -1,6 +1,6 @@
-import { decodeCommand } from '@tikv-client/etcd-raft/internal';
-import type { Command } from '@tikv-client/etcd-raft/internal';
-import { ReplicationError } from '@tikv-client/raft-node';
+import { decodeCommand } from '@tikv-client/etcd-server/internal';
+import type { Command } from '@tikv-client/etcd-server/internal';
+import { ReplicationError } from '@tikv-client/replication';
 
 /** A command on its way to the store. At most one of `resolve`, `reject` and `reroute` is called. */
 export interface Proposal {

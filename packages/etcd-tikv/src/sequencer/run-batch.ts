@@ -1,4 +1,4 @@
-import type { Command } from '@tikv-client/etcd-raft/internal';
+import type { Command } from '@tikv-client/etcd-server/internal';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { FutureTimestampError, UndeterminedError } from 'tikv-client';
 import type { Transaction } from 'tikv-client';

@@ -1,5 +1,5 @@
-import { anonymous, encodeCommand, Refusal } from '@tikv-client/etcd-raft/internal';
-import { ReplicationError } from '@tikv-client/raft-node';
+import { anonymous, encodeCommand, Refusal } from '@tikv-client/etcd-server/internal';
+import { ReplicationError } from '@tikv-client/replication';
 import type { Timer } from '@tikv-client/runtime';
 import { InvalidArgumentError, RegionError, TikvError, TooLargeError, TxnAbortedByGcError } from 'tikv-client';
 import type { AdminClient } from 'tikv-client';

@@ -1,4 +1,4 @@
-import type { KeyString } from '@tikv-client/etcd-raft/internal';
+import type { KeyString } from '@tikv-client/etcd-server/internal';
 import type { Logger, Random } from '@tikv-client/runtime';
 import { FutureTimestampError, TxnAbortedByGcError, WriteConflictError } from 'tikv-client';
 import { decodeHead, decodeOwner, encodeHead, encodeOwner } from '../format/head.js';

@@ -1,6 +1,6 @@
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
-import { keyRange, keyToString } from '@tikv-client/etcd-raft/internal';
-import type { Command, KeyString } from '@tikv-client/etcd-raft/internal';
+import { keyRange, keyToString } from '@tikv-client/etcd-server/internal';
+import type { Command, KeyString } from '@tikv-client/etcd-server/internal';
 import type { Span } from '../read/key-view.js';
 
 /** Everything that a command can read or change. For a transaction, it covers both branches. */

@@ -1,5 +1,5 @@
-import { readRecordFields } from '@tikv-client/etcd-raft/internal';
-import type { KeyString } from '@tikv-client/etcd-raft/internal';
+import { readRecordFields } from '@tikv-client/etcd-server/internal';
+import type { KeyString } from '@tikv-client/etcd-server/internal';
 import type { Layout } from '../format/layout.js';
 import { decodeAttachment } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';

@@ -7,8 +7,8 @@ import {
   PermissionCheck,
   readRecordFields,
   RecordStore,
-} from '@tikv-client/etcd-raft/internal';
-import type { AppliedState, ExternalRanges, KeyString, LeaseTtl, WriteSink } from '@tikv-client/etcd-raft/internal';
+} from '@tikv-client/etcd-server/internal';
+import type { AppliedState, ExternalRanges, KeyString, LeaseTtl, WriteSink } from '@tikv-client/etcd-server/internal';
 import type { Head } from '../format/head.js';
 import type { LiveKey } from './load-keys.js';
 import type { SmallTables } from './small-tables.js';

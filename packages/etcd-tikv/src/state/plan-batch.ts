@@ -1,6 +1,6 @@
 import { etcdserverpb } from '@tikv-client/etcd-proto';
-import { PermissionCheck, Refusal } from '@tikv-client/etcd-raft/internal';
-import type { AuthTable, Command, CommandKind } from '@tikv-client/etcd-raft/internal';
+import { PermissionCheck, Refusal } from '@tikv-client/etcd-server/internal';
+import type { AuthTable, Command, CommandKind } from '@tikv-client/etcd-server/internal';
 import { emptyFootprint, footprintOf } from './footprint.js';
 import type { Footprint, IsExternal } from './footprint.js';
 

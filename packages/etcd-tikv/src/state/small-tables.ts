@@ -1,5 +1,5 @@
-import { AlarmTable, AuthTable, DowngradeTarget, keyFromString, keyToString } from '@tikv-client/etcd-raft/internal';
-import type { KeyString, WriteSink } from '@tikv-client/etcd-raft/internal';
+import { AlarmTable, AuthTable, DowngradeTarget, keyFromString, keyToString } from '@tikv-client/etcd-server/internal';
+import type { KeyString, WriteSink } from '@tikv-client/etcd-server/internal';
 import { tokenSecretName } from '../format/layout.js';
 
 /** The stored form of the small tables. */

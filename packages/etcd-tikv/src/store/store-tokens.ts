@@ -1,6 +1,6 @@
-import { createHmac, timingSafeEqual } from 'node:crypto';
-import type { Caller, SignedTokens } from '@tikv-client/etcd-raft/internal';
+import type { Caller, SignedTokens } from '@tikv-client/etcd-server/internal';
 import type { Clock } from '@tikv-client/runtime';
+import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { SmallTables } from '../state/small-tables.js';
 
 export interface StoreTokensDeps {

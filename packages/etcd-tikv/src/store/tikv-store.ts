@@ -1,5 +1,5 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
-import type { StoreObserver } from '@tikv-client/etcd-raft';
+import type { StoreObserver } from '@tikv-client/etcd-server';
 import {
   anonymous,
   databaseBytes,
@@ -10,7 +10,7 @@ import {
   runTxn,
   TurnBudget,
   turnsOf,
-} from '@tikv-client/etcd-raft/internal';
+} from '@tikv-client/etcd-server/internal';
 import type {
   Change,
   ChangeHistory,
@@ -21,10 +21,9 @@ import type {
   ServedStore,
   StoredRange,
   StoredTxn,
-} from '@tikv-client/etcd-raft/internal';
+} from '@tikv-client/etcd-server/internal';
 import { waitWithin } from '@tikv-client/runtime';
 import type { Clock, Logger } from '@tikv-client/runtime';
-import { StatusCode, StatusError } from '@tikv-client/transport';
 import { TikvError, TxnAbortedByGcError } from 'tikv-client';
 import type { Position } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
@@ -221,14 +220,6 @@ export class TikvStore implements ServedStore {
   /** There is no file to rewrite. */
   async defragment(): Promise<void> {}
 
-  hashKeys(): Promise<never> {
-    return Promise.reject(notServed('hashes', 'all front ends read the same copy of the data'));
-  }
-
-  takeSnapshot(): Promise<never> {
-    return Promise.reject(notServed('snapshots', 'back up its prefix with `tikv dump`'));
-  }
-
   /** Loads only the conditions and single keys. Ranges are read as they are outside a transaction. */
   async #readTxn(reader: PositionReader, request: etcdserverpb.TxnRequest, limits: ReadLimits): Promise<StoredTxn> {
     const isExternal = ({ rangeEnd, revision }: etcdserverpb.RangeRequest): boolean =>
@@ -272,11 +263,6 @@ export class TikvStore implements ServedStore {
     this.#deps.logger.warn('failed to read from TiKV', { error: error.message });
     throw new Refusal(error instanceof TxnAbortedByGcError ? 'compacted' : 'timeout');
   };
-}
-
-/** Returns the error for a part of etcd's API that a front end lacks. */
-export function notServed(what: string, why: string): StatusError {
-  return new StatusError(StatusCode.UNIMPLEMENTED, `etcd-tikv does not serve ${what}: ${why}`);
 }
 
 function byRevision(changes: readonly Change[]): Change[][] {

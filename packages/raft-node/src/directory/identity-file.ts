@@ -1,7 +1,7 @@
+import type { Member } from '@tikv-client/replication';
 import type { Disk } from '@tikv-client/runtime';
 import { crc32 } from 'node:zlib';
 import { fromJson, toJson } from '../model/bigint-json.js';
-import type { Member } from '../model/member.js';
 import { StorageError } from '../model/storage-error.js';
 
 /** The member and cluster that a data directory belongs to. */

@@ -1,5 +1,5 @@
+import { addressOfUrl } from '@tikv-client/replication/internal';
 import { isIP } from 'node:net';
-import { addressOfUrl } from './peer-urls.js';
 
 /** Resolves a host name to its IP address. Rejects if the name is unknown. */
 export type AddressOf = (host: string) => Promise<string>;

@@ -1,7 +1,7 @@
 import { ConfChangeType } from '@tikv-client/raft';
 import type { ConfChange } from '@tikv-client/raft';
+import type { Member } from '@tikv-client/replication';
 import { fromJson, toJson } from '../model/bigint-json.js';
-import type { Member } from '../model/member.js';
 
 /** One membership change, as stored in the log. */
 export type MemberChange =

@@ -1,7 +1,6 @@
+import type { Member, ReplicationErrorCode } from '@tikv-client/replication';
 import { fromJson, toJson } from '../model/bigint-json.js';
-import type { ReplicationErrorCode } from '../model/replication-error.js';
 import type { MemberChange } from './member-change.js';
-import type { Member } from '../model/member.js';
 
 /** The attributes that a member publishes when it starts. */
 export interface MemberAttributes {

@@ -1,5 +1,4 @@
-import type { ReplicationErrorCode } from '../model/replication-error.js';
-import type { Member } from '../model/member.js';
+import type { Member, ReplicationErrorCode } from '@tikv-client/replication';
 
 /** One member's view of its connections. */
 export interface Connections {

@@ -1,13 +1,11 @@
+import { ReplicationError } from '@tikv-client/replication';
+import type { Member, NewMember, ReplicationErrorCode, ReplicatorCall } from '@tikv-client/replication';
+import { checkPeerUrls } from '@tikv-client/replication/internal';
 import type { Clock } from '@tikv-client/runtime';
 import type { MemberChange } from '../membership/member-change.js';
 import { memberId } from '../membership/member-id.js';
-import { checkPeerUrls } from '../membership/peer-urls.js';
 import { mayAdd, mayPromote, mayRemove } from '../membership/reconfiguration.js';
-import type { Member, NewMember } from '../model/member.js';
 import type { ResolvedNodeOptions } from '../model/node-options.js';
-import { ReplicationError } from '../model/replication-error.js';
-import type { ReplicationErrorCode } from '../model/replication-error.js';
-import type { ReplicatorCall } from '../model/replicator.js';
 import type { PeerCalls } from '../peers/peer-calls.js';
 import type { RaftDriver } from '../replication/raft-driver.js';
 

@@ -1,10 +1,17 @@
+import { ReplicationError } from '@tikv-client/replication';
+import type {
+  Member,
+  NewMember,
+  PeerHandler,
+  ReadCall,
+  ReplicatorCall,
+  ReplicatorStatus,
+} from '@tikv-client/replication';
 import type { Handlers } from '@tikv-client/transport';
 import { toJson } from '../model/bigint-json.js';
-import type { Member, NewMember } from '../model/member.js';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import type { NodeStats } from '../model/node-stats.js';
-import { ReplicationError } from '../model/replication-error.js';
-import type { PeerHandler, ReadCall, Replicator, ReplicatorCall, ReplicatorStatus } from '../model/replicator.js';
+import type { Replicator } from '../model/replicator.js';
 import { PeerCalls } from '../peers/peer-calls.js';
 import type { LeaderListener } from '../replication/leader-tracker.js';
 import type { OpenedMember } from '../replication/opened-member.js';

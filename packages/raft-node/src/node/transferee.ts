@@ -1,4 +1,4 @@
-import type { Member } from '../model/member.js';
+import type { Member } from '@tikv-client/replication';
 import type { RaftDriver } from '../replication/raft-driver.js';
 
 /** Returns the most up-to-date connected voter, because writes pause until the transferee has the whole log. */

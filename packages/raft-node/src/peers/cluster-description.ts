@@ -1,5 +1,5 @@
+import type { Member } from '@tikv-client/replication';
 import { fromJson, toJson } from '../model/bigint-json.js';
-import type { Member } from '../model/member.js';
 
 /** A member's response to a new member that wants to join. */
 export interface ClusterDescription {

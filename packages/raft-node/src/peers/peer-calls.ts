@@ -1,9 +1,8 @@
+import { ReplicationError } from '@tikv-client/replication';
+import type { PeerHandler, ReplicationErrorCode } from '@tikv-client/replication';
+import type { PendingCall } from '@tikv-client/replication/internal';
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Status } from '@tikv-client/transport';
-import type { PendingCall } from '../model/pending-calls.js';
-import { ReplicationError } from '../model/replication-error.js';
-import type { ReplicationErrorCode } from '../model/replication-error.js';
-import type { PeerHandler } from '../model/replicator.js';
 import { encodeAddressing, peerPaths } from './peer-protocol.js';
 import type { Peers } from './peers.js';
 

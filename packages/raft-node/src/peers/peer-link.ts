@@ -1,9 +1,9 @@
 import { MessageType } from '@tikv-client/raft';
 import type { Message } from '@tikv-client/raft';
+import { addressOfUrl } from '@tikv-client/replication/internal';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, Status, Transport } from '@tikv-client/transport';
-import { addressOfUrl } from '../membership/peer-urls.js';
 import { MessageStream } from './message-stream.js';
 import { encodeAddressing, encodeDataAddressing, announcesTermBoundProposals } from './peer-protocol.js';
 import type { PeerAddressing } from './peer-protocol.js';

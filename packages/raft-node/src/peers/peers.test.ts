@@ -1,7 +1,7 @@
+import type { Member } from '@tikv-client/replication';
 import { silentLogger, SimulatedClock } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
-import type { Member } from '../model/member.js';
 import { Peers } from './peers.js';
 
 const members: readonly Member[] = [1n, 2n, 3n].map((id) => ({

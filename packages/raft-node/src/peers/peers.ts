@@ -1,7 +1,7 @@
 import type { Message } from '@tikv-client/raft';
+import type { Member } from '@tikv-client/replication';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { Channel, Transport } from '@tikv-client/transport';
-import type { Member } from '../model/member.js';
 import type { Connections } from '../membership/reconfiguration.js';
 import { DataStreams } from './data-streams.js';
 import { PeerLink } from './peer-link.js';

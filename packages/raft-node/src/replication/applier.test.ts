@@ -1,5 +1,6 @@
 import { createMessage, EntryType, MessageType } from '@tikv-client/raft';
 import type { Message } from '@tikv-client/raft';
+import type { StateMachine } from '@tikv-client/replication';
 import { SeededRandom, silentLogger, SimulatedClock } from '@tikv-client/runtime';
 import { expect, test, vi } from 'vitest';
 import { Applier } from './applier.js';
@@ -7,7 +8,6 @@ import { Proposals } from './proposals.js';
 import { createNodeStats } from '../model/node-stats.js';
 import { Membership } from '../membership/membership.js';
 import { Session } from './proposal-format.js';
-import type { StateMachine } from '../model/state-machine.js';
 
 test('when a snapshot cannot be installed, nothing more is applied, and the member can still be closed', async () => {
   const apply = vi.fn<() => []>(() => []);

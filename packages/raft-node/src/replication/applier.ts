@@ -1,11 +1,11 @@
 import { confChangeOf } from '@tikv-client/raft';
 import type { AnyConfChange, ConfChange, Entry, Message } from '@tikv-client/raft';
+import type { CommittedEntry, StateMachine } from '@tikv-client/replication';
 import { decodeMemberChange } from '../membership/member-change.js';
 import type { MemberAttributes, Membership } from '../membership/membership.js';
 import { fromJson } from '../model/bigint-json.js';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import type { NodeStats } from '../model/node-stats.js';
-import type { CommittedEntry, StateMachine } from '../model/state-machine.js';
 import type { MemberProposals } from './member-proposals.js';
 import type { OpenedMember } from './opened-member.js';
 import { kindOf, payloadOf } from './proposal-format.js';

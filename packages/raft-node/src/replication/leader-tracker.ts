@@ -1,6 +1,6 @@
-import type { Member } from '../model/member.js';
-import type { ExpiredCall } from '../model/pending-calls.js';
-import { ReplicationError } from '../model/replication-error.js';
+import { ReplicationError } from '@tikv-client/replication';
+import type { Member } from '@tikv-client/replication';
+import type { ExpiredCall } from '@tikv-client/replication/internal';
 import type { Peers } from '../peers/peers.js';
 
 /** Receives the leader's ID, or `undefined` if there is no leader, and the term. */

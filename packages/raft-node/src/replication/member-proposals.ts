@@ -1,9 +1,9 @@
 import type { ConfChange, RawNode } from '@tikv-client/raft';
+import { ReplicationError } from '@tikv-client/replication';
+import type { ReplicationErrorCode } from '@tikv-client/replication';
+import type { PendingCall } from '@tikv-client/replication/internal';
 import { encodeMemberChange } from '../membership/member-change.js';
 import type { MemberChange } from '../membership/member-change.js';
-import type { PendingCall } from '../model/pending-calls.js';
-import { ReplicationError } from '../model/replication-error.js';
-import type { ReplicationErrorCode } from '../model/replication-error.js';
 import type { LeaderTracker } from './leader-tracker.js';
 import type { Proposals } from './proposals.js';
 

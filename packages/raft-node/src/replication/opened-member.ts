@@ -1,8 +1,8 @@
 import type { ConfState, MemoryStorage } from '@tikv-client/raft';
+import type { StateMachine } from '@tikv-client/replication';
 import type { Identity } from '../directory/identity-file.js';
 import type { RaftLog } from '../log/raft-log.js';
 import type { Membership } from '../membership/membership.js';
-import type { StateMachine } from '../model/state-machine.js';
 import type { SnapshotStore } from '../snapshot/snapshot-store.js';
 
 /** A member's state after its data directory has been read. */

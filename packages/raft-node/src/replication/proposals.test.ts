@@ -1,12 +1,12 @@
 import { createMessage, MessageType } from '@tikv-client/raft';
 import type { Entry } from '@tikv-client/raft';
+import type { ReplicationError } from '@tikv-client/replication';
+import { PendingCalls } from '@tikv-client/replication/internal';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
-import { PendingCalls } from '../model/pending-calls.js';
 import { maxBatchDelayMs } from './group-commit.js';
 import { payloadOf, Session } from './proposal-format.js';
 import { Proposals } from './proposals.js';
-import type { ReplicationError } from '../model/replication-error.js';
 
 interface Member {
   isLeader: boolean;

@@ -1,7 +1,7 @@
 import type { Entry, Message } from '@tikv-client/raft';
+import { ReplicationError } from '@tikv-client/replication';
+import type { PendingCall } from '@tikv-client/replication/internal';
 import type { RaftNodeDeps } from '../model/node-options.js';
-import type { PendingCall } from '../model/pending-calls.js';
-import { ReplicationError } from '../model/replication-error.js';
 import { proposalOverheadBytes } from './entry-memory.js';
 import { GroupCommit } from './group-commit.js';
 import type { BatchQueue, GroupCommitDriver } from './group-commit.js';

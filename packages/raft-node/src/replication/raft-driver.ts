@@ -7,12 +7,12 @@ import {
   RaftInvariantError,
 } from '@tikv-client/raft';
 import type { AnyConfChange, ConfState, Entry, Message, RawNode, Snapshot } from '@tikv-client/raft';
+import type { Member } from '@tikv-client/replication';
+import { PendingCalls } from '@tikv-client/replication/internal';
 import { rateLimitedLogger } from '@tikv-client/runtime';
 import type { Logger, Timer } from '@tikv-client/runtime';
-import type { Member } from '../model/member.js';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import { createNodeStats } from '../model/node-stats.js';
-import { PendingCalls } from '../model/pending-calls.js';
 import { Peers } from '../peers/peers.js';
 import { Applier } from './applier.js';
 import type { ApplierDriver } from './applier.js';

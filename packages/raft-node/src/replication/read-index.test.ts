@@ -1,8 +1,8 @@
+import type { ReadCall } from '@tikv-client/replication';
+import { PendingCalls } from '@tikv-client/replication/internal';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { expect, test, vi } from 'vitest';
 import { createNodeStats } from '../model/node-stats.js';
-import { PendingCalls } from '../model/pending-calls.js';
-import type { ReadCall } from '../model/replicator.js';
 import { ReadIndex } from './read-index.js';
 
 /** Reads on a fake driver that has applied entry 1. The test responds to its ReadIndex requests. */

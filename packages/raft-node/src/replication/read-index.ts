@@ -1,9 +1,9 @@
+import { ReplicationError } from '@tikv-client/replication';
+import type { ReadCall } from '@tikv-client/replication';
+import type { PendingCall } from '@tikv-client/replication/internal';
 import type { Clock } from '@tikv-client/runtime';
 import type { RaftNodeDeps } from '../model/node-options.js';
 import type { NodeStats } from '../model/node-stats.js';
-import type { PendingCall } from '../model/pending-calls.js';
-import { ReplicationError } from '../model/replication-error.js';
-import type { ReadCall } from '../model/replicator.js';
 
 interface Read {
   readonly call: PendingCall<void>;

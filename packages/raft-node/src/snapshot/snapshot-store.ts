@@ -1,7 +1,7 @@
+import { packChunks } from '@tikv-client/replication/internal';
 import type { Disk, DiskFile } from '@tikv-client/runtime';
 import { frameHeaderBytes, frameOverheadBytes, openFrame, payloadLengthOf, sealFrame } from '../log/frame.js';
 import { StorageError } from '../model/storage-error.js';
-import { packChunks } from './pack-chunks.js';
 import { decodeSnapshotHead, encodeSnapshotHead, snapshotFormat } from './snapshot-head.js';
 import type { SnapshotHead } from './snapshot-head.js';
 

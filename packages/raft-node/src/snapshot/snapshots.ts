@@ -1,12 +1,12 @@
 import type { ConfState, MemoryStorage } from '@tikv-client/raft';
+import type { StateMachine } from '@tikv-client/replication';
+import { packChunks } from '@tikv-client/replication/internal';
 import type { Logger } from '@tikv-client/runtime';
 import type { RaftLog } from '../log/raft-log.js';
 import { Membership } from '../membership/membership.js';
-import { packChunks } from './pack-chunks.js';
 import type { SnapshotHead } from './snapshot-head.js';
 import { chunkBytes } from './snapshot-store.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
-import type { StateMachine } from '../model/state-machine.js';
 
 export interface SnapshotsDeps {
   readonly clusterId: bigint;

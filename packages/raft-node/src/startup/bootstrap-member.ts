@@ -1,11 +1,11 @@
 import { confChangeCodec, EntryType } from '@tikv-client/raft';
 import type { ConfState, Entry } from '@tikv-client/raft';
+import type { Member } from '@tikv-client/replication';
 import type { DataDirectory } from '../directory/data-directory.js';
 import type { Identity } from '../directory/identity-file.js';
 import { RaftLog } from '../log/raft-log.js';
 import type { RaftLogDeps } from '../log/raft-log.js';
 import type { LogBatch } from '../log/log-record.js';
-import type { Member } from '../model/member.js';
 import { encodeMemberChange } from '../membership/member-change.js';
 import type { MemberChange } from '../membership/member-change.js';
 import { Membership } from '../membership/membership.js';

@@ -1,10 +1,10 @@
+import type { Member } from '@tikv-client/replication';
+import { addressOfUrl } from '@tikv-client/replication/internal';
 import type { Clock } from '@tikv-client/runtime';
 import type { Transport } from '@tikv-client/transport';
 import type { BootstrapPlan } from './bootstrap-member.js';
 import type { Identity } from '../directory/identity-file.js';
-import type { Member } from '../model/member.js';
 import { clusterId, memberId } from '../membership/member-id.js';
-import { addressOfUrl } from '../membership/peer-urls.js';
 import { resolveToSame, sameUrls } from '../membership/compare-urls.js';
 import type { AddressOf } from '../membership/compare-urls.js';
 import { decodeClusterDescription } from '../peers/cluster-description.js';

@@ -1,3 +1,4 @@
+import type { StateMachine } from '@tikv-client/replication';
 import { bootstrapMember } from './bootstrap-member.js';
 import type { BootstrapPlan } from './bootstrap-member.js';
 import { openDataDirectory } from '../directory/data-directory.js';
@@ -5,7 +6,6 @@ import { resolveNodeOptions } from '../model/node-options.js';
 import type { RaftNodeDeps, RaftNodeOptions } from '../model/node-options.js';
 import { RaftNode } from '../node/raft-node.js';
 import { recoverMember } from './recover-member.js';
-import type { StateMachine } from '../model/state-machine.js';
 
 /**
  * Opens a member's data directory. If it is empty, `bootstrap` is called to decide how the member starts.

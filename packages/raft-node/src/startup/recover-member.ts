@@ -1,5 +1,6 @@
 import { MemoryStorage } from '@tikv-client/raft';
 import type { ConfState, HardState } from '@tikv-client/raft';
+import type { StateMachine } from '@tikv-client/replication';
 import type { DataDirectory } from '../directory/data-directory.js';
 import type { Identity } from '../directory/identity-file.js';
 import type { LogPosition } from '../log/log-record.js';
@@ -10,7 +11,6 @@ import type { OpenedMember } from '../replication/opened-member.js';
 import { SnapshotStore } from '../snapshot/snapshot-store.js';
 import type { StoredSnapshot } from '../snapshot/snapshot-store.js';
 import { removeOthers } from './force-new-cluster.js';
-import type { StateMachine } from '../model/state-machine.js';
 import { StorageError } from '../model/storage-error.js';
 
 const noMembers: ConfState = { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };

@@ -1,12 +1,12 @@
+import { ReplicationError } from '@tikv-client/replication';
+import type { Member } from '@tikv-client/replication';
 import { silentLogger } from '@tikv-client/runtime';
 import type { SeededRandom } from '@tikv-client/runtime';
 import { MachineFaults, randomSchedule } from '@tikv-client/simulator';
 import type { Machine, MachineProgram, Scenario, World } from '@tikv-client/simulator';
-import type { Member } from '../../src/model/member.js';
 import { clusterId, memberId } from '../../src/membership/member-id.js';
 import { openRaftNode } from '../../src/startup/open-raft-node.js';
 import type { RaftNode } from '../../src/node/raft-node.js';
-import { ReplicationError } from '../../src/model/replication-error.js';
 import { Ledger } from '../ledger.js';
 import { asIfForAnyTerm } from '../other-peer-ports.js';
 import { StoredLedger } from '../stored-ledger.js';

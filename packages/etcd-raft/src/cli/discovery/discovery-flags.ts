@@ -1,6 +1,5 @@
-import { FlagError, durationMs, isTrue } from '../parse-flags.js';
-import type { GivenFlags } from '../parse-flags.js';
-import { listOf } from '../urls.js';
+import { durationMs, FlagError, isTrue, listOf } from '@tikv-client/etcd-server/internal';
+import type { GivenFlags } from '@tikv-client/etcd-server/internal';
 
 /** Where a member that begins finds out who the others are. */
 export type Discovery = RegistryDiscovery | SrvDiscovery;

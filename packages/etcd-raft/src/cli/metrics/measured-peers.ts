@@ -1,12 +1,11 @@
+import { BufferedCounter } from '@tikv-client/etcd-server/internal';
+import type { CounterCell, Ways } from '@tikv-client/etcd-server/internal';
 import { decodeAddressing, isDataStream, peerPaths } from '@tikv-client/raft-node/internal';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import { StatusCode } from '@tikv-client/transport';
 import type { Channel, ClientStream, Handlers, RpcOptions, StreamHandlers } from '@tikv-client/transport';
 import { Counter, Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
-import { BufferedCounter } from '../../member/buffered-counter.js';
-import type { CounterCell } from '../../member/buffered-counter.js';
-import type { Ways } from '../tls/secure-ways.js';
 import { SnapshotMetrics } from './snapshot-metrics.js';
 
 /** How often a member that is connected is asked how far it is. */

@@ -10,7 +10,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { runServer } from '../../../src/cli/run-server.js';
 import { runSnapshot } from '../../../src/cli/run-snapshot.js';
-import { entryRecord, stateRecord } from '../../etcd-log-records.js';
+import { entryRecord, stateRecord } from '../../../../etcd-server/test/etcd-log-records.js';
 import { Command, endpointOf } from '../command.js';
 
 const digestBytes = 32;

@@ -5,6 +5,9 @@ import { cacheFolder, peersFolder, PeerUnavailable } from '../../runner/toolchai
 
 const root = join(peersFolder, '../..');
 
+/** The packages that have taken over third-party dependencies from a released one. */
+const splitOff: Readonly<Record<string, readonly string[]>> = { 'etcd-raft': ['etcd-server'] };
+
 /**
  * Extracts the packages of a commit from git history and returns the folder's `etcd-raft` program, as a source file.
  * Nothing is installed: the old packages import each other, and take third-party modules from this checkout.
@@ -36,10 +39,12 @@ function link(packages: string): void {
     rmSync(modules, { recursive: true, force: true });
     mkdirSync(modules);
     symlinkSync(packages, join(modules, '@tikv-client'), 'junction');
-    const installed = join(root, 'packages', name, 'node_modules');
-    for (const dependency of existsSync(installed) ? readdirSync(installed) : []) {
-      if (dependency === '@tikv-client' || dependency.startsWith('.')) continue;
-      symlinkSync(join(installed, dependency), join(modules, dependency), 'junction');
+    const current = [name, ...(splitOff[name] ?? [])].map((one) => join(root, 'packages', one, 'node_modules'));
+    for (const installed of current.filter((folder) => existsSync(folder))) {
+      for (const dependency of readdirSync(installed)) {
+        if (dependency.startsWith('.') || existsSync(join(modules, dependency))) continue;
+        symlinkSync(join(installed, dependency), join(modules, dependency), 'junction');
+      }
     }
   }
 }

@@ -1,0 +1,51 @@
+import { FlagError, flagTable, preferExact, readFlagsOf, withWarning } from '@tikv-client/etcd-server/internal';
+import type { CommandProcess, FlagName, GivenFlags, ParseReading } from '@tikv-client/etcd-server/internal';
+import { readdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { dataDirOf, serverConfig } from './server-config.js';
+
+/** Reads the settings of `etcd-raft`. @throws FlagError */
+export function readFlags(io: Pick<CommandProcess, 'args' | 'environment'>): Promise<GivenFlags> {
+  return readFlagsOf(flagTable, io, flagsInFile);
+}
+
+/**
+ * Release 6db4c0f5 ignored some keys that take effect here, so a member may be running without them. Applying them must neither keep
+ * it from starting nor separate it from its data.
+ */
+async function flagsInFile(parse: ParseReading<FlagName>, file: string): Promise<GivenFlags> {
+  const all = preferExact(parse('exact', serverConfig), parse('repaired', serverConfig));
+  const earlier = parse('earlier', serverConfig);
+  if (all instanceof FlagError) {
+    if (earlier instanceof FlagError) throw all;
+    // An undecodable value is kept only for a member that already runs with it.
+    const isGarbled = Object.values(earlier.values).some((value) => value.includes('\ufffd'));
+    if (isGarbled && !(await hasData(dataDirOf(earlier.values)))) throw all;
+    return withWarning(
+      earlier,
+      `${all.message}. The member starts anyway: socket-options and keys of ${file} that are not in lower case are ignored`,
+    );
+  }
+  if (!(earlier instanceof FlagError)) await rejectAbandonedData(file, earlier.values, all.values);
+  return all;
+}
+
+async function rejectAbandonedData(
+  file: string,
+  earlier: GivenFlags['values'],
+  now: GivenFlags['values'],
+): Promise<void> {
+  const logDirOf = (values: GivenFlags['values']): string => join(values['wal-dir'] || dataDirOf(values), 'log');
+  for (const directoryOf of [dataDirOf, logDirOf]) {
+    const [from, to] = [resolve(directoryOf(earlier)), resolve(directoryOf(now))];
+    if (from === to || !(await hasData(from))) continue;
+    throw new FlagError(
+      `${file} selects ${to} through a key that is not in lower case or has an invisible character, but ${from} has data from a run ` +
+        'that ignored that key. To keep that data, move the directory or remove the key. To leave it behind, retype the key in lower case',
+    );
+  }
+}
+
+async function hasData(directory: string): Promise<boolean> {
+  return (await readdir(directory).catch(() => [])).length > 0;
+}

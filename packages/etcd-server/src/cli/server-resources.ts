@@ -1,0 +1,65 @@
+import { systemClock } from '@tikv-client/runtime';
+import type { Logger } from '@tikv-client/runtime';
+import { createGrpcListener, createGrpcTransport } from '@tikv-client/transport';
+import type { Listener } from '@tikv-client/transport';
+import { collectDefaultMetrics, Registry } from 'prom-client';
+import type { SignedTokens } from '../server/signed-tokens.js';
+import { atAnyAddress } from './any-address.js';
+import { connectionLimit } from './connection-limit.js';
+import { tellOpenFiles } from './open-files.js';
+import type { NetworkConfig } from './network-config.js';
+import type { SecurePorts } from './tls/secure-ports.js';
+import type { Ways } from './tls/secure-ways.js';
+
+/** What a server needs from its process. */
+export interface ServerResources {
+  readonly clients: Listener;
+  readonly peers: Ways;
+  /** A registry with the metrics of the process. */
+  readonly metrics: Registry;
+  /** The JWT signer, or `undefined` for simple tokens. */
+  readonly signedTokens: SignedTokens | undefined;
+}
+
+/**
+ * Prepares the listeners, TLS, metrics and tokens. The code for TLS and JWTs is loaded only if it is needed.
+ * @param dataDir Where self-signed certificates are kept. Without it they are kept in memory.
+ */
+export async function serverResources(
+  config: NetworkConfig & { readonly authToken: string },
+  dataDir: string | undefined,
+  logger: Logger,
+): Promise<ServerResources> {
+  const { authToken, clientTls, deferBdpPingAcks, keepalive, localAddress, peerTls, reusePort } = config;
+  const deps = { clock: systemClock, logger };
+  const listener = atAnyAddress(createGrpcListener(deps));
+  const plain: Ways = {
+    listener: { listen: (handlers, settings) => listener.listen(handlers, { ...settings, reusePort }) },
+    transport: createGrpcTransport({ clock: systemClock, localAddress }),
+  };
+  const ways = async (ports: SecurePorts | undefined, side: 'client' | 'peer'): Promise<Ways> => {
+    if (ports === undefined) return plain;
+    const { secureWays } = await import('./tls/secure-ways.js');
+    return secureWays(plain, ports, side, dataDir, deps);
+  };
+  const metrics = new Registry();
+  collectDefaultMetrics({ register: metrics });
+  tellOpenFiles(metrics);
+  const peers = await ways(peerTls, 'peer');
+  const clients = await ways(clientTls, 'client');
+  const maxConnections = await connectionLimit();
+  return {
+    clients: {
+      listen: (handlers, settings) =>
+        clients.listener.listen(handlers, { ...settings, ...keepalive, deferBdpPingAcks, maxConnections }),
+    },
+    peers,
+    metrics,
+    signedTokens: authToken === 'simple' ? undefined : await tokensOf(authToken),
+  };
+}
+
+async function tokensOf(authToken: string): Promise<SignedTokens | undefined> {
+  const { authTokens } = await import('./auth-token.js');
+  return authTokens(authToken, systemClock);
+}

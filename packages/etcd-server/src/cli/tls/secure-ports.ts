@@ -1,0 +1,143 @@
+import { addressOfUrl } from '@tikv-client/replication/internal';
+import type { TlsLimits } from '@tikv-client/transport';
+import type { FlagName } from '../flags.js';
+import { FlagError, isTrue } from '../parse-flags.js';
+import type { GivenFlags } from '../parse-flags.js';
+import { listOf } from '../urls.js';
+import { cipherList } from './cipher-suites.js';
+import type { TlsFiles } from './tls-files.js';
+
+export interface SecurePorts {
+  /** `host:port` of those that speak TLS. */
+  readonly addresses: ReadonlySet<string>;
+  /** `host:port` of those that speak plain text. */
+  readonly plain: ReadonlySet<string>;
+  readonly files: TlsFiles;
+  /** For the certificate that a member without one makes for itself. */
+  readonly validYears: number;
+}
+
+/** Ports for clients, or for other members. */
+type Side = '' | 'peer-';
+
+const urlFlags = {
+  '': ['listen-client-urls', 'listen-client-http-urls', 'listen-metrics-urls', 'listen-kv-urls'],
+  'peer-': ['listen-peer-urls'],
+} as const satisfies Record<Side, readonly FlagName[]>;
+
+const versions: Readonly<Record<string, TlsLimits['minVersion']>> = {
+  '': undefined,
+  'TLS1.2': 'TLSv1.2',
+  'TLS1.3': 'TLSv1.3',
+};
+
+/**
+ * What the flags say of TLS on one side; undefined if nobody speaks it there. A member whose own ports speak plain text needs its files
+ * for others that have gone over to TLS before it.
+ * @throws FlagError for values that do not fit, or not together
+ */
+export function securePorts(side: Side, values: GivenFlags['values'], warnings: string[]): SecurePorts | undefined {
+  const limits = limitsOf(values);
+  const urls = urlFlags[side].flatMap((flag) => listOf(values[flag]).map((url) => ({ flag, url })));
+  const [secure, plain] = [true, false].map((speaks) =>
+    urls.filter(({ url }) => addressOfUrl(url).isSecure === speaks),
+  ) as [typeof urls, typeof urls];
+  const [cert, key] = [values[`${side}cert-file`], values[`${side}key-file`]];
+  const isGiven = cert !== '' || key !== '';
+  const isOwn = !isGiven && isTrue(values[`${side}auto-tls`]);
+  if (isGiven) {
+    if (isTrue(values[`${side}auto-tls`])) {
+      warnings.push(`ignoring ${side === '' ? 'client' : 'peer'} auto TLS since certs given`);
+    }
+    for (const { url } of plain) {
+      warnings.push(`${url}: scheme is http or unix while key and cert files are present; ignoring key and cert files`);
+    }
+  }
+  if (isOwn && Number(values['self-signed-cert-validity']) === 0) {
+    throw new FlagError('selfSignedCertValidity is invalid,it should be greater than 0');
+  }
+  const [first] = secure;
+  const isForOthers = side === 'peer-' && (isGiven || isOwn || values['peer-trusted-ca-file'] !== '');
+  if (first === undefined && !isForOthers) return undefined;
+  if (first !== undefined && !isGiven && !isOwn) throw new FlagError(withoutCertificate(first.flag, first.url));
+  if (isGiven && (cert === '' || key === '')) {
+    throw new FlagError(`KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
+  }
+  const addresses = (of: typeof urls): Set<string> => new Set(of.map(({ url }) => addressOfUrl(url).address));
+  const files = isOwn ? { ...withoutFiles, isOwn, limits } : { ...filesOf(side, values), limits };
+  return {
+    addresses: addresses(secure),
+    plain: addresses(plain),
+    files,
+    validYears: Number(values['self-signed-cert-validity']),
+  };
+}
+
+const withoutFiles: Omit<TlsFiles, 'limits'> = {
+  cert: '',
+  key: '',
+  clientCert: '',
+  clientKey: '',
+  trustedCa: '',
+  demandsClientCert: false,
+  revoked: '',
+  clients: { names: [], hosts: [], checksOrigin: false },
+  isOwn: false,
+};
+
+function filesOf(side: Side, values: GivenFlags['values']): Omit<TlsFiles, 'limits'> {
+  const isPeer = side === 'peer-';
+  const [clientCert, clientKey] = isPeer ? [values['peer-client-cert-file'], values['peer-client-key-file']] : ['', ''];
+  if ((clientCert === '') !== (clientKey === '')) {
+    throw new FlagError(
+      `ClientKeyFile and ClientCertFile must both be present or both absent: key: ${clientKey}, cert: ${clientCert}]`,
+    );
+  }
+  const names = isPeer ? listOf(values['peer-cert-allowed-cn']) : [];
+  const hosts = listOf(values[isPeer ? 'peer-cert-allowed-hostname' : 'client-cert-allowed-hostname']);
+  if (names.length > 0 && hosts.length > 0) {
+    const [cns, hostnames] = [names, hosts].map((list) => `[${list.map((name) => JSON.stringify(name)).join(' ')}]`);
+    throw new FlagError(`AllowedCNs and AllowedHostnames are mutually exclusive (cns=${cns}, hostnames=${hostnames})`);
+  }
+  const trustedCa = values[`${side}trusted-ca-file`];
+  // Public authorities sign for the domain whose records name the members.
+  const isForDomain = isPeer && trustedCa === '' && values['discovery-srv'] !== '';
+  return {
+    cert: values[`${side}cert-file`],
+    key: values[`${side}key-file`],
+    clientCert,
+    clientKey,
+    trustedCa,
+    serverName: isForDomain ? values['discovery-srv'] : undefined,
+    demandsClientCert: isTrue(values[`${side}client-cert-auth`]),
+    revoked: values[isPeer ? 'peer-crl-file' : 'client-crl-file'],
+    clients: { names, hosts, checksOrigin: isPeer && !isTrue(values['peer-skip-client-san-verification']) },
+    isOwn: false,
+  };
+}
+
+function withoutCertificate(flag: string, url: string): string {
+  const files = 'TLS key/cert (--cert-file, --key-file) must be provided for';
+  if (flag === 'listen-peer-urls') {
+    return `cannot listen on TLS for ${addressOfUrl(url).address}: KeyFile and CertFile are not presented`;
+  }
+  return flag === 'listen-metrics-urls'
+    ? `client ${files} metrics secure url`
+    : `${files} client url ${url} with HTTPS scheme`;
+}
+
+function limitsOf(values: GivenFlags['values']): TlsLimits {
+  const [minVersion, maxVersion] = (['tls-min-version', 'tls-max-version'] as const).map((flag) => {
+    const version = values[flag];
+    if (Object.hasOwn(versions, version)) return versions[version];
+    throw new FlagError(`unexpected TLS version ${JSON.stringify(version)} (must be one of: TLS1.2, TLS1.3)`);
+  });
+  if (minVersion === 'TLSv1.3' && maxVersion === 'TLSv1.2') {
+    throw new FlagError('min version (TLS1.3) is greater than max version (TLS1.2)');
+  }
+  const suites = listOf(values['cipher-suites']);
+  if (minVersion === 'TLSv1.3' && suites.length > 0) {
+    throw new FlagError('cipher suites cannot be configured when only TLS1.3 is enabled');
+  }
+  return { minVersion, maxVersion, ciphers: cipherList(suites), opensslOnly: isTrue(values['tls-openssl-only']) };
+}

@@ -1,0 +1,171 @@
+import {
+  checksumAt,
+  elementBytes,
+  fnv1a,
+  isBucket,
+  magic,
+  metaBytes,
+  pageHeadBytes,
+  pageKinds,
+  version,
+} from './bbolt-form.js';
+
+/** What is wrong with a database file. */
+export class BboltError extends Error {
+  override readonly name = 'BboltError';
+}
+
+/** Reads bytes of a file from a position on: all that were asked for, or fewer at its end. */
+export type ReadAt = (position: number, length: number) => Promise<Buffer>;
+
+export interface BboltPair {
+  readonly key: Buffer;
+  readonly value: Buffer;
+}
+
+export interface BboltBucket {
+  readonly name: string;
+  /** As of `BboltFile.pairs`. */
+  readonly pairs: () => AsyncGenerator<readonly BboltPair[]>;
+}
+
+interface Meta {
+  readonly pageBytes: number;
+  /** Page on which the tree of buckets begins. */
+  readonly root: number;
+  /** Pages of the file; none has this number or a greater one. */
+  readonly pages: number;
+  readonly transaction: bigint;
+}
+
+/** Of machines with pages of 4 to 64 KiB, for a file whose first page cannot tell. */
+const likelyPageBytes = [4_096, 8_192, 16_384, 32_768, 65_536];
+
+/** True for the first page of a database, at the beginning of a file. */
+export function isBbolt(head: Uint8Array): boolean {
+  const bytes = Buffer.from(head);
+  return bytes.length >= pageHeadBytes + 4 && bytes.readUInt32LE(pageHeadBytes) === magic;
+}
+
+/**
+ * A file of bbolt, in which etcd keeps its data, as its newest committed transaction left it. Nothing is locked and nothing written: the
+ * program that writes it has to have ended. Every method throws `BboltError` for what no such file can hold.
+ */
+export class BboltFile {
+  readonly #read: ReadAt;
+  readonly #meta: Meta;
+
+  private constructor(read: ReadAt, meta: Meta) {
+    this.#read = read;
+    this.#meta = meta;
+  }
+
+  static async open(read: ReadAt): Promise<BboltFile> {
+    // The first two pages tell of the last two transactions in turn: one of them may have been torn.
+    const first = metaOf(await read(0, pageHeadBytes + metaBytes));
+    const metas = first === undefined ? [] : [first];
+    for (const pageBytes of first === undefined ? likelyPageBytes : [first.pageBytes]) {
+      const second = metaOf(await read(pageBytes, pageHeadBytes + metaBytes));
+      if (second !== undefined) metas.push(second);
+    }
+    const newest = metas.toSorted((one, other) => Number(other.transaction - one.transaction))[0];
+    if (newest === undefined) throw new BboltError('both meta pages of the database are corrupt');
+    return new BboltFile(read, newest);
+  }
+
+  /** Bytes that its pages take. */
+  get size(): number {
+    return this.#meta.pages * this.#meta.pageBytes;
+  }
+
+  /** In the order of their names. */
+  async *buckets(): AsyncGenerator<BboltBucket> {
+    for await (const leaf of this.#leaves(this.#meta.root)) {
+      for (const { key, value, flags } of elementsOf(leaf)) {
+        if ((flags & isBucket) !== 0) yield { name: key.toString(), pairs: () => this.#pairsIn(value) };
+      }
+    }
+  }
+
+  /** The pairs of a bucket in the order of their keys, those of one page at a time. None for a bucket that is not there. */
+  async *pairs(bucket: string): AsyncGenerator<readonly BboltPair[]> {
+    for await (const { name, pairs } of this.buckets()) if (name === bucket) return yield* pairs();
+  }
+
+  async *#pairsIn(bucket: Buffer): AsyncGenerator<readonly BboltPair[]> {
+    if (bucket.length < pageHeadBytes) throw new BboltError('a bucket header in the database is corrupt');
+    const root = Number(bucket.readBigUInt64LE(0));
+    // A small bucket has its only page behind its head.
+    if (root === 0) yield elementsOf(bucket.subarray(pageHeadBytes));
+    else for await (const page of this.#leaves(root)) yield elementsOf(page);
+  }
+
+  /** The leaves of a tree from left to right. */
+  async *#leaves(root: number): AsyncGenerator<Buffer> {
+    const ahead = [root];
+    for (let seen = 0, id = ahead.pop(); id !== undefined; id = ahead.pop(), seen += 1) {
+      if (seen > this.#meta.pages) throw new BboltError('the pages of the database form a cycle');
+      const page = await this.#page(id);
+      const kind = page.readUInt16LE(8);
+      if (kind === pageKinds.leaf) yield page;
+      else if (kind === pageKinds.branch) ahead.push(...childrenOf(page).toReversed());
+      else throw new BboltError(`page ${id} of the database is neither a branch nor a leaf`);
+    }
+  }
+
+  async #page(id: number): Promise<Buffer> {
+    const { pageBytes, pages } = this.#meta;
+    if (id >= pages) throw new BboltError(`page ${id} is out of range: the database has ${pages} pages`);
+    const first = await this.#read(id * pageBytes, pageBytes);
+    const overflow = first.length < pageHeadBytes ? 0 : first.readUInt32LE(12);
+    if (id + overflow >= pages) throw new BboltError(`page ${id} extends beyond the end of the database`);
+    const page = overflow === 0 ? first : await this.#read(id * pageBytes, pageBytes * (1 + overflow));
+    if (page.length < pageBytes * (1 + overflow)) throw new BboltError(`the database is truncated before page ${id}`);
+    if (Number(page.readBigUInt64LE(0)) !== id) throw new BboltError(`page ${id} of the database is corrupt`);
+    return page;
+  }
+}
+
+/** Undefined for a page that is not whole. */
+function metaOf(bytes: Buffer): Meta | undefined {
+  const meta = bytes.subarray(pageHeadBytes);
+  if (meta.length < metaBytes || meta.readUInt32LE(0) !== magic) return undefined;
+  if (meta.readBigUInt64LE(checksumAt) !== fnv1a(meta.subarray(0, checksumAt))) return undefined;
+  const written = meta.readUInt32LE(4);
+  if (written !== version)
+    throw new BboltError(`the database has format version ${written}, but only version ${version} is supported`);
+  return {
+    pageBytes: meta.readUInt32LE(8),
+    root: Number(meta.readBigUInt64LE(16)),
+    pages: Number(meta.readBigUInt64LE(40)),
+    transaction: meta.readBigUInt64LE(48),
+  };
+}
+
+/** Views of a leaf. */
+function elementsOf(page: Buffer): (BboltPair & { readonly flags: number })[] {
+  return Array.from({ length: countOf(page) }, (_, place) => {
+    const at = pageHeadBytes + place * elementBytes;
+    const keyAt = at + page.readUInt32LE(at + 4);
+    const valueAt = keyAt + page.readUInt32LE(at + 8);
+    const end = valueAt + page.readUInt32LE(at + 12);
+    if (end > page.length) throw new BboltError('a key-value pair in the database extends beyond its page');
+    return {
+      flags: page.readUInt32LE(at),
+      key: page.subarray(keyAt, valueAt),
+      value: page.subarray(valueAt, end),
+    };
+  });
+}
+
+function childrenOf(page: Buffer): number[] {
+  return Array.from({ length: countOf(page) }, (_, place) =>
+    Number(page.readBigUInt64LE(pageHeadBytes + place * elementBytes + 8)),
+  );
+}
+
+function countOf(page: Buffer): number {
+  const count = page.length < pageHeadBytes ? 0 : page.readUInt16LE(10);
+  if (pageHeadBytes + count * elementBytes > page.length) throw new BboltError('a page of the database is corrupt');
+  return count;
+}

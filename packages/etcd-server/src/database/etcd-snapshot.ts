@@ -1,0 +1,112 @@
+import type { StoreSnapshot } from '../store/served-store.js';
+import { decodeRevisionKey, revisionKey } from '../store/mvcc/revision.js';
+import type { StoredPair } from '../store/store-snapshot.js';
+import { decodeStatus, statusKey } from '../store/store-storage.js';
+import type { StoreStatus } from '../store/store-storage.js';
+import { BboltWriter, pageBytes } from './bbolt-writer.js';
+import type { DatabaseEnd } from './bbolt-writer.js';
+
+/** What etcd expects to be there. Who the members are is for `restore` to say. */
+const buckets = 'alarm auth authRoles authUsers cluster key lease members members_removed meta'.split(' ');
+const noBytes = new Uint8Array();
+
+/**
+ * The store as a database of etcd, so that `etcdutl` can look at a backup and restore it. `size` has to come first: it goes through all of
+ * the data, since the first bytes tell where the last ones are.
+ */
+export class EtcdSnapshot {
+  readonly #store: Pick<StoreSnapshot, 'close' | 'pairs'>;
+  readonly #storageVersion: string;
+  #end: DatabaseEnd = { root: 0, pages: 0 };
+
+  constructor(store: Pick<StoreSnapshot, 'close' | 'pairs'>, storageVersion: string) {
+    this.#store = store;
+    this.#storageVersion = storageVersion;
+  }
+
+  async size(): Promise<number> {
+    const pages = this.#pages(new BboltWriter({ counts: true }));
+    while ((await pages.next()).done !== true);
+    return this.#end.pages * pageBytes;
+  }
+
+  async *chunks(): AsyncGenerator<Uint8Array> {
+    yield BboltWriter.begin(this.#end);
+    yield* this.#pages(new BboltWriter());
+  }
+
+  close(): void {
+    this.#store.close();
+  }
+
+  async *#pages(writer: BboltWriter): AsyncGenerator<Uint8Array> {
+    const alarms: Uint8Array[] = [];
+    let full: Uint8Array[] = [];
+    const add = (bucket: string, key: Uint8Array, value: Uint8Array): void => {
+      const page = writer.add(bucket, key, value);
+      if (page !== undefined) full.push(page);
+    };
+    let newest = 0;
+    // What a store has that nothing was written to.
+    let status: StoreStatus = { appliedIndex: 0n, revision: 1, compactRevision: -1 };
+    for await (const pairs of this.#store.pairs()) {
+      for (const pair of pairs) {
+        const { family, key, value } = pair;
+        if (family === 'key') {
+          newest = decodeRevisionKey(key).main;
+          add('key', key, value);
+        } else if (family === 'lease') add('lease', key, leaseOf(pair));
+        else if (family === 'auth') addAuth(pair, add);
+        else if (family === 'alarm') alarms.push(value);
+        else if (statusKey.equals(key)) status = decodeStatus(value) ?? status;
+      }
+      yield* full;
+      full = [];
+    }
+    this.#addStatus(status, newest, add);
+    // The message is the key.
+    for (const alarm of alarms.toSorted((a, b) => Buffer.compare(a, b))) add('alarm', alarm, noBytes);
+    const { rest, end } = writer.end(buckets);
+    this.#end = end;
+    yield* full;
+    yield* rest;
+  }
+
+  #addStatus({ appliedIndex, revision, compactRevision }: StoreStatus, newest: number, add: Add): void {
+    // `etcdutl` takes the last record's revision for the store's, which may have been compacted or bumped: the end of no key stands for it.
+    if (revision > Math.max(newest, 1)) add('key', revisionKey(revision, 0, true), noBytes);
+    const index = Buffer.alloc(8);
+    index.writeBigUInt64BE(appliedIndex);
+    add('meta', Buffer.from('consistent_index'), index);
+    // Not as finished: some of what was compacted may still be there, which etcd then removes when it starts.
+    if (compactRevision > 0) add('meta', Buffer.from('scheduledCompactRev'), revisionKey(compactRevision, 0, false));
+    add('meta', Buffer.from('storageVersion'), Buffer.from(this.#storageVersion));
+  }
+}
+
+type Add = (bucket: string, key: Uint8Array, value: Uint8Array) => void;
+
+/** Roles, users, and between them the state of authentication: the first letter of a key tells. */
+function addAuth({ key, value }: StoredPair, add: Add): void {
+  const kind = String.fromCharCode(key[0]!);
+  if (kind === 'r') add('authRoles', key.subarray(1), value);
+  else if (kind === 'u') add('authUsers', key.subarray(1), value);
+  else {
+    add('auth', Buffer.from('authEnabled'), value.subarray(8, 9));
+    add('auth', Buffer.from('authRevision'), value.subarray(0, 8));
+  }
+}
+
+/** `leasepb.Lease`: id, time to live, what is left of it. */
+function leaseOf({ key, value }: StoredPair): Uint8Array {
+  const fields = [key, value.subarray(0, 8), value.subarray(8, 16)];
+  return Buffer.concat(fields.map((field, place) => varintField(place + 1, Buffer.from(field).readBigUInt64BE())));
+}
+
+function varintField(field: number, value: bigint): Uint8Array {
+  const bytes = [field << 3];
+  let rest = value;
+  for (; rest > 127n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128);
+  bytes.push(Number(rest));
+  return Uint8Array.from(bytes);
+}

@@ -1,0 +1,136 @@
+import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
+import fc from 'fast-check';
+import { createHash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { StoreDriver } from '../../test/store-driver.js';
+import { pageKinds } from './bbolt-form.js';
+import { BboltWriter } from './bbolt-writer.js';
+import { EtcdSnapshot } from './etcd-snapshot.js';
+import { bumpRevision } from '../store/bump-revision.js';
+import type { EtcdStore } from '../store/etcd-store.js';
+import { decodeRevisionKey } from '../store/mvcc/revision.js';
+import { readSnapshot } from '../store/store-snapshot.js';
+import type { StoredPair } from '../store/store-snapshot.js';
+import { BboltFile } from './bbolt-file.js';
+import type { ReadAt } from './bbolt-file.js';
+import { EtcdDatabase } from './etcd-database.js';
+
+const reading =
+  (bytes: Buffer): ReadAt =>
+  (position, length) =>
+    Promise.resolve(bytes.subarray(position, position + length));
+
+/** Short, since comparing megabytes takes long. */
+function digestOf({ key, value }: Pick<StoredPair, 'key' | 'value'>): string {
+  return createHash('sha256').update(String(key.length)).update(key).update(value).digest('hex');
+}
+
+test('what is written page by page is read again, through branches of several levels', async () => {
+  const sizes = fc.array(fc.nat(20_000), { maxLength: 60, size: 'max' });
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(8, 9_000), sizes, async (keyBytes, valueBytes) => {
+      const pairs = valueBytes.map((bytes, place) => {
+        const key = Buffer.alloc(keyBytes);
+        key.writeUInt32BE(place);
+        return { key, value: Buffer.alloc(bytes, place) };
+      });
+      const writer = new BboltWriter();
+      const pages = pairs.flatMap(({ key, value }) => writer.add('b', key, value) ?? []);
+      const { rest, end } = writer.end(['a', 'b', 'c']);
+      for (const page of [...pages, ...rest].map((bytes) => Buffer.from(bytes))) {
+        // bbolt panics when it removes pairs below a branch with a single child.
+        if (page.readUInt16LE(8) === pageKinds.branch) expect(page.readUInt16LE(10)).toBeGreaterThan(1);
+      }
+      const database = Buffer.concat([BboltWriter.begin(end), ...pages, ...rest]);
+      expect(database).toHaveLength(end.pages * 4_096);
+      const file = await BboltFile.open(reading(database));
+      const found: string[] = [];
+      for await (const some of file.pairs('b')) found.push(...some.map(digestOf));
+      expect(found).toEqual(pairs.map(digestOf));
+      for await (const some of file.pairs('c')) expect(some).toEqual([]);
+    }),
+    { numRuns: 30 },
+  );
+});
+
+async function pairsOf(store: EtcdStore): Promise<readonly string[]> {
+  const pairs: StoredPair[] = [];
+  for await (const some of readSnapshot((await store.takeSnapshot()).chunks())) pairs.push(...some);
+  // Where it stands in the log is each store's own.
+  return pairs.map(({ family, key, value }) => {
+    return `${family} ${digestOf({ key, value: family === 'meta' ? value.subarray(8) : value })}`;
+  });
+}
+
+async function backupOf(store: EtcdStore): Promise<ReadAt> {
+  const backup = new EtcdSnapshot(await store.takeSnapshot(), '3.7.0');
+  const size = await backup.size();
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of backup.chunks()) chunks.push(chunk);
+  const bytes = Buffer.concat(chunks);
+  expect(bytes).toHaveLength(size);
+  return reading(bytes);
+}
+
+/** What another store has that is restored from the backup of this one. */
+async function backUp(store: EtcdStore): Promise<EtcdStore> {
+  const { store: other } = await StoreDriver.open();
+  await other.restore(1n, (await EtcdDatabase.open(await backupOf(store))).chunks());
+  return other;
+}
+
+test('a backup has keys with their history, leases, alarms, users and roles', async () => {
+  const driver = await StoreDriver.open();
+  const empty = (await backUp(driver.store)).state;
+  expect([empty.keys.revision, empty.auth.enabled]).toEqual([1, false]);
+  const put = (key: string, value: Uint8Array, lease = 0n) =>
+    driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from(key), value, lease }));
+  for (const ID of [7n, 1n << 40n]) await driver.apply('leaseGrant', { ID, TTL: 600n });
+  for (let count = 0; count < 300; count += 1) await put(`k${count % 200}`, Buffer.alloc(count * 10, 1));
+  await put('leased', Buffer.alloc(100_000, 2), 7n);
+  await driver.apply('deleteRange', rpc.DeleteRangeRequest.fromPartial({ key: Buffer.from('k1') }));
+  await driver.apply('compact', { revision: 50n, physical: false });
+  await driver.store.compacted();
+  await driver.apply('alarm', rpc.AlarmRequest.fromPartial({ action: 1, alarm: 1, memberID: 5n }));
+  await driver.apply('roleAdd', { name: 'reader' });
+  const before = await pairsOf(driver.store);
+  const families = new Set(before.map((pair) => pair.split(' ', 1)[0]));
+  expect(families).toEqual(new Set(['key', 'lease', 'auth', 'alarm', 'meta']));
+  expect(await pairsOf(await backUp(driver.store))).toEqual(before);
+});
+
+test('a member that came to a downgrade by a snapshot gives backups', async () => {
+  const driver = await StoreDriver.open();
+  await driver.apply('downgrade', { action: 1, version: '3.6.0' });
+  await driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from('k') }));
+  const { store } = await StoreDriver.open();
+  await store.restore(3n, (await driver.store.takeSnapshot()).chunks());
+  expect(store.state.downgrade.version).toBe('3.6.0');
+  expect((await backUp(store)).state.keys.revision).toBe(2);
+});
+
+test('a backup leaves it to etcd to finish a compaction', async () => {
+  const driver = await StoreDriver.open();
+  await driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from('k') }));
+  await driver.apply('deleteRange', rpc.DeleteRangeRequest.fromPartial({ key: Buffer.from('k') }));
+  await driver.apply('compact', { revision: 3n, physical: false });
+  const meta = new Map<string, string>();
+  for await (const pairs of (await BboltFile.open(await backupOf(driver.store))).pairs('meta')) {
+    for (const { key, value } of pairs) meta.set(key.toString(), value.toString('hex'));
+  }
+  expect(meta.get('scheduledCompactRev')).toBe('00000000000000035f0000000000000000');
+  expect(meta.has('finishedCompactRev')).toBe(false);
+});
+
+test('a backup shows a revision that was bumped', async () => {
+  const driver = await StoreDriver.open();
+  await driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from('k') }));
+  const { store } = await StoreDriver.open();
+  await store.restore(1n, bumpRevision((await driver.store.takeSnapshot()).chunks(), 1_000));
+  const revisions: number[] = [];
+  for await (const pairs of (await BboltFile.open(await backupOf(store))).pairs('key')) {
+    revisions.push(...pairs.map(({ key }) => decodeRevisionKey(key).main));
+  }
+  expect(revisions).toEqual([2, 1_002]);
+  expect((await backUp(store)).state.keys.revision).toBe(1_002);
+});

@@ -1,0 +1,8 @@
+// etcd's store as a state machine, and the types that both etcd servers offer to programs.
+export type { EtcdServices } from './server/etcd-services.js';
+export type { Passwords } from './server/passwords.js';
+export type { EtcdServiceOptions } from './server/server-options.js';
+export { EtcdStore } from './store/etcd-store.js';
+export type { StoreDeps, StoreResult } from './store/etcd-store.js';
+export type { StoreObserver } from './store/served-store.js';
+export { engineFamilies } from './store/store-space.js';

@@ -1,0 +1,71 @@
+import type {
+  Member,
+  NewMember,
+  PeerHandler,
+  ReadCall,
+  ReplicatorCall,
+  ReplicatorStatus,
+} from '@tikv-client/replication';
+import { StatusCode, StatusError } from '@tikv-client/transport';
+import type { StoreResult } from '../store/etcd-store.js';
+import type { StoreHash } from '../store/mvcc/store-hash.js';
+import type { ServedStore, StoreSnapshot } from '../store/served-store.js';
+
+/**
+ * What etcd's services run on: a store to read, and a leader that orders the writes to it. `RaftBackend` in `etcd-raft`
+ * and `TikvBackend` in `etcd-tikv` implement it. Asynchronous methods reject with a `ReplicationError`, or with the reason
+ * of their signal.
+ */
+export interface Backend extends Partial<Capabilities> {
+  readonly store: ServedStore;
+  readonly status: ReplicatorStatus;
+  /** All members, sorted by ID. */
+  readonly members: readonly Member[];
+
+  /** Has the leader order and commit an encoded command. Resolves with its result once `store` shows its effect. */
+  propose(command: Uint8Array, call?: ReplicatorCall): Promise<StoreResult>;
+  /** Resolves when `store` shows every write that was acknowledged anywhere before the call. */
+  linearize(call?: ReadCall): Promise<void>;
+
+  /** Calls `listener` after each change of the leader or the term. Returns a function that removes the listener. */
+  onLeaderChange(listener: (leader: bigint | undefined, term: bigint) => void): () => void;
+  /** Makes `to` the leader, and resolves once it is. Only the current leader can do this. */
+  transferLeadership(to: bigint, call?: ReplicatorCall): Promise<void>;
+  /** Sends a lease request to the leader, and resolves with the response of its `PeerHandler`. */
+  callPeer(leader: bigint, request: Uint8Array, call?: ReplicatorCall): Promise<Uint8Array>;
+  /** Sets the one handler for `callPeer`. */
+  setPeerHandler(handler: PeerHandler): void;
+
+  /** Returns the milliseconds against which leases expire. @default the monotonic clock */
+  readonly leaseTime?: (() => number) | undefined;
+  /** For each capability that the backend lacks, the message that clients get. */
+  readonly unsupported?: Readonly<Partial<Record<keyof Capabilities, string>>> | undefined;
+}
+
+/** The parts of etcd's API that a backend may lack. */
+export interface Capabilities {
+  readonly membership: MembershipChanges;
+  /** Returns the hash of the keys at a revision, where 0 means the current one. */
+  readonly hashKeys: (revision: bigint) => Promise<StoreHash>;
+  /** Returns a snapshot for a backup. The caller must close it. */
+  readonly takeSnapshot: () => Promise<StoreSnapshot>;
+}
+
+/** Each method resolves with all members after the change. */
+export interface MembershipChanges {
+  addMember(
+    member: NewMember,
+    call?: ReplicatorCall,
+  ): Promise<{ readonly member: Member; readonly members: readonly Member[] }>;
+  removeMember(id: bigint, call?: ReplicatorCall): Promise<readonly Member[]>;
+  updateMember(id: bigint, peerUrls: readonly string[], call?: ReplicatorCall): Promise<readonly Member[]>;
+  promoteMember(id: bigint, call?: ReplicatorCall): Promise<readonly Member[]>;
+}
+
+/** Returns one of a backend's capabilities. @throws StatusError `UNIMPLEMENTED` if the backend lacks it */
+export function capability<Name extends keyof Capabilities>(backend: Backend, name: Name): Capabilities[Name] {
+  const capabilities: Partial<Capabilities> = backend;
+  const found = capabilities[name];
+  if (found !== undefined) return found;
+  throw new StatusError(StatusCode.UNIMPLEMENTED, backend.unsupported?.[name] ?? `the backend lacks ${name}`);
+}

@@ -1,0 +1,201 @@
+import { ReplicationError } from '@tikv-client/replication';
+import type { Timer } from '@tikv-client/runtime';
+import { decodeRequest } from '@tikv-client/transport';
+import type {
+  ServerCall,
+  ServerStream,
+  ServerStreamHandlers,
+  StreamHandler,
+  UnaryHandler,
+} from '@tikv-client/transport';
+import { ResponseStream } from './response-stream.js';
+import { Refusal } from '../store/etcd-errors.js';
+import { toEtcdError } from './to-etcd-error.js';
+import { metadataValue } from './served-member.js';
+import type { ServedMember } from './served-member.js';
+
+/** The number of election timeouts without a leader after which streams that require one are ended. */
+const maxLeaderlessTimeouts = 3;
+
+interface Codec<Message> {
+  encode(message: Message): Uint8Array;
+  decode(bytes: Uint8Array): Message;
+}
+
+/** The parts of a generated method descriptor that a server needs. */
+export interface ServedMethod<Request, Response> {
+  readonly path: string;
+  readonly request: Codec<Request>;
+  readonly response: Codec<Response>;
+}
+
+export interface UnaryOptions<Request> {
+  /** Selects the requests that a learner serves. @default none */
+  readonly onLearner?: ((request: Request) => boolean) | undefined;
+}
+
+/** The sending half of a streaming call, with typed messages. */
+export interface MessageStream<Response> {
+  /** Sends a response. Returns false if the handler should wait for `onDrain`. */
+  send(response: Response): boolean;
+  /** The underlying stream, for responses that are already encoded. */
+  readonly raw: ServerStream;
+  /** Whether `send` has returned false and `onDrain` has not been called since. */
+  readonly isFull: boolean;
+  /** Ends the call with the status of a thrown value. */
+  fail(error: unknown): void;
+}
+
+/**
+ * Admission control for every call. It decodes the request, and rejects it if this member is a learner, or has no
+ * leader and the client requires one.
+ */
+export class Gate {
+  readonly #member: ServedMember;
+  /** One function per open stream, which fails it. */
+  readonly #streams = new Set<(reason: unknown) => void>();
+  /** The subset of `#streams` that require a leader. */
+  readonly #needLeader = new Set<(reason: unknown) => void>();
+  readonly #unsubscribe: () => void;
+  #leaderless: Timer | undefined;
+
+  constructor(member: ServedMember) {
+    this.#member = member;
+    this.#unsubscribe = member.backend.onLeaderChange((leader) => this.#leaderChanged(leader));
+  }
+
+  close(): void {
+    this.#unsubscribe();
+    this.#leaderless?.cancel();
+  }
+
+  endStreams(reason: Refusal): void {
+    for (const end of Array.from(this.#streams)) end(reason);
+  }
+
+  unary<Request, Response>(
+    method: ServedMethod<Request, Response>,
+    handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
+    options: UnaryOptions<Request> = {},
+  ): Record<string, UnaryHandler> {
+    const serve = this.#guarded(method.request, handle, options);
+    return { [method.path]: async (bytes, call) => method.response.encode(await serve(bytes, call)) };
+  }
+
+  /** Like `unary`, for a handler that encodes its own response. */
+  encoded<Request>(
+    { path, request: codec }: Pick<ServedMethod<Request, unknown>, 'path' | 'request'>,
+    handle: (request: Request, call: ServerCall) => Promise<Uint8Array>,
+    options: UnaryOptions<Request> = {},
+  ): Record<string, UnaryHandler> {
+    const serve = this.#guarded(codec, handle, options);
+    return { [path]: async (bytes, call) => await serve(bytes, call) };
+  }
+
+  stream<Request, Response>(
+    method: ServedMethod<Request, Response>,
+    handle: (stream: MessageStream<Response>, call: ServerCall) => MessageHandlers<Request>,
+    options: { readonly onLearner?: boolean } = {},
+  ): Record<string, StreamHandler> {
+    const serve: StreamHandler = (raw, call): ServerStreamHandlers => {
+      this.#admit(call, options.onLearner ?? false);
+      const failure = this.#failure();
+      if (failure !== undefined) throw failure;
+      const fail = (error: unknown): void => raw.end(statusOf(error));
+      const responses = new ResponseStream(raw);
+      const stream: MessageStream<Response> = {
+        send: (response) => responses.send(method.response.encode(response)),
+        raw: responses,
+        get isFull() {
+          return responses.isFull;
+        },
+        fail,
+      };
+      const handlers = handle(stream, call);
+      let isClosed = false;
+      const deliver = (bytes: Uint8Array): void | Promise<void> =>
+        isClosed ? undefined : handlers.onMessage(decodeRequest(method.request, bytes));
+      this.#streams.add(fail);
+      if (requiresLeader(call)) this.#needLeader.add(fail);
+      return {
+        onMessage: (bytes) => responses.backpressure()?.then(() => deliver(bytes)) ?? deliver(bytes),
+        onHalfClose: () => handlers.onHalfClose?.(),
+        onDrain: () => {
+          responses.drained();
+          handlers.onDrain?.();
+        },
+        onClose: () => {
+          isClosed = true;
+          responses.drained();
+          this.#streams.delete(fail);
+          this.#needLeader.delete(fail);
+          handlers.onClose?.();
+        },
+      };
+    };
+    return { [method.path]: serve };
+  }
+
+  /** Wraps a handler so that it runs only for admitted requests. */
+  #guarded<Request, Response>(
+    codec: Pick<Codec<Request>, 'decode'>,
+    handle: (request: Request, call: ServerCall) => Promise<Response> | Response,
+    { onLearner }: UnaryOptions<Request>,
+  ): (bytes: Uint8Array, call: ServerCall) => Promise<Response> | Response {
+    return (bytes, call) => {
+      const request = decodeRequest(codec, bytes);
+      this.#admit(call, onLearner?.(request) ?? false);
+      return handle(request, call);
+    };
+  }
+
+  #admit(call: ServerCall, onLearner: boolean): void {
+    const { status } = this.#member.backend;
+    if (status.isLearner && !onLearner) throw new Refusal('not-for-learners');
+    if (status.leader === undefined && requiresLeader(call)) throw new Refusal('no-leader');
+  }
+
+  /** Returns the error of a member whose storage has failed, so that it applies no more changes. */
+  #failure(): unknown {
+    const { failure } = this.#member.backend.status;
+    return failure && toEtcdError(new ReplicationError('storage-failed', `the member has failed: ${failure.message}`));
+  }
+
+  #leaderChanged(leader: bigint | undefined): void {
+    if (leader !== undefined) {
+      this.#leaderless?.cancel();
+      this.#leaderless = undefined;
+      return;
+    }
+    const failure = this.#failure();
+    // These streams would stay silent forever, and their clients could not tell.
+    if (failure !== undefined) for (const end of Array.from(this.#streams)) end(failure);
+    if (this.#leaderless !== undefined) return;
+    this.#leaderless = this.#member.clock.setTimer(
+      maxLeaderlessTimeouts * this.#member.options.electionTimeoutMs,
+      () => {
+        this.#leaderless = undefined;
+        for (const end of Array.from(this.#needLeader)) end(new Refusal('no-leader'));
+      },
+    );
+  }
+}
+
+export interface MessageHandlers<Request> {
+  /** See `ServerStreamHandlers.onMessage`. */
+  onMessage(request: Request): void | Promise<void>;
+  onHalfClose?(): void;
+  onDrain?(): void;
+  onClose?(): void;
+}
+
+function requiresLeader(call: ServerCall): boolean {
+  return metadataValue(call, 'hasleader') === 'true';
+}
+
+function statusOf(error: unknown): NonNullable<Parameters<ServerStream['end']>[0]> {
+  if (error instanceof Error && 'status' in error) {
+    return error.status as NonNullable<Parameters<ServerStream['end']>[0]>;
+  }
+  return { code: 2, message: error instanceof Error ? error.message : String(error) };
+}

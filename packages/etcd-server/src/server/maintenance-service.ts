@@ -1,0 +1,156 @@
+import { etcdserverpb as rpc, maintenanceMethods } from '@tikv-client/etcd-proto';
+import type { Handlers, ServerCall } from '@tikv-client/transport';
+import { capability } from './backend.js';
+import { Refusal } from '../store/etcd-errors.js';
+import { clusterVersion, downgradeTarget, versionOf, withoutPatch } from './cluster-version.js';
+import { EtcdSnapshot } from '../database/etcd-snapshot.js';
+import type { Gate } from './gate.js';
+import { bounds, command } from './served-member.js';
+import type { ServedMember } from './served-member.js';
+import { etcdVersion } from './server-options.js';
+import { sendSnapshot } from './snapshot-stream.js';
+
+const { AlarmRequest_AlarmAction: AlarmAction, AlarmType, DowngradeRequest_DowngradeAction: DowngradeAction } = rpc;
+const defaultQuotaBytes = 2 * 1024 * 1024 * 1024;
+
+/** `etcdserverpb.Maintenance`. */
+export function maintenanceHandlers(member: ServedMember, gate: Gate): Required<Pick<Handlers, 'unary' | 'stream'>> {
+  const { store, backend } = member;
+  return {
+    unary: {
+      ...gate.unary(maintenanceMethods.Alarm, async (request, call) => {
+        if (request.action === AlarmAction.GET) await member.requireCaller(call);
+        else await member.requireAdmin(call);
+        return member.propose<rpc.AlarmResponse>(command('alarm', request), call);
+      }),
+      ...gate.unary(
+        maintenanceMethods.Status,
+        async (_request, call) => {
+          await member.requireCaller(call);
+          return statusOf(member);
+        },
+        { onLearner: () => true },
+      ),
+      ...gate.unary(maintenanceMethods.Defragment, async (_request, call) => {
+        await member.requireAdmin(call);
+        await store.compacted();
+        await store.defragment();
+        return { header: undefined };
+      }),
+      ...gate.unary(maintenanceMethods.Hash, async (_request, call) => {
+        await member.requireAdmin(call);
+        const { hash } = await capability(backend, 'hashKeys')(0n);
+        return { header: member.header(), hash };
+      }),
+      ...gate.unary(maintenanceMethods.HashKV, async ({ revision }, call) => {
+        await member.requireAdmin(call);
+        const found = await capability(backend, 'hashKeys')(revision);
+        return {
+          header: member.header(),
+          hash: found.hash,
+          compactRevision: BigInt(found.compactRevision),
+          hashRevision: BigInt(found.revision),
+        };
+      }),
+      ...gate.unary(maintenanceMethods.MoveLeader, async ({ targetID }, call) => {
+        await member.requireAdmin(call);
+        await moveLeader(member, targetID, call);
+        return { header: undefined };
+      }),
+      ...gate.unary(maintenanceMethods.Downgrade, async (request, call) => {
+        await member.requireAdmin(call);
+        return downgrade(member, request, call);
+      }),
+    },
+    stream: gate.stream(
+      maintenanceMethods.Snapshot,
+      (stream, call) => {
+        let wake: (() => void) | undefined;
+        let isClosed = false;
+        const send = async (): Promise<void> => {
+          await member.requireAdmin(call);
+          const storageVersion = clusterVersion(store);
+          const snapshot = await capability(backend, 'takeSnapshot')();
+          await sendSnapshot(new EtcdSnapshot(snapshot, storageVersion), async (part) => {
+            if (!isClosed && !stream.send({ ...part, header: undefined, version: storageVersion })) {
+              await new Promise<void>((resolve) => (wake = resolve));
+            }
+            return !isClosed;
+          });
+          stream.raw.end();
+        };
+        return {
+          onMessage: () => void send().catch((error: unknown) => stream.fail(error)),
+          onDrain: () => wake?.(),
+          onClose: () => {
+            isClosed = true;
+            wake?.();
+          },
+        };
+      },
+      { onLearner: true },
+    ),
+  };
+
+  async function moveLeader({ isLeader }: ServedMember, target: bigint, call: ServerCall): Promise<void> {
+    if (!isLeader) throw new Refusal('not-leader');
+    const found = backend.members.find(({ id }) => id === target);
+    if (found === undefined || found.isLearner) throw new Refusal('bad-transferee');
+    await member.run(backend.transferLeadership(target, bounds(call)));
+  }
+}
+
+function statusOf(member: ServedMember): rpc.StatusResponse {
+  const { store, backend, options } = member;
+  const { leader, term, committedIndex, appliedIndex, isLearner, failure } = backend.status;
+  const target = store.state.downgrade.version;
+  const errors: string[] = [];
+  if (leader === undefined) errors.push(new Refusal('no-leader').message);
+  if (failure !== undefined) errors.push(`etcdserver: ${failure.message}`);
+  for (const { memberID, alarm } of store.state.alarms.list()) {
+    errors.push(`memberID:${memberID} alarm:${alarmName(alarm)}`);
+  }
+  return {
+    header: member.header(),
+    version: etcdVersion,
+    dbSize: BigInt(store.bytes),
+    leader: leader ?? 0n,
+    raftIndex: committedIndex,
+    raftTerm: term,
+    raftAppliedIndex: appliedIndex,
+    errors,
+    dbSizeInUse: BigInt(store.bytesInUse),
+    isLearner,
+    storageVersion: clusterVersion(store),
+    dbSizeQuota: BigInt(options.quotaBytes < 0 ? options.quotaBytes : options.quotaBytes || defaultQuotaBytes),
+    downgradeInfo: { enabled: target !== undefined, targetVersion: target ?? '' },
+  };
+}
+
+function alarmName(alarm: rpc.AlarmType): string {
+  return alarm === AlarmType.NOSPACE ? 'NOSPACE' : alarm === AlarmType.CORRUPT ? 'CORRUPT' : String(alarm);
+}
+
+/**
+ * The data has one form, so nothing has to be done before older members could join but to agree on their version. It counts at once;
+ * answers tell the one before.
+ */
+async function downgrade(
+  member: ServedMember,
+  { action, version }: rpc.DowngradeRequest,
+  call: ServerCall,
+): Promise<rpc.DowngradeResponse> {
+  if (action !== DowngradeAction.CANCEL) versionOf(version);
+  await member.linearize(call);
+  const before = withoutPatch(clusterVersion(member.store));
+  if (action === DowngradeAction.CANCEL) {
+    const isUnderWay = member.store.state.downgrade.version !== undefined;
+    if (isUnderWay) await member.propose(command('downgrade', { action, version: '' }), call);
+  } else {
+    const target = downgradeTarget(version, member.store);
+    if (action === DowngradeAction.ENABLE) {
+      await member.propose(command('downgrade', { action, version: target }), call);
+    }
+  }
+  return { header: member.header(), version: before };
+}

@@ -1,0 +1,430 @@
+import { createMemoryEngine, WriteBehindEngine } from '@tikv-client/engine';
+import type { Awaitable, OrderedEngine } from '@tikv-client/engine';
+import type { etcdserverpb } from '@tikv-client/etcd-proto';
+import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/replication';
+import type { Clock } from '@tikv-client/runtime';
+import { applyCommand } from './apply/apply-command.js';
+import type { ApplyEvents } from './apply/apply-command.js';
+import { runTxn } from './apply/txn.js';
+import { databaseBytes } from './database-bytes.js';
+import { decodeCommand } from './command.js';
+import { continueWith } from './continue-with.js';
+import type { KeyString } from './key-string.js';
+import type { Change } from './mvcc/key-value-store.js';
+import { readPreviousRecords } from './mvcc/previous-records.js';
+import { removeCompacted } from './mvcc/compaction.js';
+import { hashKeys } from './mvcc/store-hash.js';
+import { decodeRange, readStoredRange } from './mvcc/stored-range.js';
+import type { StoredRange } from './mvcc/stored-range.js';
+import type { StoredTxn } from './apply/stored-response.js';
+import type { StoreHash } from './mvcc/store-hash.js';
+import { Refusal } from './etcd-errors.js';
+import { RecordMissing } from './mvcc/record-store.js';
+import { pairsOf, readSnapshot, writeSnapshot } from './store-snapshot.js';
+import type { ServedStore, StoreObserver, StoreSnapshot } from './served-store.js';
+import { engineFamilies, StoreSpace } from './store-space.js';
+import type { SpaceSnapshot } from './store-space.js';
+import { loadState, saveStatus } from './store-storage.js';
+import { createState } from './store-state.js';
+import type { StoreState } from './store-state.js';
+import { storedHistory } from './watch/change-history.js';
+import type { ChangeHistory } from './watch/change-history.js';
+import { TurnBudget, turnsOf } from './work-in-turns.js';
+import type { NextTurn } from './work-in-turns.js';
+
+/** The result of applying a command: etcd's response message, with only the revision in its header, or an error. */
+export type StoreResult = object;
+
+/** Dependencies of `EtcdStore.open`. */
+export interface StoreDeps {
+  /** The clock used to yield to the event loop and to schedule background writes. */
+  readonly clock: Pick<Clock, 'nextTurn' | 'setTimer'>;
+  /**
+   * The storage engine, which must have the column families `engineFamilies`. The store closes it.
+   * @default a memory engine
+   */
+  readonly engine?: OrderedEngine | undefined;
+}
+
+const leaseBytes = 24;
+const rememberedHashes = 10;
+
+/**
+ * etcd's MVCC store, leases, users and alarms as a replicated state machine. It applies commands in log order, and can
+ * be read at any time.
+ */
+export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
+  /** Makes the applied state durable. Defined only if the engine is persistent. */
+  readonly persist: StateMachine<StoreResult>['persist'];
+  readonly #engine: OrderedEngine;
+  readonly #clock: Pick<Clock, 'nextTurn'>;
+  readonly #observers = new Set<StoreObserver>();
+  readonly #events: ApplyEvents = this.#fanOut();
+  #space: StoreSpace;
+  #state: StoreState;
+  #appliedIndex: bigint;
+  /** The newest revision in the engine. The state is ahead of it while a batch is being written. */
+  #written: number;
+  /** The revision up to which compaction has physically completed. */
+  #compacted: number;
+  /** The queue of compactions and hash computations, which run one at a time. */
+  #maintenance: Promise<unknown> = Promise.resolve();
+  #epoch = 0;
+  /** The hashes of the latest compactions, oldest first. */
+  #hashes: readonly StoreHash[] = [];
+  /** The allocated size. Compaction frees space within it, and defragmentation shrinks it. */
+  #allocatedBytes = 0;
+
+  private constructor(
+    engine: OrderedEngine,
+    clock: Pick<Clock, 'nextTurn'>,
+    { space, state, appliedIndex }: LoadedState,
+  ) {
+    this.#engine = engine;
+    this.#clock = clock;
+    this.#space = space;
+    this.#state = state;
+    this.#written = state.keys.revision;
+    this.#compacted = state.keys.compactRevision;
+    this.#appliedIndex = appliedIndex;
+    this.persist = engine.isPersistent ? (index) => this.#persist(index) : undefined;
+    if (state.keys.compactRevision > 0) this.#compact(state.keys.compactRevision);
+  }
+
+  /** Opens a store and loads any state that its engine holds. */
+  static async open({ clock, engine: given }: StoreDeps): Promise<EtcdStore> {
+    const engine =
+      given?.isPersistent === true
+        ? new WriteBehindEngine(given, { clock })
+        : (given ?? createMemoryEngine({ families: engineFamilies, packValues: true }));
+    const space = await StoreSpace.open(engine);
+    await space.other.clear();
+    const state = createState(space);
+    const appliedIndex = await loadState(space, state, turnsOf(clock));
+    return new EtcdStore(engine, clock, { space, state, appliedIndex });
+  }
+
+  /** The index of the last applied entry. */
+  get appliedIndex(): bigint {
+    return this.#appliedIndex;
+  }
+
+  /** The replicated state. Do not modify it. */
+  get state(): Pick<StoreState, 'keys' | 'leases' | 'auth' | 'alarms' | 'downgrade' | 'permission'> {
+    return this.#state;
+  }
+
+  /** Returns a snapshot of the engine's records of all revisions. The caller must close it. */
+  records(): SpaceSnapshot {
+    return this.#space.snapshot();
+  }
+
+  /** Returns a snapshot of the changes since the last compaction. The caller must close it. */
+  history(): ChangeHistory {
+    return storedHistory(this.records(), this.#nextTurn);
+  }
+
+  /** Returns the record that each key had before its change, unless the key is new or that revision is compacted. */
+  previousRecords(changes: readonly Change[]): Awaitable<readonly (Uint8Array | undefined)[]> {
+    return this.#read(({ keys }) => readPreviousRecords(keys, changes));
+  }
+
+  /** Returns the IDs of all leases. */
+  leaseIds(): readonly bigint[] {
+    return Array.from(this.#state.leases.all(), ({ id }) => id);
+  }
+
+  /** Returns the keys that are attached to a lease, as latin1 strings. */
+  leaseKeys(id: bigint): readonly KeyString[] {
+    return this.#state.leases.keysOf(id);
+  }
+
+  /** Returns the number of live keys. */
+  countKeys(): number {
+    const { index, revision } = this.#state.keys;
+    return index.count({ single: false, start: '', end: undefined }, revision);
+  }
+
+  /** The size in use, in bytes. As in etcd's database file, it counts whole pages and is not 0 for an empty store. */
+  get bytesInUse(): number {
+    const { keys, leases } = this.#state;
+    return databaseBytes(keys.records.bytes + leases.size * leaseBytes);
+  }
+
+  /** The allocated size in bytes, to which the quota applies. */
+  get bytes(): number {
+    this.#allocatedBytes = Math.max(this.#allocatedBytes, this.bytesInUse);
+    return this.#allocatedBytes;
+  }
+
+  /** Adds an observer. Returns a function that removes it. */
+  observe(observer: StoreObserver): () => void {
+    this.#observers.add(observer);
+    return () => void this.#observers.delete(observer);
+  }
+
+  /** Applies committed entries in order and writes their changes as one batch. Returns one result per entry. */
+  apply(entries: readonly CommittedEntry[]): readonly StoreResult[] | Promise<readonly StoreResult[]> {
+    const results: StoreResult[] = [];
+    const from = (start: number): Awaitable<readonly StoreResult[]> => {
+      for (let offset = start; offset < entries.length; offset += 1) {
+        const result = this.#applyOne(entries[offset]!);
+        if (result instanceof Promise) {
+          return result.then((resolved) => {
+            results.push(resolved);
+            return from(offset + 1);
+          });
+        }
+        results.push(result);
+      }
+      const last = entries.at(-1);
+      if (last === undefined) return results;
+      saveStatus(this.#state, last.index);
+      return continueWith(this.#space.writeInTurns(this.#state.writes.take(), this.#nextTurn), () => {
+        this.#state.keys.records.written();
+        this.#written = this.#state.keys.revision;
+        this.#appliedIndex = last.index;
+        this.#publish();
+        return results;
+      });
+    };
+    return from(0);
+  }
+
+  /** Returns a snapshot of the current state, for Raft to store or send. */
+  snapshot(): StateMachineSnapshot {
+    const snapshot = this.#snapshotNow();
+    async function* chunks(): AsyncGenerator<Uint8Array> {
+      try {
+        yield* snapshot.chunks();
+      } finally {
+        snapshot.close();
+      }
+    }
+    return { index: this.#appliedIndex, chunks: chunks() };
+  }
+
+  /**
+   * Returns a snapshot, after any write in progress has completed. The caller must close it, because it keeps a disk
+   * engine from freeing deleted data.
+   */
+  async takeSnapshot(): Promise<StoreSnapshot> {
+    while (this.#space.writing !== undefined) await this.#space.writing;
+    return this.#snapshotNow();
+  }
+
+  #snapshotNow(): StoreSnapshot {
+    const snapshot = this.#space.snapshot();
+    return {
+      pairs: () => pairsOf(snapshot, this.#nextTurn),
+      chunks: () => writeSnapshot(snapshot, this.#nextTurn),
+      close: () => snapshot.close(),
+    };
+  }
+
+  /**
+   * Replaces the whole state with a snapshot taken at `index`. If the snapshot cannot be read, the state is unchanged.
+   */
+  async restore(index: bigint, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    this.#epoch += 1;
+    await this.#maintenance;
+    const before = this.#space;
+    const space = before.other;
+    await space.clear();
+    try {
+      for await (const pairs of readSnapshot(chunks)) {
+        const batch = space.batch();
+        for (const { family, key, value } of pairs) batch.put(family, key, value);
+        await space.write(batch);
+      }
+    } catch (error) {
+      await space.clear();
+      throw error;
+    }
+    const state = createState(space);
+    await loadState(space, state, this.#nextTurn);
+    saveStatus(state, index);
+    await space.write(state.writes.take());
+    await space.activate();
+    this.#space = space;
+    this.#state = state;
+    this.#written = state.keys.revision;
+    this.#compacted = state.keys.compactRevision;
+    this.#appliedIndex = index;
+    this.#allocatedBytes = 0;
+    this.#hashes = [];
+    this.#afterWrite.length = 0;
+    if (state.keys.compactRevision > 0) this.#compact(state.keys.compactRevision);
+    for (const observer of this.#observers) observer.restored();
+    await before.clear();
+  }
+
+  /** Reads a range from this member's current state. An invalid revision throws, or rejects with, etcd's error. */
+  range(request: etcdserverpb.RangeRequest): Awaitable<etcdserverpb.RangeResponse> {
+    return continueWith(this.rangeRecords(request, this.#nextTurn), decodeRange);
+  }
+
+  /** Like `range`, but counts only up to the limit. Use it to read a long range page by page. */
+  rangePart(request: etcdserverpb.RangeRequest): Awaitable<etcdserverpb.RangeResponse> {
+    const found = this.#read(({ keys }) => readStoredRange(keys, request, this.#nextTurn, false));
+    return continueWith(found, decodeRange);
+  }
+
+  /** Like `range`, but returns the records still encoded. A large read awaits `nextTurn` between chunks. */
+  rangeRecords(request: etcdserverpb.RangeRequest, nextTurn: NextTurn): Awaitable<StoredRange> {
+    return this.#read(({ keys }) => readStoredRange(keys, request, nextTurn));
+  }
+
+  /** Runs a read-only transaction. It yields as `rangeRecords` does, and fails as `range` does. */
+  readTxn(request: etcdserverpb.TxnRequest, nextTurn: NextTurn): Awaitable<StoredTxn> {
+    return this.#read(({ keys }) =>
+      runTxn({ store: keys, write: keys.begin(), budget: new TurnBudget(nextTurn), isAwaited: true }, request),
+    );
+  }
+
+  /** Resolves when all compactions so far have physically completed. */
+  async compacted(): Promise<void> {
+    await this.#maintenance;
+  }
+
+  /** Returns the space that compaction has freed to the file system. */
+  async defragment(): Promise<void> {
+    await this.#engine.reclaim();
+    this.#allocatedBytes = 0;
+  }
+
+  /** Closes the store and its engine. No entry may be applied afterwards. Idempotent. */
+  async close(): Promise<void> {
+    this.#epoch += 1;
+    try {
+      await this.#engine.close();
+    } catch {
+      // Unwritten changes are still in the log, and any later `apply` has already reported the failure.
+    }
+  }
+
+  /**
+   * Returns the hash of the keys at a revision, where 0 means the current one. Rejects with etcd's error for a future
+   * or compacted revision.
+   */
+  hashKeys(requested: bigint): Promise<StoreHash> {
+    return this.#afterMaintenance(async () => {
+      const { keys } = this.#state;
+      const atCompaction = this.#hashes.find(({ revision }) => requested !== 0n && BigInt(revision) === requested);
+      if (atCompaction !== undefined) return atCompaction;
+      const revision = requested === 0n ? this.#written : keys.readRevision(requested, this.#written);
+      const history = { revision, compactRevision: this.#compacted, isCompaction: false };
+      return hashKeys(this.#space, keys, history, this.#nextTurn);
+    });
+  }
+
+  #applyOne({ index, term, data, isAwaited }: CommittedEntry): Awaitable<StoreResult> {
+    try {
+      const result = applyCommand(
+        this.#state,
+        this.#events,
+        decodeCommand(data),
+        { index, term, isAwaited },
+        this.#applyBudget,
+      );
+      return result instanceof Promise ? result.catch(refusalOf) : result;
+    } catch (error) {
+      return refusalOf(error);
+    }
+  }
+
+  /** Runs a read, and retries it if a compaction or snapshot removed a record while the engine was fetching it. */
+  #read<Found>(read: (state: StoreState) => Awaitable<Found>): Awaitable<Found> {
+    const state = this.#state;
+    const { compactRevision } = state.keys;
+    const found = read(state);
+    if (!(found instanceof Promise)) return found;
+    return found.catch((error: unknown) => {
+      const hasChanged = this.#state !== state || state.keys.compactRevision !== compactRevision;
+      if (error instanceof RecordMissing && hasChanged) return this.#read(read);
+      throw error;
+    });
+  }
+
+  async #persist(index: bigint): Promise<void> {
+    // After a restart, the log is replayed from before the engine's state. Those entries must not be applied twice.
+    if (index > this.#appliedIndex) this.#appliedIndex = index;
+    saveStatus(this.#state, this.#appliedIndex);
+    await this.#space.write(this.#state.writes.take(), { durable: true });
+  }
+
+  /** Schedules a physical compaction. `before` is the revision of the previous compaction. */
+  #compact(revision: number, before?: number): void {
+    const epoch = this.#epoch;
+    const compaction = this.#afterMaintenance(async () => {
+      const { keys } = this.#state;
+      if (epoch !== this.#epoch) return;
+      if (before !== undefined) {
+        // This hash lets members be compared at the compacted revision, even after some have moved on.
+        const history = { revision, compactRevision: before, isCompaction: true };
+        const hash = await hashKeys(this.#space, keys, history, this.#nextTurn);
+        this.#hashes = [...this.#hashes, hash].slice(-rememberedHashes);
+      }
+      await removeCompacted(this.#space, keys, revision, this.#nextTurn, () => epoch !== this.#epoch);
+      this.#compacted = revision;
+    });
+    // The next start completes the compaction, and the next write reports an engine failure.
+    compaction.catch(() => undefined);
+  }
+
+  #afterMaintenance<Result>(run: () => Promise<Result>): Promise<Result> {
+    const result = this.#maintenance.then(run);
+    this.#maintenance = result.catch(() => undefined);
+    return result;
+  }
+
+  readonly #nextTurn: NextTurn = () => turnsOf(this.#clock)();
+  /** The work budget that all applied entries share. */
+  readonly #applyBudget = new TurnBudget(this.#nextTurn);
+
+  /**
+   * Notifications that wait until the changes are in the engine, so that observers never see a change that could be
+   * lost.
+   */
+  readonly #afterWrite: (() => void)[] = [];
+
+  #publish(): void {
+    for (const act of this.#afterWrite) act();
+    this.#afterWrite.length = 0;
+    for (const observer of this.#observers) observer.applied?.();
+  }
+
+  #fanOut(): ApplyEvents {
+    const later = (notify: (observer: StoreObserver) => void): void => {
+      this.#afterWrite.push(() => {
+        for (const observer of this.#observers) notify(observer);
+      });
+    };
+    return {
+      changed: (revision, changes) => {
+        this.#afterWrite.push(() => {
+          for (const observer of this.#observers) observer.changed(revision, changes);
+        });
+      },
+      leaseGranted: (lease) => later((observer) => observer.leaseGranted(lease)),
+      leaseRevoked: (id) => later((observer) => observer.leaseRevoked(id)),
+      assigned: (token, user) => later((observer) => observer.assigned(token, user)),
+      revoked: (user) => later((observer) => observer.revoked(user)),
+      compacted: (revision, before) => {
+        later((observer) => observer.compacted(revision, before));
+        this.#afterWrite.push(() => this.#compact(revision, before));
+      },
+    };
+  }
+}
+
+interface LoadedState {
+  readonly space: StoreSpace;
+  readonly state: StoreState;
+  readonly appliedIndex: bigint;
+}
+
+function refusalOf(error: unknown): Refusal {
+  if (error instanceof Refusal) return error;
+  throw error;
+}
