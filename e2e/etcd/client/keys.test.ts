@@ -19,6 +19,14 @@ async function texts(range: Parameters<EtcdClient['scan']>[0], options?: Paramet
 }
 
 describe('keys', () => {
+  test('and values keep a leading U+FEFF, and cannot have a lone surrogate', async () => {
+    await run(client.put('\uFEFFmarked', '\uFEFFport=80'));
+    const kv = (await run(client.get('\uFEFFmarked')))!;
+    expect([kv.keyText, kv.text]).toEqual(['\uFEFFmarked', '\uFEFFport=80']);
+    await run(client.delete(kv.keyText));
+    await expect(async () => run(client.put('cut\uD83D', 'v'))).rejects.toThrow('key must be well-formed Unicode');
+  });
+
   test('are written, read with their revisions, and deleted', async () => {
     const { revision, previous } = await run(client.put('a', 'one'));
     expect(previous).toBeUndefined();

@@ -126,6 +126,39 @@ describe('a view of what is stored under a prefix', () => {
     expect(await run((await run(client.snapshot())).prefix('note/').count())).toBe(0);
   });
 
+  test('a lone surrogate is rejected wherever a string becomes bytes, and a leading U+FEFF is kept', async () => {
+    const simulated = await Simulated.start({ stores: 1 });
+    const client = await simulated.client();
+    const txn = await simulated.run(client.begin());
+    const view = txn.prefix('name/', text());
+    const cut = 'ada😀'.slice(0, 4);
+    const calls: readonly (() => unknown)[] = [
+      () => view.put(cut, 'v'),
+      () => view.put('k', cut),
+      () => view.get(cut),
+      () => view.scan({ after: cut }),
+      () => view.prefix(cut),
+      () => txn.prefix(cut),
+      () => txn.delete(cut),
+      () => txn.put('k', cut),
+      () => txn.batchGet([cut]),
+      () => txn.scan({ prefix: cut }),
+      () => client.raw.put(cut, 'v'),
+      () => client.raw.batchPut([{ key: 'k', value: cut }]),
+      () => client.raw.deleteRange({ start: 'a', end: cut }),
+      () => client.admin.splitRegions([cut]),
+    ];
+    for (const call of calls) {
+      await expect(simulated.run(Promise.resolve().then(call))).rejects.toMatchObject({
+        code: 'INVALID_ARGUMENT',
+        message: expect.stringContaining('well-formed Unicode') as string,
+      });
+    }
+    view.put('\uFEFF😀', '\uFEFFv');
+    expect(await simulated.run(view.scan())).toEqual([{ key: '\uFEFF😀', value: '\uFEFFv' }]);
+    await simulated.run(txn.rollback());
+  });
+
   test('what cannot be is refused by name, and data of another type says so', async () => {
     const simulated = await Simulated.start({ stores: 1 });
     const { raw } = await simulated.client();

@@ -63,6 +63,7 @@ export {
   timestampToDate,
   untilExpiredMs,
 } from './timestamp.js';
+export { isWellFormed } from './utf8.js';
 export { PrefixView } from './prefix/prefix-view.js';
 export type {
   EntryRange,

@@ -215,6 +215,15 @@ describe('values', () => {
     [{ a: [{ tags: new Set([1]) }] }, 'got a Set in member "tags"'],
     [[1n], 'got a bigint in member "0"'],
     [{ toJSON: () => new Map() }, 'got a Map'],
+    [Promise.resolve(1), 'got a Promise'],
+    [{ total: 0 / 0 }, 'got NaN in member "total"'],
+    [[-Infinity], 'got -Infinity'],
+    [{ at: new Date('never') }, 'got an invalid Date in member "at"'],
+    [Object.assign(new Error('lost'), { code: 1 }), 'got an object (Error)'],
+    [/a/, 'got an object (RegExp)'],
+    [new ArrayBuffer(1), 'got an object (ArrayBuffer)'],
+    [[1].values(), 'got an object (Array Iterator)'],
+    [new URLSearchParams('a=1'), 'got an object (URLSearchParams)'],
   ])('that JSON would lose are rejected', (value, problem) => {
     expect(() => json().encode(value)).toThrow(problem);
   });
@@ -223,6 +232,22 @@ describe('values', () => {
     const set = Object.assign(new Set([1]), { toJSON: () => [1] });
     const value = { at: new Date(0), set, absent: undefined, list: [undefined] };
     expect(json().encode(value)).toBe('{"at":"1970-01-01T00:00:00.000Z","set":[1],"list":[null]}');
+  });
+
+  test('of classes, boxed primitives and typed arrays are stored as JSON.stringify writes them', () => {
+    class Point {
+      readonly x = 1;
+    }
+    const value = [new Point(), Object.create(null), Object('a'), Object(1), Uint8Array.of(7), new Uint8Array(0), null];
+    expect(json().encode(value)).toBe('[{"x":1},{},"a",1,{"0":7},{},null]');
+  });
+
+  test.each([[''], [' '], [[]], [false], [null], [1.5], ['seven']])('such as %j are not integers', (value) => {
+    expect(() => bigint().encode(value as never)).toThrow('value must be an integer');
+  });
+
+  test('that are whole numbers or numerals count as integers', () => {
+    expect([7, '7', { toString: () => '7' }].map((value) => bigint().encode(value as never))).toEqual(['7', '7', '7']);
   });
 
   test('that do not decode name their key, for code that asks and not for logs', async () => {

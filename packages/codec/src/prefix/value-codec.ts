@@ -1,6 +1,7 @@
 import { types } from 'node:util';
 import { DecodeError } from '../decode-error.js';
-import { EncodeError } from '../encode-error.js';
+import { EncodeError, typeName } from '../encode-error.js';
+import { decodeText, wellFormed } from '../utf8.js';
 
 /** Converts values of one type to and from bytes. A custom codec is any object with these two functions. */
 export interface ValueCodec<V> {
@@ -13,8 +14,9 @@ export interface ValueCodec<V> {
 /**
  * Stores values as JSON. Decoded values are not validated against `V`.
  *
- * A `Map`, `Set` or `bigint` at any depth is rejected, unless it has a `toJSON` method. Everything else follows `JSON.stringify`: a
- * `Date` is read back as a string, and `undefined` members are dropped.
+ * What JSON would lose is rejected at any depth, unless it has a `toJSON` method: a `bigint`, `NaN`, an infinity, an invalid `Date`, and
+ * built-in objects such as a `Map`, `Set`, `Promise` or `Error`. Everything else follows `JSON.stringify`: a `Date` is read back as a
+ * string, and `undefined` members are dropped.
  */
 export function json<V = unknown>(): ValueCodec<V> {
   return {
@@ -30,32 +32,46 @@ export function json<V = unknown>(): ValueCodec<V> {
   };
 }
 
-/** A replacer, so it sees each value after `toJSON`. `JSON.stringify` would silently store a `Map` or `Set` as `{}`. */
-function rejectUnsupported(name: string, value: unknown): unknown {
-  const unsupported = unsupportedKind(value);
+/** A replacer, so it sees each value after `toJSON`. `JSON.stringify` would silently store these as `{}` or `null`. */
+function rejectUnsupported(this: Record<string, unknown>, name: string, value: unknown): unknown {
+  const unsupported = unsupportedKind(value === null ? invalidDateOrNull(this[name]) : value);
   if (unsupported === undefined) return value;
   const [kind, remedy] = unsupported;
   const place = name === '' ? '' : ` in member ${JSON.stringify(name)}`;
-  throw new EncodeError('value', `representable as JSON (convert a ${kind} with ${remedy})`, `a ${kind}${place}`);
+  throw new EncodeError('value', `representable as JSON (${remedy})`, `${kind}${place}`);
+}
+
+/** The `toJSON` of an invalid date returns `null`. */
+function invalidDateOrNull(original: unknown): Date | null {
+  return types.isDate(original) && Number.isNaN(original.getTime()) ? original : null;
 }
 
 function unsupportedKind(value: unknown): readonly [kind: string, remedy: string] | undefined {
-  if (typeof value === 'bigint') return ['bigint', 'String()'];
-  if (typeof value !== 'object' || value === null || !(Symbol.toStringTag in value)) return undefined;
-  if (types.isMap(value)) return ['Map', 'Object.fromEntries()'];
-  return types.isSet(value) ? ['Set', 'Array.from()'] : undefined;
+  if (typeof value === 'bigint') return ['a bigint', 'convert a bigint with String()'];
+  if (typeof value === 'number') return Number.isFinite(value) ? undefined : [String(value), 'use a finite number'];
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
+  if (Object.getPrototypeOf(value) === Object.prototype) return undefined;
+  if (types.isMap(value)) return ['a Map', 'convert a Map with Object.fromEntries()'];
+  if (types.isSet(value)) return ['a Set', 'convert a Set with Array.from()'];
+  if (types.isPromise(value)) return ['a Promise', 'await a Promise first'];
+  if (types.isDate(value)) return ['an invalid Date', 'use a valid Date'];
+  if (types.isBoxedPrimitive(value)) return unsupportedKind(value.valueOf());
+  if (types.isTypedArray(value)) return undefined;
+  // Built-in objects such as RegExp, ArrayBuffer and iterators keep their contents where JSON does not look.
+  const kind = typeName(value);
+  const isOpaque = types.isNativeError(value) || (kind !== 'an object' && Object.keys(value).length === 0);
+  return isOpaque ? [kind, 'convert it to plain data, or give it a toJSON method'] : undefined;
 }
 
-/** Stores strings as UTF-8. */
+/** Stores strings as UTF-8. A string with a lone surrogate is rejected. */
 export function text(): ValueCodec<string> {
-  return { encode: (value) => value, decode: decodeText };
+  return { encode: (value) => (typeof value === 'string' ? wellFormed(value, 'value') : value), decode: decodeText };
 }
 
 /** Stores integers of any size as decimal digits, so that other programs and people can read them. */
 export function bigint(): ValueCodec<bigint> {
   return {
-    // BigInt also accepts a whole `number`, and throws for a fraction.
-    encode: (value) => BigInt(value).toString(),
+    encode: (value) => toInteger(value).toString(),
     decode: (bytes) => {
       const digits = decodeText(bytes);
       if (!/^-?\d+$/.test(digits)) throw new DecodeError('the value is not an integer');
@@ -64,18 +80,20 @@ export function bigint(): ValueCodec<bigint> {
   };
 }
 
+/** Also accepts a whole `number` and a numeral. `BigInt` alone would make 0 of a blank string, an empty array or `false`. */
+function toInteger(value: unknown): bigint {
+  if (typeof value === 'bigint') return value;
+  try {
+    if (typeof value !== 'boolean' && !Array.isArray(value) && String(value).trim() !== '')
+      return BigInt(value as string);
+  } catch {
+    // The error of `BigInt` quotes the value.
+  }
+  throw new EncodeError('value', 'an integer', typeName(value));
+}
+
 /** Stores bytes unchanged. */
 export const bytesAsTheyAre: ValueCodec<Uint8Array> = {
   encode: (value) => value,
   decode: (value) => value,
 };
-
-const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-
-export function decodeText(bytes: Uint8Array): string {
-  try {
-    return utf8.decode(bytes);
-  } catch {
-    throw new DecodeError('the bytes are not valid UTF-8');
-  }
-}

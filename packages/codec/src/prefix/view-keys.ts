@@ -4,7 +4,7 @@ import { prefixNext } from '../key-range.js';
 import { encodeTyped, tupleCodec } from '../tuple/tuple-codec.js';
 import type { TupleCodec, TupleKey, TupleType } from '../tuple/tuple-codec.js';
 import { encodeElements, escapeByte } from '../tuple/tuple-format.js';
-import { decodeText } from './value-codec.js';
+import { decodeText, wellFormed } from '../utf8.js';
 
 /** How a view maps its keys to the bytes after its prefix. The encoders throw `EncodeError`. */
 export interface ViewKeys {
@@ -22,7 +22,7 @@ export interface ViewKeys {
 
 function encodeText(key: unknown, field: string): Uint8Array {
   if (typeof key !== 'string') throw new EncodeError(field, 'a string', typeName(key));
-  return Buffer.from(key);
+  return Buffer.from(wellFormed(key, field));
 }
 
 export const textKeys: ViewKeys = {

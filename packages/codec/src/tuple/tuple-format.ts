@@ -2,6 +2,7 @@
 import { types } from 'node:util';
 import { DecodeError } from '../decode-error.js';
 import { EncodeError, typeName } from '../encode-error.js';
+import { wellFormed } from '../utf8.js';
 
 /** An element of a tuple. A `bigint` is stored as an integer. A `number` is always stored as a double, even a whole one. */
 export type TupleElement = string | number | bigint | boolean | Uint8Array | null | readonly TupleElement[];
@@ -24,7 +25,6 @@ const codes = {
 export const escapeByte = 0xff;
 const maxIntegerBytes = 255;
 const maxDepth = 100;
-const loneSurrogate = /\p{Surrogate}/u;
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
@@ -50,9 +50,7 @@ export function encodeElements(elements: unknown, field: string): Uint8Array {
 
 function write(out: number[], element: unknown, field: string, depth: number): void {
   if (typeof element === 'string') {
-    // UTF-8 would replace it with U+FFFD, and different strings would share a key.
-    if (loneSurrogate.test(element)) throw new EncodeError(field, 'well-formed Unicode', 'a lone surrogate');
-    writeEscaped(out, codes.string, Buffer.from(element));
+    writeEscaped(out, codes.string, Buffer.from(wellFormed(element, field)));
   } else if (typeof element === 'bigint') {
     writeInteger(out, element, field);
   } else if (typeof element === 'number') {

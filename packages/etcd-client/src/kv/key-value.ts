@@ -1,6 +1,9 @@
 import { copyBytes } from '@tikv-client/codec';
 import type { mvccpb } from '@tikv-client/etcd-proto';
 
+/** Keeps a leading U+FEFF, so that the text encodes to the stored bytes again. */
+const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
+
 /** A key with its value and revisions. The caller owns the bytes. */
 export class KeyValue {
   /** The key. */
@@ -28,12 +31,12 @@ export class KeyValue {
 
   /** The key, decoded as UTF-8. */
   get keyText(): string {
-    return new TextDecoder().decode(this.key);
+    return utf8.decode(this.key);
   }
 
   /** The value, decoded as UTF-8. */
   get text(): string {
-    return new TextDecoder().decode(this.value);
+    return utf8.decode(this.value);
   }
 
   /** Returns a form for `JSON.stringify`, with bytes and 64-bit numbers as strings. */

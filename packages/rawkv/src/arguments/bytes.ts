@@ -1,13 +1,17 @@
 import { types } from 'node:util';
+import { isWellFormed } from '@tikv-client/codec';
 import { InvalidArgumentError } from '@tikv-client/errors';
 
-/** A key or value: bytes, or a string that is encoded as UTF-8. */
+/** A key or value: bytes, or a string that is encoded as UTF-8. A string with a lone surrogate is rejected. */
 export type Bytes = Uint8Array | string;
 
 /** The bytes of an argument as they are; `field` names it in the error. For whoever copies them at once. */
 function bytesOf(value: unknown, field: string): Uint8Array {
   if (types.isUint8Array(value)) return value;
-  if (typeof value === 'string') return Buffer.from(value, 'utf8');
+  if (typeof value === 'string') {
+    if (!isWellFormed(value)) throw new InvalidArgumentError(field, 'well-formed Unicode', 'a lone surrogate');
+    return Buffer.from(value, 'utf8');
+  }
   // Of what is no object only the type: it may be a secret.
   if (typeof value === 'object') throw InvalidArgumentError.of(field, 'a Uint8Array or a string', value);
   throw new InvalidArgumentError(field, 'a Uint8Array or a string', typeof value);

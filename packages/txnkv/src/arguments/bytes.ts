@@ -1,17 +1,20 @@
 import { types } from 'node:util';
-import { copyBytes } from '@tikv-client/codec';
+import { copyBytes, isWellFormed } from '@tikv-client/codec';
 import { InvalidArgumentError, TooLargeError } from '@tikv-client/errors';
 
 const latin1Slice = Buffer.prototype.latin1Slice;
 
-/** A key or value: bytes, or a string that is encoded as UTF-8. */
+/** A key or value: bytes, or a string that is encoded as UTF-8. A string with a lone surrogate is rejected. */
 export type Bytes = Uint8Array | string;
 
 /** A copy of the bytes of an argument, which the caller may change as soon as the call has begun; `field` names it in the error. */
 export function toBytes(value: unknown, field: string): Uint8Array {
   // Out of Node's pool: several times cheaper than an array of its own.
   if (types.isUint8Array(value)) return Buffer.from(value);
-  if (typeof value === 'string') return Buffer.from(value, 'utf8');
+  if (typeof value === 'string') {
+    if (!isWellFormed(value)) throw new InvalidArgumentError(field, 'well-formed Unicode', 'a lone surrogate');
+    return Buffer.from(value, 'utf8');
+  }
   // Of what is no object only the type: it may be a secret.
   if (typeof value === 'object') throw InvalidArgumentError.of(field, 'a Uint8Array or a string', value);
   throw new InvalidArgumentError(field, 'a Uint8Array or a string', typeof value);
