@@ -54,6 +54,7 @@ import { resolveLocks } from '../gc/resolve-locks.js';
 import type { HeldLock } from '../gc/scan-locks.js';
 import { heldLocks } from '../gc/scan-locks.js';
 import { RecentTimestamp } from '../timestamp/recent-timestamp.js';
+import { staleReadGuard } from '../snapshot/stale-read-guard.js';
 import { timestampGate } from '../timestamp/timestamp-gate.js';
 import type { KeyHistory } from '../request/mvcc-get-by-key.js';
 import type { ObserveWork } from '../request/observed-work.js';
@@ -143,6 +144,7 @@ export class TxnClient {
       safePoint: new SafePoint(deps.safePoint, clock, background),
       latches: settings.localLatches ? new LatchScheduler() : undefined,
       borrowed: this.#borrowed,
+      staleReadGuard: staleReadGuard(timestamps),
       holdRead: deps.holdRead,
       splitRegions: deps.splitRegions,
       demandSharedLocks: deps.demandSharedLocks,

@@ -1,4 +1,5 @@
 import type { FeedLocks, FeedSource } from '@tikv-client/change-feed';
+import type { RpcInterceptor } from '@tikv-client/region-request';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { LockComponents } from '../lock/components.js';
 import type { LockResolver } from '../lock/lock-resolver.js';
@@ -10,6 +11,8 @@ import type { BorrowedTimestamps, StartTsCheck } from './start-ts-check.js';
 export interface ReadComponents extends LockComponents {
   readonly resolver: LockResolver;
   readonly safePoint: SafePoint;
+  /** Wraps the attempts of stale reads. */
+  readonly staleReadGuard?: RpcInterceptor | undefined;
   readonly holdRead?: ((timestamp: bigint) => ReadHold) | undefined;
   readonly feeds?: FeedSource | undefined;
   readonly feedLocks?: FeedLocks | undefined;

@@ -72,9 +72,15 @@ export async function openSnapshot(components: ReadComponents, options: OpenSnap
   if (timestamp !== undefined) await checkChosen(components, timestamp, options, limits);
   const readTs = timestamp ?? (await components.timestamps.fresh(limits));
   const { observe } = components;
-  const reading = readTs === maxTs ? atLeaders(options) : options;
+  const reading = readTs === maxTs ? atLeaders(options) : guarded(components, options);
   if (observe !== undefined) return new ObservedSnapshot(components, readTs, reading, observe);
   return new Snapshot(components, readTs, reading);
+}
+
+/** The options with the guard of stale reads as the innermost interceptor. */
+function guarded({ staleReadGuard }: ReadComponents, options: SnapshotOptions): SnapshotOptions {
+  if (options.staleRead !== true || staleReadGuard === undefined) return options;
+  return { ...options, interceptors: [...(options.interceptors ?? []), staleReadGuard] };
 }
 
 /**
