@@ -170,16 +170,23 @@ class GatedRequester extends RegionRequester {
   }
 
   override send: RegionRequester['send'] = (command, request, options, read) =>
-    this.#inner.send(command, request, { ...options, gate: this.#gate }, read);
+    this.#inner.send(command, request, this.#withGate(options), read);
 
   override start: RegionRequester['start'] = (command, request, options, read, resolve, reject) =>
-    this.#inner.start(command, request, { ...options, gate: this.#gate }, read, resolve, reject);
+    this.#inner.start(command, request, this.#withGate(options), read, resolve, reject);
 
   override sendToRegion: RegionRequester['sendToRegion'] = (command, request, options, read) =>
-    this.#inner.sendToRegion(command, request, { ...options, gate: this.#gate }, read);
+    this.#inner.sendToRegion(command, request, this.#withGate(options), read);
 
   override sendShards(job: ShardJob): Promise<void> {
     return this.#inner.sendShards(job);
+  }
+
+  #withGate<Options extends SendOptions>(options: Options): Options {
+    // In V8, `{ ...options, gate }` costs as much as the rest of a snapshot get, because it adds a property after a spread.
+    const gated = { gate: this.#gate, ...options };
+    gated.gate = this.#gate;
+    return gated;
   }
 }
 
