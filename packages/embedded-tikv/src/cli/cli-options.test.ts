@@ -11,6 +11,7 @@ describe('command line', () => {
     ['--pd-addr [::1]:0', { pdAddress: '[::1]:0', host: '[::1]' }, false],
     ['--tikv-version 7.5', { version: '7.5' }, false],
     ['--tikv-version v8.5.7', { version: '8.5' }, false],
+    ['--split-default-keyspace', { splitDefaultKeyspace: true }, false],
     ['--api-version 2', { apiVersion: 2 }, false],
     ['--gc-life-time-ms 10000', { gcLifeTimeMs: 10_000 }, false],
     ['--api-version v1ttl', { apiVersion: 'v1ttl' }, false],

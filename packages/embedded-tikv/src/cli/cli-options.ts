@@ -23,6 +23,7 @@ interface Flags {
   readonly pds?: number;
   readonly stores?: number;
   readonly regions?: number;
+  readonly splitDefaultKeyspace?: true;
   readonly apiVersion?: 'v1' | 'v1ttl' | 'v2' | 1 | 2;
   readonly enableTtl?: true;
   readonly splitKeys?: number;
@@ -90,6 +91,10 @@ export function parseCli(args: readonly string[], version: string): CliOptions |
     .option('--pds <n>', 'Number of PD members (default: 1)', count)
     .option('--stores <n>', 'Number of stores (default: 3)', count)
     .option('--regions <n>', 'Number of initial regions, which split the key space evenly (default: 1)', count)
+    .option(
+      '--split-default-keyspace',
+      "Split regions at the DEFAULT keyspace's boundaries under API v1 too, as a real PD does",
+    )
     .option(
       '--api-version <v1|v1ttl|v2>',
       'API version of the stores. 1 and 2 are accepted too (default: v1)',

@@ -27,6 +27,12 @@ export interface EmbeddedClusterOptions {
    */
   readonly regions?: number | undefined;
   /**
+   * Also splits regions at the boundaries of the `DEFAULT` keyspace under API v1, as a real PD does. A new cluster of
+   * 7.1 to 8.5 then has five regions. API v2 always has these boundaries.
+   * @default false
+   */
+  readonly splitDefaultKeyspace?: boolean | undefined;
+  /**
    * `'v1'`, `'v1ttl'` or `'v2'`, as in the client. The numbers 1 and 2 of `storage.api-version` are accepted too.
    * @default 'v1'
    */
@@ -141,6 +147,7 @@ export interface ResolvedClusterOptions {
   readonly stores: number;
   readonly storeLabels: readonly Readonly<Record<string, string>>[];
   readonly regions: number;
+  readonly splitDefaultKeyspace: boolean;
   readonly apiVersion: 1 | 2;
   readonly enableTtl: boolean;
   readonly splitKeys: number | undefined;
@@ -173,6 +180,7 @@ const optionNames = {
   stores: true,
   storeLabels: true,
   regions: true,
+  splitDefaultKeyspace: true,
   apiVersion: true,
   enableTtl: true,
   splitKeys: true,
@@ -251,6 +259,8 @@ export function resolveClusterOptions(
   const storageVersion = storageVersionOf(apiVersion);
   if (enableTtl !== undefined && typeof enableTtl !== 'boolean')
     throw new ConfigError('enableTtl', 'must be a boolean');
+  const { splitDefaultKeyspace = false } = options;
+  if (typeof splitDefaultKeyspace !== 'boolean') throw new ConfigError('splitDefaultKeyspace', 'must be a boolean');
   const alwaysTtl = storageVersion === 2 || apiVersion === 'v1ttl';
   if (alwaysTtl && enableTtl === false) throw new ConfigError('enableTtl', `API version ${apiVersion} always has TTL`);
   if (addressing !== undefined && addressing !== 'port' && addressing !== 'name') {
@@ -266,6 +276,7 @@ export function resolveClusterOptions(
     stores: integer('stores', stores, 3, 1, 64),
     storeLabels: labels(storeLabels),
     regions: integer('regions', regions, 1, 1, 16_384),
+    splitDefaultKeyspace: splitDefaultKeyspace || storageVersion === 2,
     apiVersion: storageVersion,
     enableTtl: alwaysTtl || enableTtl === true,
     splitKeys: splitKeys === undefined ? undefined : integer('splitKeys', splitKeys, 1, 1, Number.MAX_SAFE_INTEGER),

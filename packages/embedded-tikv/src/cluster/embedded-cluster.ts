@@ -109,7 +109,7 @@ export class EmbeddedCluster implements ClusterOperator {
     const layout = initialLayout(
       resolved.stores,
       resolved.regions,
-      resolved.apiVersion === 2 ? keyspaceBorders(defaultKeyspaceId, resolved.release) : [],
+      resolved.splitDefaultKeyspace ? keyspaceBorders(defaultKeyspaceId, resolved.release) : [],
     );
     const clusterId = resolved.clusterId ?? drawClusterId(random);
     // What needs the cluster is only called once it is there.
