@@ -1,5 +1,5 @@
 import type { KeyMode } from '@tikv-client/workloads';
-import { isReal, modesOf } from '../run/options.js';
+import { isReal } from '../run/options.js';
 import type { DemoOptions } from '../run/options.js';
 import { faultsOf } from '../run/schedule.js';
 import { selectWorkloads, wantsEtcd } from '../run/selection.js';
@@ -18,10 +18,17 @@ export function announcement(options: DemoOptions): string {
     : `an embedded ${system} cluster with ${options.stores} ${parts}`;
   const count = workloads.length + (wantsEtcd(options) ? 1 : 0);
   const lines = [`Running ${count} ${count === 1 ? 'workload' : 'workloads'} on ${where}${time}:`];
-  if (options.pd !== undefined && options.mode === undefined && modesOf(options).join() === 'raw')
+  if (
+    options.pd !== undefined &&
+    options.mode === undefined &&
+    options.data === undefined &&
+    options.apiVersion !== 2
+  ) {
+    const reason = options.apiVersion === 1 ? 'because the cluster runs' : 'assuming';
     lines.unshift(
-      'Only raw workloads are selected, assuming API version 1. Pass --mode txn for the transactional ones.',
+      `Only raw workloads are selected, ${reason} API version 1. Pass --mode txn for the transactional ones.`,
     );
+  }
   for (const mode of ['raw', 'txn'] as const) {
     const own = workloads.filter((workload) => workload.mode === mode);
     if (own.length > 0)

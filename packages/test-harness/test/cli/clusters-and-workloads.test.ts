@@ -38,6 +38,18 @@ describe('workloads', () => {
     expect([ok, ...workloads.map((one) => [one.mode, one.name, one.operations])]).toEqual([true, [mode, name, 150]]);
   });
 
+  test.each([
+    ['v1', ['raw'], 'Only raw workloads are selected, because the cluster runs API version 1'],
+    ['v2', ['raw', 'txn'], 'Running 2 workloads'],
+  ] as const)('of the demo follow the API version of a running %s cluster', async (apiVersion, modes, first) => {
+    const { createEmbeddedCluster } = await import('@tikv-client/embedded-tikv');
+    await using cluster = await createEmbeddedCluster({ stores: 1, apiVersion });
+    const flags = '--workloads registers --operations 40 --json @w.json --report @w.html';
+    const { code, lines } = await call(`demo --pd ${cluster.pdEndpoints.join(',')} ${flags}`);
+    expect([code, lines[0]]).toEqual([0, expect.stringContaining(first)]);
+    expect(resultOf().workloads.map(({ mode }) => mode)).toEqual(modes);
+  });
+
   test('on members of etcd that run already: below a prefix of its own, which is gone afterwards', async () => {
     const { createEtcdCluster } = await import('@tikv-client/etcd-raft');
     const { createEtcdClient } = await import('@tikv-client/etcd-client');

@@ -136,7 +136,10 @@ export const demoSettings = {
       schema: integerOption(shape.regions),
       fallback: defaults.regions,
     },
-    'workload.apiVersion': workloadSettings['workload.apiVersion'],
+    'workload.apiVersion': {
+      ...workloadSettings['workload.apiVersion'],
+      defaultText: 'detected on a running cluster, 1 with --start, otherwise the one that the mode needs',
+    },
     'workload.keyspace': workloadSettings['workload.keyspace'],
     'server.user': {
       flag: '-u, --user <name>',

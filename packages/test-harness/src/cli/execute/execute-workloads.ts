@@ -13,14 +13,16 @@ import type { CliIo } from '../io.js';
 import type { CommandOutcome } from '../outcome.js';
 import type { ClusterWorkloadsPlan, SqlWorkloadPlan } from '../plan/plan.js';
 import { openSqlTarget } from './open-sql-target.js';
-import { openTarget } from './open-target.js';
+import { openTarget, withDetectedApiVersion } from './open-target.js';
 import { WorkloadProgressDisplay } from './workload-progress.js';
 
 /** Runs workloads one after another on a TiKV or etcd cluster. */
 export async function executeClusterWorkloads(
-  { options, login, announces, replay }: ClusterWorkloadsPlan,
+  { options: given, login, announces, replay }: ClusterWorkloadsPlan,
   io: CliIo,
 ): Promise<CommandOutcome> {
+  // Only the demo chooses its workloads by the API version.
+  const options = announces ? await withDetectedApiVersion(given, io.log) : given;
   if (announces) io.print(`${announcement(options)}\n`);
   const stream = announces ? io.stdout : io.progress;
   const progress = stream && new WorkloadProgressDisplay(stream);

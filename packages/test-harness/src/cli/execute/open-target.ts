@@ -53,6 +53,22 @@ export async function openTarget(options: DemoOptions, { logger, login }: OpenTa
   }
 }
 
+/**
+ * Fills in the API version of a real TiKV cluster, unless it is given or the cluster is not started yet. Throws UnreachableError.
+ */
+export async function withDetectedApiVersion(options: DemoOptions, logger: Logger | undefined): Promise<DemoOptions> {
+  const { pd, apiVersion, start, callTimeoutMs: timeoutMs } = options;
+  if (pd === undefined || apiVersion !== undefined || start !== undefined) return options;
+  const tls = tlsOf(options);
+  const { createTikvClient } = await import('tikv-client');
+  try {
+    await using client = await createTikvClient({ pd, tls, timeoutMs }, { logger });
+    return { ...options, apiVersion: client.apiVersion === 'v2' ? 2 : 1 };
+  } catch (error) {
+    throw new UnreachableError('tikv', pd, error);
+  }
+}
+
 async function openReal(
   options: DemoOptions,
   { login, ...deps }: OpenTargetDeps & { readonly transport: ProxiedTransport | undefined },
