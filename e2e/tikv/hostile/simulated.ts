@@ -51,7 +51,9 @@ export class Simulated {
   ): Promise<TikvClient> {
     const { clock, network, random } = this;
     const deps = { clock, transport: network.from(name), random: random.fork(name), interceptors };
-    const client = await this.run(createTikvClient({ pd: this.cluster.pdEndpoints, ...options }, deps));
+    // Without detection, the stores see only the requests that a test makes.
+    const all = { pd: this.cluster.pdEndpoints, versionCheckTimeoutMs: 0, ...options };
+    const client = await this.run(createTikvClient(all, deps));
     onTestFinished(() => this.run(client.close()));
     return client;
   }

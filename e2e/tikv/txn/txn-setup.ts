@@ -53,7 +53,8 @@ export class TxnSetup {
     };
     // Two phases show every step; whoever wants a shorter way says so.
     const txn = { asyncCommit: false, onePhaseCommit: false, ...options.txn };
-    const client = await createTikvClient({ pd: this.cluster.pdEndpoints, timeoutMs: 10_000, ...options, txn }, deps);
+    const usual = { pd: this.cluster.pdEndpoints, timeoutMs: 10_000, versionCheckTimeoutMs: 0 };
+    const client = await createTikvClient({ ...usual, ...options, txn }, deps);
     onTestFinished(() => this.sim.run(client.close()));
     return client;
   }

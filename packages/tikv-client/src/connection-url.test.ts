@@ -62,6 +62,14 @@ describe('a connection URL', () => {
     expect(inspect(error)).not.toMatch(/SEC.?RET/);
   });
 
+  test('can be a URL object', () => {
+    expect(resolveTikvClientOptions(new URL('tikv://a?keyspace=shop'))).toMatchObject({
+      pd: ['a:2379'],
+      keyspace: 'shop',
+    });
+    expect(() => resolveTikvClientOptions(new URL('http://a:2379'))).toThrow('starts with tikv://');
+  });
+
   test('can be the `pd` option, merged with the others unless they conflict', () => {
     const url = 'tikv://a?timeoutMs=5&atomic=true';
     for (const pd of [url, [url], new URL(url)]) {

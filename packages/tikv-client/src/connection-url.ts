@@ -39,7 +39,8 @@ const names = [...textNames, ...durationNames, ...fileNames, 'serverName', 'open
  * @example
  * parseConnectionUrl('tikv://pd1,pd2?keyspace=shop'); // { pd: ['pd1:2379', 'pd2:2379'], keyspace: 'shop', apiVersion: 'v2' }
  */
-export function parseConnectionUrl(url: string): ConnectionUrlOptions {
+export function parseConnectionUrl(url: string | URL): ConnectionUrlOptions {
+  if (url instanceof URL) return parseConnectionUrl(url.href);
   if (!isConnectionUrl(url)) throw new ConfigError('url', 'must be a string that starts with tikv://');
   const [, authority = '', path = '', query = ''] =
     /^([^/?]*)([^?]*)\??(.*)$/s.exec(url.trim().replace(scheme, '')) ?? [];
@@ -72,7 +73,7 @@ export function parseConnectionUrl(url: string): ConnectionUrlOptions {
 
 /** Replaces a connection URL, given alone or as `pd`, with its options. Anything else is returned unchanged. */
 export function expandConnectionUrl(given: unknown): unknown {
-  if (isConnectionUrl(given)) return parseConnectionUrl(given);
+  if (isConnectionUrl(given) || given instanceof URL) return parseConnectionUrl(given);
   if (!isRecord(given)) return given;
   const { pd, ...others } = given as Record<string, unknown>;
   // `process.env.PD.split(',')` is a common way to fill this option, and the error for a bad endpoint would quote the parameters.

@@ -33,8 +33,8 @@ export interface TikvClientDeps {
   /** Wrap each attempt. The first is outermost. @default none */
   readonly interceptors?: readonly RpcInterceptor[] | undefined;
   /**
-   * Fetches from status ports and PD's HTTP API. With a custom `transport` and no `http`, the API version is not
-   * detected and `minSafeTs` queries the stores.
+   * Fetches from status ports and PD's HTTP API. With a custom `transport` and no `http`, a given `apiVersion` is not
+   * verified, and detection and `minSafeTs` use the stores' gRPC ports.
    * @default the system's
    */
   readonly http?: HttpGet | undefined;

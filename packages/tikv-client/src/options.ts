@@ -28,7 +28,7 @@ export interface TikvClientOptions {
   /**
    * The cluster's API version: `'v1'`, `'v1ttl'` or `'v2'`. If it is given and the stores run another version,
    * connecting fails with `ConfigError`.
-   * @default detected, else `'v1'`
+   * @default detected
    */
   readonly apiVersion?: ApiVersion | undefined;
   /** Keyspace name. Needs `apiVersion: 'v2'`. @default 'DEFAULT' */
@@ -60,7 +60,7 @@ export interface TikvClientOptions {
   readonly startTimeoutMs?: number | undefined;
   /** How long an attempt may go without progress. At least 1. @default 5000 */
   readonly attemptTimeoutMs?: number | undefined;
-  /** Timeout for detecting the API version. 0 disables detection. @default 2000 */
+  /** Timeout for detecting the API version. 0 disables detection, and `apiVersion` then defaults to `'v1'`. @default 2000 */
   readonly versionCheckTimeoutMs?: number | undefined;
   /** Refresh interval of `minSafeTs` after its first use. At least 10. @default 2000 */
   readonly safeTsIntervalMs?: number | undefined;
@@ -157,7 +157,7 @@ const tlsFields = new Set(['ca', 'cert', 'key', 'serverName', 'opensslOnly']);
  * Validates all options, including nested ones, and fills in the defaults.
  * @throws ConfigError that names the option
  */
-export function resolveTikvClientOptions(given: TikvClientOptions | string): ResolvedTikvClientOptions {
+export function resolveTikvClientOptions(given: TikvClientOptions | string | URL): ResolvedTikvClientOptions {
   const options = expandConnectionUrl(given) as TikvClientOptions;
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw new ConfigError('options', "must be an object, as { pd: '127.0.0.1:2379' }, or a tikv:// URL");

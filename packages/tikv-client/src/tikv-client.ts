@@ -51,6 +51,7 @@ import { safeTsSource } from './safe-ts/safe-ts-source.js';
 import { rowStores } from './stores/row-stores.js';
 import { Telemetry } from './telemetry/telemetry.js';
 import { askApiVersion, resolveApiVersion } from './server-config/api-version.js';
+import { apiV1Guard, probeApiVersion } from './server-config/api-version-probe.js';
 import { mappedHttpGet, systemHttpGet } from './server-config/http-get.js';
 import { broadcastStatus } from './txn/broadcast-status.js';
 import { gcSafePoint } from './txn/gc-safe-point.js';
@@ -440,7 +441,7 @@ export class TikvClient {
  * @throws PdError or DeadlineExceededError if no PD member responds in time
  */
 export async function createTikvClient(
-  options: TikvClientOptions | string,
+  options: TikvClientOptions | string | URL,
   deps: TikvClientDeps = {},
   callOptions?: CallOptions,
 ): Promise<TikvClient> {
@@ -461,17 +462,28 @@ export async function createTikvClient(
   );
   try {
     let running: ApiVersion | undefined;
-    if (http !== undefined && versionCheckTimeoutMs > 0) {
+    let { interceptors } = deps;
+    if (versionCheckTimeoutMs > 0 && (http !== undefined || resolved.apiVersion === undefined)) {
       const stores = await pd.getAllStores({ deadline, signal });
-      const limitMs = Math.min(versionCheckTimeoutMs, Math.max(0, deadline - clock.monotonic()));
-      running = await askApiVersion(stores, http, limitMs, { clock, logger, tls: tls !== undefined, signal });
+      const limits = { deadline: Math.min(deadline, clock.monotonic() + versionCheckTimeoutMs), signal };
+      // Half of the time is kept for the gRPC ports, in case a firewall drops the packets to the status ports.
+      const httpMs = Math.max(0, limits.deadline - clock.monotonic()) / 2;
+      if (http !== undefined) {
+        running = await askApiVersion(stores, http, httpMs, { clock, logger, tls: tls !== undefined, signal });
+      }
+      if (running === undefined) {
+        const rpc = createStoreRpc(connectionOptions(resolved), { transport, clock, logger: silentLogger });
+        running = await probeApiVersion(stores, rpc, limits, logger).finally(() => rpc.close());
+      }
+      if ((running ?? resolved.apiVersion) === undefined) interceptors = [...(interceptors ?? []), apiV1Guard()];
     }
     const apiVersion = resolveApiVersion(resolved, running);
     const keyspace =
       apiVersion === 'v2'
         ? await useKeyspace(pd, resolved.keyspace ?? defaultKeyspaceName, { deadline, signal })
         : undefined;
-    return new TikvClient(pd, apiVersion, keyspace, resolved, { ...deps, http, clock, random, logger, transport });
+    const allDeps = { ...deps, interceptors, http, clock, random, logger, transport };
+    return new TikvClient(pd, apiVersion, keyspace, resolved, allDeps);
   } catch (error) {
     pd.close();
     throw error;

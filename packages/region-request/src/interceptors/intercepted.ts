@@ -72,9 +72,11 @@ async function sendThrough(
         return;
       }
       const before = wait.outcomeUnknown;
-      wait.outcomeUnknown = true;
+      // An interceptor's own read cannot apply the call.
+      const canApply = one.command === call.command || one.command.access !== 'read';
+      wait.outcomeUnknown ||= canApply;
       rpc.send(one.target.address, one.command, one.request, options, (error, response) => {
-        wait.outcomeUnknown = before || mayBeApplied(error, response);
+        wait.outcomeUnknown = before || (canApply && mayBeApplied(error, response));
         if (error !== undefined) reject(error);
         else if (response === undefined) reject(new BodyMissingError(one.command.name, one.target.address));
         else resolve(response);

@@ -23,7 +23,7 @@ export function apiVersionOf(config: string): ApiVersion | undefined {
 
 /**
  * Asks the status ports of all TiKV stores at once; the first that answers speaks for the cluster (stores of one cluster cannot
- * differ). Undefined when none can be asked in time: the store's own refusal of the first request is then what tells.
+ * differ). Undefined if none responds in time.
  */
 export async function askApiVersion(
   stores: readonly metapb.Store[],
@@ -57,7 +57,7 @@ export async function askApiVersion(
     return await runWithin(ask, clock, limits, () => new Error('timed out'));
   } catch (error) {
     signal?.throwIfAborted();
-    logger.info('could not detect the API version of the cluster', { error });
+    logger.info('could not read the API version from a status port', { error });
     return undefined;
   } finally {
     answered.abort();

@@ -1,0 +1,23 @@
+import { ConfigError } from 'tikv-client';
+import type { TikvClientDeps } from 'tikv-client';
+import { describe, expect, it } from 'vitest';
+import { clusterUnderTest } from './cluster-under-test.js';
+
+const closed: TikvClientDeps = { http: () => Promise.reject(new Error('connection refused')) };
+const detect = { apiVersion: undefined, versionCheckTimeoutMs: 30_000 };
+
+describe('without a status port', () => {
+  it.each(['v1', 'v1ttl', 'v2'] as const)('API %s is detected, and another setting is rejected', async (apiVersion) => {
+    const cluster = await clusterUnderTest({ apiVersion, data: apiVersion === 'v1ttl' ? 'raw' : 'txn' });
+    expect((await cluster.connect(detect, closed)).apiVersion).toBe(apiVersion);
+    const wrong = { ...detect, apiVersion: apiVersion === 'v1' ? 'v2' : 'v1' } as const;
+    await expect(cluster.connect(wrong, closed)).rejects.toThrow(ConfigError);
+  });
+});
+
+it('PD splits regions at the DEFAULT keyspace under API v1', async () => {
+  const cluster = await clusterUnderTest({ embedded: { version: '8.5', splitDefaultKeyspace: true } });
+  const regions = await (await cluster.connect()).admin.regions({ start: 'r', end: 'y' });
+  const starts = regions.slice(1).map(({ startKey }) => Buffer.from(startKey).toString('hex'));
+  expect(starts).toEqual(expect.arrayContaining(['72000000', '72000001', '78000000', '78000001']));
+});
