@@ -213,7 +213,7 @@ class EtcdTikvRun {
   async #collectGarbage(): Promise<void> {
     const { clock, network, random } = this.#world;
     const deps = { clock, random: random.fork('collector'), transport: network.from('collector') };
-    await using client = await createTikvClient({ pd: this.#cluster.pdEndpoints }, deps);
+    await using client = await createTikvClient({ pd: this.#cluster.pdEndpoints, apiVersion: 'v1' }, deps);
     await client.admin.collectGarbage(await client.pd.getTimestamp());
     await client.admin.compact();
   }

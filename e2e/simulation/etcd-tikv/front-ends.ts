@@ -98,7 +98,7 @@ export class FrontEnds implements MachineProgram {
     const withBug = frontEndBugs[bug ?? ''];
     return createEtcdFrontEnd(
       {
-        tikv: { pd: this.#cluster.pdEndpoints },
+        tikv: { pd: this.#cluster.pdEndpoints, apiVersion: 'v1' },
         name,
         clientAddresses: [clientAddress(name)],
         peerAddresses: [`${name}:2380`],
