@@ -26,6 +26,7 @@ describe('locks and health', () => {
       1,
       expect.stringMatching(`degraded[^]*store ${idle.id} .* failed`),
     ]);
+    expect((await tikv('health', { onStdout: brokenPipe })).code).toBe(1);
     await cluster.stopPd(0);
     const down = await commandFor(`${url}?startTimeoutMs=100`)('health');
     expect(down).toMatchObject({ code: 1, stderr: expect.stringContaining(cluster.pdEndpoints[0]!) });
@@ -36,12 +37,12 @@ describe('gc', () => {
   test('it keeps the requested history, and names what holds it back', async () => {
     const { client, tikv } = await setUp();
     const earliest = (await client.pd.getTimestamp()) - (7_200_000n << 18n);
-    const [{ safePoint } = {}] = jsonLines((await tikv('gc --keep 2h --json')).stdout);
+    const [{ safePoint } = {}] = jsonLines((await tikv('gc --grace 0s --keep 2h --json')).stdout);
     const inForce = await client.pd.getGcSafePoint();
     expect(safePoint).toBe(String(inForce));
     expect(inForce >= earliest && inForce <= (await client.pd.getTimestamp()) - (7_200_000n << 18n)).toBe(true);
     await client.pd.updateServiceGcSafePoint({ serviceId: 'backup', safePoint: inForce + 1n, ttlSeconds: 60n });
-    expect((await tikv('gc --keep 1s --force')).stdout).toMatch(/Held back by .*backup/);
+    expect((await tikv('gc --grace 0s --keep 1s --force')).stdout).toMatch(/Held back by .*backup/);
   });
 
   test('it leaves a cluster to TiDB, and no flag overrides that while one is running', async () => {
@@ -54,7 +55,7 @@ describe('gc', () => {
     await etcd.delete('/tidb/server/info/0b5c');
     expect((await tikv('gc --keep 1h --force')).code).toBe(5);
     expect(await client.pd.getGcSafePoint()).toBe(0n);
-    expect((await tikv('gc --keep 1h --ignore-stopped-tidb')).code).toBe(0);
+    expect((await tikv('gc --grace 0s --keep 1h --ignore-stopped-tidb')).code).toBe(0);
     expect(await client.pd.getGcSafePoint()).toBeGreaterThan(0n);
   });
 });
@@ -75,6 +76,36 @@ describe('watch', () => {
     expect(first.stderr).toContain(`Continue with --after ${position}`);
     await tikv('put j/2 c');
     expect((await tikv(`watch j/2 --after ${position} --limit 1`)).stdout).toMatch(/^\d+\tput\tj\/2\tc\n$/);
+  });
+
+  test('a position continues the same watch, and is rejected for another cluster or range', async () => {
+    const [{ client, tikv }, other] = [await setUp(), await setUp({ clusterId: 77n })];
+    const start = await client.pd.getTimestamp();
+    await tikv('put j/1 a');
+    const first = await tikv(`watch --prefix j/ --after ${start} --limit 1 --checkpoints --json`);
+    const position = String(jsonLines(first.stdout).at(-1)!['position']);
+    expect(first.stderr).toContain(`use --after ${position}\n`);
+    await tikv('put j/2 b');
+    expect((await tikv(`watch --prefix j/ --after ${position} --limit 1`)).stdout).toMatch(/^\d+\tput\tj\/2\tb\n$/);
+    expect([
+      await other.tikv(`watch --prefix j/ --after ${position}`),
+      await tikv(`watch --prefix k/ --after ${position}`),
+    ]).toMatchObject([
+      { code: 2, stderr: expect.stringMatching(/^error: --after .* cluster 77/) },
+      { code: 2, stderr: expect.stringContaining('another range') },
+    ]);
+  });
+
+  test('a commit that exceeds the buffer passes without previous values, or with a larger buffer', async () => {
+    const { client, tikv } = await setUp();
+    await fill(client, 'j/', 20, 'x'.repeat(20_000));
+    const watch = `watch --prefix j/ --after ${await client.pd.getTimestamp()} --limit 20`;
+    await tikv('delete --prefix j/ --yes');
+    const full = await tikv(`${watch} --buffer 128KiB --previous`);
+    expect(full).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('a larger --buffer') });
+    for (const flags of ['--buffer 128KiB', '--buffer 128KiB --no-previous', '--buffer 1MiB --previous']) {
+      expect((await tikv(`${watch} ${flags}`)).stdout.match(/\tdelete\t/g)).toHaveLength(20);
+    }
   });
 
   test('it warns when its stream breaks', async () => {

@@ -1,21 +1,26 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { systemClock } from '@tikv-client/runtime';
 import type { Clock, TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { keyspaceApi } from '../api-v2/keyspaces.js';
-import { afterRequest, brokenPipe, commandFor, fill, jsonLines, scratchFile, setUp } from './run-command.js';
-import type { RunOptions, Setup } from './run-command.js';
+import {
+  afterRequest,
+  brokenPipe,
+  commandFor,
+  fill,
+  interruptedAfter,
+  jsonLines,
+  scratchFile,
+  setUp,
+} from './run-command.js';
+import type { Setup } from './run-command.js';
 
 /** Three blocks. */
 const keys = 2100;
 
 async function collectEverything(client: TikvClient): Promise<string | undefined> {
   return (await client.admin.collectGarbage(await client.pd.getTimestamp(), { allKeyspaces: true })).blockedBy;
-}
-
-function interruptedAfter(command: string, nth: number): RunOptions {
-  const interruption = new AbortController();
-  return { signal: interruption.signal, deps: afterRequest(command, nth, () => interruption.abort()) };
 }
 
 async function dumped(count = keys): Promise<Setup & { file: string; contents: string }> {
@@ -147,15 +152,60 @@ describe('dump', () => {
     for (const [run, flags, reason] of [
       [tikv, [], 'already exists'],
       [tikv, ['--resume', '--prefix', 'j/'], 'another range'],
+      [tikv, ['--resume', '--raw'], 'Remove --raw'],
       [tikv, ['--resume', '--at', '2020-01-01T00:00:00Z'], 'at timestamp'],
       [other.tikv, ['--resume'], 'not 77'],
     ] as const) {
       expect(await run(['dump', file, ...flags])).toMatchObject({ code: 5, stderr: expect.stringContaining(reason) });
     }
     expect(readFileSync(file)).toEqual(partial);
-    writeFileSync(file, 'my notes');
-    expect([(await tikv(['dump', file, '--resume'])).code, readFileSync(file, 'utf8')]).toEqual([6, 'my notes']);
+    for (const contents of ['my notes', partial.toString().replaceAll('\n', '\r')]) {
+      writeFileSync(file, contents);
+      expect([(await tikv(['dump', file, '--resume'])).code, readFileSync(file, 'utf8')]).toEqual([6, contents]);
+    }
     expect(await collectEverything(client)).toBeUndefined();
+  });
+
+  test('only its owner can read a new or a resumed file', async () => {
+    const { tikv, file } = await dumped(3);
+    // Windows has no permission bits for others.
+    const expected = process.platform === 'win32' ? 0o666 : 0o600;
+    expect(statSync(file).mode & 0o777).toBe(expected);
+    for (const contents of [readFileSync(file).subarray(0, -20), '']) {
+      writeFileSync(file, contents);
+      chmodSync(file, 0o644);
+      expect([(await tikv(['dump', file, '--resume'])).code, statSync(file).mode & 0o777]).toEqual([0, expected]);
+    }
+  });
+
+  test('it continues a dump of format version 1 in that version', async () => {
+    const { tikv, file, contents } = await dumped(3);
+    const { data: _data, sha256: _sha256, ...fields } = jsonLines(readFileSync(file, 'utf8'))[0]!;
+    const body = JSON.stringify({ ...fields, version: 1 }).slice(0, -1);
+    const header = `${body},"sha256":"${createHash('sha256').update(body).digest('hex')}"}\n`;
+    writeFileSync(file, header);
+    expect((await tikv(['dump', file, '--resume'])).code).toBe(0);
+    expect(readFileSync(file, 'utf8').startsWith(header)).toBe(true);
+    const target = await setUp();
+    await target.tikv(['restore', file]);
+    expect((await target.tikv('scan')).stdout).toBe(contents);
+  });
+
+  test('the output of dump and restore names the cluster, the keyspace and the range', async () => {
+    const { cluster, url, tikv } = await setUp({ apiVersion: 'v2', clusterId: 77n });
+    await keyspaceApi(cluster.pdEndpoints[0], 'POST', '', { name: 'shop' });
+    const [shop, file] = [commandFor(`${url}?keyspace=shop`), scratchFile()];
+    await shop('put order/1 paid');
+    expect((await tikv('dump -')).stderr).toContain('Source: cluster 77, keyspace DEFAULT, all keys\n');
+    expect((await tikv('get order/1')).stderr).toContain('keyspace DEFAULT');
+    expect((await tikv('delete --all')).stderr).toContain('keyspace DEFAULT');
+    const source = 'Source: cluster 77, keyspace shop, keys from order/ and before order0\n';
+    expect((await shop(['dump', file, '--prefix', 'order/'])).stdout).toContain(source);
+    expect((await tikv(['restore', file, '--check'])).stdout).toContain(source);
+    expect((await tikv(['restore', file])).stdout).toContain(`${source}Target: cluster 77, keyspace DEFAULT\n`);
+    expect(jsonLines((await tikv(['restore', file, '--resume', '--json'])).stdout)).toMatchObject([
+      { data: 'txn', clusterId: '77', keyspace: 'shop', start: 'order/', end: 'order0', targetKeyspace: 'DEFAULT' },
+    ]);
   });
 
   test('it fails, and damages nothing, if another dump takes over its file', async () => {

@@ -61,6 +61,19 @@ describe('get, put and scan', () => {
     const interruption = new AbortController();
     const onStdout = (): Promise<void> => new Promise(() => interruption.abort());
     expect((await tikv('scan', { onStdout, signal: interruption.signal })).code).toBe(130);
+    // Ctrl-C reaches the whole pipeline, so the reader may be gone first.
+    const both = new AbortController();
+    expect(
+      (
+        await tikv('scan', {
+          signal: both.signal,
+          onStdout: () => {
+            both.abort();
+            brokenPipe();
+          },
+        })
+      ).code,
+    ).toBe(130);
   });
 
   test('raw and transactional keys are separate in a keyspace, and raw keys can expire', async () => {

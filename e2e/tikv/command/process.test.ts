@@ -24,11 +24,27 @@ test('the built program pipes bytes, and handles a closed pipe and SIGINT', asyn
   scan.child.stdout.destroy();
   expect((await buffer(get.child.stdout)).equals(value)).toBe(true);
   expect([await text(scan.child.stderr), await scan.code]).toEqual(['', 0]);
-  // Its output is never read, so the dump stalls on the full pipe.
-  await once(dump.child.stdout, 'readable');
-  dump.child.kill('SIGINT');
+  // Their output is never read, so the dumps stall on the full pipe.
+  const hungUp = start('dump', '-');
+  await Promise.all([once(dump.child.stdout, 'readable'), once(hungUp.child.stdout, 'readable')]);
+  expect(await client.admin.holds()).toHaveLength(2);
   // Windows terminates a process without running its handlers.
-  expect(await dump.code).toBe(process.platform === 'win32' ? null : 130);
+  const isWindows = process.platform === 'win32';
+  dump.child.kill('SIGINT');
+  hungUp.child.stderr.destroy();
+  hungUp.child.kill(isWindows ? 'SIGTERM' : 'SIGHUP');
+  expect([await dump.code, await hungUp.code]).toEqual(isWindows ? [null, null] : [130, 130]);
+  expect(await client.admin.holds()).toHaveLength(isWindows ? 2 : 0);
+});
+
+test('the largest value prints with a heap of 128 MiB', async () => {
+  const { client, url } = await setUp();
+  const length = 8 * 2 ** 20 - 256;
+  await client.runTransaction((txn) => Promise.resolve(txn.put('a', new Uint8Array(length))));
+  const child = spawn(process.execPath, ['--max-old-space-size=128', program, 'get', 'a', '--url', url]);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const [stdout, [code]] = await Promise.all([buffer(child.stdout), once(child, 'close')]);
+  expect([code, stdout.length]).toEqual([0, String.raw`\x00`.length * length + 1]);
 });
 
 test('a redirected result that does not fit on the disk is a failure', async () => {

@@ -115,6 +115,12 @@ export function afterRequest(command: string, nth: number, action: () => unknown
   return { interceptors: [interceptor] };
 }
 
+/** Options that interrupt the command after the nth request of a command has been served. */
+export function interruptedAfter(command: string, nth: number): RunOptions {
+  const interruption = new AbortController();
+  return { signal: interruption.signal, deps: afterRequest(command, nth, () => interruption.abort()) };
+}
+
 export function brokenPipe(): never {
   throw Object.assign(new Error('write EPIPE'), { code: 'EPIPE' });
 }

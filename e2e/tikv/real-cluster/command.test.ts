@@ -39,3 +39,46 @@ test('the tikv command does not write transactional keys in a cluster of raw key
   expect((await tikv(['put', key, 'c'])).code).toBe(5);
   expect((await tikv(['get', key, '--raw'])).stdout).toBe('b\n');
 });
+
+test.each(['v1', 'v2'] as const)(
+  'the tikv command dumps and restores empty values under API %s',
+  async (apiVersion) => {
+    const cluster = await clusterUnderTest({ apiVersion });
+    const tikv = commandFor(`tikv://${cluster.pdEndpoints.join(',')}`);
+    const [range, file] = [['--prefix', cluster.prefix], scratchFile()];
+    await tikv(['put', cluster.key('empty'), '']);
+    await tikv(['put', cluster.key('full'), 'x']);
+    expect((await tikv(['dump', file, ...range])).stdout).toMatch(/^Dumped 2 keys/);
+    await tikv(['delete', ...range, '--yes']);
+    expect((await tikv(['get', cluster.key('empty')])).code).toBe(3);
+    expect(jsonLines((await tikv(['restore', file, '--json'])).stdout)).toMatchObject([{ keys: 2, written: 2 }]);
+    expect(await tikv(['get', cluster.key('empty')])).toMatchObject({ code: 0, stdout: '\n' });
+    expect((await tikv(['scan', ...range])).stdout).toBe(`${cluster.key('empty')}\t\n${cluster.key('full')}\tx\n`);
+    expect(jsonLines((await tikv(['restore', file, '--resume', '--json'])).stdout)).toMatchObject([{ written: 0 }]);
+    expect((await tikv(['dump', scratchFile(), ...range, '--raw'])).code).toBe(5);
+  },
+);
+
+test.each(['v1ttl', 'v2'] as const)(
+  'the tikv command dumps and restores raw keys with their TTLs under API %s',
+  async (apiVersion) => {
+    const cluster = await clusterUnderTest({ data: 'raw', apiVersion });
+    const client = await cluster.connect();
+    const tikv = commandFor(`tikv://${cluster.pdEndpoints.join(',')}`);
+    const [range, file] = [['--raw', '--prefix', cluster.prefix], scratchFile()];
+    const pairs = [
+      { key: cluster.key('day'), value: 'a', ttlSeconds: 86_400 },
+      { key: cluster.key('empty'), value: '', ttlSeconds: 3600 },
+      { key: cluster.key('forever'), value: 'b', ttlSeconds: 0 },
+    ];
+    await client.raw.batchPut(pairs);
+    const contents = (await tikv(['scan', ...range])).stdout;
+    expect((await tikv(['dump', file, ...range])).stdout).toMatch(/^Dumped 3 raw keys/);
+    expect((await tikv(['delete', ...range, '--yes'])).stdout).toBe('Deleted 3 keys\n');
+    expect(jsonLines((await tikv(['restore', file, '--json'])).stdout)).toMatchObject([{ written: 3, expired: 0 }]);
+    expect((await tikv(['scan', ...range])).stdout).toBe(contents);
+    const ttls = await Promise.all(pairs.map(async ({ key }) => Number(await client.raw.getKeyTtl(key))));
+    // Within 500 seconds.
+    expect(ttls).toEqual([expect.closeTo(86_400, -3), expect.closeTo(3600, -3), 0]);
+  },
+);

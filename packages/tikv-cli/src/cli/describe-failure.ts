@@ -1,6 +1,6 @@
 import { getSystemErrorMap } from 'node:util';
 import { ConfigError, InvalidArgumentError, TikvError, TooLargeError, UndeterminedError } from 'tikv-client';
-import { CommandError } from '../command-error.js';
+import { CommandError, messageOf } from '../command-error.js';
 import type { FailureKind } from '../command-error.js';
 
 export interface Failure {
@@ -12,7 +12,7 @@ export interface Failure {
 
 /** Classifies what a command threw. An undetermined write is reported as such even if an interruption caused it. */
 export function describeFailure(error: unknown, isInterrupted: boolean): Failure {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   if (error instanceof UndeterminedError || (error instanceof CommandError && error.kind === 'undetermined')) {
     const outcome = 'the outcome is undetermined: the write may have been applied, or may still be';
     return { kind: 'undetermined', message: `${outcome}. Cause: ${message}`, code: 'UNDETERMINED' };

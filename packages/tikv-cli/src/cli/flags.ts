@@ -18,9 +18,9 @@ export function flag(syntax: string, help: string, parse?: (text: string) => unk
 }
 
 /** Defines a flag that cannot be repeated. If the last one won, a dump with two prefixes would silently lack the first. */
-function singleFlag(syntax: string, help: string): Option {
+export function singleFlag(syntax: string, help: string): Option {
   return new Option(syntax, help).argParser((text, previous: string | undefined) => {
-    if (previous !== undefined) throw new InvalidArgumentError('The flag is given twice. Run one command per range.');
+    if (previous !== undefined) throw new InvalidArgumentError('The flag is given twice. Run one command for each.');
     return text;
   });
 }

@@ -2,14 +2,25 @@ import { Command } from 'commander';
 import type { Option, OutputConfiguration } from 'commander';
 import { dump } from '../commands/dump.js';
 import { gc } from '../commands/gc.js';
+import { holds } from '../commands/holds.js';
 import { health, locks } from '../commands/inspect.js';
 import { get, scan, terminalScanLimit } from '../commands/read.js';
 import { restore } from '../commands/restore.js';
 import { watch } from '../commands/watch.js';
 import { put, remove } from '../commands/write.js';
 import type { CommonFlags, Context } from '../context/context.js';
-import { parseCount, parseDuration, parseTimestamp } from '../format/quantities.js';
-import { atFlag, commonFlags, flag, forceFlag, formatFlags, keyFormatFlag, rangeFlags, rawFlag } from './flags.js';
+import { parseCount, parseDuration, parseFeedStart, parseSize } from '../format/quantities.js';
+import {
+  atFlag,
+  commonFlags,
+  flag,
+  forceFlag,
+  formatFlags,
+  keyFormatFlag,
+  rangeFlags,
+  rawFlag,
+  singleFlag,
+} from './flags.js';
 
 /** A parsed command line. */
 export interface Invocation {
@@ -40,7 +51,7 @@ Exit codes:
   0    Success
   1    The command failed, or the cluster is not healthy
   2    Usage or configuration error
-  3    The key was not found
+  3    The key or the hold was not found
   4    The outcome of a write is undetermined: it may have been applied
   5    A safety check stopped the command
   6    The dump is damaged, truncated or of a newer version
@@ -165,13 +176,22 @@ function keyCommands(): Definition[] {
       args: { '[key]': 'A single key to watch' },
       flags: [
         flag(
-          '--after <time>',
-          'Start after a PD timestamp, or a time such as 2026-01-31T12:00:00Z (default: now)',
-          parseTimestamp,
+          '--after <position>',
+          'Start after the position of an earlier watch, a PD timestamp, or a time such as 2026-01-31T12:00:00Z (default: now)',
+          parseFeedStart,
         ),
         flag('--limit <n>', 'Exit after the batch that contains the nth change (default: never)', parseCount),
         flag('--previous', 'Also print the value that each change replaced'),
-        flag('--checkpoints', 'After each batch, print a timestamp from which --after continues without a gap'),
+        flag('--no-previous', 'Neither print nor buffer replaced values (default)'),
+        flag(
+          '--buffer <size>',
+          'Keep this much of unprinted changes in memory. The largest transaction must fit',
+          parseSize,
+        ).default(64 * 2 ** 20, '64MiB'),
+        flag(
+          '--checkpoints',
+          'After each batch, print a timestamp from which --after continues without a gap. With --json, also a position',
+        ),
         flag('--raw', 'Watch raw keys instead of transactional keys (API v2 only)'),
         ...rangeFlags('default: all keys'),
         ...formatFlags(),
@@ -219,12 +239,28 @@ function clusterCommands(): Definition[] {
           'Keep this much history, such as 1h or 7d (required)',
           parseDuration,
         ).makeOptionMandatory(),
+        flag(
+          '--grace <duration>',
+          'Wait this long between announcing the safe point and applying it. Use 0s only if nothing is reading',
+          (text) => (text === '0s' ? 0 : parseDuration(text)),
+        ).default(100_000, '100s'),
         flag('--all-keyspaces', 'Also advance the safe points of other keyspaces that have their own'),
         flag('--force', 'Allow keeping less than 10m of history, which can abort running transactions'),
         flag('--ignore-stopped-tidb', 'Collect although TiDB has used the cluster, provided that none is running'),
       ],
       examples: ['tikv gc --keep 1h'],
       run: (context, command) => gc(context, command.opts()),
+    },
+    {
+      name: 'holds',
+      group,
+      summary: 'List or remove the holds on garbage collection',
+      details: 'It covers the service safe points and GC barriers of all keyspaces, oldest first.',
+      flags: [
+        singleFlag('--remove <id>', 'Remove the hold with this id. Its owner may lose the history that it needs'),
+      ],
+      examples: ['tikv holds', 'tikv holds --remove change-feed-search-index'],
+      run: (context, command) => holds(context, command.opts()),
     },
   ];
 }
@@ -235,17 +271,25 @@ function dumpCommands(): Definition[] {
     {
       name: 'dump',
       group,
-      summary: 'Save a range of transactional keys at one timestamp',
-      details: 'It never overwrites a file.',
+      summary: 'Save a range of keys to a file',
+      details: 'Transactional keys are saved as of one timestamp. It never overwrites a file.',
       args: { '<file>': 'The file to create, or - for standard output' },
       flags: [
         flag('--resume', 'Continue an interrupted dump in the file, or start one if the file does not exist'),
+        flag('--raw', 'Save raw keys with their TTLs instead of transactional keys. This is not a snapshot'),
         atFlag('Save'),
         flag(
           '--keep-snapshot <duration>',
           'Hold back garbage collection for this long after an interruption, so that the dump can be resumed',
           parseDuration,
-        ).default(3_600_000, '1h'),
+        )
+          .default(3_600_000, '1h')
+          .conflicts('raw'),
+        flag(
+          '--hold-for <duration>',
+          'Hold back garbage collection for this long after the dump is complete, so that a watch can start at its timestamp',
+          parseDuration,
+        ).conflicts('raw'),
         ...rangeFlags('default: all keys'),
         keyFormatFlag(),
       ],
@@ -263,7 +307,9 @@ function dumpCommands(): Definition[] {
         flag('--check', 'Only verify the dump. No cluster is needed').conflicts(['resume', 'overwrite', 'force']),
         flag('--resume', 'Continue an interrupted restore, after checking that the range holds only its keys'),
         flag('--overwrite', 'Replace existing values. Keys that the dump lacks are kept').conflicts('resume'),
+        flag('--raw', 'Fail unless the dump holds raw keys (default: restore the kind that it holds)'),
         forceFlag(),
+        keyFormatFlag(),
       ],
       examples: ['tikv restore users.dump', 'tikv restore users.dump --check'],
       run: (context, command) => restore(context, command.args[0]!, command.opts()),

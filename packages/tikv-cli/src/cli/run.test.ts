@@ -50,7 +50,11 @@ test.each([
   [['gc'], "'--keep <duration>' not specified"],
   [['dump', '-', '--resume'], 'needs a file'],
   [['dump', 'f', '--prefix', 'a', '--prefix', 'b'], 'given twice'],
-  [['dump', 'f', '--raw'], 'unknown option'],
+  [['dump', 'f', '--raw', '--at', '2026-01-31T12:00Z'], 'cannot be used with'],
+  [['dump', 'f', '--raw', '--hold-for', '1h'], 'cannot be used with'],
+  [['watch', 'a', '--buffer', '256'], 'such as 256MiB'],
+  [['watch', 'a', '--after', '1769860800'], 'not Unix time'],
+  [['holds', '--remove', 'a', '--remove', 'b'], 'given twice'],
   [['restore', 'f', '--resume', '--overwrite'], 'cannot be used with'],
 ])('%j is a usage error', async (args, message) => {
   expect(await tikv(args)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining(message) });

@@ -1,177 +1,176 @@
-import { equalBytes, nextKey } from '@tikv-client/codec';
+import { createHash } from 'node:crypto';
+import { resolve } from 'node:path';
+import { equalBytes } from '@tikv-client/codec';
 import { TxnAbortedByGcError } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
-import { CommandError } from '../command-error.js';
+import { CommandError, messageOf } from '../command-error.js';
 import type { Context } from '../context/context.js';
-import { inBlocks } from '../dump/blocks.js';
-import { assertAbsent, findResumePoint, openDumpFile } from '../dump/dump-file.js';
-import type { DumpSink, ResumePoint } from '../dump/dump-file.js';
-import { encodeLine, startOfDump } from '../dump/dump-format.js';
-import type { DumpHeader, DumpPosition, DumpRecord } from '../dump/dump-format.js';
-import { isNamedPipe, openPipeSink } from '../dump/named-pipe.js';
-import { SnapshotProtection } from '../dump/protect-snapshot.js';
-import { describeContents, summaryOf } from '../dump/summary.js';
-import { escapeMessage } from '../format/escape.js';
-import { formatCount, formatSize, formatTimestamp } from '../format/quantities.js';
+import { SnapshotHold } from '../context/snapshot-hold.js';
+import { assertAbsent, findResumePoint } from '../dump/dump-file.js';
+import type { DumpHeader, DumpPosition } from '../dump/dump-format.js';
+import { isNamedPipe } from '../dump/named-pipe.js';
+import { describeContents, describeSource, summaryOf } from '../dump/summary.js';
+import { writeDump } from '../dump/write-dump.js';
+import type { Destination } from '../dump/write-dump.js';
+import { escapeMessage, toJson } from '../format/escape.js';
+import { describePlace, placeOf } from '../format/place.js';
+import { formatDuration, formatTimestamp } from '../format/quantities.js';
 import { allKeys, parseRange } from '../format/range.js';
 import type { Range, RangeFlags } from '../format/range.js';
+import { holdsKind } from '../guard/data-kind.js';
 
 export interface DumpFlags extends RangeFlags {
+  readonly raw?: boolean;
   readonly at?: bigint;
   readonly resume?: boolean;
   /** Milliseconds. */
   readonly keepSnapshot: number;
+  /** Milliseconds. */
+  readonly holdFor?: number;
 }
 
-/** Writes a range at one timestamp to a file or a named pipe, or to stdout if `name` is `-`. */
+const kindNames = { raw: 'raw', txn: 'transactional' } as const;
+
+/** Writes a range to a file or a named pipe, or to stdout if `name` is `-`. */
 export async function dump(context: Context, name: string, flags: DumpFlags): Promise<void> {
-  const { print } = context;
+  const { formats, print } = context;
+  const range = parseRange(flags, formats);
+  const destination = await findDestination(context, name, flags);
+  const { path, isPipe, resume } = destination;
+  const client = await context.connect();
+  const begun = resume?.position.header;
+  if (begun !== undefined) checkSameDump(path, begun, client, range, flags);
+  const header = begun ?? (await newHeader(context, client, range ?? allKeys, flags));
+  const hold =
+    header.data === 'raw'
+      ? undefined
+      : new SnapshotHold(client, context, {
+          id: holdId(context, header, destination),
+          timestamp: header.timestamp,
+          ttlMs: flags.keepSnapshot,
+        });
+  let position: DumpPosition;
+  if (resume?.position.isComplete === true) {
+    print.note(`${path} is already complete`);
+    position = resume.position;
+  } else {
+    position = await writeHeld(context, header, destination, hold, flags);
+  }
+  const lines = [
+    `Dumped ${describeContents(position)}${isPipe ? '' : ` to ${escapeMessage(path)}`}`,
+    describeSource(position, formats),
+  ];
+  const kept = await finishHold(context, hold, flags);
+  if (kept !== undefined) lines.push(`The hold ${kept} keeps the later history for ${formatDuration(flags.holdFor!)}`);
+  if (isPipe) return print.note(lines.join('\n'));
+  await print.result(
+    () => lines.join('\n'),
+    () => ({ file: path, ...summaryOf(position, formats), hold: kept }),
+  );
+}
+
+async function findDestination(context: Context, name: string, flags: DumpFlags): Promise<Destination> {
   const path = name === '/dev/stdout' ? '-' : name;
   const isPipe = path === '-' || (await isNamedPipe(context, path));
-  const range = parseRange(flags, context.formats);
   if (isPipe && flags.resume === true) throw new CommandError('usage', '--resume needs a file, not stdout or a pipe');
   if (path === '-' && context.io.stdout.isTerminal === true) {
     throw new CommandError('usage', 'stdout is a terminal: redirect it, or name a file');
   }
   const resume = flags.resume === true ? await findResumePoint(context, path) : undefined;
-  // With --at, the dump in the file can have the same protection, which a later failure would remove.
+  // With --at, the dump in the file can have the same hold, which a later failure would remove.
   if (!isPipe && resume === undefined) await assertAbsent(context, path);
-  const client = await context.connect();
-  const begun = resume?.position.header;
-  if (begun !== undefined) checkSameDump(path, begun, client, range, flags.at);
-  let position = resume?.position ?? startOfDump;
-  if (position.isComplete) {
-    print.note(`${path} is already complete`);
-  } else {
-    const header = begun ?? (await newHeader(context, client, range ?? allKeys, flags.at));
-    position = await writeProtected(context, client, header, { path, isPipe, resume, keepMs: flags.keepSnapshot });
+  return { path, isPipe, resume };
+}
+
+async function newHeader(context: Context, client: TikvClient, range: Range, flags: DumpFlags): Promise<DumpHeader> {
+  const { call, print } = context;
+  const [data, other] = flags.raw === true ? (['raw', 'txn'] as const) : (['txn', 'raw'] as const);
+  const timestamp =
+    data === 'raw'
+      ? await client.pd.getTimestamp(call)
+      : (await client.snapshot({ ...call, timestamp: flags.at })).timestamp;
+  const place = placeOf(client);
+  if (await holdsKind(client, other, range, call)) {
+    const advice = data === 'raw' ? 'Remove --raw to dump them' : 'Add --raw to dump them';
+    if (!(await holdsKind(client, data, range, call, timestamp))) {
+      const found = `in ${describePlace(place)}, the range holds only ${kindNames[other]} keys`;
+      throw new CommandError('unsafe', `nothing was dumped: ${found}. ${advice}`);
+    }
+    print.warn(`the range also holds ${kindNames[other]} keys, which this dump leaves out. ${advice}`);
   }
-  const summary = `Dumped ${describeContents(position)}`;
-  if (isPipe) return print.note(summary);
-  await print.result(
-    () => `${summary} to ${escapeMessage(path)}`,
-    () => ({ file: path, ...summaryOf(position) }),
-  );
+  return { data, ...place, apiVersion: client.apiVersion, timestamp, ...range };
 }
 
-async function newHeader(context: Context, client: TikvClient, range: Range, at?: bigint): Promise<DumpHeader> {
-  const { timestamp } = await client.snapshot({ ...context.call, timestamp: at });
-  const { clusterId, apiVersion, keyspace } = client;
-  return { clusterId, apiVersion, keyspace: keyspace?.name ?? null, timestamp, ...range };
-}
-
-function checkSameDump(path: string, header: DumpHeader, client: TikvClient, range?: Range, at?: bigint): void {
+function checkSameDump(
+  path: string,
+  header: DumpHeader,
+  client: TikvClient,
+  range: Range | undefined,
+  { at, raw = false }: DumpFlags,
+): void {
   const reject = (difference: string): never => {
     throw new CommandError('unsafe', `cannot resume ${path}: it is a dump ${difference}`);
   };
   if (header.clusterId !== client.clusterId) reject(`of cluster ${header.clusterId}, not ${client.clusterId}`);
-  if (header.keyspace !== (client.keyspace?.name ?? null)) reject(`of another keyspace (${header.keyspace ?? 'none'})`);
+  if (header.keyspace !== placeOf(client).keyspace) reject(`of another keyspace (${header.keyspace ?? 'none'})`);
+  if ((header.data === 'raw') !== raw) reject(`of ${kindNames[header.data]} keys. ${raw ? 'Remove' : 'Add'} --raw`);
   if (at !== undefined && at !== header.timestamp) reject(`at timestamp ${header.timestamp}, not ${at}`);
   if (range !== undefined && !(equalBytes(range.start, header.start) && equalBytes(range.end, header.end))) {
     reject('of another range. Leave out the range flags to continue it');
   }
 }
 
-interface Destination {
-  readonly path: string;
-  readonly isPipe: boolean;
-  readonly resume: ResumePoint | undefined;
-  readonly keepMs: number;
+/** A resumed dump takes over the hold of its first run. Dumps of one snapshot to different destinations have a hold each. */
+function holdId(context: Context, { timestamp, start, end }: DumpHeader, { path, isPipe }: Destination): string {
+  const owner = isPipe ? context.randomId() : toJson([resolve(path), [...start], [...end]]);
+  return `tikv-dump-${timestamp}-${createHash('sha256').update(owner).digest('hex').substring(0, 8)}`;
 }
 
-async function writeProtected(
+/** Writes the dump under its hold. After a failure the hold stays only if the dump can be resumed. */
+async function writeHeld(
   context: Context,
-  client: TikvClient,
   header: DumpHeader,
-  { path, isPipe, resume, keepMs }: Destination,
+  destination: Destination,
+  hold: SnapshotHold | undefined,
+  { keepSnapshot }: DumpFlags,
 ): Promise<DumpPosition> {
-  const { print } = context;
-  const protection = new SnapshotProtection(client, context, header, keepMs);
-  let isResumable = resume?.position.header !== undefined;
-  let sink: DumpSink | undefined;
+  let isResumable = destination.resume?.position.header !== undefined;
   try {
-    await checkNotCollected(context, client, header);
-    await protection.start();
-    sink = isPipe ? await pipeSink(context, path) : await openDumpFile(context, path, resume);
-    if (resume !== undefined && isResumable) {
-      const discarded =
-        resume.discardedBytes === 0 ? '' : `; discarded ${formatSize(resume.discardedBytes)} after them`;
-      print.note(`Resuming after ${formatCount(resume.position.keys, 'verified key')}${discarded}`);
-    }
-    isResumable = !isPipe;
-    const position = await writeRecords(context, client, header, resume?.position ?? startOfDump, sink);
-    isResumable = false;
-    return position;
+    await hold?.start();
+    return await writeDump(context, header, destination, () => (isResumable = !destination.isPipe));
   } catch (error) {
-    if (error instanceof TxnAbortedByGcError) {
-      isResumable = false;
-      const passed = `garbage collection has passed the dump's timestamp ${formatTimestamp(header.timestamp)}`;
-      throw new CommandError('failed', `${passed}, so it cannot be completed. Start a new dump`, { cause: error });
+    if (isResumable && !(error instanceof TxnAbortedByGcError)) {
+      const kept = await hold?.keepFor(keepSnapshot).then(
+        () => `. Its snapshot is protected from garbage collection for ${formatDuration(keepSnapshot)}`,
+        (cause: unknown) => `. The protection of its snapshot could not be renewed: ${messageOf(cause)}`,
+      );
+      context.print.warn(
+        `${destination.path} is incomplete. Repeat the command with --resume to continue${kept ?? ''}`,
+      );
+      throw error;
     }
-    if (isResumable) {
-      const kept = `Its snapshot is protected from garbage collection for about ${formatCount(Math.ceil(keepMs / 60_000), 'minute')}`;
-      print.warn(`${path} is incomplete. Repeat the command with --resume to continue. ${kept}`);
-    }
-    throw error;
-  } finally {
-    await (isResumable ? protection.stop() : protection.release());
-    await sink?.close();
+    await hold?.release();
+    if (!(error instanceof TxnAbortedByGcError)) throw error;
+    const passed = `garbage collection has passed the dump's timestamp ${formatTimestamp(header.timestamp)}`;
+    throw new CommandError('failed', `${passed}, so it cannot be completed. Start a new dump`, { cause: error });
   }
 }
 
-async function writeRecords(
-  context: Context,
-  client: TikvClient,
-  header: DumpHeader,
-  from: DumpPosition,
-  sink: DumpSink,
-): Promise<DumpPosition> {
-  const { call, print } = context;
-  let position = from;
-  const append = async (record: DumpRecord): Promise<void> => {
-    const encoded = encodeLine(position, record);
-    await sink.write(encoded.line);
-    position = encoded.position;
-  };
-  if (position.header === undefined) {
-    await append({ kind: 'header', header });
-    // After a power failure, a file with a damaged header could not be told from another program's file.
-    await sink.sync();
+/** Releases the hold of a complete dump, or keeps it for `--hold-for` and returns its name. */
+async function finishHold(
+  { call }: Context,
+  hold: SnapshotHold | undefined,
+  { holdFor }: DumpFlags,
+): Promise<string | undefined> {
+  if (hold === undefined || holdFor === undefined) {
+    await hold?.release();
+    return undefined;
   }
-  const { timestamp } = header;
-  const snapshot = await client.snapshot({ ...call, timestamp, cache: false, notFillCache: true });
-  const start = position.lastKey === undefined ? header.start : nextKey(position.lastKey);
-  for await (const pairs of inBlocks(snapshot.scanIterator({ start, end: header.end }, call))) {
-    context.signal.throwIfAborted();
-    await append({ kind: 'block', pairs });
-    print.progress(() => `Dumping: ${formatCount(position.keys, 'key')}, ${formatSize(position.bytes)}`);
+  try {
+    await hold.keepFor(holdFor, call);
+    return hold.name;
+  } catch (error) {
+    const problem = `the dump is complete, but the history after it is not held: ${messageOf(error)}`;
+    throw new CommandError('failed', problem, { cause: error });
   }
-  // Reads notice a moved safe point late. If the protection had lapsed, versions may be missing without any error.
-  await checkNotCollected(context, client, header);
-  await append({ kind: 'end' });
-  await sink.sync();
-  return position;
-}
-
-/** Opening a snapshot at a given timestamp fetches the current safe point. */
-async function checkNotCollected(context: Context, client: TikvClient, { timestamp }: DumpHeader): Promise<void> {
-  await client.snapshot({ ...context.call, timestamp });
-}
-
-async function pipeSink(context: Context, path: string): Promise<DumpSink> {
-  const sink = path === '-' ? stdoutSink(context) : await openPipeSink(path, context);
-  return {
-    ...sink,
-    write: async (line) =>
-      sink.write(line).catch((error: NodeJS.ErrnoException) => {
-        // A scan may be cut short by `head`. A dump that is cut short has failed.
-        if (error.code !== 'EPIPE') throw error;
-        const name = path === '-' ? 'stdout' : path;
-        throw new CommandError('failed', `${name} was closed before the dump was complete`, { cause: error });
-      }),
-  };
-}
-
-function stdoutSink({ print }: Context): DumpSink {
-  return { write: async (line) => print.write(line), sync: () => Promise.resolve(), close: () => Promise.resolve() };
 }

@@ -2,11 +2,13 @@ import { logicalBits } from '@tikv-client/codec';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import { escapeMessage } from '../format/escape.js';
-import { formatCount, formatTimestamp } from '../format/quantities.js';
+import { formatCount, formatDuration, formatTimestamp } from '../format/quantities.js';
 
 export interface GcFlags {
   /** Milliseconds. */
   readonly keep: number;
+  /** Milliseconds. */
+  readonly grace: number;
   readonly force?: boolean;
   readonly ignoreStoppedTidb?: boolean;
   readonly allKeyspaces?: boolean;
@@ -34,8 +36,9 @@ export async function gc(context: Context, flags: GcFlags): Promise<void> {
   }
   const target = (await client.pd.getTimestamp(call)) - (BigInt(flags.keep) << BigInt(logicalBits));
   if (target <= 0n) throw new CommandError('usage', '--keep reaches back before 1970');
-  print.note(`Resolving locks older than ${formatTimestamp(target)}`);
-  const result = await client.admin.collectGarbage(target, options);
+  const wait = flags.grace === 0 ? '' : `, after ${formatDuration(flags.grace)} for readers to learn the safe point`;
+  print.note(`Resolving locks older than ${formatTimestamp(target)}${wait}`);
+  const result = await client.admin.collectGarbage(target, { ...options, graceMs: flags.grace });
   const { safePoint, locks, regions, blockedBy } = result;
   await print.result(
     () =>

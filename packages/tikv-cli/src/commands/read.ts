@@ -1,9 +1,14 @@
+import { TxnAbortedByGcError } from 'tikv-client';
 import type { RawClient, Snapshot } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
+import { StdoutClosedError } from '../context/printer.js';
+import { SnapshotHold } from '../context/snapshot-hold.js';
 import { joinFields } from '../format/long-text.js';
 import { allKeys, parseRange } from '../format/range.js';
 import type { RangeFlags } from '../format/range.js';
+
+type Reader = RawClient | Snapshot;
 
 interface ReadFlags {
   readonly raw?: boolean;
@@ -22,6 +27,10 @@ export interface ScanFlags extends ReadFlags, RangeFlags {
 
 /** A scan that prints to a terminal stops after this many keys, unless it has a limit. */
 export const terminalScanLimit = 100;
+/** A read that finishes within this time writes nothing to PD. */
+const holdDelayMs = 10_000;
+/** A scan that is forgotten in a pager stops holding back garbage collection after a day, as the client's reads do. */
+const holdLimits = { ttlMs: 600_000, maxAgeMs: 86_400_000 };
 
 /** Prints the value of one key. */
 export async function get(context: Context, keyText: string, flags: GetFlags): Promise<void> {
@@ -30,8 +39,12 @@ export async function get(context: Context, keyText: string, flags: GetFlags): P
   if (flags.binary === true && context.io.stdout.isTerminal === true) {
     throw new CommandError('usage', '--binary does not write to a terminal: redirect stdout');
   }
-  const value = await (await readerOf(context, flags)).get(key, call);
-  if (value === undefined) throw new CommandError('notFound', `key not found: ${formats.keyText(key)}`);
+  const value = await read(context, flags, async (reader) => reader.get(key, call));
+  if (value === undefined) {
+    const { keyspace } = await context.connect();
+    const where = keyspace === undefined ? '' : ` (keyspace ${keyspace.name})`;
+    throw new CommandError('notFound', `key not found: ${formats.keyText(key)}${where}`);
+  }
   if (flags.binary === true) return print.write(value);
   await print.result(
     () => formats.valueText(value),
@@ -46,25 +59,45 @@ export async function scan(context: Context, flags: ScanFlags): Promise<void> {
   const isCapped = flags.limit === undefined && context.io.stdout.isTerminal === true;
   const keyOnly = flags.keysOnly === true;
   const options = { ...call, keyOnly, limit: isCapped ? terminalScanLimit + 1 : flags.limit };
-  const reader = await readerOf(context, flags);
-  let count = 0;
-  for await (const { key, value } of reader[flags.reverse === true ? 'reverseScanIterator' : 'scanIterator'](
-    range,
-    options,
-  )) {
-    if (isCapped && count === terminalScanLimit) {
-      await print.flush();
-      return print.warn(`stopped after ${terminalScanLimit} keys. Set --limit, or pipe the output, to see more`);
+  const printAll = async (reader: Reader): Promise<void> => {
+    let count = 0;
+    const pairs = reader[flags.reverse === true ? 'reverseScanIterator' : 'scanIterator'](range, options);
+    for await (const { key, value } of pairs) {
+      if (isCapped && count === terminalScanLimit) {
+        await print.flush();
+        return print.warn(`stopped after ${terminalScanLimit} keys. Set --limit, or pipe the output, to see more`);
+      }
+      count += 1;
+      await print.result(
+        () => (keyOnly ? formats.keyText(key) : joinFields(formats.keyText(key), formats.valueText(value))),
+        () => ({ ...formats.keyJson('key', key), ...(keyOnly ? {} : formats.valueJson('value', value)) }),
+      );
     }
-    count += 1;
-    await print.result(
-      () => (keyOnly ? formats.keyText(key) : joinFields(formats.keyText(key), formats.valueText(value))),
-      () => ({ ...formats.keyJson('key', key), ...(keyOnly ? {} : formats.valueJson('value', value)) }),
-    );
-  }
+  };
+  await read(context, flags, printAll).catch((error: unknown) => {
+    if (error instanceof TxnAbortedByGcError) print.warn('keys may be missing anywhere in the output. Repeat the scan');
+    throw error;
+  });
 }
 
-async function readerOf(context: Context, { raw, at }: ReadFlags): Promise<RawClient | Snapshot> {
+/** Runs `use` on raw keys or on a snapshot. It rejects with `TxnAbortedByGcError` unless the snapshot was intact to the end. */
+async function read<T>(context: Context, { raw, at }: ReadFlags, use: (reader: Reader) => Promise<T>): Promise<T> {
+  const { call } = context;
   const client = await context.connect();
-  return raw === true ? client.raw : client.snapshot({ ...context.call, timestamp: at, cache: false });
+  if (raw === true) return use(client.raw);
+  const snapshot = await client.snapshot({ ...call, timestamp: at, cache: false });
+  const { timestamp } = snapshot;
+  const hold = new SnapshotHold(client, context, { id: `tikv-scan-${context.randomId()}`, timestamp, ...holdLimits });
+  hold.startAfter(holdDelayMs);
+  try {
+    const result = await use(snapshot);
+    await client.admin.checkHistory(timestamp, call);
+    return result;
+  } catch (error) {
+    // A closed pipe counts as success, so the part that its reader took must have no gaps either.
+    if (error instanceof StdoutClosedError) await client.admin.checkHistory(timestamp, call);
+    throw error;
+  } finally {
+    await hold.release();
+  }
 }

@@ -1,52 +1,63 @@
 import { TextFileError, transcodeToUtf8 } from '@tikv-client/text-file';
-import type { TxnPair } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
-import { scanCurrent } from '../context/scan-current.js';
 import { startOfDump } from '../dump/dump-format.js';
-import type { DumpHeader, DumpPosition } from '../dump/dump-format.js';
+import type { DumpPosition } from '../dump/dump-format.js';
 import { openSource } from '../dump/named-pipe.js';
 import { readDump } from '../dump/read-dump.js';
 import type { DumpEntry } from '../dump/read-dump.js';
-import { RemainingPairs } from '../dump/remaining-pairs.js';
-import { describeContents, summaryOf } from '../dump/summary.js';
-import { escapeBytes, escapeMessage } from '../format/escape.js';
+import { RestoreTarget } from '../dump/restore-target.js';
+import type { TargetFlags } from '../dump/restore-target.js';
+import { describeContents, describeSource, summaryOf } from '../dump/summary.js';
+import { escapeMessage } from '../format/escape.js';
+import { describePlace, placeOf } from '../format/place.js';
 import { formatCount, formatSize } from '../format/quantities.js';
-import { connectForWrite } from '../guard/check-write.js';
 
-export interface RestoreFlags {
+export interface RestoreFlags extends TargetFlags {
   readonly check?: boolean;
-  readonly resume?: boolean;
-  readonly overwrite?: boolean;
-  readonly force?: boolean;
+  readonly raw?: boolean;
 }
 
-/** Verifies a dump and writes its pairs, one transaction per block. */
+/** Verifies a dump and writes its pairs, one block after another. */
 export async function restore(context: Context, name: string, flags: RestoreFlags): Promise<void> {
+  const { formats, print } = context;
   const path = name === '/dev/stdin' ? '-' : name;
   if (flags.check === true) {
-    const position = await verify(context, path);
-    return context.print.result(
-      () => `${escapeMessage(nameOf(path))} is complete and intact: ${describeContents(position)}`,
-      () => ({ file: path, ...summaryOf(position) }),
+    const position = await verify(context, path, flags);
+    const verdict = `${escapeMessage(nameOf(path))} is complete and intact: ${describeContents(position)}`;
+    return print.result(
+      () => `${verdict}\n${describeSource(position, formats)}`,
+      () => ({ file: path, ...summaryOf(position, formats) }),
     );
   }
   // A pipe can be read only once. Its blocks are still verified before they are written.
   const canReread = path !== '-' && (await context.files.stat(path)).isFile();
-  const verified = canReread ? await verify(context, path) : undefined;
-  const { position, written, empty } = await write(context, path, flags, verified);
-  if (empty > 0) context.print.warn(`skipped ${formatCount(empty, 'key')} with an empty value, which reads as absent`);
-  const present = position.keys - written - empty;
-  await context.print.result(
-    () =>
-      `Restored ${describeContents(position)}${present > 0 ? `; ${formatCount(present, 'key')} already present` : ''}`,
-    () => ({ file: path, ...summaryOf(position), written }),
+  const verified = canReread ? await verify(context, path, flags) : undefined;
+  const { position, target } = await write(context, path, flags, verified);
+  const { written, expired, expiredBytes } = target;
+  const present = position.keys - written - expired;
+  const place = placeOf(await context.connect());
+  const outcome = [
+    `Restored ${describeContents({ ...position, keys: position.keys - expired, bytes: position.bytes - expiredBytes })}`,
+    ...(present > 0 ? [`${formatCount(present, 'key')} already present`] : []),
+    ...(expired > 0 ? [`skipped ${formatCount(expired, 'expired key')}`] : []),
+  ];
+  await print.result(
+    () => [outcome.join('; '), describeSource(position, formats), `Target: ${describePlace(place)}`].join('\n'),
+    () => ({
+      file: path,
+      ...summaryOf(position, formats),
+      written,
+      expired,
+      targetClusterId: place.clusterId,
+      targetKeyspace: place.keyspace,
+    }),
   );
 }
 
-async function verify(context: Context, path: string): Promise<DumpPosition> {
+async function verify(context: Context, path: string, flags: RestoreFlags): Promise<DumpPosition> {
   let last = startOfDump;
-  for await (const { position } of entriesOf(context, path)) {
+  for await (const { position } of entriesOf(context, path, flags)) {
     last = position;
     context.print.progress(() => `Verifying: ${formatCount(position.keys, 'key')}, ${formatSize(position.bytes)}`);
   }
@@ -58,86 +69,48 @@ async function write(
   path: string,
   flags: RestoreFlags,
   verified: DumpPosition | undefined,
-): Promise<{ position: DumpPosition; written: number; empty: number }> {
-  const { call, print } = context;
-  const outcome = { position: startOfDump, written: 0, empty: 0 };
-  let remaining: RemainingPairs | undefined;
-  let hasSentWrites = false;
+): Promise<{ position: DumpPosition; target: RestoreTarget }> {
+  const { print } = context;
+  let last = startOfDump;
+  let target: RestoreTarget | undefined;
   try {
-    for await (const { record, position } of entriesOf(context, path)) {
-      outcome.position = position;
-      if (record.kind === 'header') {
-        await connectForWrite(context, record.header, flags);
-        if (flags.overwrite !== true) remaining = await compareWithTarget(context, record.header, flags);
-      } else if (record.kind === 'block') {
-        const pairs = record.pairs.filter(hasValue);
-        const missing = (await remaining?.of(pairs)) ?? pairs;
-        if (missing.length > 0) {
-          hasSentWrites = true;
-          // An insert fails if another client has written the key since the range was compared.
-          const method = flags.overwrite === true ? 'put' : 'insert';
-          await (
-            await context.connect()
-          ).runTransaction((txn) => {
-            for (const { key, value } of missing) txn[method](key, value);
-            return Promise.resolve();
-          }, call);
-        }
-        outcome.written += missing.length;
-        outcome.empty += record.pairs.length - pairs.length;
-        print.progress(() => describeProgress(position, verified));
-      }
+    for await (const { record, position } of entriesOf(context, path, flags)) {
+      last = position;
+      target ??= await RestoreTarget.open(context, position.header!, flags);
+      target.checkCanStore(verified ?? position);
+      if (record.kind === 'block') await target.write(record.pairs);
+      print.progress(() => describeProgress(position, verified));
     }
-    await remaining?.assertNoMore();
-    if (verified !== undefined && verified.sha256 !== outcome.position.sha256) {
+    await target!.finish();
+    if (verified !== undefined && verified.sha256 !== last.sha256) {
       throw new CommandError('badDump', `${path} changed between its verification and the restore`);
     }
-    return outcome;
+    return { position: last, target: target! };
   } catch (error) {
-    if (hasSentWrites) {
+    if (target?.hasSentWrites === true) {
       const flag = flags.overwrite === true ? '--overwrite' : '--resume';
-      const written = `at least ${formatCount(outcome.written, 'key')} written`;
+      const written = `at least ${formatCount(target.written, 'key')} written`;
       print.warn(`the restore is incomplete, with ${written}. Repeat the command with ${flag} to finish it`);
     }
     throw error;
   }
 }
 
-async function compareWithTarget(
-  context: Context,
-  range: DumpHeader,
-  { resume }: RestoreFlags,
-): Promise<RemainingPairs> {
-  const remaining = new RemainingPairs(withValues(scanCurrent(context, range)), (key) => {
-    const problem =
-      resume === true
-        ? `cannot resume: the target range is not a partial restore of this dump, as it differs at ${escapeBytes(key)}. Add`
-        : `the target range is not empty: it holds ${escapeBytes(key)}. Add --resume to continue an interrupted restore, or`;
-    return new CommandError('unsafe', `${problem} --overwrite to replace the keys that the dump contains`);
-  });
-  if (resume !== true) await remaining.assertNoMore();
-  return remaining;
-}
-
-async function* entriesOf(context: Context, path: string): AsyncGenerator<DumpEntry, void> {
+async function* entriesOf(context: Context, path: string, { raw }: RestoreFlags): AsyncGenerator<DumpEntry, void> {
   if (path !== '-' && (await context.files.stat(path)).isDirectory())
     throw new CommandError('usage', `${path} is a directory`);
   const source = path === '-' ? context.stdin() : await openSource(context, path);
   try {
     // Windows PowerShell saves redirected output as UTF-16.
-    yield* readDump(transcodeToUtf8(source, nameOf(path)), nameOf(path));
+    for await (const entry of readDump(transcodeToUtf8(source, nameOf(path)), nameOf(path))) {
+      if (raw === true && entry.position.header?.data !== 'raw') {
+        throw new CommandError('usage', `${nameOf(path)} holds transactional keys. Remove --raw`);
+      }
+      yield entry;
+    }
   } catch (error) {
     throw error instanceof TextFileError ? new CommandError('badDump', error.message, { cause: error }) : error;
   }
-}
-
-/** Other clients can store an empty value. This client reads it as an absent key, and cannot write it. */
-function hasValue({ value }: TxnPair): boolean {
-  return value.length > 0;
-}
-
-async function* withValues(pairs: AsyncIterable<TxnPair>): AsyncGenerator<TxnPair, void> {
-  for await (const pair of pairs) if (hasValue(pair)) yield pair;
 }
 
 function describeProgress({ keys, bytes }: DumpPosition, total: DumpPosition | undefined): string {

@@ -1,6 +1,7 @@
 import { nextKey } from '@tikv-client/codec';
 import { silentLogger } from '@tikv-client/runtime';
 import type { LogFields, Logger } from '@tikv-client/runtime';
+import { InvalidArgumentError, TooLargeError } from 'tikv-client';
 import type { Change } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
@@ -8,14 +9,18 @@ import type { Printer } from '../context/printer.js';
 import type { Formats } from '../format/formats.js';
 import { joinFields } from '../format/long-text.js';
 import type { LongText } from '../format/long-text.js';
-import { formatTimestamp } from '../format/quantities.js';
+import { describePlace, describeRange, placeOf } from '../format/place.js';
+import { formatSize, formatTimestamp } from '../format/quantities.js';
 import { allKeys, parseRange } from '../format/range.js';
 import type { Range, RangeFlags } from '../format/range.js';
 import { checkKindForWatch } from '../guard/data-kind.js';
 
 export interface WatchFlags extends RangeFlags {
   readonly raw?: boolean;
-  readonly after?: bigint;
+  /** A timestamp or a position. */
+  readonly after?: bigint | string;
+  /** Bytes. */
+  readonly buffer: number;
   readonly previous?: boolean;
   readonly checkpoints?: boolean;
   readonly limit?: number;
@@ -28,14 +33,18 @@ export async function watch(context: Context, keyText: string | undefined, flags
   const client = await context.connect({ logger: warningsTo(print) });
   if (flags.raw !== true) await checkKindForWatch(client, range, call);
   const source = flags.raw === true ? client.raw : client.txn;
-  const feed = await source.watch(range, { ...call, after: flags.after, progress: true });
-  let printedUpTo = feed.timestamp;
+  const { after, previous = false, buffer: bufferBytes } = flags;
+  const feed = await source
+    .watch(range, { ...call, after, previous, bufferBytes, progress: true })
+    .catch((error: unknown) => explain(error, flags));
+  let printed = { timestamp: feed.timestamp, position: feed.position };
   let count = 0;
-  print.note(`Watching changes after ${formatTimestamp(printedUpTo)}`);
+  const watched = `${describePlace(placeOf(client))}, ${describeRange(range, formats)}`;
+  print.note(`Watching changes after ${formatTimestamp(printed.timestamp)} in ${watched}`);
   if (keyText !== undefined)
     print.note(`Only the key ${formats.keyText(range.start)} is watched. Use --prefix for a range`);
   try {
-    for await (const { changes, timestamp } of feed) {
+    for await (const { changes, timestamp, position } of feed) {
       for (const change of changes) {
         await print.result(
           () => changeText(change, flags, formats),
@@ -45,18 +54,32 @@ export async function watch(context: Context, keyText: string | undefined, flags
       if (flags.checkpoints === true) {
         await print.result(
           () => `${timestamp}\tcheckpoint`,
-          () => ({ type: 'checkpoint', timestamp }),
+          () => ({ type: 'checkpoint', timestamp, position }),
         );
       }
       await print.flush();
-      printedUpTo = timestamp;
+      printed = { timestamp, position };
       count += changes.length;
       if (count >= (flags.limit ?? Infinity)) break;
     }
+  } catch (error) {
+    explain(error, flags);
   } finally {
     await feed.close();
-    print.note(`Printed all changes up to ${printedUpTo}. Continue with --after ${printedUpTo}`);
+    print.note(`Printed all changes up to ${printed.timestamp}. Continue with --after ${printed.timestamp}`);
+    print.note(`To have the cluster, keyspace and range checked as well, use --after ${printed.position}`);
   }
+}
+
+/** Rethrows an error of the feed, in terms of the command's flags where the feed names its own options. */
+function explain(error: unknown, { buffer, previous }: WatchFlags): never {
+  if (error instanceof TooLargeError) {
+    const problem = `one commit, or the transactions that are open at one time, exceed the buffer of ${formatSize(buffer)}`;
+    error.message = `${problem}. Continue with a larger --buffer${previous === true ? ', or without --previous' : ''}`;
+  } else if (error instanceof InvalidArgumentError) {
+    error.message = error.message.replace('options.after', '--after').replace('options.bufferBytes', '--buffer');
+  }
+  throw error;
 }
 
 /** A feed retries without a limit, so only its warnings distinguish an outage from a quiet range. */

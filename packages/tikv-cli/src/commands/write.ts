@@ -1,17 +1,19 @@
 import { nextKey } from '@tikv-client/codec';
-import { ConfigError, InvalidArgumentError, TooLargeError, UndeterminedError } from 'tikv-client';
+import { UndeterminedError } from 'tikv-client';
 import type { TikvClient, Transaction } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import { maxPairBytes } from '../context/client-options.js';
 import type { Context } from '../context/context.js';
-import { scanCurrent } from '../context/scan-current.js';
 import { inBlocks } from '../dump/blocks.js';
+import { scanCurrent } from '../dump/scan-current.js';
+import { describePlace, placeOf } from '../format/place.js';
 import { formatCount, formatSize } from '../format/quantities.js';
 import { parseRange } from '../format/range.js';
 import type { Range, RangeFlags } from '../format/range.js';
 import { connectForWrite } from '../guard/check-write.js';
 import type { WriteFlags } from '../guard/check-write.js';
 import { withoutTxnValues } from '../guard/data-kind.js';
+import { sendRawWrite } from '../guard/send-raw-write.js';
 
 export interface PutFlags extends WriteFlags {
   readonly stdin?: boolean;
@@ -42,13 +44,14 @@ export async function put(
   }
   const key = formats.parseKey(keyText, 'the key');
   const value = valueText === undefined ? formats.decodeValue(await readStdin(context)) : formats.parseValue(valueText);
-  if (value.length === 0 && flags.raw !== true) {
-    throw new CommandError('usage', 'the value is empty, which a transaction cannot store. Use delete to remove a key');
+  // An empty stdin usually means that the program before the pipe has failed.
+  if (value.length === 0 && flags.stdin === true && flags.raw !== true) {
+    throw new CommandError('usage', "the value is empty. To store an empty value, pass '' as the argument");
   }
   const client = await connectForWrite(context, { start: key, end: nextKey(key) }, flags);
   const ttlSeconds = flags.ttl === undefined ? undefined : Math.ceil(flags.ttl / 1000);
   const commitTs = await (flags.raw === true
-    ? rawWrite(context, async () => client.raw.put(key, value, { ...call, ttlSeconds }))
+    ? sendRawWrite(context, async () => client.raw.put(key, value, { ...call, ttlSeconds }))
     : commit(context, client, (txn) => txn.put(key, value)));
   await printWritten(context, key, commitTs);
 }
@@ -63,7 +66,7 @@ export async function remove(context: Context, keyText: string | undefined, flag
   const key = context.formats.parseKey(keyText, 'the key');
   const client = await connectForWrite(context, { start: key, end: nextKey(key) }, flags);
   const commitTs = await (flags.raw === true
-    ? rawWrite(context, async () => client.raw.delete(key, context.call))
+    ? sendRawWrite(context, async () => client.raw.delete(key, context.call))
     : commit(context, client, (txn) => txn.delete(key)));
   await printWritten(context, key, commitTs);
 }
@@ -74,6 +77,7 @@ async function removeRange(context: Context, range: Range, flags: DeleteFlags): 
     throw new CommandError('usage', 'deleting a range needs both --start and --end');
   }
   const client = await connectForWrite(context, range, flags);
+  const place = describePlace(placeOf(client));
   const pairs =
     flags.raw === true
       ? withoutTxnValues(client, client.raw.scanIterator(range, { ...call, keyOnly: true }), call)
@@ -82,15 +86,19 @@ async function removeRange(context: Context, range: Range, flags: DeleteFlags): 
     let length = 0;
     for await (const _pair of pairs) if ((length += 1) > previewKeys) break;
     const found = length > previewKeys ? `more than ${formatCount(previewKeys, 'key')}` : formatCount(length, 'key');
-    throw new CommandError('unsafe', `nothing was deleted. The range holds ${found}; add --yes to delete the range`);
+    throw new CommandError(
+      'unsafe',
+      `nothing was deleted. In ${place}, the range holds ${found}; add --yes to delete it`,
+    );
   }
   // TiKV's own range deletion bypasses open snapshots and watches, so the keys are deleted in batches.
   let deleted = 0;
+  print.note(`Deleting in ${place}`);
   try {
     for await (const block of inBlocks(pairs)) {
       const keys = block.map(({ key }) => key);
       await (flags.raw === true
-        ? rawWrite(context, async () => client.raw.batchDelete(keys, call))
+        ? sendRawWrite(context, async () => client.raw.batchDelete(keys, call))
         : commit(context, client, (txn) => keys.forEach((key) => txn.delete(key))));
       deleted += keys.length;
       print.progress(() => `Deleting: ${formatCount(deleted, 'key')}`);
@@ -121,19 +129,6 @@ async function commit(
     if (outcome === undefined) throw error;
     if (outcome.kind === 'committed') return outcome.commitTs;
     throw new CommandError('failed', 'the transaction did not commit and was rolled back', { cause: error });
-  }
-}
-
-/** A raw write that fails after it was sent may still be applied, and no request can find out. */
-async function rawWrite({ signal }: Context, send: () => Promise<void>): Promise<undefined> {
-  signal.throwIfAborted();
-  try {
-    await send();
-    return undefined;
-  } catch (error) {
-    if ([InvalidArgumentError, ConfigError, TooLargeError].some((kind) => error instanceof kind)) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new CommandError('undetermined', reason, { cause: error });
   }
 }
 

@@ -25,6 +25,7 @@ export function clientOptions(
   return {
     ...options,
     raw: { ...options.raw, maxEntryBytes: maxPairBytes },
-    txn: { ...options.txn, maxEntryBytes: maxPairBytes },
+    // Other clients store empty values, and a dump or a scan must not take those keys for absent.
+    txn: { ...options.txn, maxEntryBytes: maxPairBytes, allowEmptyValues: true },
   };
 }

@@ -1,4 +1,4 @@
-import { systemClock } from '@tikv-client/runtime';
+import { systemClock, systemRandom } from '@tikv-client/runtime';
 import { createTikvClient } from 'tikv-client';
 import type { Clock, TikvClient, TikvClientDeps } from 'tikv-client';
 import { Formats } from '../format/formats.js';
@@ -45,6 +45,11 @@ export class Context {
     const deps = { ...defaults, ...this.io.deps };
     this.#client ??= await createTikvClient(clientOptions(this.#flags, this.io.env ?? {}), deps, this.call);
     return this.#client;
+  }
+
+  /** Eight random hex digits. */
+  randomId(): string {
+    return Buffer.from((this.io.deps?.random ?? systemRandom).bytes(4)).toString('hex');
   }
 
   /** The standard input. An interruption ends the wait for more. */

@@ -9,8 +9,8 @@ const blockKeys = 1024;
 const blockBytes = 2 ** 20;
 
 /** Groups pairs into blocks. The boundaries depend only on the pairs, so a resumed dump equals an uninterrupted one. */
-export async function* inBlocks(pairs: AsyncIterable<TxnPair>): AsyncGenerator<TxnPair[], void> {
-  let block: TxnPair[] = [];
+export async function* inBlocks<P extends TxnPair>(pairs: AsyncIterable<P>): AsyncGenerator<P[], void> {
+  let block: P[] = [];
   let bytes = 0;
   for await (const pair of pairs) {
     const size = pair.key.length + pair.value.length;

@@ -1,12 +1,14 @@
 // The dump format, as docs/reference/dump-format.md specifies it. Nothing here does I/O.
 import { createHash } from 'node:crypto';
 import { compareBytes, rangeContains } from '@tikv-client/codec';
-import type { TxnPair } from 'tikv-client';
 import { asBuffer, toJson } from '../format/escape.js';
 
 /** Every dump starts with this text, whatever its version. */
 export const magic = '{"format":"tikv-dump","version":';
-const version = 1;
+/** The version that is written. Readers of version 1 skip empty values, and would restore raw keys as transactional ones. */
+const version = 2;
+/** The versions that are read. */
+export const knownVersions: readonly number[] = [1, version];
 /** The longest line that a reader accepts. It bounds the reader's memory. */
 export const maxLineBytes = 128 * 2 ** 20;
 
@@ -15,17 +17,26 @@ const checksumBytes = ',"sha256":""}'.length + 64;
 
 /** Where and when a dump was taken. An empty `start` or `end` leaves that side of the range open. */
 export interface DumpHeader {
+  readonly data: 'txn' | 'raw';
   readonly clusterId: bigint;
   readonly apiVersion: string;
   readonly keyspace: string | null;
+  /** The snapshot's timestamp. For raw keys, the time at which the dump began. */
   readonly timestamp: bigint;
   readonly start: Uint8Array;
   readonly end: Uint8Array;
 }
 
+/** A key with its value. Only a raw key can have an expiry, in seconds since the Unix epoch. */
+export interface DumpPair {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly expiresAtSeconds?: bigint;
+}
+
 export type DumpRecord =
   | { readonly kind: 'header'; readonly header: DumpHeader }
-  | { readonly kind: 'block'; readonly pairs: readonly TxnPair[] }
+  | { readonly kind: 'block'; readonly pairs: readonly DumpPair[] }
   | { readonly kind: 'end' };
 
 /** The state after a line: all that is needed to write or verify the next one. */
@@ -37,6 +48,8 @@ export interface DumpPosition {
   /** The size of all keys and values so far. */
   readonly bytes: number;
   readonly lastKey: Uint8Array | undefined;
+  /** Whether any key so far has an expiry. */
+  readonly hasExpiry: boolean;
   readonly isComplete: boolean;
 }
 
@@ -46,6 +59,7 @@ export const startOfDump: DumpPosition = {
   keys: 0,
   bytes: 0,
   lastKey: undefined,
+  hasExpiry: false,
   isComplete: false,
 };
 
@@ -81,14 +95,19 @@ export function decodeLine(position: DumpPosition, line: Buffer): { record: Dump
   return { record, position: advance(position, record, sha256) };
 }
 
+/** The size of the keys and values before encoding. */
+export function sizeOf(pairs: readonly DumpPair[]): number {
+  return pairs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
+}
+
 function checkVersion(line: Buffer): void {
   const start = line.toString('latin1', 0, magic.length + 16);
   if (start.startsWith('\x1f\x8b')) throw new BadLineError('is gzip data: run gunzip < FILE | tikv restore -');
   if (!start.startsWith(magic)) throw new BadLineError('is not the header of a dump written by tikv dump');
   const found = Number(/^\d+(?=[,}])/.exec(start.slice(magic.length))?.[0] ?? version);
-  if (found !== version) {
+  if (!knownVersions.includes(found)) {
     throw new BadLineError(
-      `declares tikv-dump version ${found}, but this program reads only version ${version}; upgrade the tikv command`,
+      `declares tikv-dump version ${found}, but this program reads only versions up to ${version}; upgrade the tikv command`,
     );
   }
 }
@@ -104,17 +123,22 @@ function advance(position: DumpPosition, record: DumpRecord, sha256: string): Du
     ...position,
     sha256,
     keys: position.keys + record.pairs.length,
-    bytes: record.pairs.reduce((sum, { key, value }) => sum + key.length + value.length, position.bytes),
+    bytes: position.bytes + sizeOf(record.pairs),
     lastKey: record.pairs.at(-1)?.key ?? position.lastKey,
+    hasExpiry: position.hasExpiry || record.pairs.some((pair) => pair.expiresAtSeconds !== undefined),
   };
 }
 
 function fieldsOf(position: DumpPosition, record: DumpRecord): object {
-  if (record.kind === 'block') return { pairs: record.pairs.map(({ key, value }) => [base64(key), base64(value)]) };
+  if (record.kind === 'block') return { pairs: record.pairs.map(cellsOf) };
   if (record.kind === 'end') return { complete: true, keys: position.keys, bytes: position.bytes };
-  const { clusterId, apiVersion, keyspace, timestamp, start, end } = record.header;
+  const { data, clusterId, apiVersion, keyspace, timestamp, start, end } = record.header;
   const range = { start: base64(start), end: base64(end) };
-  return { format: 'tikv-dump', version, clusterId, apiVersion, keyspace, timestamp, ...range };
+  return { format: 'tikv-dump', version, data, clusterId, apiVersion, keyspace, timestamp, ...range };
+}
+
+function cellsOf({ key, value, expiresAtSeconds }: DumpPair): unknown[] {
+  return [base64(key), base64(value), ...(expiresAtSeconds === undefined ? [] : [expiresAtSeconds])];
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -139,21 +163,27 @@ function recordOf(position: DumpPosition, fields: Fields): DumpRecord {
   if (!Array.isArray(listed)) throw invalid('pairs');
   const range = { startKey: header.start, endKey: header.end };
   let previous = position.lastKey ?? new Uint8Array(0);
-  const pairs = listed.map((pair: unknown): TxnPair => {
-    if (!Array.isArray(pair) || pair.length !== 2) throw invalid('pairs');
+  const pairs = listed.map((pair: unknown): DumpPair => {
+    if (!Array.isArray(pair) || pair.length < 2 || pair.length > (header.data === 'raw' ? 3 : 2))
+      throw invalid('pairs');
     const key = bytesOf(pair[0], 'pairs');
     if (compareBytes(previous, key) >= 0) throw new BadLineError('has a key that is empty, repeated or out of order');
     if (!rangeContains(range, key)) throw new BadLineError("has a key outside the dump's range");
     previous = key;
-    return { key, value: bytesOf(pair[1], 'pairs') };
+    const value = bytesOf(pair[1], 'pairs');
+    return pair.length === 2 ? { key, value } : { key, value, expiresAtSeconds: uint64Of(pair[2], 'pairs') };
   });
   return { kind: 'block', pairs };
 }
 
-function headerOf({ clusterId, apiVersion, keyspace, timestamp, start, end }: Fields): DumpHeader {
+function headerOf(fields: Fields): DumpHeader {
+  const { clusterId, apiVersion, keyspace, timestamp, start, end } = fields;
+  const data = fields['version'] === 1 ? 'txn' : fields['data'];
+  if (data !== 'txn' && data !== 'raw') throw invalid('data');
   if (typeof apiVersion !== 'string') throw invalid('apiVersion');
   if (typeof keyspace !== 'string' && keyspace !== null) throw invalid('keyspace');
   return {
+    data,
     clusterId: uint64Of(clusterId, 'clusterId'),
     apiVersion,
     keyspace,

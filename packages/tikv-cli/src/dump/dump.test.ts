@@ -13,8 +13,9 @@ import { encodeLine, startOfDump } from './dump-format.js';
 import type { DumpRecord } from './dump-format.js';
 import { readDump } from './read-dump.js';
 
-const header = { clusterId: 2n ** 64n - 1n, apiVersion: 'v2', keyspace: 'shop', timestamp: 2n ** 60n + 1n };
-const first: DumpRecord = { kind: 'header', header: { ...header, start: Buffer.from('a'), end: Buffer.from('x') } };
+const origin = { clusterId: 2n ** 64n - 1n, apiVersion: 'v2', keyspace: 'shop', timestamp: 2n ** 60n + 1n };
+const header = { ...origin, data: 'txn', start: Buffer.from('a'), end: Buffer.from('x') } as const;
+const first: DumpRecord = { kind: 'header', header };
 const records = [first, block('a', 'b\xff'), block('c'), { kind: 'end' } as const];
 const lines = encode(records);
 const whole = Buffer.concat(lines);
@@ -57,6 +58,22 @@ test('a dump reads back in chunks of any size, and after a transfer in text mode
   expect(await read(whole.subarray(0, -1))).toEqual(records);
 });
 
+test('raw keys keep their expiry, in a version that readers of version 1 reject', async () => {
+  const pairs = [
+    { key: Buffer.from('a'), value: Buffer.of(), expiresAtSeconds: 2n ** 64n - 1n },
+    { key: Buffer.from('b'), value: Buffer.of(1) },
+  ];
+  const raw: DumpRecord[] = [
+    { kind: 'header', header: { ...header, data: 'raw' } },
+    { kind: 'block', pairs },
+    { kind: 'end' },
+  ];
+  const encoded = encode(raw);
+  expect(await read(...encoded)).toEqual(raw);
+  expect(encoded[0]!.toString()).toMatch(/^{"format":"tikv-dump","version":2,"data":"raw",/);
+  expect(encoded[1]!.toString()).toContain('[["YQ==","","18446744073709551615"],["Yg==","AQ=="]]');
+});
+
 test('every truncation and every changed byte is detected', async () => {
   const bad = { kind: 'badDump' };
   for (let at = 0; at < whole.length - 1; at += 1) {
@@ -85,6 +102,7 @@ test.each([
   ['{"pairs":[["eA==","MQ=="]]}', "outside the dump's range"],
   ['{"pairs":[["Y!Q==","MQ=="]]}', 'invalid "pairs"'],
   ['{"pairs":[["YQ=="]]}', 'invalid "pairs"'],
+  ['{"pairs":[["YQ==","MQ==","7"]]}', 'invalid "pairs"'],
   ['{"complete":true,"keys":1,"bytes":2}', 'totals'],
   ['{"pairs":[}', 'not valid JSON'],
 ])('the correctly sealed line %s is rejected', async (body, message) => {

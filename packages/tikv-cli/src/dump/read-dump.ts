@@ -1,7 +1,7 @@
 import { CommandError } from '../command-error.js';
 import { asBuffer } from '../format/escape.js';
 import { formatSize } from '../format/quantities.js';
-import { BadLineError, decodeLine, magic, maxLineBytes, startOfDump } from './dump-format.js';
+import { BadLineError, decodeLine, knownVersions, magic, maxLineBytes, startOfDump } from './dump-format.js';
 import type { DumpPosition, DumpRecord } from './dump-format.js';
 
 /** A verified line of a dump. */
@@ -52,7 +52,7 @@ export function isTornHeader(contents: Buffer): boolean {
   const start = contents.toString('latin1', 0, magic.length + 2);
   // A dump whose line feeds were lost in a transfer goes on after its header's closing brace.
   const hasMore = contents.includes('\n') || contents.subarray(0, -1).includes('}');
-  return !hasMore && `${magic}1,`.startsWith(start);
+  return !hasMore && knownVersions.some((version) => `${magic}${version},`.startsWith(start));
 }
 
 async function* splitLines(

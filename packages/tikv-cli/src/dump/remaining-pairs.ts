@@ -1,41 +1,48 @@
-import { equalBytes } from '@tikv-client/codec';
-import type { TxnPair } from 'tikv-client';
+import { compareBytes, equalBytes } from '@tikv-client/codec';
+import type { DumpPair } from './dump-format.js';
 
-/**
- * Compares a dump with the data in its target range. A restore commits blocks in key order, so an interrupted one leaves exactly
- * the beginning of the dump. No pair is returned for writing until all existing data has matched.
- */
+/** Compares a dump with the data in its target range, both in key order. */
 export class RemainingPairs {
-  readonly #existing: AsyncIterator<TxnPair>;
+  readonly #existing: AsyncIterator<DumpPair>;
   readonly #conflict: (key: Uint8Array) => Error;
-  #isExhausted = false;
+  #next: IteratorResult<DumpPair> | undefined;
 
-  /** `conflict` makes the error for an existing key that is not what the dump has at that position. */
-  constructor(existing: AsyncIterator<TxnPair>, conflict: (key: Uint8Array) => Error) {
+  /** `conflict` makes the error for an existing key that an interrupted restore cannot have left. */
+  constructor(existing: AsyncIterator<DumpPair>, conflict: (key: Uint8Array) => Error) {
     this.#existing = existing;
     this.#conflict = conflict;
   }
 
-  /** Returns the pairs of the dump's next block that the target lacks. */
-  async of(block: readonly TxnPair[]): Promise<readonly TxnPair[]> {
-    for (const [index, { key, value }] of block.entries()) {
-      const found = await this.#next();
-      if (found === undefined) return block.slice(index);
-      if (!equalBytes(found.key, key) || !equalBytes(found.value, value)) throw this.#conflict(found.key);
+  /**
+   * Returns the pairs of the dump's next block that the target lacks. Call `assertNoMore` before writing them.
+   *
+   * Transactions leave exactly the beginning of a dump. Raw keys can have gaps, because they expire and their batches are not atomic.
+   */
+  async of(block: readonly DumpPair[], { allowGaps }: { readonly allowGaps: boolean }): Promise<readonly DumpPair[]> {
+    const missing: DumpPair[] = [];
+    for (const pair of block) {
+      const found = await this.#peek();
+      if (found === undefined || (allowGaps && compareBytes(found.key, pair.key) > 0)) missing.push(pair);
+      else if (isCopy(found, pair)) this.#next = undefined;
+      else throw this.#conflict(found.key);
     }
-    return [];
+    return missing;
   }
 
   /** Throws if the target has a key after those compared so far. */
   async assertNoMore(): Promise<void> {
-    const found = await this.#next();
+    const found = await this.#peek();
     if (found !== undefined) throw this.#conflict(found.key);
   }
 
-  async #next(): Promise<TxnPair | undefined> {
-    if (this.#isExhausted) return undefined;
-    const next = await this.#existing.next();
-    this.#isExhausted = next.done === true;
-    return next.done === true ? undefined : next.value;
+  async #peek(): Promise<DumpPair | undefined> {
+    this.#next ??= await this.#existing.next();
+    return this.#next.done === true ? undefined : this.#next.value;
   }
+}
+
+/** The moments of expiry are not compared, because a restored one is late by as long as its write took. */
+function isCopy(found: DumpPair, pair: DumpPair): boolean {
+  const expiresAlike = (found.expiresAtSeconds === undefined) === (pair.expiresAtSeconds === undefined);
+  return expiresAlike && equalBytes(found.key, pair.key) && equalBytes(found.value, pair.value);
 }

@@ -37,6 +37,11 @@ export function escapeBytes(bytes: Uint8Array): string {
   return escaped + escapeText(buffer.toString('utf8', validFrom));
 }
 
+/** Escapes each backslash that `unescapeBytes` would take for the start of an escape. */
+export function escapeBackslashes(text: string): string {
+  return text.replace(/\\(?=x[0-9a-fA-F]{2})/g, '\\x5c');
+}
+
 /** Encodes text as UTF-8, with each `\xNN` as one byte. Any other backslash is literal. */
 export function unescapeBytes(text: string): Uint8Array {
   const parts = text.split(/\\x([0-9a-fA-F]{2})/);
@@ -57,7 +62,7 @@ export function toJson(value: unknown): string {
 }
 
 function escapeText(text: string): string {
-  return text.replace(/\\(?=x[0-9a-fA-F]{2})/g, '\\x5c').replace(unsafe, hexEscapes);
+  return escapeBackslashes(text).replace(unsafe, hexEscapes);
 }
 
 function hexEscapes(character: string): string {

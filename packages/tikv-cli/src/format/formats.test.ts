@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { escapeBytes, escapeMessage, toJson } from './escape.js';
 import { Formats, keyFormats, valueFormats } from './formats.js';
 import { joinFields, pieceBytes, toLongJson } from './long-text.js';
-import { formatSize, parseDuration, parseTimestamp } from './quantities.js';
+import { formatDuration, formatSize, parseDuration, parseSize, parseTimestamp } from './quantities.js';
 
 const pieces = [
   '\\',
@@ -14,6 +14,7 @@ const pieces = [
   '1',
   '(',
   '[',
+  ']',
   '"',
   '\0',
   '\x02',
@@ -61,15 +62,24 @@ describe('keys and values', () => {
       fc.property(tails, fc.nat(12), fc.constantFrom(...valueFormats), (tail, shift, valueFormat) => {
         const value = Buffer.concat([Buffer.alloc(pieceBytes - shift, 'a'), tail, Buffer.alloc(13, 'z')]);
         const formats = new Formats({ valueFormat });
-        const text = [...joinFields('k', formats.valueText(value))];
+        const text = Array.from(joinFields('k', formats.valueText(value)));
         expect(text).toHaveLength(4);
         expect(text.join('')).toBe(`k\t${valueFormat === 'text' ? escapeBytes(value) : value.toString(valueFormat)}`);
-        const json = [...toLongJson({ n: 1n, absent: undefined, ...formats.valueJson('v', value) })].join('');
+        const json = Array.from(toLongJson({ n: 1n, absent: undefined, ...formats.valueJson('v', value) })).join('');
         const asText = isUtf8(value) ? { v: value.toString() } : { vBase64: value.toString('base64') };
         expect(json).toBe(toJson({ n: 1n, ...(valueFormat === 'text' ? asText : { v: value.toString(valueFormat) }) }));
       }),
       { numRuns: 300, seed: 1 },
     );
+  });
+
+  test('a key in JSON parses back, and has its exact bytes if it needs an escape', () => {
+    const formats = new Formats({});
+    const key = Buffer.from(String.raw`C:\x64\app`);
+    const fields = formats.keyJson('key', key);
+    expect(fields).toEqual({ key: String.raw`C:\x5cx64\app`, keyBase64: key.toString('base64') });
+    expect(formats.parseKey(fields['key'] as string, 'the key')).toEqual(key);
+    expect(formats.keyJson('key', Buffer.from('C:\\app\n'))).toEqual({ key: 'C:\\app\n' });
   });
 
   test('legible text stays as it is', () => {
@@ -99,6 +109,9 @@ describe('keys and values', () => {
     ['text', 'a\ufffd', 'not UTF-8'],
     ['tuple', '(ada)', 'double quotes'],
     ['tuple', '["ada"]', 'parentheses'],
+    ['tuple', 'order/["ada", 1]', 'parentheses'],
+    ['tuple', 'order/[1]', 'parentheses'],
+    ['text', 'a\ud83d', 'not UTF-8'],
     ['tuple', '(1 2)', 'comma'],
     ['tuple', '(1', 'closing parenthesis'],
     ['tuple', '(1))', 'after the tuple'],
@@ -112,6 +125,7 @@ describe('keys and values', () => {
 describe('quantities', () => {
   test('durations need a unit', () => {
     expect(['250ms', '1h30m', '7d'].map(parseDuration)).toEqual([250, 5_400_000, 604_800_000]);
+    expect([0, 250, 5_400_000, 90_061_000].map(formatDuration)).toEqual(['0s', '250ms', '1h30m', '1d1h1m1s']);
     for (const text of ['', '10', '0s', '-1h', '1.5h', '1w']) expect(() => parseDuration(text)).toThrow('duration');
   });
 
@@ -125,5 +139,6 @@ describe('quantities', () => {
 
   test('sizes use binary units', () => {
     expect([0, 1023, 1536, 2 ** 50].map(formatSize)).toEqual(['0 bytes', '1,023 bytes', '1.5 KiB', '1024.0 TiB']);
+    expect(['1KiB', '256MiB', '2GiB'].map(parseSize)).toEqual([2 ** 10, 2 ** 28, 2 ** 31]);
   });
 });

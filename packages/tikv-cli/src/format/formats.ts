@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { concatBytes } from '@tikv-client/codec';
 import { CommandError } from '../command-error.js';
-import { asBuffer, escapeBytes, unescapeBytes } from './escape.js';
+import { asBuffer, escapeBackslashes, escapeBytes, unescapeBytes } from './escape.js';
 import { renderBytes, textBoundary } from './long-text.js';
 import type { LongText } from './long-text.js';
 import { rangeOfPrefix } from './range.js';
@@ -60,8 +60,13 @@ export class Formats {
     return renderBytes(asBuffer(value), (piece) => toText(piece, format), format === 'text' ? textBoundary : undefined);
   }
 
+  /** A key in JSON can be passed back as an argument. If that takes an escape, its exact bytes are added in base64. */
   keyJson(field: string, key: Uint8Array): Record<string, LongText> {
-    return this.#key === 'tuple' ? { [field]: formatTupleKey(key) } : toField(field, key, this.#key);
+    if (this.#key === 'tuple') return { [field]: formatTupleKey(key) };
+    const fields = toField(field, key, this.#key);
+    const text = fields[field];
+    if (typeof text !== 'string' || escapeBackslashes(text) === text) return fields;
+    return { [field]: escapeBackslashes(text), [`${field}Base64`]: toText(key, 'base64') };
   }
 
   valueJson(field: string, value: Uint8Array): Record<string, LongText> {
@@ -88,9 +93,9 @@ function parseTuple(text: string, what: string): { key: Uint8Array; isTuple: boo
   }
 }
 
-/** Node replaces the bytes of an argument that are not UTF-8, so the original is lost. */
+/** Node replaces the bytes of an argument that are not UTF-8, so the original is lost. A lone surrogate has no bytes. */
 function checkDecoded(text: string, what: string, advice: string): void {
-  if (text.includes('\ufffd')) throw new CommandError('usage', `${what} has bytes that are not UTF-8. ${advice}`);
+  if (/[\ufffd\p{Cs}]/u.test(text)) throw new CommandError('usage', `${what} has bytes that are not UTF-8. ${advice}`);
 }
 
 /** Node's decoders skip or stop at bad characters without an error. White space, as in wrapped output, is allowed. */

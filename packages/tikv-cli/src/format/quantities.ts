@@ -14,6 +14,23 @@ export function parseDuration(text: string): number {
   return ms;
 }
 
+/** Formats a duration as `parseDuration` reads it, such as `1h30m`. */
+export function formatDuration(ms: number): string {
+  let [text, rest] = ['', ms];
+  for (const [unit, size] of Object.entries(unitMs).toReversed()) {
+    if (rest >= size) text += `${Math.floor(rest / size)}${unit}`;
+    rest %= size;
+  }
+  return text === '' ? '0s' : text;
+}
+
+/** Parses a positive size such as `256MiB` into bytes. */
+export function parseSize(text: string): number {
+  const [, count, unit] = /^(\d{1,6})([KMG])iB$/.exec(text) ?? [];
+  if (unit === undefined || Number(count) === 0) throw usage('Expected a size in KiB, MiB or GiB, such as 256MiB.');
+  return Number(count) * 1024 ** ' KMG'.indexOf(unit);
+}
+
 /** Parses a positive integer. */
 export function parseCount(text: string, max?: number): number {
   if (!/^\d{1,15}$/.test(text) || Number(text) === 0) throw usage('Expected a positive integer.');
@@ -31,6 +48,11 @@ export function parseTimestamp(text: string): bigint {
     return dateToTimestamp(date);
   }
   throw usage('Expected a PD timestamp (not Unix time), or a time with a zone such as 2026-01-31T12:00:00Z.');
+}
+
+/** Parses a timestamp or a time. Text that starts with a letter is a feed's position, which the client checks. */
+export function parseFeedStart(text: string): bigint | string {
+  return /^[a-z]/i.test(text) ? text : parseTimestamp(text);
 }
 
 /** Formats a PD timestamp with its time in UTC. */

@@ -7,6 +7,8 @@ import { asBuffer, escapeBytes, toJson, unescapeBytes } from './escape.js';
 const maxPrefixBytes = 256;
 const maxDepth = 32;
 const token = /\s*("(?:[^"\\]|\\.)*"|[(),]|[^\s(),"]+|\S)/g;
+/** Text that is probably a tuple in the array notation of programs. It would otherwise be taken for a text key. */
+const inBrackets = /^\[|\[\s*"|\[.*\]\s*$/;
 const words = new Map<string, TupleElement>([
   ['true', true],
   ['false', false],
@@ -33,7 +35,9 @@ export function formatTupleKey(key: Uint8Array): string {
 export function parseTupleKey(text: string): { key: Uint8Array; isTuple: boolean } {
   const opening = text.indexOf('(');
   if (opening < 0) {
-    if (text.startsWith('[')) throw new SyntaxError('write a tuple in parentheses, such as ("ada", 42)');
+    if (inBrackets.test(text)) {
+      throw new SyntaxError('write a tuple in parentheses, such as ("ada", 42), and a bracket in text as \\x5b');
+    }
     return { key: unescapeBytes(text), isTuple: false };
   }
   const tokens = [...text.slice(opening + 1).matchAll(token)].map((match) => match[1]!).reverse();
@@ -76,7 +80,8 @@ function formatElement(element: TupleElement): string {
 }
 
 function formatPrefix(prefix: Uint8Array): string {
-  return escapeBytes(prefix).replaceAll('(', '\\x28').replace(/^\[/, '\\x5b');
+  const text = escapeBytes(prefix).replaceAll('(', '\\x28');
+  return inBrackets.test(text) ? text.replaceAll('[', '\\x5b') : text;
 }
 
 /** The elements, if their text parses back to exactly these bytes. */

@@ -6,8 +6,8 @@ import { CommandError } from '../command-error.js';
 import type { Range } from '../format/range.js';
 
 const timestampBytes = 8;
-/** A write inspects this many keys of `default`. A watch inspects more, because a miss can crash a store. */
-const sampleKeys = { write: 16, watch: 4096 };
+/** A command inspects this many keys of `default`. A watch inspects more, because a miss can crash a store. */
+const sampleKeys = { write: 16, dump: 256, watch: 4096 };
 
 /** Whether a key of the `default` column family holds a transaction's long value: a memcomparable key, then a timestamp. */
 function isVersionedKey(key: Uint8Array): boolean {
@@ -28,7 +28,10 @@ async function holdsOnlyOtherKind(client: TikvClient, expected: 'raw' | 'txn', c
 /** Rejects a write that would be the first to mix the two kinds of keys. */
 export async function checkKindForWrite(client: TikvClient, kind: 'raw' | 'txn', call: CallOptions): Promise<void> {
   if (client.apiVersion !== 'v1' || !(await holdsOnlyOtherKind(client, kind, call))) return;
-  const [found, advice] = kind === 'raw' ? ['transactional', 'Remove --raw'] : ['raw', 'Use --raw with put and delete'];
+  const [found, advice] =
+    kind === 'raw'
+      ? ['transactional', 'Write only transactional keys to it, without --raw']
+      : ['raw', 'Write only raw keys to it, with --raw'];
   throw new CommandError(
     'unsafe',
     `this API v1 cluster holds ${found} keys, and mixing raw and transactional keys corrupts both. ${advice}, or add --force to write anyway`,
@@ -47,6 +50,27 @@ export async function checkKindForWatch(client: TikvClient, range: Range, call: 
     'unsafe',
     'this API v1 cluster holds raw keys, and watching a region that takes raw writes can crash its store. Raw keys can be watched only under API v2',
   );
+}
+
+/** Whether a range holds keys of a kind. Transactional keys are looked for at `timestamp`, by default now. */
+export async function holdsKind(
+  client: TikvClient,
+  kind: 'raw' | 'txn',
+  { start, end }: Range,
+  call: CallOptions,
+  timestamp?: bigint,
+): Promise<boolean> {
+  const options = { ...call, keyOnly: true, limit: 1 };
+  if (kind === 'raw') {
+    // Under API v1, any number of long transactional values can precede the first raw key.
+    const limit = client.apiVersion === 'v1' ? sampleKeys.dump : 1;
+    const sample = client.raw.scanIterator({ start, end }, { ...options, limit });
+    for await (const _pair of withoutTxnValues(client, sample, call)) return true;
+    return false;
+  }
+  // The regions of a cluster of raw keys can have boundaries that a transactional scan rejects.
+  if (client.apiVersion === 'v1ttl' || (client.apiVersion === 'v1' && !(await hasTxnKeys(client, call)))) return false;
+  return (await (await client.snapshot({ ...call, timestamp })).scan({ start, end }, options)).length > 0;
 }
 
 /**

@@ -1,0 +1,98 @@
+import { TxnAbortedByGcError } from 'tikv-client';
+import type { CallOptions, TikvClient, Timer } from 'tikv-client';
+import { messageOf } from '../command-error.js';
+import type { Context } from './context.js';
+
+const pdTimeoutMs = 5000;
+const maxRenewalIntervalMs = 60_000;
+
+/** The settings of a `SnapshotHold`. */
+export interface HoldSettings {
+  /** No other running command may have this id, because the first to finish would remove the hold. */
+  readonly id: string;
+  readonly timestamp: bigint;
+  /** How long the hold outlives a killed command. */
+  readonly ttlMs: number;
+  /** Renewals stop after this time. @default Infinity */
+  readonly maxAgeMs?: number;
+}
+
+/**
+ * Holds garbage collection back at a snapshot's timestamp. The hold can lapse, and PD up to 8.5 lets a collector ignore it,
+ * so a read must still end with `admin.checkHistory`.
+ */
+export class SnapshotHold {
+  /** The name under which `tikv holds` lists it. */
+  readonly name: string;
+  readonly #client: TikvClient;
+  readonly #context: Context;
+  readonly #settings: HoldSettings;
+  readonly #renewUntil: number;
+  #timer: Timer | undefined;
+  #renewal: Promise<void> | undefined;
+  #mayExist = false;
+  #isStopped = false;
+
+  constructor(client: TikvClient, context: Context, settings: HoldSettings) {
+    this.name = client.keyspace === undefined ? settings.id : `${settings.id}@${client.keyspace.id}`;
+    this.#client = client;
+    this.#context = context;
+    this.#settings = settings;
+    this.#renewUntil = context.clock.monotonic() + (settings.maxAgeMs ?? Infinity);
+  }
+
+  /** Sets the hold and keeps renewing it. Rejects with `TxnAbortedByGcError` if GC has passed the timestamp. */
+  async start(): Promise<void> {
+    await this.#set(this.#settings.ttlMs, this.#context.call);
+    this.#renewLater();
+  }
+
+  /** Sets the hold after a delay and keeps renewing it. A timer does that, because the command can be waiting on a slow pipe. */
+  startAfter(delayMs: number): void {
+    const { clock, print, signal } = this.#context;
+    if (this.#isStopped || clock.monotonic() >= this.#renewUntil) return;
+    this.#timer = clock.setTimer(delayMs, () => {
+      // No signal cancels it: a request that is still on its way could set the hold again after its release.
+      this.#renewal = this.#set(this.#settings.ttlMs, { timeoutMs: pdTimeoutMs }).then(
+        () => this.#renewLater(),
+        (error: unknown) => {
+          if (!signal.aborted) print.warn(`cannot hold back garbage collection: ${messageOf(error)}`);
+          if (!(error instanceof TxnAbortedByGcError)) this.#renewLater();
+        },
+      );
+    });
+  }
+
+  /** Stops renewing, and leaves the hold in force for `ttlMs` from now. Rejects if PD does not confirm that. */
+  async keepFor(ttlMs: number, call: CallOptions = { timeoutMs: pdTimeoutMs }): Promise<void> {
+    await this.#stop();
+    await this.#set(ttlMs, call);
+  }
+
+  /** Removes the hold. A failure is only a warning, because the hold expires. */
+  async release(): Promise<void> {
+    await this.#stop();
+    if (!this.#mayExist) return;
+    try {
+      await this.#client.admin.unprotectHistory(this.#settings.id, { timeoutMs: pdTimeoutMs });
+    } catch (error) {
+      this.#context.print.warn(`${this.name} holds back garbage collection until it expires: ${messageOf(error)}`);
+    }
+  }
+
+  async #set(ttlMs: number, call: CallOptions): Promise<void> {
+    const { id, timestamp } = this.#settings;
+    this.#mayExist = true;
+    await this.#client.admin.protectHistory({ id, timestamp, ttlSeconds: BigInt(Math.ceil(ttlMs / 1000)) }, call);
+  }
+
+  #renewLater(): void {
+    this.startAfter(Math.min(this.#settings.ttlMs / 4, maxRenewalIntervalMs));
+  }
+
+  async #stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+    await this.#renewal;
+  }
+}

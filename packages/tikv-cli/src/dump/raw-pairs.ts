@@ -1,0 +1,38 @@
+// A store reports and takes the time that a raw key has left. A dump holds the moment of its expiry, so that a restore does not
+// prolong or revive a key. PD's clock converts between the two, whatever the clocks of the dumping and restoring hosts show.
+import { extractPhysical } from '@tikv-client/codec';
+import type { TikvClient } from 'tikv-client';
+import type { Context } from '../context/context.js';
+import type { Range } from '../format/range.js';
+import { withoutTxnValues } from '../guard/data-kind.js';
+import { inBlocks } from './blocks.js';
+import type { DumpPair } from './dump-format.js';
+
+const maxSeconds = 2n ** 64n - 1n;
+
+/** PD's time in whole seconds since the Unix epoch. */
+export async function nowSeconds(client: TikvClient, { call }: Context): Promise<bigint> {
+  return BigInt(Math.floor(extractPhysical(await client.pd.getTimestamp(call)) / 1000));
+}
+
+/** Scans raw keys with their expiry. TiKV's scans omit it, so that takes a request per key where keys can expire. */
+export async function* scanRaw(context: Context, { start, end }: Range): AsyncGenerator<DumpPair, void> {
+  const { call, clock } = context;
+  const client = await context.connect();
+  const pairs = withoutTxnValues(client, client.raw.scanIterator({ start, end }, call), call);
+  if (client.apiVersion === 'v1') return yield* pairs;
+  for await (const block of inBlocks(pairs)) {
+    const replies = await Promise.all(
+      block.map(async (pair) => ({ pair, ttl: await client.raw.getKeyTtl(pair.key, call), at: clock.monotonic() })),
+    );
+    // The time is read last and counted back to each reply. A delay can then make an expiry late, but never early.
+    const askedAt = clock.monotonic();
+    const now = await nowSeconds(client, context);
+    for (const { pair, ttl, at } of replies) {
+      // The key has expired or was deleted since the scan.
+      if (ttl === undefined) continue;
+      const expiry = now - BigInt(Math.floor((askedAt - at) / 1000)) + ttl;
+      yield ttl === 0n ? pair : { ...pair, expiresAtSeconds: expiry < maxSeconds ? expiry : maxSeconds };
+    }
+  }
+}

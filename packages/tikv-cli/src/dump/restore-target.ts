@@ -1,0 +1,107 @@
+import type { TikvClient } from 'tikv-client';
+import { CommandError } from '../command-error.js';
+import type { Context } from '../context/context.js';
+import { escapeBytes } from '../format/escape.js';
+import { describePlace, placeOf } from '../format/place.js';
+import { connectForWrite } from '../guard/check-write.js';
+import { sendRawWrite } from '../guard/send-raw-write.js';
+import { sizeOf } from './dump-format.js';
+import type { DumpHeader, DumpPair, DumpPosition } from './dump-format.js';
+import { nowSeconds, scanRaw } from './raw-pairs.js';
+import { RemainingPairs } from './remaining-pairs.js';
+import { scanCurrent } from './scan-current.js';
+
+/** The flags that decide what a restore may change. */
+export interface TargetFlags {
+  readonly resume?: boolean;
+  readonly overwrite?: boolean;
+  readonly force?: boolean;
+}
+
+/** Stores count whole seconds, so a restored key can vanish this much before the expiry that its dump gives. */
+const expiryToleranceSeconds = 2n;
+
+/** The range that a dump is restored to. Without `overwrite`, it is not written until all its data has matched the dump. */
+export class RestoreTarget {
+  written = 0;
+  /** The number of raw keys that were skipped because they have expired. */
+  expired = 0;
+  /** The size of those keys and their values. */
+  expiredBytes = 0;
+  hasSentWrites = false;
+  readonly #context: Context;
+  readonly #client: TikvClient;
+  readonly #isRaw: boolean;
+  /** Undefined with `overwrite`. */
+  readonly #remaining: RemainingPairs | undefined;
+
+  private constructor(context: Context, client: TikvClient, isRaw: boolean, remaining: RemainingPairs | undefined) {
+    this.#context = context;
+    this.#client = client;
+    this.#isRaw = isRaw;
+    this.#remaining = remaining;
+  }
+
+  /** Connects and runs the safety checks. Rejects if the range is not empty, unless a flag allows that. */
+  static async open(context: Context, header: DumpHeader, flags: TargetFlags): Promise<RestoreTarget> {
+    const raw = header.data === 'raw';
+    const client = await connectForWrite(context, header, { raw, force: flags.force === true });
+    if (flags.overwrite === true) return new RestoreTarget(context, client, raw, undefined);
+    const remaining = new RemainingPairs((raw ? scanRaw : scanCurrent)(context, header), (key) => {
+      const found = `${escapeBytes(key)} in ${describePlace(placeOf(client))}`;
+      const problem =
+        flags.resume === true
+          ? `cannot resume: the target range is not a partial restore of this dump, as it differs at ${found}. Add`
+          : `the target range is not empty: it holds ${found}. Add --resume to continue an interrupted restore, or`;
+      return new CommandError('unsafe', `${problem} --overwrite to replace the keys that the dump contains`);
+    });
+    if (flags.resume !== true) await remaining.assertNoMore();
+    return new RestoreTarget(context, client, raw, remaining);
+  }
+
+  /** Throws if the cluster cannot store all that the dump has up to `position`. */
+  checkCanStore({ hasExpiry }: DumpPosition): void {
+    if (!hasExpiry || this.#client.apiVersion !== 'v1') return;
+    const advice = 'Restore it to a cluster with API v2 or storage.enable-ttl';
+    throw new CommandError('failed', `the dump has keys with a TTL, and this cluster cannot expire keys. ${advice}`);
+  }
+
+  /** Writes what the target lacks of the dump's next block. */
+  async write(block: readonly DumpPair[]): Promise<void> {
+    const missing = (await this.#remaining?.of(block, { allowGaps: this.#isRaw })) ?? block;
+    if (missing.length > 0) await (this.#isRaw ? this.#writeRaw(missing) : this.#commit(missing));
+  }
+
+  /** Throws if the target had keys after the dump's last one. */
+  async finish(): Promise<void> {
+    await this.#remaining?.assertNoMore();
+  }
+
+  async #commit(pairs: readonly DumpPair[]): Promise<void> {
+    // An insert fails if another client has written the key since the range was compared.
+    const method = this.#remaining === undefined ? 'put' : 'insert';
+    this.hasSentWrites = true;
+    await this.#client.runTransaction((txn) => {
+      for (const { key, value } of pairs) txn[method](key, value);
+      return Promise.resolve();
+    }, this.#context.call);
+    this.written += pairs.length;
+  }
+
+  async #writeRaw(pairs: readonly DumpPair[]): Promise<void> {
+    const now = await nowSeconds(this.#client, this.#context);
+    const live = pairs
+      .map(({ key, value, expiresAtSeconds: at }) => ({ key, value, ttlSeconds: at === undefined ? at : at - now }))
+      .filter(({ ttlSeconds }) => ttlSeconds === undefined || ttlSeconds > 0n);
+    this.expired += pairs.length - live.length;
+    this.expiredBytes += sizeOf(pairs) - sizeOf(live);
+    if (live.length === 0) return;
+    // A lasting key is missing only from the last block that an interrupted restore has reached.
+    if (live.some(({ ttlSeconds }) => ttlSeconds === undefined || ttlSeconds > expiryToleranceSeconds)) {
+      await this.#remaining?.assertNoMore();
+    }
+    this.hasSentWrites = true;
+    await sendRawWrite(this.#context, async () => this.#client.raw.batchPut(live, this.#context.call));
+    this.written += live.length;
+  }
+}

@@ -1,0 +1,15 @@
+import { ConfigError, InvalidArgumentError, TooLargeError } from 'tikv-client';
+import { CommandError, messageOf } from '../command-error.js';
+import type { Context } from '../context/context.js';
+
+/** Sends a raw write. One that fails after it was sent may still be applied, and no request can find out. */
+export async function sendRawWrite({ signal }: Context, send: () => Promise<void>): Promise<undefined> {
+  signal.throwIfAborted();
+  try {
+    await send();
+    return undefined;
+  } catch (error) {
+    if ([InvalidArgumentError, ConfigError, TooLargeError].some((kind) => error instanceof kind)) throw error;
+    throw new CommandError('undetermined', messageOf(error), { cause: error });
+  }
+}
