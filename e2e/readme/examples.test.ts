@@ -24,6 +24,13 @@ const printed: Record<string, readonly string[]> = {
   ],
   transactions: ['10 accounts hold 1000'],
   errors: ['200', '409: it already exists', '400: key must be at least 1 byte long', '503: try again later'],
+  'follow-range': [
+    'copying: start',
+    'stock: apples 5, pears 2',
+    'stock: apples 4, plums 9',
+    'copying: historyLost',
+    'stock: plums 9',
+  ],
   'from-ioredis': ['GET hello, TTL 60', 'MGET hello,', 'SET NX true, false', 'HGETALL ada 36', 'HGETALL grace 85'],
   'import-file': ['imported 20000 lines', 'page 1: city 0, city 1, city 2', 'page 2: city 3, city 4, city 5'],
   'job-queue': [

@@ -1,3 +1,4 @@
+import { json } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
@@ -15,6 +16,11 @@ const wrongOptions: readonly (readonly [field: string, options: unknown])[] = [
   ['options.after', { after: 5 }],
   ['options.after', { after: -1n }],
   ['options.after', { after: 1_700_000_000_000n }],
+  ['options.after', { after: '460000000000000000' }],
+  ['options.after', { after: null }],
+  ['options.previous', { previous: 0 }],
+  ['options.decodeErrors', { decodeErrors: 'skip' }],
+  ['options.protect.autoAcknowledge', { protect: { id: 'copy', autoAcknowledge: 'no' } }],
   ['options.progress', { progress: 'yes' }],
   ['options.bufferBytes', { bufferBytes: 1024 }],
   ['options.bufferBytes', { bufferBytes: Infinity }],
@@ -66,3 +72,29 @@ describe('watch', () => {
       expect([sent.taken > 0, cluster.violations()]).toEqual([true, []]);
     }));
 });
+
+test('follow rejects wrong arguments by name before it touches the copy', () =>
+  withTxn(async ({ client }) => {
+    const callback = (): never => expect.unreachable('no callback may run');
+    const valid = { clear: callback, apply: callback, save: callback };
+    const wrong: readonly (readonly [field: string, range: unknown, options: unknown])[] = [
+      ...wrongOptions
+        .filter(([field]) => field.startsWith('options.') || field === 'signal')
+        .map(([field, options]) => [field, range, { ...valid, ...(options as object) }] as const),
+      ['options', range, undefined],
+      ['options.clear', range, { apply: callback }],
+      ['options.apply', range, { clear: callback }],
+      ['options.save', range, { clear: callback, apply: callback, after: undefined }],
+      ['options.onSynced', range, { ...valid, onSynced: true }],
+      ['range', {}, valid],
+      ['range.prefix', { codec: json() }, valid],
+      ['range.start', { prefix: 'a', start: 'b', codec: json() }, valid],
+      ['codec', { prefix: 'a', codec: json }, valid],
+    ];
+    for (const [field, given, options] of wrong) {
+      const error = await failure(client.txn.follow(given as never, options as never));
+      expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', field });
+    }
+    const future = { ...valid, after: 2n ** 62n };
+    expect(await failure(client.txn.follow(range, future))).toMatchObject({ code: 'FUTURE_TIMESTAMP' });
+  }));

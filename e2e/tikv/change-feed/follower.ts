@@ -8,15 +8,15 @@ export function describeChange({ key, value }: Change): string {
 }
 
 /** The next batch. It leaves the feed open. */
-export async function nextBatch<K, V>(feed: ChangeFeed<K, V>): Promise<ChangeBatch<K, V>> {
+export async function nextBatch<K, V, C>(feed: ChangeFeed<K, V, C>): Promise<ChangeBatch<K, V, C>> {
   const result = await feed[Symbol.asyncIterator]().next();
   if (result.done === true) throw new Error('the feed has ended');
   return result.value;
 }
 
 /** Reads batches until they hold at least this many changes. */
-export async function nextChanges<K, V>(feed: ChangeFeed<K, V>, count: number): Promise<Change<K, V>[]> {
-  const changes: Change<K, V>[] = [];
+export async function nextChanges<K, V, C>(feed: ChangeFeed<K, V, C>, count: number): Promise<C[]> {
+  const changes: C[] = [];
   while (changes.length < count) changes.push(...(await nextBatch(feed)).changes);
   return changes;
 }

@@ -62,6 +62,81 @@ describe('a transactional feed', () => {
       expect(await catchUp(feed, client)).toEqual([`a=${'3'.repeat(300)}`, 'b deleted']);
     }));
 
+  test('delivers empty values, also one that replaces a flushed value, and reports them as absent in previous', () =>
+    withTxn(
+      async ({ client, other, setup }) => {
+        const after = await client.pd.getTimestamp();
+        const live = await client.txn.watch(range);
+        await put(other, { a: '' });
+        await other.runTransaction(async (txn) => txn.put('a', ''), { onePhaseCommit: true });
+        const txn = await other.beginPipelined({ flushKeys: 1, flushBytes: 1 });
+        for (const value of ['x'.repeat(300), '']) {
+          await txn.put('a', value);
+          await setup.sleep(100);
+        }
+        await txn.commit();
+        const empty = { type: 'put', value: new Uint8Array(0), previous: undefined };
+        for (const feed of [live, await client.txn.watch(range, { after })]) {
+          expect(await nextChanges(feed, 3)).toMatchObject([empty, empty, empty]);
+        }
+      },
+      { txn: { allowEmptyValues: true } },
+    ));
+
+  test.each(['onePhaseCommit', 'asyncCommit'])(
+    'delivers a later %s with causalConsistency of a transaction that began before the feed',
+    (protocol) =>
+      withTxn(async ({ client, other, cluster, setup }) => {
+        await cluster.transferLeader(cluster.regions()[3]?.id ?? 0n, 2n);
+        await setup.sleep(1500);
+        const txn = await other.begin({ causalConsistency: true, [protocol]: true });
+        txn.put('c', '1');
+        const feed = await client.txn.watch(range, { progress: true });
+        await txn.commit();
+        expect(await catchUp(feed, client)).toEqual(['c=1']);
+      }),
+  );
+
+  test('starts once the stores have resolved past its start if it cannot raise their max_ts', () =>
+    withTxn(async ({ client, other, cluster }) => {
+      cluster.addFault({ method: 'KvScanLock', on: 'request', action: 'drop' });
+      const txn = await other.begin({ causalConsistency: true, onePhaseCommit: true });
+      txn.put('c', '1');
+      const feed = await client.txn.watch(range, { progress: true });
+      await txn.commit();
+      expect(await catchUp(feed, client)).toEqual(['c=1']);
+    }));
+
+  test('does not buffer previous values that are not wanted', () =>
+    withTxn(async ({ client, other }) => {
+      await put(other, { a: 'x'.repeat(40_000), b: 'x'.repeat(40_000) });
+      const after = await client.pd.getTimestamp();
+      const options = { ...small, previous: false };
+      const live = await client.txn.watch(range, options);
+      await put(other, { a: '1', b: '1' });
+      for (const feed of [live, await client.txn.watch(range, { ...options, after })]) {
+        expect((await nextBatch(feed)).changes.map(({ previous }) => previous)).toEqual([undefined, undefined]);
+      }
+    }));
+
+  test('protects the acknowledged position, however far the consumer has read ahead', () =>
+    withTxn(async ({ client, other, setup }) => {
+      const feed = await client.txn.watch(range, { protect: { id: 'copy', autoAcknowledge: false } });
+      const [older, saved] = [await nextBatch(feed), await nextBatch(feed)];
+      await put(other, { a: '1' });
+      await nextChanges(feed, 1);
+      await nextBatch(feed);
+      feed.acknowledge(saved.position);
+      feed.acknowledge(older.timestamp);
+      expect(() => feed.acknowledge(feed.timestamp + 1n)).toThrow('a delivered batch');
+      await setup.sleep(11_000);
+      await feed.close();
+      await other.admin.collectGarbage(await other.pd.getTimestamp());
+      expect(await other.pd.getGcSafePoint()).toBe(saved.timestamp);
+      const resumed = await client.txn.watch(range, { after: saved.position, progress: true });
+      expect([resumed.position, await catchUp(resumed, client)]).toEqual([saved.position, ['a=1']]);
+    }));
+
   test('registers more regions than a store is asked to scan at once', () =>
     withTxn(
       async ({ client, other, cluster }) => {
@@ -304,6 +379,36 @@ describe("a snapshot's typed view", () => {
       const expected = { type: 'put', value: { total: 2 }, previous: { total: 1 } };
       expect(await nextChanges(bounded, 1)).toMatchObject([{ key: ['bob', 1], ...expected }]);
       expect(await nextChanges(await bills.prefix(['bob']).watch(), 1)).toMatchObject([{ key: [1], ...expected }]);
+    }));
+
+  test('cannot continue a snapshot that ignores locks', () =>
+    withTxn(async ({ client }) => {
+      const snapshot = await client.snapshot({ isolation: 'RC' });
+      for (const options of [{}, { after: snapshot.timestamp }]) {
+        const error = await failure(snapshot.prefix('a/').watch(options));
+        expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', field: 'isolation' });
+      }
+      const after = await client.pd.getTimestamp();
+      expect((await snapshot.prefix('a/').watch({ after })).timestamp).toBe(after);
+    }));
+
+  test('can deliver keys and values that it cannot decode as errors, and goes on', () =>
+    withTxn(async ({ client, other }) => {
+      const feed = await (await client.snapshot()).prefix('bills/', layout).watch({ decodeErrors: 'deliver' });
+      for (const value of ['{"total":1}', '{', '{"total":2}']) {
+        await other.runTransaction(async (txn) =>
+          txn.prefix('bills/', { key: layout.key }).put(['ada', 1], Buffer.from(value)),
+        );
+      }
+      await put(other, { 'bills/\x02no tuple': '{}' });
+      const [key, error] = [['ada', 1], { name: 'DecodeError' }];
+      const encode = (value: string): Uint8Array => new TextEncoder().encode(value);
+      expect(await nextChanges(feed, 4)).toMatchObject([
+        { type: 'put', key, value: { total: 1 } },
+        { type: 'error', key, error, previous: { total: 1 }, storedValue: encode('{') },
+        { type: 'put', key, value: { total: 2 }, previous: undefined, previousError: error },
+        { type: 'error', key: undefined, error, storedKey: encode('bills/\x02no tuple') },
+      ]);
     }));
 
   test('fails before a batch with a value that it cannot decode', () =>

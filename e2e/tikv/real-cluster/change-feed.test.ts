@@ -1,7 +1,8 @@
 import { text as textCodec } from 'tikv-client';
 import { describe, expect, it } from 'vitest';
 import { catchUp, describeChange, nextChanges, rollBackWithoutRecord } from '../change-feed/follower.js';
-import { put } from '../txn/txn-setup.js';
+import { Mirror } from '../change-feed/mirror.js';
+import { failure, put } from '../txn/txn-setup.js';
 import { clusterUnderTest, until } from './cluster-under-test.js';
 
 const embedded = { cdcResolvedTsIntervalMs: 20, rawTimestampLagMs: 60, tickMs: 20, electionTimeoutMs: 100 };
@@ -33,6 +34,44 @@ describe('a change feed', () => {
       await cluster.transferLeader(client, right, leader);
       await write();
       expect([...seen, ...(await catchUp(feed, client))]).toEqual(expected);
+    },
+  );
+
+  it('delivers a commit with causalConsistency, and an empty value that replaces a long one', async () => {
+    const cluster = await clusterUnderTest({ embedded });
+    const client = await cluster.connect({ txn: { allowEmptyValues: true } });
+    const key = cluster.key('a');
+    const txn = await client.begin({ causalConsistency: true });
+    txn.put(key, 'x'.repeat(300));
+    const feed = await client.txn.watch({ prefix: cluster.prefix }, { progress: true });
+    await txn.commit();
+    await client.runTransaction(async (other) => other.put(key, ''), { onePhaseCommit: false, asyncCommit: false });
+    expect(await catchUp(feed, client)).toEqual([`${key}=${'x'.repeat(300)}`, `${key}=`]);
+  });
+
+  it(
+    "keeps a consumer's copy exact across a split, a restart, a large commit and an interrupted copy",
+    { timeout: 120_000 },
+    async () => {
+      const cluster = await clusterUnderTest({ embedded });
+      const client = await cluster.connect();
+      const mirror = new Mirror({ prefix: cluster.prefix });
+      const [a, b, z] = [cluster.key('a'), cluster.key('b'), cluster.key('z')];
+      await put(client, { [a]: '1', [z]: '1' });
+      await mirror.sync(client, {}, async () => {
+        await cluster.split(client, cluster.key('m'));
+        await put(client, { [b]: '2', [z]: '2' });
+      });
+      await client.runTransaction(async (txn) => txn.delete(a));
+      await mirror.sync(client);
+      await put(client, { [b]: 'x'.repeat(40_000), [z]: 'x'.repeat(40_000) });
+      const crash = new Error('crash');
+      mirror.afterStep = (step) => (step === 'clear' ? Promise.reject(crash) : undefined);
+      expect(await failure(mirror.follow(client, { bufferBytes: 64 * 1024 }))).toBe(crash);
+      mirror.afterStep = undefined;
+      await mirror.sync(client);
+      expect(mirror.copyReasons).toEqual(['start', 'commitTooLarge', 'interruptedCopy']);
+      expect([...mirror.copy.keys()]).toEqual([b, z]);
     },
   );
 

@@ -133,6 +133,10 @@ describe('Matcher', () => {
       [prewrite('k', 11, '2'), prewrite('k', 11, '1'), initialized, commit('k', 11, 12, '')],
     ],
     [
+      'has an empty and a long prewrite of unknown order',
+      [prewrite('k', 11, ''), prewrite('k', 11, '1'), initialized, commit('k', 11, 12, '')],
+    ],
+    [
       'was held and has two such prewrites',
       [commit('k', 11, 12, ''), prewrite('k', 11, '2'), prewrite('k', 11, '1'), initialized],
     ],
