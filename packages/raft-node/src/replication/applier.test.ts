@@ -43,6 +43,36 @@ test('a snapshot runs between two batches, however many are queued', async () =>
   expect(calls).toBe(5);
 });
 
+test('a long backlog is applied a mebibyte per event-loop iteration', async () => {
+  const clock = new SimulatedClock();
+  const apply = vi.fn<() => [never]>(() => [undefined as never]);
+  const applier = applierOf({ apply }, clock);
+  for (let index = 1n; index <= 10n; index++) {
+    const message = committed(index);
+    const [entry] = message.entries;
+    applier.push({ ...message, entries: [{ ...entry!, data: Buffer.concat([entry!.data], 256 * 1024) }] });
+  }
+  const seen: number[] = [];
+  clock.nextTurn(() => seen.push(apply.mock.calls.length));
+  expect(apply).toHaveBeenCalledTimes(4);
+  await clock.runUntil(applier.drain());
+  expect([...seen, apply.mock.calls.length]).toEqual([8, 10]);
+});
+
+test('the event loop runs between the chunks of a snapshot, even if reading them never waits', async () => {
+  const clock = new SimulatedClock();
+  const seen: string[] = [];
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    yield* [Uint8Array.of(1), Uint8Array.of(2)];
+  }
+  const restore: StateMachine<never>['restore'] = async (_index, given) => {
+    for await (const [byte] of given) seen.push(`chunk ${byte}`);
+  };
+  clock.nextTurn(() => seen.push('other work'));
+  await clock.runUntil(applierOf({ restore }, clock).restore(5n, new Membership(), chunks()));
+  expect(seen).toEqual(['chunk 1', 'other work', 'chunk 2']);
+});
+
 test('a slow batch is logged with its duration', async () => {
   const clock = new SimulatedClock();
   const warn = vi.fn<typeof silentLogger.warn>();

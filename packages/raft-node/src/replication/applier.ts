@@ -6,6 +6,7 @@ import type { MemberAttributes, Membership } from '../membership/membership.js';
 import { fromJson } from '../model/bigint-json.js';
 import type { RaftNodeDeps, ResolvedNodeOptions } from '../model/node-options.js';
 import type { NodeStats } from '../model/node-stats.js';
+import { entryOverheadBytes } from './entry-memory.js';
 import type { MemberProposals } from './member-proposals.js';
 import type { OpenedMember } from './opened-member.js';
 import { kindOf, payloadOf } from './proposal-format.js';
@@ -25,9 +26,13 @@ export interface ApplierDriver {
 type Options = Pick<ResolvedNodeOptions, 'electionMs' | 'warningApplyMs'>;
 type Deps = Pick<RaftNodeDeps, 'clock' | 'logger'>;
 
+/** The memory of the entries after which the applier yields to the event loop. */
+const bytesPerIteration = 1024 * 1024;
+
 /**
  * Raft's apply thread. It passes committed entries to the state machine in order and in batches, applies membership
- * changes, and completes the calls that wait for them. It is synchronous if the state machine is.
+ * changes, and completes the calls that wait for them. It is synchronous if the state machine is, except that it
+ * yields to the event loop during a long backlog.
  */
 export class Applier {
   readonly #driver: ApplierDriver;
@@ -36,7 +41,8 @@ export class Applier {
   readonly #deps: Deps;
   #membership: Membership;
   readonly #queue: Message[] = [];
-  /** The state machine's asynchronous call in progress. */
+  #bytesSinceYield = 0;
+  /** The state machine's asynchronous call in progress, or a pause for the event loop. */
   #running: Promise<void> | undefined;
   #idleActions: (() => void)[] = [];
   #hasFailed = false;
@@ -82,7 +88,7 @@ export class Applier {
   /** Waits until the state machine is idle, replaces its state with a snapshot, and continues. */
   async restore(index: bigint, membership: Membership, chunks: AsyncIterable<Uint8Array>): Promise<void> {
     while (this.#running !== undefined) await this.#running;
-    const restored = this.#stateMachine.restore(index, chunks);
+    const restored = this.#stateMachine.restore(index, this.#paced(chunks));
     this.#running = restored.catch(() => undefined);
     try {
       await restored;
@@ -104,8 +110,8 @@ export class Applier {
 
   #run(): void {
     try {
-      for (let message = this.#queue.shift(); message !== undefined; message = this.#queue.shift()) {
-        const applied = this.#apply(message);
+      while (this.#queue.length > 0) {
+        const applied = this.#bytesSinceYield >= bytesPerIteration ? this.#yield() : this.#apply(this.#queue.shift()!);
         if (applied === undefined) continue;
         this.#running = applied.then(
           () => {
@@ -121,6 +127,21 @@ export class Applier {
       }
     } catch (error) {
       this.#fail(error);
+    }
+  }
+
+  #yield(): Promise<void> {
+    this.#bytesSinceYield = 0;
+    return new Promise((resolve) => this.#deps.clock.nextTurn(resolve));
+  }
+
+  /** Yields to the event loop between chunks. Reads from an in-memory disk do not. */
+  async *#paced(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    let isFirst = true;
+    for await (const chunk of chunks) {
+      if (!isFirst) await this.#yield();
+      isFirst = false;
+      yield chunk;
     }
   }
 
@@ -146,6 +167,7 @@ export class Applier {
         requests.push(request);
       }
     }
+    this.#bytesSinceYield += bytes + entries.length * entryOverheadBytes;
     const startedAt = clock.monotonic();
     const finish = (results: readonly unknown[]): void => {
       const now = clock.monotonic();
