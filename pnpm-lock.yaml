@@ -1353,6 +1353,9 @@ importers:
       '@tikv-client/etcd-client':
         specifier: workspace:^
         version: link:../../packages/etcd-client
+      '@tikv-client/etcd-proto':
+        specifier: workspace:^
+        version: link:../../packages/etcd-proto
       '@tikv-client/http2':
         specifier: workspace:^
         version: link:../../packages/http2

@@ -1,65 +1,101 @@
 import { parseArgs } from 'node:util';
+import { resolveCommit } from './against/build-commit.js';
+import type { AlternatedRun } from './against/run-against.js';
 import { benches } from './benches/registry.js';
+import type { BenchCode } from './benches/registry.js';
+import { serverNames } from './measure/settings.js';
 import type { Settings } from './measure/settings.js';
 
-/** What a run was asked for; `inFlights` undefined: as each benchmark likes it. */
-export interface CommandLine extends Omit<Settings, 'inFlights'> {
+/** One benchmark to run. */
+interface Run extends AlternatedRun {
+  readonly code: BenchCode;
+  readonly settings: Settings;
+}
+
+/** The parsed arguments. */
+export interface CommandLine {
   /** In the order in which they run. */
-  readonly names: readonly string[];
-  readonly inFlights: readonly number[] | undefined;
+  readonly runs: readonly Run[];
+  /** The hash of the commit to compare with. */
+  readonly against: string | undefined;
 }
 
 const flags = {
-  seconds: { type: 'string', default: '3' },
-  rounds: { type: 'string', default: '3' },
+  seconds: { type: 'string' },
+  rounds: { type: 'string' },
   'in-flight': { type: 'string' },
   connections: { type: 'string' },
   operations: { type: 'string' },
   'value-bytes': { type: 'string' },
+  size: { type: 'string' },
+  servers: { type: 'string' },
+  against: { type: 'string' },
   help: { type: 'boolean', short: 'h', default: false },
 } as const;
 
-export const usage = `npm run bench [name...] [-- --seconds 3 --rounds 3 --in-flight 1,64,256 --operations get,scan]
+export async function usage(): Promise<string> {
+  const lines: string[] = [];
+  for (const [name, { about, load }] of Object.entries(benches)) {
+    const { operations } = await load();
+    lines.push(`  ${name.padEnd(14)}${about}`);
+    if (operations !== undefined) lines.push(`${' '.repeat(16)}operations: ${operations.join(', ')}`);
+  }
+  return `npm run bench [name...] [-- --seconds 3 --rounds 3 --in-flight 1,64,256 --operations get,scan]
 
-Measures these packages and comparable programs side by side. Without a name, runs every benchmark.
+Measures these packages and comparable programs side by side. Without a name, runs every benchmark but kubernetes.
 
-${Object.entries(benches)
-  .map(([name, { about, operations }]) => {
-    const choice = operations === undefined ? '' : `\n${' '.repeat(16)}operations: ${operations.join(', ')}`;
-    return `  ${name.padEnd(14)}${about}${choice}`;
-  })
-  .join('\n')}
+${lines.join('\n')}
 
-  --seconds N       Seconds to measure each contender in each round (default: 3)
-  --rounds N        Number of rounds; the tables show medians (default: 3)
+  --seconds N       Seconds to measure each contender in each round (default: 3; 10 for kubernetes)
+  --rounds N        Number of rounds; the tables show medians (default: 3; 1 for kubernetes)
   --in-flight N,…   Concurrent calls, 1 to 256 (default: 64 for client-go, regions and etcd; 1,256 for etcd-tikv;
                     otherwise 1,64,256)
   --connections N,… Connections of etcd's benchmark tool, at most one per call in flight (default: 8)
   --value-bytes N   Value size in the client-go and transactions benchmarks (default: 100)
   --operations X,…  Run only these operations, in benchmarks that list operations
+  --size N,…        Sizes of the kubernetes benchmark, in percent of 100,000 objects and 1,000 watchers (default: 10,100)
+  --servers X,…     Servers of the kubernetes benchmark: ${serverNames.join(', ')} (default: all)
+  --against COMMIT  Build that commit outside the checkout, alternate its rounds with this checkout's, and compare them
 
 The full etcd benchmark takes about an hour:
   npm run bench etcd -- --in-flight 1,64,256 --connections 1,8
 `;
+}
 
-/** Undefined: the usage is asked for. Throws an `Error` of one line for what makes no sense. */
-export function parseCommandLine(args: readonly string[]): CommandLine | undefined {
+/** Returns undefined for `--help`. Throws an `Error` of one line for invalid arguments. */
+export async function parseCommandLine(args: readonly string[]): Promise<CommandLine | undefined> {
   const { values, positionals } = parseArgs({ args: [...args], allowPositionals: true, options: flags });
-  if (values.help) return undefined;
+  const { help, against, rounds: givenRounds, operations: givenOperations, ...passed } = values;
+  if (help) return undefined;
   refuseUnknown('bench', positionals, Object.keys(benches));
-  const names = Object.keys(benches).filter((name) => positionals.length === 0 || positionals.includes(name));
-  const operations = values.operations?.split(',');
-  const choice = names.flatMap((name) => benches[name]?.operations ?? []);
-  if (operations !== undefined) refuseUnknown('operation', operations, choice);
-  return {
-    names: operations === undefined ? names : names.filter((name) => benches[name]?.operations !== undefined),
-    seconds: wholeNumber('--seconds', values.seconds),
-    rounds: wholeNumber('--rounds', values.rounds),
-    inFlights: wholeNumbers('--in-flight', values['in-flight'], 256),
-    connections: wholeNumbers('--connections', values.connections, 256),
-    valueBytes: values['value-bytes'] === undefined ? undefined : wholeNumber('--value-bytes', values['value-bytes']),
-    operations: operations === undefined ? undefined : new Set(operations),
-  };
+  const servers = values.servers?.split(',');
+  refuseUnknown('server', servers ?? [], serverNames);
+  const operations = givenOperations?.split(',');
+  const runs: Run[] = [];
+  const known: string[] = [];
+  for (const [name, { load, defaults, isOptIn }] of Object.entries(benches)) {
+    if (positionals.length === 0 ? isOptIn : !positionals.includes(name)) continue;
+    const code = await load();
+    known.push(...(code.operations ?? []));
+    const chosen = operations?.filter((operation) => code.operations?.includes(operation));
+    if (chosen?.length === 0) continue;
+    const rounds = wholeNumber('--rounds', givenRounds ?? String(defaults?.rounds ?? 3));
+    const settings: Settings = {
+      rounds,
+      seconds: wholeNumber('--seconds', values.seconds ?? String(defaults?.seconds ?? 3)),
+      inFlights: wholeNumbers('--in-flight', values['in-flight'], 256) ?? defaults?.inFlights ?? [1, 64, 256],
+      connections: wholeNumbers('--connections', values.connections, 256),
+      valueBytes: values['value-bytes'] === undefined ? undefined : wholeNumber('--value-bytes', values['value-bytes']),
+      operations: chosen && new Set(chosen),
+      sizes: wholeNumbers('--size', values.size, 500),
+      servers: servers && serverNames.filter((server) => servers.includes(server)),
+    };
+    const roundFlags = Object.entries({ ...passed, rounds: '1', ...(chosen && { operations: chosen.join() }) });
+    const roundArgs = [name, ...roundFlags.map(([flag, value]) => `--${flag}=${value}`)];
+    runs.push({ name, code, settings, rounds, roundArgs });
+  }
+  refuseUnknown('operation', operations ?? [], known);
+  return { runs, against: against === undefined ? undefined : resolveCommit(against) };
 }
 
 function refuseUnknown(what: string, given: readonly string[], known: readonly string[]): void {

@@ -49,7 +49,7 @@ export class ServerProcess {
 
 /** Runs a client to its end and parses the line of JSON it prints last. The client reads the server's CPU time itself, with its own. */
 export async function runClient<T>(
-  server: ServerProcess,
+  server: Pick<ServerProcess, 'pid'>,
   command: readonly string[],
   environment: Readonly<Record<string, string>> = {},
 ): Promise<T> {
@@ -65,7 +65,7 @@ export async function runClient<T>(
   });
   const code = await new Promise<number | null>((resolve, reject) => {
     child.once('error', reject);
-    child.once('exit', resolve);
+    child.once('close', resolve);
   });
   if (code !== 0) throw new Error(`${command.join(' ')} exited with ${code}`);
   // The Go client writes its log to the same place.

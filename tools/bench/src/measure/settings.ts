@@ -11,7 +11,15 @@ export interface Settings {
   readonly valueBytes?: number | undefined;
   /** Which of a benchmark's operations to measure; undefined: all. */
   readonly operations?: ReadonlySet<string> | undefined;
+  /** The sizes of the Kubernetes-shaped benchmark, in percent. Undefined: its defaults. */
+  readonly sizes?: readonly number[] | undefined;
+  /** The servers of the Kubernetes-shaped benchmark. Undefined: all. */
+  readonly servers?: readonly ServerName[] | undefined;
 }
+
+/** The choices of `--servers`: etcd, `etcd-raft` on each engine, and `etcd-tikv`. */
+export const serverNames = ['etcd', 'memory', 'rocksdb', 'tikv'] as const;
+export type ServerName = (typeof serverNames)[number];
 
 /** Keys that the loads read and write. */
 export const recordCount = 10_000;

@@ -1,5 +1,15 @@
 import Table from 'cli-table3';
+import { appendFileSync } from 'node:fs';
 import type { Result } from './rounds.js';
+
+/** A table as it is printed. The first cell of a row is its name. */
+export interface TextTable {
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** The environment variable that names a file to which every printed table is appended, as a line of JSON. */
+export const tablesVariable = 'BENCH_TABLES';
 
 export function printTable(title: string, results: readonly Result[]): void {
   printRows(
@@ -18,6 +28,8 @@ export function printTable(title: string, results: readonly Result[]): void {
 }
 
 export function printRows(head: readonly string[], rows: readonly (readonly string[])[]): void {
+  const file = process.env[tablesVariable];
+  if (file !== undefined) appendFileSync(file, `${JSON.stringify({ head, rows })}\n`);
   const table = new Table({ head: [...head], style: { head: [], border: [] } });
   table.push(...rows.map((row) => [...row]));
   process.stdout.write(`\n${table.toString()}\n`);

@@ -14,7 +14,7 @@ const main = fileURLToPath(new URL('../../../../../packages/etcd-tikv/dist/cli/m
 export type Role = 'sequencer' | 'follower';
 
 /** Starts an embedded TiKV cluster and its front ends, each in a process on the servers' core. */
-export async function startFrontEnds(role: Role): Promise<Cluster> {
+export async function startFrontEnds(role: Role, nodeFlags: readonly string[] = []): Promise<Cluster> {
   const tikv = await startCluster(1);
   const children: ChildProcess[] = [];
   const stop = async (): Promise<void> => {
@@ -30,7 +30,7 @@ export async function startFrontEnds(role: Role): Promise<Cluster> {
       `--advertise-client-urls=http://${endpoint}`,
       `--listen-peer-urls=http://127.0.0.1:${peerPort}`,
     ];
-    const [program = main, ...args] = pinned([process.execPath, main, ...flags], 1);
+    const [program = main, ...args] = pinned([process.execPath, ...nodeFlags, main, ...flags], 1);
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     children.push(child);
     await untilReady(child, 'etcd-tikv');

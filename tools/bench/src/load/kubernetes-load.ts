@@ -1,0 +1,19 @@
+// Runs the rows of a `KubernetesPlan`, which is its argument, and prints their figures as one line of JSON.
+import type { KubernetesFigures, KubernetesPlan } from '../measure/kubernetes-plan.js';
+import { EtcdCalls } from './kubernetes/etcd-calls.js';
+import { burst, events } from './kubernetes/fan-out.js';
+import { mix } from './kubernetes/mix.js';
+
+const plan = JSON.parse(process.argv[2]!) as KubernetesPlan;
+const figures: Record<string, KubernetesFigures> = {};
+for (const operation of plan.operations) {
+  const calls = new EtcdCalls(plan.endpoints);
+  try {
+    figures[operation] = await { mix, events, burst }[operation](calls, plan);
+  } catch (error) {
+    // An overloaded server can fail one row, and still run the next.
+    process.stderr.write(`${operation} could not be measured: ${String(error)}\n`);
+  }
+  calls.close();
+}
+process.stdout.write(`${JSON.stringify(figures)}\n`, () => process.exit());

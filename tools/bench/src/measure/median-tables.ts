@@ -1,0 +1,24 @@
+import type { TextTable } from './tables.js';
+
+/**
+ * Combines the tables of several rounds. Each cell is the one whose first number is the median, or the higher of two
+ * medians. Tables and rows are matched by position.
+ */
+export function medianTables(rounds: readonly (readonly TextTable[])[]): TextTable[] {
+  return (rounds[0] ?? []).map(({ head, rows }, table) => ({
+    head,
+    rows: rows.map((cells, row) =>
+      cells.map((_, column) => medianOf(rounds.flatMap((tables) => tables[table]?.rows[row]?.[column] ?? []))),
+    ),
+  }));
+}
+
+function medianOf(cells: readonly string[]): string {
+  const measured = cells.filter((cell) => !Number.isNaN(numberIn(cell)));
+  return measured.toSorted((a, b) => numberIn(a) - numberIn(b))[measured.length >> 1] ?? cells[0]!;
+}
+
+/** The first number in a cell, or NaN. */
+export function numberIn(cell: string): number {
+  return Number(/-?\d[\d,]*(?:\.\d+)?/.exec(cell)?.[0].replaceAll(',', ''));
+}
