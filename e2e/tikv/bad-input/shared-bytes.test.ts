@@ -405,3 +405,19 @@ test('a change feed copies its range, and each key and value that it delivers ha
     })(),
   );
 });
+
+test('follow copies its range, and each key and value of its copy has its own memory', async () => {
+  const sim = await Simulated.start({ stores: 1 });
+  const client = await sim.client();
+  const vandal = new Vandal(1);
+  await sim.run(client.runTransaction(async (txn) => ['a', 'b', 'c'].forEach((key) => txn.put(key, `${key}!`))));
+  const copied: unknown[] = [];
+  const synced = new Error('synced');
+  const following = client.txn.follow(vandal.giveRange({ start: 'a', end: 'c' }), {
+    clear: () => undefined,
+    apply: ({ changes }) => copied.push(...changes.flatMap(({ key, value }) => [vandal.take(key), vandal.take(value)])),
+    onSynced: () => Promise.reject(synced),
+  });
+  await expect(sim.run(vandal.spoil(following))).rejects.toBe(synced);
+  expect(copied).toEqual(['a', 'a!', 'b', 'b!']);
+});

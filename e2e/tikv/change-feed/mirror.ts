@@ -1,5 +1,5 @@
+import assert from 'node:assert/strict';
 import type { CopyReason, FollowOptions, TikvClient, TxnRange } from 'tikv-client';
-import { expect } from 'vitest';
 import { failure, text } from '../txn/txn-setup.js';
 
 type Step = 'clear' | 'apply' | 'save';
@@ -41,7 +41,7 @@ export class Mirror {
       onSynced: async (timestamp) => {
         using snapshot = await client.snapshot({ timestamp, timeoutMs: 60_000 });
         const pairs = await snapshot.scan(this.#range, { limit: 1000, timeoutMs: 60_000 });
-        expect(this.copy).toEqual(new Map(pairs.map(({ key, value }) => [text(key), text(value)])));
+        assert.deepEqual(this.copy, new Map(pairs.map(({ key, value }) => [text(key), text(value)])));
         await options.onSynced?.(timestamp);
       },
     });

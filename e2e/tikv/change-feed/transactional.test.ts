@@ -87,7 +87,7 @@ describe('a transactional feed', () => {
     'delivers a later %s with causalConsistency of a transaction that began before the feed',
     (protocol) =>
       withTxn(async ({ client, other, cluster, setup }) => {
-        await cluster.transferLeader(cluster.regions()[3]?.id ?? 0n, 2n);
+        cluster.transferLeader(cluster.regions()[3]?.id ?? 0n, 2n);
         await setup.sleep(1500);
         const txn = await other.begin({ causalConsistency: true, [protocol]: true });
         txn.put('c', '1');

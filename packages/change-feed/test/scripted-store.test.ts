@@ -8,7 +8,7 @@ import { SeededRandom, SimulatedClock, silentLogger } from '@tikv-client/runtime
 import type { MinimalChannel, StreamHandlers } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { createFeedSource } from '../src/index.js';
-import type { ChangeFeed } from '../src/index.js';
+import type { ChangeFeed, FeedScan, FeedSource } from '../src/index.js';
 import { commit, committed, initialized } from './rows.js';
 
 /** One region on one store, whose events the test writes. */
@@ -21,7 +21,9 @@ class ScriptedStore {
   #handlers: StreamHandlers | undefined;
 
   /** Runs `script` with a feed of the keys from `a` to `c` after timestamp 10, whose region is initialized. */
-  static async run(script: (store: ScriptedStore, feed: ChangeFeed) => Promise<void>): Promise<void> {
+  static async run(
+    script: (store: ScriptedStore, feed: ChangeFeed, source: FeedSource) => Promise<void>,
+  ): Promise<void> {
     const store = new ScriptedStore();
     const world = { clock: store.clock, random: new SeededRandom(1), logger: silentLogger };
     const cache = createRegionCache({}, { loader: loader(), ...world });
@@ -40,7 +42,7 @@ class ScriptedStore {
       const starting = source.watch({ start: Buffer.from('a'), end: Buffer.from('c') });
       await store.registered(1);
       store.rows(initialized);
-      await script(store, await starting);
+      await script(store, await starting, source);
     };
     await store.clock.runUntil(
       main().finally(() => cache.close()),
@@ -173,3 +175,31 @@ test.each<[string, (store: ScriptedStore) => void]>([
     await expect(nextKeys(feed)).rejects.toMatchObject({ code });
   }),
 );
+
+test('after a late change, a consumer invalidates its position at once, and then copies again', () =>
+  ScriptedStore.run(async (store, feed, source) => {
+    await feed.close();
+    const calls: string[] = [];
+    const done = new Error('cleared');
+    const scan: FeedScan = () => expect.unreachable();
+    const outcome = source
+      .follow(
+        { start: Buffer.from('a'), end: Buffer.from('c'), scan },
+        {
+          after: feed.position,
+          clear: (reason) => calls.push(reason) > 0 && Promise.reject(done),
+          apply: () => calls.push('apply'),
+          save: (position) => calls.push(position.includes('copying') ? 'invalid' : 'valid'),
+        },
+      )
+      .catch((error: unknown) => error);
+    await store.registered(2);
+    store.rows(initialized);
+    store.resolve(20n);
+    await store.clock.sleep(100);
+    store.rows(committed('a', 11, 20, 'v'));
+    await store.registered(3);
+    expect(calls).toEqual(['valid', 'invalid']);
+    store.rows(initialized);
+    expect([await outcome, calls.at(-1)]).toEqual([done, 'lateChange']);
+  }));
