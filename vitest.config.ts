@@ -11,6 +11,18 @@ const built = process.env.TEST_BUILT_PACKAGES === '1';
 /** Extra seeds and long runs. `npm test` leaves them to `npm run soak`. */
 const soak = '{packages/*/{src,test},e2e}/**/*.soak.test.ts';
 
+/** `npm run soak` sets this. It also runs the files of `moreSeeds`, which read the variable to choose their seeds. */
+const soaking = process.env.TEST_SOAK === '1';
+const moreSeeds = [
+  'e2e/etcd/client/{lease,watch}-storm.test.ts',
+  'e2e/simulation/test/etcd-seeds.test.ts',
+  'e2e/tikv/hostile/merges.test.ts',
+  'e2e/tikv/versions/seeds.test.ts',
+  'packages/etcd-server/src/store/apply/txn.test.ts',
+  'packages/etcd-tikv/test/same-as-etcd-raft.test.ts',
+  'packages/raft-node/test/simulation/ledger.test.ts',
+];
+
 /** Files that need a process to themselves, because they count its handles or watch its memory. */
 const alone = ['e2e/tikv/component/closing.test.ts', 'packages/transport/test/robustness.test.ts'];
 
@@ -50,7 +62,7 @@ export default defineConfig({
         exclude: [...alone, soak, '**/node_modules/**'],
       }),
       project({ name: 'alone', include: alone, isolate: true }),
-      project({ name: 'soak', include: [soak] }),
+      project({ name: 'soak', include: soaking ? [soak, ...moreSeeds] : [soak] }),
     ],
   },
 });

@@ -28,7 +28,7 @@ function collect(name) {
   if (!existsSync(from)) return;
   const [esm, cjs] = ['types', 'types-cjs'].map((folder) => join(root, 'packages', name, 'dist', folder));
   for (const folder of [esm, cjs]) rmSync(folder, { recursive: true, force: true });
-  for (const file of readdirSync(from, { recursive: true })) {
+  for (const file of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
     if (!file.endsWith('.d.ts') || file.endsWith('.test.d.ts')) continue;
     const text = readFileSync(join(from, file), 'utf8');
     // Inferred, where a declaration leaves out the type. Before TypeScript 5.7 it is an error in the program of whoever uses the package.

@@ -66,7 +66,7 @@ const jobs = {
   },
   /** The extra seeds and long runs that `test` leaves out. */
   async soak() {
-    await vitest('soak', 'soak');
+    await vitest('soak', 'soak', { TEST_SOAK: '1' });
   },
   async check() {
     await bundle();
@@ -175,7 +175,7 @@ async function bundle(needs) {
 }
 
 /** Builds, runs the tests of `project`, and writes their results to `reports/NAME.json`. */
-async function vitest(name, project) {
+async function vitest(name, project, variables = {}) {
   await bundle();
   mkdirSync(join(root, 'reports'), { recursive: true });
   const reporters = ['minimal', './tools/vitest-progress.ts', './tools/vitest-closing-line.ts', 'json'];
@@ -186,7 +186,7 @@ async function vitest(name, project) {
     ...(process.stdout.isTTY ? [] : ['--no-color']),
   ];
   await step(name, node('node_modules/vitest/vitest.mjs', 'run', ...flags, ...args), {
-    env: { ...environment, TEST_BUILT_PACKAGES: '1' },
+    env: { ...environment, ...variables, TEST_BUILT_PACKAGES: '1' },
   });
 }
 

@@ -1,6 +1,6 @@
 // A user's Jest tests of the features that load code on first use. Jest runs the CommonJS build in a sandbox that has its
 // own globals and no `import()`. `npm run check` runs this file in a project that installed the packages.
-const { once } = require('node:events');
+const events = require('node:events');
 const { get } = require('node:http');
 const { createEmbeddedCluster } = require('@tikv-client/embedded-tikv');
 const { rocksDbUnavailable } = require('@tikv-client/engine-rocksdb');
@@ -57,7 +57,7 @@ describe('the embedded etcd', () => {
       'sec-websocket-key': Buffer.alloc(16).toString('base64'),
     };
     const request = get(`http://${cluster.endpoints[0].replace('http://', '')}/v3/watch`, { headers });
-    const [response, socket] = await Promise.race([once(request, 'upgrade'), once(request, 'response')]);
+    const [response, socket] = await Promise.race([events.once(request, 'upgrade'), events.once(request, 'response')]);
     socket?.destroy();
     expect(response.statusCode).toBe(101);
   });

@@ -2,7 +2,9 @@ import { SeededRandom } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { startEtcd } from './start-etcd.js';
 
-test.each([1, 2])('no lease ends before its owner knows, whichever members fall silent (seed %i)', async (seed) => {
+const seeds = process.env['TEST_SOAK'] === '1' ? [1, 2] : [1];
+
+test.each(seeds)('no lease ends before its owner knows, whichever members fall silent (seed %i)', async (seed) => {
   const random = new SeededRandom(seed);
   const etcd = await startEtcd(3);
   const { clock, cluster } = etcd;

@@ -47,7 +47,9 @@ async function watchOnce(etcd: EtcdUnderTest, client: EtcdClient, random: Seeded
   return log;
 }
 
-test.each([1, 2, 3])(
+const seeds = process.env['TEST_SOAK'] === '1' ? [1, 2, 3] : [1];
+
+test.each(seeds)(
   'watches that come and go over breaking connections tell each revision once (seed %i)',
   async (seed) => {
     const random = new SeededRandom(seed);

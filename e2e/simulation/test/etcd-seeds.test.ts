@@ -6,9 +6,10 @@ import type { EtcdBugName } from '../etcd/etcd-bugs.js';
 import { etcdFaults, etcdScenario } from '../etcd/etcd-scenario.js';
 import { replayCommand } from '../replay.js';
 import { Totals } from '../totals.js';
-import { blockTimeoutMs } from './run-block.js';
+import { blockTimeoutMs, isSoak } from './run-block.js';
 
-const testedSeeds = 10;
+const testedSeeds = isSoak ? 10 : 3;
+const bugs: readonly EtcdBugName[] = isSoak ? etcdBugNames : ['answers-before-apply'];
 /** Where each bug was found first: looked at before the others. */
 const foundBy: Readonly<Record<EtcdBugName, number>> = {
   'answers-before-apply': 0,
@@ -29,12 +30,14 @@ describe('seeded simulation of an etcd cluster', { timeout: blockTimeoutMs }, ()
       expect(result.faults).toBeGreaterThanOrEqual(5);
     }
     console.log(`simulation of etcd:\n${totals.toString()}`);
+    // It takes all ten seeds for every fault to occur.
+    if (!isSoak) return;
     expect(etcdFaults.filter((kind) => totals.faultsOf(kind) === 0)).toEqual([]);
     expect(totals.get('rotFound')).toBeGreaterThan(0);
   });
 
-  test.each(etcdBugNames)('%s is found', async (bug) => {
-    const others = Array.from({ length: 2 * testedSeeds }, (_, seed) => seed);
+  test.each(bugs)('%s is found', async (bug) => {
+    const others = Array.from({ length: 20 }, (_, seed) => seed);
     for (const seed of [foundBy[bug], ...others]) {
       const { error } = await runSeed(seed, etcdScenario({ bug }), { replay: replayCommand('etcd', bug) });
       if (error === undefined) continue;

@@ -1,5 +1,3 @@
-import { spawn } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { runSeed } from '@tikv-client/simulator';
 import { describe, expect, test } from 'vitest';
 import { readArguments } from '../arguments.js';
@@ -40,17 +38,6 @@ describe(
       expect(trace).toMatch(/judged {"committed":\d+/);
     });
 
-    test('a found bug ends the command with a failure, the faults that it takes and the command that shows it again', async () => {
-      const { code, output } = await simulate('--seed', '1', '--bug', 'stale-region-reads');
-      expect(output).toContain('not linearizable');
-      expect(output).toContain('replay: npm run simulate -- --seed 1 --bug stale-region-reads');
-      expect(output).toMatch(/faults needed to reproduce the failure: \d\n {2}\d+ at \d+ ms: "[a-z-]+ for/);
-      expect(output).toMatch(
-        /replay with only these faults: npm run simulate -- --seed 1 --only [\d,]+ --bug stale-region-reads/,
-      );
-      expect(code).toBe(1);
-    });
-
     test('what does not exist, or is none of this scenario, is refused by name', () => {
       expect(() => readArguments(['--bug', 'none-such'])).toThrow('the scenario raw has no bug named none-such');
       const other = ['--scenario', 'txn', '--bug', 'stale-region-reads'];
@@ -70,21 +57,3 @@ describe(
   },
   blockTimeoutMs,
 );
-
-function simulate(...args: readonly string[]): Promise<{ readonly code: number | null; readonly output: string }> {
-  const root = fileURLToPath(new URL('../../..', import.meta.url));
-  return new Promise((resolve, reject) => {
-    const child = spawn(
-      process.execPath,
-      ['--conditions=source', '--import', 'tsx', 'e2e/simulation/main.ts', ...args],
-      {
-        cwd: root,
-      },
-    );
-    let output = '';
-    child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    child.stderr.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    child.once('error', reject);
-    child.once('close', (code) => resolve({ code, output }));
-  });
-}

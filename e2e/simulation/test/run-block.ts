@@ -4,7 +4,10 @@ import { scenarios } from '../scenarios.js';
 import type { ScenarioRow } from '../scenarios.js';
 import { Totals } from '../totals.js';
 
-/** Seeds that `npm test` runs, in blocks of their own files so that they run side by side. */
+/** Whether this is `npm run soak`, which runs more seeds than `npm test`. */
+export const isSoak = process.env['TEST_SOAK'] === '1';
+
+/** The seeds that `npm run soak` runs. Each block has a file, so that blocks run in parallel. */
 export const testedSeeds = 100;
 
 /** Time for one block on a machine that does other things as well, in ms. */

@@ -17,8 +17,11 @@ interface Ready {
 /** The command as a process of its own; ended with the test. */
 async function startCommand(...args: string[]): Promise<Ready> {
   const home = dirname(createRequire(import.meta.url).resolve('@tikv-client/embedded-tikv/package.json'));
-  const main = join(home, 'src/cli/main.ts');
-  const child = spawn(process.execPath, ['--conditions=source', '--import', 'tsx', main, ...args], {
+  const program =
+    process.env['TEST_BUILT_PACKAGES'] === '1'
+      ? [join(home, 'dist/cli/main.js')]
+      : ['--conditions=source', '--import', 'tsx', join(home, 'src/cli/main.ts')];
+  const child = spawn(process.execPath, [...program, ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const exited = new Promise((resolve) => child.once('exit', resolve));

@@ -1,5 +1,6 @@
 import { BodyMissingError, ClusterMismatchError, TikvError } from '@tikv-client/errors';
 import { decodeBatchResponse, emptyCommand, encodeBatchResponse } from '@tikv-client/kvproto';
+import { createGrpcTransport } from '@tikv-client/transport';
 import { createTikvClient } from 'tikv-client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { connect, startCluster, startProxied, timed } from '../hostile/on-sockets.js';
@@ -52,8 +53,11 @@ describe('PD that is none', () => {
   });
 
   test('a name that nobody has', async () => {
+    const transport = createGrpcTransport({
+      lookup: (_host, done) => queueMicrotask(() => done(new Error('getaddrinfo ENOTFOUND'), [])),
+    });
     const error = expectTyped(
-      await timed(() => createTikvClient({ pd: ['no-such-host.invalid:2379'], timeoutMs })),
+      await timed(() => createTikvClient({ pd: ['no-such-host.invalid:2379'], timeoutMs }, { transport })),
       'PD',
       'DEADLINE_EXCEEDED',
     );

@@ -12,10 +12,11 @@ const root = join(import.meta.dirname, '../../..');
 describe('closing', () => {
   test('a process that uses everything once and closes exits by itself', async () => {
     const program = join(import.meta.dirname, 'everything-once.ts');
+    const conditions = process.env['TEST_BUILT_PACKAGES'] === '1' ? [] : ['--conditions=source'];
     // The time is a guard against hanging; a process that hangs is killed, which rejects.
     const { stdout, stderr } = await promisify(execFile)(
       process.execPath,
-      ['--conditions=source', '--import', 'tsx', '--unhandled-rejections=strict', program],
+      [...conditions, '--import', 'tsx', '--unhandled-rejections=strict', program],
       { cwd: root, timeout: 45_000, killSignal: 'SIGKILL' },
     );
     expect(stderr).toBe('');

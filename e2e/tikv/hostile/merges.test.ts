@@ -5,7 +5,9 @@ import { Simulated, textOf } from './simulated.js';
 const keys = Array.from({ length: 40 }, (_, i) => `k${String(i).padStart(2, '0')}`);
 
 describe('while regions split, merge and change their leaders', () => {
-  test.each([1, 2, 3])('raw data is what was written last (%i)', async (seed) => {
+  const seeds = process.env['TEST_SOAK'] === '1' ? [1, 2, 3] : [1];
+
+  test.each(seeds)('raw data is what was written last (%i)', async (seed) => {
     const simulated = await Simulated.start({ regions: 1, replicationDelay: { minMs: 0, maxMs: 5 } });
     const { cluster, clock } = simulated;
     const random = simulated.random.fork(`merges ${seed}`);

@@ -29,7 +29,7 @@ const columns: readonly (readonly [FaultKind, Rival])[] = [
 const told: Record<string, number> = {};
 afterAll(() => {
   const sums = Object.entries(told).map(([what, count]) => `${count} ${what}`);
-  process.stdout.write(`fault matrix: ${scenarios.length * columns.length} cells; told: ${sums.join(', ')}\n`);
+  console.log(`fault matrix: ${scenarios.length * columns.length} cells; told: ${sums.join(', ')}`);
 });
 
 async function runCell(scenario: Scenario, kind: FaultKind, rival: Rival): Promise<void> {

@@ -156,9 +156,9 @@ describe.each(modes)('%s: a client is killed at every message of its transaction
     const findings = await sim.run(Promise.all(all.map(async (n) => killAt(sim, rival, n, { victim, rival: mode }))));
     const slowest = Math.max(...findings.map(({ tookMs }) => tookMs));
     const committed = findings.filter(({ verdict }) => verdict.startsWith('committed')).length;
-    process.stdout.write(
+    console.log(
       `${victim} transaction killed at ${count} points, met by ${mode} ones: ${committed} committed, ` +
-        `${count - committed} not; the slowest took over after ${Math.round(slowest)} ms\n`,
+        `${count - committed} not; the slowest took over after ${Math.round(slowest)} ms`,
     );
     for (const { point, read, tookMs, verdict, told } of findings) {
       const committedHere = verdict.startsWith('committed at ');

@@ -4,15 +4,18 @@ import { describe, expect, test } from 'vitest';
 import { replayCommand } from '../../simulation/replay.js';
 import { scenarios } from '../../simulation/scenarios.js';
 import { Totals } from '../../simulation/totals.js';
-import { blockTimeoutMs, testedSeeds } from '../../simulation/test/run-block.js';
+import { blockTimeoutMs, isSoak, testedSeeds } from '../../simulation/test/run-block.js';
 
 /** The other simulation tests run on main. */
 const released = tikvVersions.filter((version) => version !== 'main');
 
+const soakSeeds = 2;
+const seedCount = isSoak ? soakSeeds : 1;
+
 describe.each(released)('simulation on TiKV %s', (tikvVersion) => {
   test.each([
-    { name: 'txn', count: 2, work: 'committed' },
-    { name: 'raw', count: 2, work: 'attempts' },
+    { name: 'txn', count: seedCount, work: 'committed' },
+    { name: 'raw', count: seedCount, work: 'attempts' },
   ] as const)(
     '$count seeds of $name hold their invariants',
     async ({ name, count, work }) => {
@@ -20,7 +23,7 @@ describe.each(released)('simulation on TiKV %s', (tikvVersion) => {
       const scenario = scenarios[name].make({ tikvVersion, totals });
       const replay = replayCommand(name, undefined, tikvVersion);
       // Seeds that no other test runs.
-      const from = testedSeeds + released.indexOf(tikvVersion) * count;
+      const from = testedSeeds + released.indexOf(tikvVersion) * soakSeeds;
       const failures: string[] = [];
       for (let seed = from; seed < from + count; seed += 1) {
         const result = await runSeed(seed, scenario, { replay });

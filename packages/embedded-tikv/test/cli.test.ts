@@ -77,9 +77,13 @@ describe('the command', () => {
   });
 
   test('as a process it leaves with 0 on SIGTERM and on SIGINT', async () => {
-    const main = fileURLToPath(new URL('../src/cli/main.ts', import.meta.url));
+    const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
+    const program =
+      process.env['TEST_BUILT_PACKAGES'] === '1'
+        ? [pathOf('../dist/cli/main.js')]
+        : ['--conditions=source', '--import', 'tsx', pathOf('../src/cli/main.ts')];
     const end = async (signal: NodeJS.Signals) => {
-      const child = spawn(process.execPath, ['--conditions=source', '--import', 'tsx', main, '--stores', '1'], {
+      const child = spawn(process.execPath, [...program, '--stores', '1'], {
         stdio: ['ignore', 'pipe', 'inherit'],
       });
       const exited = new Promise((resolve) => child.once('exit', (code, by) => resolve([signal, code, by])));

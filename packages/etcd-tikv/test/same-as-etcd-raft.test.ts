@@ -80,7 +80,10 @@ async function startReference({ clock, network, random }: World): Promise<{ call
   return { caller: new Caller(clock, network.open('raft:2379')), member };
 }
 
-test.each(Array.from({ length: 8 }, (_, seed) => seed))(
+/** Odd seeds split the store into several regions. */
+const seedCount = process.env['TEST_SOAK'] === '1' ? 8 : 2;
+
+test.each(Array.from({ length: seedCount }, (_, seed) => seed))(
   'random commands give the same responses, history and events as etcd-raft (seed %i)',
   (seed) =>
     World.run(async (world) => {

@@ -1,4 +1,6 @@
-import { expect, onTestFinished, test } from 'vitest';
+import dns from 'node:dns/promises';
+import { syncBuiltinESMExports } from 'node:module';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createHttp2Listener } from '../src/index.js';
 
 test('a server at localhost is reached at 127.0.0.1, also where the system names ::1 first', async () => {
@@ -8,6 +10,13 @@ test('a server at localhost is reached at 127.0.0.1, also where the system names
 });
 
 test('a server at a name that nobody knows does not begin', async () => {
+  const notFound = Object.assign(new Error('getaddrinfo ENOTFOUND nobody.invalid'), { syscall: 'getaddrinfo' });
+  const lookup = vi.spyOn(dns, 'lookup').mockRejectedValue(notFound);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    lookup.mockRestore();
+    syncBuiltinESMExports();
+  });
   const server = createHttp2Listener().listen({}, { address: 'nobody.invalid:0' });
-  await expect(server).rejects.toMatchObject({ syscall: 'getaddrinfo' });
+  await expect(server).rejects.toBe(notFound);
 });

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { createServer as createHttp2Server } from 'node:http2';
 import type { ServerHttp2Session } from 'node:http2';
 import { connect, createServer } from 'node:net';
@@ -352,7 +353,12 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
     });
 
     test('a server that says it is everywhere is told of as what it is', async () => {
-      const { failure } = await callTimed(open('0.0.0.0:1'), 2000);
+      // The local port of an open connection belongs to this test, and nothing listens on it.
+      const address = await new FaultyPort(() => {}).listen();
+      const holder = connect(Number(address.split(':')[1]), '127.0.0.1').on('error', () => {});
+      cleanups.push(() => void holder.destroy());
+      await once(holder, 'connect');
+      const { failure } = await callTimed(open(`0.0.0.0:${holder.localPort}`), 2000);
       expect(failure?.message).toMatch(/ECONNREFUSED.*configure the server to advertise/);
     });
 

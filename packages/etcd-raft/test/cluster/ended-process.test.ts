@@ -16,7 +16,8 @@ const program = `
 test('a process that ends without closing its cluster leaves no files behind', async (context) => {
   needEngine('rocksdb', context);
   const folder = await mkdtemp(join(tmpdir(), 'ended-process-'));
-  const options = ['--conditions=source', '--import', 'tsx', '--input-type=module', '--eval', program];
+  const sources = process.env['TEST_BUILT_PACKAGES'] === '1' ? [] : ['--conditions=source', '--import', 'tsx'];
+  const options = [...sources, '--input-type=module', '--eval', program];
   const env = { ...process.env, TMPDIR: folder };
   const { stdout } = await promisify(execFile)(process.execPath, options, { cwd: import.meta.dirname, env });
   expect(stdout).toBe('started\n');

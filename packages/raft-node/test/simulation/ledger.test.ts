@@ -3,14 +3,17 @@ import { expect, test } from 'vitest';
 import { LedgerViolation } from './check-ledgers.js';
 import { ledgerScenario } from './ledger-scenario.js';
 
+/** How many seeds may be needed to find a seeded bug. */
 const seeds = 6;
+/** How many seeds run without a bug. */
+const correctSeeds = process.env['TEST_SOAK'] === '1' ? seeds : 2;
 
 test.each(['memory', 'disk'] as const)(
   'members of a ledger (%s) agree and lose nothing, whatever happens to them',
   { timeout: 600_000 },
   async (place) => {
     let [operations, faults] = [0, 0];
-    for (let seed = 0; seed < seeds; seed += 1) {
+    for (let seed = 0; seed < correctSeeds; seed += 1) {
       const result = await runSeed(seed, ledgerScenario(place));
       if (!result.ok) expect.fail(describeSeed(result));
       expect(result.operations).toBeGreaterThanOrEqual(300);
@@ -18,12 +21,12 @@ test.each(['memory', 'disk'] as const)(
       operations += result.operations;
       faults += result.faults;
     }
-    console.log(`ledger (${place}): ${operations} operations, ${faults} faults in ${seeds} seeds`);
+    console.log(`ledger (${place}): ${operations} operations, ${faults} faults in ${correctSeeds} seeds`);
   },
 );
 
 test('members agree and lose nothing when faults hit bursts of writes', { timeout: 600_000 }, async () => {
-  for (let seed = 0; seed < seeds / 2; seed += 1) {
+  for (let seed = 0; seed < correctSeeds / 2; seed += 1) {
     const result = await runSeed(seed, ledgerScenario('memory', undefined, 'bursts'));
     if (!result.ok) expect.fail(describeSeed(result));
     expect(result.faults).toBeGreaterThanOrEqual(5);

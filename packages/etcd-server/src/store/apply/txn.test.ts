@@ -59,7 +59,7 @@ test('operations of a transaction see what those before them did, however many t
       // Who reads nothing writes the same.
       expect(await follower.store.hashKeys(0n)).toEqual(await leader.store.hashKeys(0n));
     }),
-    { seed: 20261224, numRuns: 15 },
+    { seed: 20261224, numRuns: process.env['TEST_SOAK'] === '1' ? 15 : 4 },
   );
 });
 

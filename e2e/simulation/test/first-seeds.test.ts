@@ -1,0 +1,22 @@
+import { describeSeed, runSeed } from '@tikv-client/simulator';
+import { expect, test } from 'vitest';
+import { replayCommand } from '../replay.js';
+import { scenarios } from '../scenarios.js';
+import { blockTimeoutMs } from './run-block.js';
+
+// `npm run soak` runs whole blocks of these scenarios, and checks that every fault occurs in them.
+test.each([
+  ['raw', 5],
+  ['txn', 4],
+] as const)(
+  'the scenario %s holds its invariants in its first %i seeds',
+  { timeout: blockTimeoutMs },
+  async (name, count) => {
+    for (let seed = 0; seed < count; seed += 1) {
+      const result = await runSeed(seed, scenarios[name].make({}), { replay: replayCommand(name) });
+      if (!result.ok) expect.fail(describeSeed(result));
+      expect(result.operations).toBeGreaterThanOrEqual(500);
+      expect(result.faults).toBeGreaterThanOrEqual(5);
+    }
+  },
+);
