@@ -77,8 +77,10 @@ export type { StoredRange } from './store/mvcc/stored-range.js';
 
 // Commands, and the state that they are applied to.
 export { AlarmTable } from './store/alarm-table.js';
-export { applyCommand } from './store/apply/apply-command.js';
-export type { AppliedState, ApplyEvents } from './store/apply/apply-command.js';
+export { applyCommand, footprintOf } from './store/apply/apply-command.js';
+export type { AppliedState, ApplyEvents } from './store/apply/command-handler.js';
+export { Footprint } from './store/apply/footprint.js';
+export type { IsExternal } from './store/apply/footprint.js';
 export type { StoredDeletion, StoredResponse, StoredTxn } from './store/apply/stored-response.js';
 export { runTxn } from './store/apply/txn.js';
 export type { ExternalRanges } from './store/apply/txn.js';

@@ -4,7 +4,7 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/replication';
 import type { Clock } from '@tikv-client/runtime';
 import { applyCommand } from './apply/apply-command.js';
-import type { ApplyEvents } from './apply/apply-command.js';
+import type { ApplyEvents } from './apply/command-handler.js';
 import { runTxn } from './apply/txn.js';
 import { databaseBytes } from './database-bytes.js';
 import { decodeCommand } from './command.js';
@@ -320,13 +320,9 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
 
   #applyOne({ index, term, data, isAwaited }: CommittedEntry): Awaitable<StoreResult> {
     try {
-      const result = applyCommand(
-        this.#state,
-        this.#events,
-        decodeCommand(data),
-        { index, term, isAwaited },
-        this.#applyBudget,
-      );
+      const position = { index, term, isAwaited };
+      const context = { state: this.#state, events: this.#events, position, budget: this.#applyBudget };
+      const result = applyCommand(decodeCommand(data), context);
       return result instanceof Promise ? result.catch(refusalOf) : result;
     } catch (error) {
       return refusalOf(error);

@@ -1,7 +1,7 @@
 import type { Awaitable } from '@tikv-client/engine';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { AlarmTable } from './alarm-table.js';
-import type { ApplyEvents } from './apply/apply-command.js';
+import type { ApplyEvents } from './apply/command-handler.js';
 import type { StoredTxn } from './apply/stored-response.js';
 import type { AuthTable } from './auth/auth-table.js';
 import type { PermissionCheck } from './auth/check-permission.js';

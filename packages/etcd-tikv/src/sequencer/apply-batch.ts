@@ -1,13 +1,12 @@
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { applyCommand, Refusal, TurnBudget } from '@tikv-client/etcd-server/internal';
-import type { Command, NextTurn } from '@tikv-client/etcd-server/internal';
+import type { Command, Footprint, NextTurn } from '@tikv-client/etcd-server/internal';
 import type { Random } from '@tikv-client/runtime';
 import type { Head } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
 import type { LeaseRow } from '../format/lease-row.js';
 import { Budget, costPerTurn, OverLimitError } from '../read/budget.js';
 import type { RowReader } from '../read/tikv-access.js';
-import type { Footprint } from '../state/footprint.js';
 import { loadKeys } from '../state/load-keys.js';
 import { partialState } from '../state/partial-state.js';
 import { planBatch } from '../state/plan-batch.js';
@@ -78,12 +77,12 @@ export async function applyBatch(
 
   const ledger = new Ledger(keys, leases);
   const position = { index: BigInt(before.batch + 1), term: before.epoch };
-  const turns = new TurnBudget(nextTurn);
+  const context = { state, events: ledger, position, budget: new TurnBudget(nextTurn) };
   const results: object[] = [];
   for (const [at, command] of commands.entries()) {
     const overLimit = checkLimits(footprints[at]!, ledger, layout, maxCommandBytes);
     try {
-      const result = overLimit ?? applyCommand(state, ledger, command, position, turns);
+      const result = overLimit ?? applyCommand(command, context);
       results.push(result instanceof Promise ? await result : result);
     } catch (error) {
       // Only a refusal is known to have left the state unchanged.

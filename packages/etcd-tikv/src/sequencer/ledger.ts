@@ -1,7 +1,6 @@
-import type { ApplyEvents, Change, KeyString, Lease, LeaseTable } from '@tikv-client/etcd-server/internal';
+import type { ApplyEvents, Change, Footprint, KeyString, Lease, LeaseTable } from '@tikv-client/etcd-server/internal';
 import type { LeaseRow } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
-import type { Footprint } from '../state/footprint.js';
 import { liveKey } from '../state/load-keys.js';
 import type { LiveKey } from '../state/load-keys.js';
 import type { LeaseEvent } from '../store/tikv-store.js';

@@ -1,5 +1,5 @@
 import { readRecordFields } from '@tikv-client/etcd-server/internal';
-import type { KeyString } from '@tikv-client/etcd-server/internal';
+import type { Footprint, KeyString } from '@tikv-client/etcd-server/internal';
 import type { Layout } from '../format/layout.js';
 import { decodeAttachment } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
@@ -7,7 +7,6 @@ import { KeyView } from '../read/key-view.js';
 import type { Span } from '../read/key-view.js';
 import { scanRows } from '../read/scan-rows.js';
 import type { RowReader } from '../read/tikv-access.js';
-import type { Footprint } from './footprint.js';
 
 /** A live key. */
 export interface LiveKey {

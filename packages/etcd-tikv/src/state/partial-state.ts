@@ -30,7 +30,7 @@ function notLoaded(): never {
 }
 
 /**
- * Builds `etcd-raft`'s state from the rows that some commands can touch. Applying those commands to it has the same
+ * Builds `etcd-server`'s state from the rows that some commands can touch. Applying those commands to it has the same
  * result as on a state that holds everything.
  */
 export function partialState({ head, keys: loaded, leases: named, tables, readElsewhere }: LoadedRows): AppliedState {

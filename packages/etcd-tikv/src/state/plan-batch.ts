@@ -1,8 +1,5 @@
-import { etcdserverpb } from '@tikv-client/etcd-proto';
-import { PermissionCheck, Refusal } from '@tikv-client/etcd-server/internal';
-import type { AuthTable, Command, CommandKind } from '@tikv-client/etcd-server/internal';
-import { emptyFootprint, footprintOf } from './footprint.js';
-import type { Footprint, IsExternal } from './footprint.js';
+import { Footprint, footprintOf, PermissionCheck, Refusal } from '@tikv-client/etcd-server/internal';
+import type { AuthTable, Command, IsExternal } from '@tikv-client/etcd-server/internal';
 
 /** What a batch needs before it is applied. */
 export interface BatchPlan {
@@ -12,31 +9,15 @@ export interface BatchPlan {
   readonly mayChangeTables: boolean;
 }
 
-/** The commands that never change the small tables. */
-const otherKinds: ReadonlySet<CommandKind> = new Set<CommandKind>([
-  'put',
-  'deleteRange',
-  'txn',
-  'compact',
-  'leaseGrant',
-  'leaseRevoke',
-  'expireLease',
-  'leaseCheckpoint',
-  'authStatus',
-  'userGet',
-  'userList',
-  'roleGet',
-  'roleList',
-]);
-
 /** Decides what to load for a batch, given the users and roles before it. */
 export function planBatch(commands: readonly Command[], auth: AuthTable, isExternal: IsExternal): BatchPlan {
-  const changing = commands.filter(changesTables);
+  const declared = commands.map((command) => footprintOf(command, isExternal));
+  const changing = commands.filter((_, at) => declared[at]!.changesTables);
   const mayChangeRoles = changing.some(({ caller }) => auth.isAdmin(caller));
-  const footprints = commands.map((command) => {
+  const footprints = commands.map((command, at) => {
     // Applying rejects it before it looks at any key. Loading would let any client stall writes, and learn a range's size.
-    if (!mayChangeRoles && auth.enabled && isDenied(command, auth)) return emptyFootprint();
-    const footprint = footprintOf(command, isExternal);
+    if (!mayChangeRoles && auth.enabled && isDenied(command, auth)) return new Footprint();
+    const footprint = declared[at]!;
     // A user without the root role needs write access to all keys of a lease.
     if (mayChangeRoles || !auth.isAdmin(command.caller)) {
       for (const { lease } of footprint.puts) if (lease !== 0n) footprint.leasesWithKeys.push(lease);
@@ -44,10 +25,6 @@ export function planBatch(commands: readonly Command[], auth: AuthTable, isExter
     return footprint;
   });
   return { footprints, mayChangeTables: changing.length > 0 };
-}
-
-function changesTables({ kind, request }: Command): boolean {
-  return kind === 'alarm' ? request.action !== etcdserverpb.AlarmRequest_AlarmAction.GET : !otherKinds.has(kind);
 }
 
 /** Makes the permission checks that need no data. */

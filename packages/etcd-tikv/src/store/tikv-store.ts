@@ -4,6 +4,7 @@ import {
   anonymous,
   databaseBytes,
   decodeRange,
+  footprintOf,
   mayHavePrevious,
   PermissionCheck,
   Refusal,
@@ -36,7 +37,6 @@ import { RangeCounts } from '../read/range-counts.js';
 import { RecentBatches } from '../read/recent-batches.js';
 import { scanRows } from '../read/scan-rows.js';
 import type { TikvAccess } from '../read/tikv-access.js';
-import { footprintOf } from '../state/footprint.js';
 import { loadKeys } from '../state/load-keys.js';
 import { partialState } from '../state/partial-state.js';
 import { SmallTables } from '../state/small-tables.js';

@@ -4,14 +4,8 @@ import { root } from '../auth/auth-table.js';
 import type { AuthTable } from '../auth/auth-table.js';
 import type { Command, CommandKind } from '../command.js';
 import { Refusal } from '../etcd-errors.js';
-
-/** The events that affect simple tokens, which are not part of the replicated state. */
-export interface TokenEvents {
-  /** Called when a token has been issued to a user. */
-  assigned(token: string, user: string): void;
-  /** Called when the tokens of one user become invalid, or those of all users if `user` is `undefined`. */
-  revoked(user: string | undefined): void;
-}
+import { headerAt } from '../mvcc/range-read.js';
+import type { CommandHandler, CommandHandlers, TokenEvents } from './command-handler.js';
 
 /** Commands that only the root role may give. */
 const adminKinds: ReadonlySet<CommandKind> = new Set<CommandKind>([
@@ -30,7 +24,7 @@ const adminKinds: ReadonlySet<CommandKind> = new Set<CommandKind>([
   'roleRevokePermission',
 ]);
 
-export type AuthCommand = Command<
+type AuthKind =
   | 'authEnable'
   | 'authDisable'
   | 'authStatus'
@@ -47,14 +41,49 @@ export type AuthCommand = Command<
   | 'roleList'
   | 'roleDelete'
   | 'roleGrantPermission'
-  | 'roleRevokePermission'
->;
+  | 'roleRevokePermission';
+
+const reads = authHandler(false);
+const writes = authHandler(true);
+
+/** The commands of the Auth service. They touch no key and no lease. */
+export const authCommands: CommandHandlers<AuthKind> = {
+  authEnable: writes,
+  authDisable: writes,
+  authStatus: reads,
+  authenticate: writes,
+  userAdd: writes,
+  userGet: reads,
+  userList: reads,
+  userDelete: writes,
+  userChangePassword: writes,
+  userGrantRole: writes,
+  userRevokeRole: writes,
+  roleAdd: writes,
+  roleGet: reads,
+  roleList: reads,
+  roleDelete: writes,
+  roleGrantPermission: writes,
+  roleRevokePermission: writes,
+};
+
+function authHandler(changesTables: boolean): CommandHandler<AuthKind> {
+  return {
+    footprint(_command, footprint) {
+      footprint.changesTables = changesTables;
+    },
+    apply: (command, { state, events, position }) => ({
+      header: headerAt(state.keys.revision),
+      ...applyAuthCommand(state.auth, events, command, position.index),
+    }),
+  };
+}
 
 /**
  * Carries out a command on users and roles. `index` is that of its entry: it makes tokens unique. Every answer gets its header later.
  * @throws Refusal with nothing changed
  */
-export function applyAuthCommand(auth: AuthTable, tokens: TokenEvents, command: AuthCommand, index: bigint): object {
+function applyAuthCommand(auth: AuthTable, tokens: TokenEvents, command: Command<AuthKind>, index: bigint): object {
   const { kind, request, caller } = command;
   if (adminKinds.has(kind)) auth.requireAdmin(caller);
   switch (kind) {
