@@ -49,16 +49,16 @@ export class LocalBackend implements Backend {
     for (const listener of this.#listeners) listener(this.status.leader, this.#term);
   }
 
-  propose(data: Uint8Array): Promise<StoreResult> {
+  async propose(data: Uint8Array): Promise<StoreResult> {
+    return (await this.proposeAll([data]))[0]!;
+  }
+
+  proposeAll(commands: readonly Uint8Array[]): Promise<readonly StoreResult[]> {
     if (!this.#leads) return Promise.reject(new ReplicationError('no-leader', 'nobody leads'));
-    this.#index += 1n;
-    const entry = { index: this.#index, term: this.#term, data: Uint8Array.from(data) };
-    const result = this.#applying.then(async () => {
-      const [only] = await this.store.apply([entry]);
-      return only!;
-    });
-    this.#applying = result.catch(() => undefined);
-    return result;
+    const entries = commands.map((data) => ({ index: ++this.#index, term: this.#term, data: Uint8Array.from(data) }));
+    const results = this.#applying.then(() => this.store.apply(entries));
+    this.#applying = results.catch(() => undefined);
+    return results;
   }
 
   async linearize(): Promise<void> {

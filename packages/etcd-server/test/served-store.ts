@@ -7,6 +7,9 @@ import type { EtcdServices } from '../src/server/etcd-services.js';
 import type { Passwords } from '../src/server/passwords.js';
 import type { SignedTokens } from '../src/server/signed-tokens.js';
 import type { EtcdServiceOptions } from '../src/server/server-options.js';
+import { anonymous } from '../src/store/auth/auth-table.js';
+import { encodeCommand } from '../src/store/command.js';
+import type { Command } from '../src/store/command.js';
 import { EtcdStore } from '../src/store/etcd-store.js';
 import { TestEngines } from './engines.js';
 import type { EngineName } from './engines.js';
@@ -59,6 +62,15 @@ export class ServedStore {
     const services = serveBackend(backend, deps, options);
     const server = await network.listen(services.handlers, { address: 'etcd:2379' });
     return new ServedStore(clock, engines, store, backend, services, server, network.open('etcd:2379'));
+  }
+
+  get stats(): EtcdServices['stats'] {
+    return this.#services.stats;
+  }
+
+  /** Applies commands as one batch, as a member does that was sent many entries at once. */
+  applyBatch(commands: readonly Omit<Command, 'caller'>[]): Promise<unknown> {
+    return this.backend.proposeAll(commands.map((one) => encodeCommand({ ...one, caller: anonymous } as Command)));
   }
 
   async call<Request, Response>(

@@ -56,7 +56,8 @@ test('a prefix watch that comes and goes around a write does not touch every oth
   prefixes.uses = 0;
   const sendEvents = vi.fn<WatchTarget['sendEvents']>();
   const watcher = watch({ single: false, start: 'work/', end: 'work0' }, 0, { ...quiet, sendEvents });
-  hub.changed(2, [{ key: 'work/1', main: 2, sub: 0, deleted: false, created: 2, record: new Uint8Array(1) }]);
+  hub.changed([{ key: 'work/1', main: 2, sub: 0, deleted: false, created: 2, record: new Uint8Array(1) }]);
+  hub.flush();
   hub.cancel(watcher);
   expect(sendEvents).toHaveBeenCalledOnce();
   expect(prefixes.uses).toBeLessThan(500);
@@ -100,7 +101,8 @@ test('a tiny change for very many watchers is not sent to all in one event-loop 
   const { promise, resolve } = withResolvers();
   const target = { ...quiet, caughtUp: () => (hub.unsyncedCount === 0 ? resolve() : undefined) };
   for (let count = 0; count < watchers; count += 1) watch({ single: true, start: 'k' }, 0, target);
-  hub.changed(2, [{ key: 'k', main: 2, sub: 0, deleted: false, created: 2, record: new Uint8Array(10) }]);
+  hub.changed([{ key: 'k', main: 2, sub: 0, deleted: false, created: 2, record: new Uint8Array(10) }]);
+  hub.flush();
   expect(hub.sentEvents).toBeLessThan(watchers);
   await promise;
   expect(hub.sentEvents).toBe(watchers);

@@ -53,7 +53,7 @@ export const layers: Readonly<Record<string, Layer>> = {
     'txnkv',
   ),
   'tikv-cli': client('text-file', 'tikv-client'),
-  'etcd-client': client('transport', 'etcd-proto'),
+  'etcd-client': client('http2', 'etcd-proto'),
 
   engine: { layer: 'server', mayImport: ['runtime'] },
   'engine-rocksdb': { layer: 'server', mayImport: ['engine'] },

@@ -28,7 +28,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const oldPrefix = 'experimental-';
 
-/** Parses the flags of `etcd-raft`. */
+/** Parses etcd's flags. */
 export function parseFlags(args: readonly string[], environment: Environment): GivenFlags {
   return parseFlagsOf(flagTable, args, environment);
 }

@@ -1,15 +1,3 @@
-/** Encodes a safe integer as a protobuf varint. */
-export function varint(value: number): number[] {
-  const bytes: number[] = [];
-  let rest = value;
-  while (rest > 0x7f) {
-    bytes.push((rest % 0x80) | 0x80);
-    rest = Math.floor(rest / 0x80);
-  }
-  bytes.push(rest);
-  return bytes;
-}
-
 /** The maximum size of a tag and the varint of a safe integer. */
 export const maxNumberBytes = 9;
 

@@ -10,10 +10,10 @@ const halves = new DataView(new ArrayBuffer(8));
  * which would cost more than the rest of a short response.
  */
 export function writeHeader(header: rpc.ResponseHeader, out: Uint8Array): number {
-  let at = writeNumber(out, 2, 0x08, header.clusterId);
-  at = writeNumber(out, at, 0x10, header.memberId);
-  at = writeNumber(out, at, 0x18, header.revision);
-  at = writeNumber(out, at, 0x20, header.raftTerm);
+  let at = writeBigNumber(out, 2, 0x08, header.clusterId);
+  at = writeBigNumber(out, at, 0x10, header.memberId);
+  at = writeBigNumber(out, at, 0x18, header.revision);
+  at = writeBigNumber(out, at, 0x20, header.raftTerm);
   out[0] = 0x0a;
   out[1] = at - 2;
   return at;
@@ -25,7 +25,8 @@ export function encodePutResponse(header: rpc.ResponseHeader): Uint8Array {
   return out.subarray(0, writeHeader(header, out));
 }
 
-function writeNumber(out: Uint8Array, start: number, tag: number, value: bigint): number {
+/** Writes a tag and the varint of a 64-bit integer, or nothing for 0. Returns the end offset. */
+export function writeBigNumber(out: Uint8Array, start: number, tag: number, value: bigint): number {
   if (value === 0n) return start;
   let at = start;
   out[at++] = tag;

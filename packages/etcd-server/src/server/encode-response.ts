@@ -4,7 +4,7 @@ import type { StoredResponse, StoredTxn } from '../store/apply/stored-response.j
 import { continueWith } from '../store/continue-with.js';
 import { run } from '../store/coroutine.js';
 import type { Coroutine } from '../store/coroutine.js';
-import { TurnBudget } from '../store/work-in-turns.js';
+import { recordsIn, TurnBudget } from '../store/work-in-turns.js';
 import type { NextTurn } from '../store/work-in-turns.js';
 import { BackwardWriter } from './backward-writer.js';
 import { maxNumberBytes } from './encode-fields.js';
@@ -57,9 +57,6 @@ function* writeTxn(out: BackwardWriter, txn: StoredTxn, budget: TurnBudget): Cor
 /** The field numbers of `ResponseOp`. */
 const operationFields = { range: 1, put: 2, deleteRange: 3, txn: 4 } as const;
 
-/** Copying this many bytes costs as much as the fixed work per record. */
-const bytesPerRecord = 2048;
-
 /** Writes the first `count` records. */
 function writeRecords(
   out: BackwardWriter,
@@ -71,7 +68,7 @@ function writeRecords(
   for (let left = count - 1; left >= 0; left -= 1) {
     const record = records[left]!;
     out.bytes(field, record);
-    const turn = budget.spend(1 + Math.floor(record.length / bytesPerRecord));
+    const turn = budget.spend(recordsIn(record.length));
     if (turn !== undefined) return turn.then(() => writeRecords(out, field, records, budget, left));
   }
   return undefined;

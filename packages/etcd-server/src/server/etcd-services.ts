@@ -24,6 +24,7 @@ import { ServedMember } from './served-member.js';
 import type { CallContext } from './served-member.js';
 import { resolveServiceOptions } from './server-options.js';
 import type { EtcdServiceOptions } from './server-options.js';
+import { SharedEvents } from './shared-events.js';
 import type { SignedTokens } from './signed-tokens.js';
 import { WatchStream } from './watch-stream.js';
 
@@ -78,10 +79,11 @@ export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdS
   const keeper = new LeaseKeeper(member);
   const quota = new Quota(member);
   const unobserve = store.observe({
-    changed: (revision, changes) => {
-      hub.changed(revision, changes);
+    changed: (_revision, changes) => {
+      hub.changed(changes);
       quota.changed(changes);
     },
+    applied: () => hub.flush(),
     compacted: () => hub.compacted(),
     leaseGranted: (lease) => keeper.granted(lease),
     leaseRevoked: (id) => keeper.revoked(id),
@@ -95,6 +97,7 @@ export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdS
     },
   });
 
+  const events = new SharedEvents(store, clock);
   const gate = new Gate(member);
   const kv = new KvService(member, quota);
   const leases = new LeaseService(member, quota, keeper);
@@ -102,7 +105,7 @@ export function serveBackend(backend: Backend, deps: ServiceDeps, options: EtcdS
   const parts: Pick<Handlers, 'unary' | 'stream'>[] = [
     kv.handlers(gate),
     leases.handlers(gate),
-    { stream: gate.stream(watchMethods.Watch, (stream, call) => new WatchStream(stream, call, member, hub)) },
+    { stream: gate.stream(watchMethods.Watch, (stream, call) => new WatchStream(stream, call, member, hub, events)) },
     { unary: clusterHandlers(member, gate) },
     maintenanceHandlers(member, gate),
     { unary: authHandlers(member, deps.passwords ?? bcryptPasswords(resolved.bcryptCost), gate) },

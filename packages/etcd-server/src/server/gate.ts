@@ -1,6 +1,6 @@
 import { ReplicationError } from '@tikv-client/replication';
 import type { Timer } from '@tikv-client/runtime';
-import { decodeRequest } from '@tikv-client/transport';
+import { decodeRequest, handOver } from '@tikv-client/transport';
 import type {
   ServerCall,
   ServerStream,
@@ -82,14 +82,14 @@ export class Gate {
     return { [method.path]: async (bytes, call) => method.response.encode(await serve(bytes, call)) };
   }
 
-  /** Like `unary`, for a handler that encodes its own response. */
+  /** Like `unary`, for a handler that encodes its own response, into memory that it never changes again. */
   encoded<Request>(
     { path, request: codec }: Pick<ServedMethod<Request, unknown>, 'path' | 'request'>,
     handle: (request: Request, call: ServerCall) => Promise<Uint8Array>,
     options: UnaryOptions<Request> = {},
   ): Record<string, UnaryHandler> {
     const serve = this.#guarded(codec, handle, options);
-    return { [path]: async (bytes, call) => await serve(bytes, call) };
+    return { [path]: async (bytes, call) => handOver(await serve(bytes, call)) };
   }
 
   stream<Request, Response>(

@@ -1,49 +1,130 @@
-import { watchMethods } from '@tikv-client/etcd-proto';
+import type { Awaitable } from '@tikv-client/engine';
 import type { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
+import { BinaryReader } from '@tikv-client/wire';
 import type { Change } from '../store/mvcc/key-value-store.js';
-import { varint } from './encode-fields.js';
+import { recordsIn } from '../store/work-in-turns.js';
+import type { TurnBudget } from '../store/work-in-turns.js';
+import { numberBytes, writeNumber } from './encode-fields.js';
+import { maxHeaderBytes, writeBigNumber, writeHeader } from './encode-header.js';
 
-type Head = Omit<rpc.WatchResponse, 'events' | 'fragment'>;
-
-// A record in the store has the form of a `KeyValue`, so events are put together from stored bytes. `events` is the last field of a
-// response: they can be appended to an encoded head.
+// A stored record has the form of a `KeyValue`, so events are assembled from stored bytes. `events` is the last field of a
+// response, so the same encoded events can follow the head of each watcher's response.
+const watchIdTag = 0x10;
+const fragmentTag = 0x38;
 const eventsTag = 0x5a;
 const typeTag = 0x08;
-const deleteType = 0x01;
+const deleteType = 1;
 const kvTag = 0x12;
 const prevKvTag = 0x1a;
 const modRevisionTag = 0x18;
 
-/** One event as a field of a response. `previous`: the record the key had before. */
-export function encodeEvent({ deleted, record, main }: Change, previous: Uint8Array | undefined): Uint8Array {
-  const kv = deleted ? Buffer.concat([record, Uint8Array.of(modRevisionTag, ...varint(main))]) : record;
-  const parts: Uint8Array[] = deleted ? [Uint8Array.of(typeTag, deleteType)] : [];
-  parts.push(Uint8Array.of(kvTag, ...varint(kv.length)), kv);
-  if (previous !== undefined) parts.push(Uint8Array.of(prevKvTag, ...varint(previous.length)), previous);
-  const length = parts.reduce((sum, part) => sum + part.length, 0);
-  return Buffer.concat([Uint8Array.of(eventsTag, ...varint(length)), ...parts]);
-}
+/** The maximum size of a response's header, watch ID and fragment flag. */
+const maxHeadBytes = maxHeaderBytes + 11 + 2;
 
-export function encodeWatchResponse(head: Head, events: readonly Uint8Array[]): Uint8Array {
-  return Buffer.concat([encodeHead(head, false), ...events]);
-}
+/** The record that each key had before its change. */
+export type PreviousRecords = readonly (Uint8Array | undefined)[];
 
-/** As one response, or as several below `maxBytes` of which all but the last say that more of the same follows. */
-export function encodeFragments(head: Head, events: readonly Uint8Array[], maxBytes: number): Uint8Array[] {
-  const headBytes = encodeHead(head, true).length;
-  const fragments: Uint8Array[][] = [[]];
-  let bytes = headBytes;
-  for (const event of events) {
-    if (fragments.at(-1)!.length > 0 && bytes + event.length >= maxBytes) {
-      fragments.push([]);
-      bytes = headBytes;
+/** Encodes changes as the `events` field of a response. It yields to the event loop when `budget` says so. */
+export function encodeEvents(
+  changes: readonly Change[],
+  previous: PreviousRecords,
+  budget: TurnBudget,
+): Awaitable<Uint8Array> {
+  let length = 0;
+  for (let at = 0; at < changes.length; at += 1) length += fieldBytes(eventBytes(changes[at]!, previous[at]));
+  const out = Buffer.allocUnsafe(length);
+  let end = 0;
+  const writeFrom = (first: number): Awaitable<Uint8Array> => {
+    for (let at = first; at < changes.length; at += 1) {
+      const start = end;
+      end = writeEvent(out, start, changes[at]!, previous[at]);
+      const turn = budget.spend(recordsIn(end - start));
+      if (turn !== undefined) return turn.then(() => writeFrom(at + 1));
     }
-    fragments.at(-1)!.push(event);
-    bytes += event.length;
-  }
-  return fragments.map((part, place) => Buffer.concat([encodeHead(head, place < fragments.length - 1), ...part]));
+    return out;
+  };
+  return writeFrom(0);
 }
 
-function encodeHead(head: Head, fragment: boolean): Uint8Array {
-  return watchMethods.Watch.response.encode({ ...head, fragment, events: [] });
+/** Allocates a response and writes its head. The caller must fill its last `length` bytes with encoded events. */
+export function allocateResponse(
+  header: rpc.ResponseHeader,
+  watchId: bigint,
+  fragment: boolean,
+  length: number,
+): Uint8Array {
+  const out = Buffer.allocUnsafe(maxHeadBytes + length);
+  let end = writeBigNumber(out, writeHeader(header, out), watchIdTag, watchId);
+  if (fragment) end = writeNumber(out, end, fragmentTag, 1);
+  return out.subarray(0, end + length);
+}
+
+/** The events of one response. */
+export interface ResponsePart {
+  readonly events: Uint8Array;
+  /** Whether the client must join it with the next response. */
+  readonly fragment: boolean;
+}
+
+/** Splits encoded events into fragments whose responses stay below `maxBytes`. A single event may be larger. */
+export function splitIntoFragments(events: Uint8Array, maxBytes: number): Iterable<ResponsePart> {
+  return split(events, maxBytes, true, () => true);
+}
+
+/** Splits the encoded events of `changes` into responses below `maxBytes`. A single revision may be larger. */
+export function splitAtRevisions(
+  events: Uint8Array,
+  changes: readonly Change[],
+  maxBytes: number,
+): Iterable<ResponsePart> {
+  if (changes[0]!.main === changes.at(-1)!.main) return [{ events, fragment: false }];
+  return split(events, maxBytes, false, (at) => changes[at]!.main !== changes[at + 1]?.main);
+}
+
+function* split(
+  events: Uint8Array,
+  maxBytes: number,
+  fragment: boolean,
+  mayEndAfter: (at: number) => boolean,
+): Generator<ResponsePart> {
+  const reader = new BinaryReader(events);
+  let [start, end] = [0, 0];
+  for (let at = 0; reader.pos < reader.len; at += 1) {
+    reader.skip(reader.uint32());
+    if (!mayEndAfter(at)) continue;
+    if (end > start && maxHeadBytes + reader.pos - start >= maxBytes) {
+      yield { events: events.subarray(start, end), fragment };
+      start = end;
+    }
+    end = reader.pos;
+  }
+  yield { events: events.subarray(start), fragment: false };
+}
+
+function writeEvent(out: Uint8Array, start: number, change: Change, previous: Uint8Array | undefined): number {
+  const { deleted, main, record } = change;
+  let at = writeNumber(out, start, eventsTag, eventBytes(change, previous));
+  if (deleted) at = writeNumber(out, at, typeTag, deleteType);
+  at = writeNumber(out, at, kvTag, kvBytes(change));
+  out.set(record, at);
+  at += record.length;
+  if (deleted) at = writeNumber(out, at, modRevisionTag, main);
+  if (previous === undefined) return at;
+  at = writeNumber(out, at, prevKvTag, previous.length);
+  out.set(previous, at);
+  return at + previous.length;
+}
+
+function eventBytes(change: Change, previous: Uint8Array | undefined): number {
+  const typeBytes = change.deleted ? numberBytes(deleteType) : 0;
+  return typeBytes + fieldBytes(kvBytes(change)) + (previous === undefined ? 0 : fieldBytes(previous.length));
+}
+
+/** A tombstone has only its key, and the event adds the revision. */
+function kvBytes({ deleted, main, record }: Change): number {
+  return record.length + (deleted ? numberBytes(main) : 0);
+}
+
+function fieldBytes(length: number): number {
+  return numberBytes(length) + length;
 }

@@ -1,26 +1,27 @@
-import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import type { Awaitable } from '@tikv-client/engine';
+import { etcdserverpb as rpc } from '@tikv-client/etcd-proto';
 import type { Timer } from '@tikv-client/runtime';
-import { StatusCode, StatusError } from '@tikv-client/transport';
+import { handOver, StatusCode, StatusError } from '@tikv-client/transport';
 import type { ServerCall } from '@tikv-client/transport';
-import { continueWith } from '../store/continue-with.js';
 import type { Change } from '../store/mvcc/key-value-store.js';
 import { keyRange } from '../store/mvcc/key-range.js';
 import { EtcdServerError, Refusal } from '../store/etcd-errors.js';
 import type { WatchHub } from '../store/watch/watch-hub.js';
 import { memoryOf } from '../store/watch/watcher.js';
 import type { Watcher, WatchTarget } from '../store/watch/watcher.js';
-import { mapInTurns, turnsOf } from '../store/work-in-turns.js';
 import type { MessageHandlers, MessageStream } from './gate.js';
 import type { ServedMember } from './served-member.js';
 import { requestOverheadBytes } from './server-options.js';
-import { encodeEvent, encodeFragments, encodeWatchResponse } from './watch-response.js';
+import type { EncodedEvents, SharedEvents } from './shared-events.js';
+import { allocateResponse, splitAtRevisions, splitIntoFragments } from './watch-response.js';
 
 const { WatchCreateRequest_FilterType: Filter } = rpc;
 /** Stands in answers that concern no watcher. */
 const noWatcher = -1n;
 /** Memory of the changes that may wait to be encoded. Beyond it, watchers fall back to reading history. */
 const maxUnwrittenBytes = 2 * 1024 * 1024;
+/** Previous values can make a batch's events larger than this. Many clients accept at most 4 MiB per message. */
+const maxResponseBytes = 3 * 1024 * 1024;
 
 /** Holds no part of the request, whose keys are views that would keep a whole network buffer alive. */
 interface Watch extends Readonly<Pick<rpc.WatchCreateRequest, 'fragment' | 'prevKv' | 'progressNotify'>> {
@@ -36,6 +37,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
   readonly #call: ServerCall;
   readonly #member: ServedMember;
   readonly #hub: WatchHub;
+  readonly #events: SharedEvents;
   readonly #watches = new Map<bigint, Watch>();
   readonly #byWatcher = new Map<Watcher, Watch>();
   #nextId = 0n;
@@ -52,11 +54,18 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
   #behind: Watcher[] = [];
   #progressTimer: Timer | undefined;
 
-  constructor(stream: MessageStream<rpc.WatchResponse>, call: ServerCall, member: ServedMember, hub: WatchHub) {
+  constructor(
+    stream: MessageStream<rpc.WatchResponse>,
+    call: ServerCall,
+    member: ServedMember,
+    hub: WatchHub,
+    events: SharedEvents,
+  ) {
     this.#stream = stream;
     this.#call = call;
     this.#member = member;
     this.#hub = hub;
+    this.#events = events;
     this.#armProgressTimer();
   }
 
@@ -86,39 +95,55 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     this.#byWatcher.clear();
   }
 
-  sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): void {
+  sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): number {
     const watch = this.#byWatcher.get(watcher);
-    if (watch === undefined) return;
+    if (watch === undefined) return 0;
     watch.isIdle = false;
-    const { id, fragment, prevKv } = watch;
-    const write = (some: readonly Change[]): Awaitable<Uint8Array[]> =>
-      continueWith(prevKv ? this.#member.store.previousRecords(some) : [], (previous) => {
-        const events = some.map((change, place) => encodeEvent(change, previous[place]));
-        // Of a million nobody needs each one, unless it is to be seen where a response can end.
-        return fragment || some.length === changes.length ? events : [Buffer.concat(events)];
-      });
-    const send = (events: readonly Uint8Array[]): void => {
-      const head = this.#head(id, revision);
-      if (fragment) {
-        const maxBytes = this.#member.options.maxRequestBytes + requestOverheadBytes;
-        for (const fragment of encodeFragments(head, events, maxBytes)) this.#send(fragment);
-      } else {
-        this.#send(encodeWatchResponse(head, events));
-      }
-    };
-    const written = mapInTurns(changes, write, turnsOf(this.#member.clock));
-    if (!(written instanceof Promise)) return this.#inOrder(() => send(written));
+    const events = this.#events.encode(changes, watch.prevKv);
+    const isReady = !(events instanceof Promise) && this.#reading === undefined;
+    if (isReady && events.bytes.length <= (watch.fragment ? this.#member.options.maxRequestBytes : maxResponseBytes)) {
+      const { bytes, previousBytes } = events;
+      const response = allocateResponse(this.#member.header(BigInt(revision)), watch.id, false, bytes.length);
+      response.set(bytes, response.length - bytes.length);
+      this.#send(response);
+      return previousBytes;
+    }
+    this.#queue(this.#sendLater(watch, changes, events, revision));
+    return 0;
+  }
+
+  /** Sends events once they are encoded and all earlier responses have been sent, in as many iterations as it takes. */
+  async #sendLater(
+    watch: Watch,
+    changes: readonly Change[],
+    encoded: Awaitable<EncodedEvents>,
+    revision: number,
+  ): Promise<void> {
     const before = this.#reading;
-    const bytes = memoryOf(changes);
-    this.#unwrittenBytes += bytes;
-    const sent = written.then(async (events) => {
-      await before;
-      send(events);
-      const wasBlocked = this.isBlocked;
-      this.#unwrittenBytes -= bytes;
-      if (wasBlocked) this.#hub.resume();
-    });
-    this.#queue(sent);
+    const budget = this.#events.lateBudget;
+    const memory = memoryOf(changes);
+    this.#unwrittenBytes += memory;
+    const { bytes } = await encoded;
+    await before;
+    const parts = watch.fragment
+      ? splitIntoFragments(bytes, this.#member.options.maxRequestBytes + requestOverheadBytes)
+      : splitAtRevisions(bytes, changes, maxResponseBytes);
+    for (const { events, fragment } of parts) {
+      let response: Uint8Array | undefined;
+      // One revision may have hundreds of megabytes.
+      for (let done = 0; done < events.length; done += maxResponseBytes) {
+        while (budget.isSpent) await budget.renewed();
+        if (this.#isClosed) return;
+        response ??= allocateResponse(this.#member.header(BigInt(revision)), watch.id, fragment, events.length);
+        const piece = events.subarray(done, done + maxResponseBytes);
+        response.set(piece, response.length - events.length + done);
+        budget.spend(piece.length);
+      }
+      this.#send(response!);
+    }
+    const wasBlocked = this.isBlocked;
+    this.#unwrittenBytes -= memory;
+    if (wasBlocked) this.#hub.resume();
   }
 
   sendCompacted(watcher: Watcher, compactRevision: number): void {
@@ -226,14 +251,9 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     this.#progressTimer.unref();
   }
 
-  #head(watchId: bigint, revision: number): Omit<rpc.WatchResponse, 'events' | 'fragment'> {
-    const header = this.#member.header(BigInt(revision));
-    return { header, watchId, created: false, canceled: false, compactRevision: 0n, cancelReason: '' };
-  }
-
-  #answer(response: Partial<rpc.WatchResponse>, revision?: bigint): void {
-    const head = { ...this.#head(0n, 0), header: this.#member.header(revision), ...response };
-    this.#inOrder(() => this.#send(encodeWatchResponse(head, [])));
+  #answer(fields: Partial<rpc.WatchResponse>, revision?: bigint): void {
+    const response = rpc.WatchResponse.fromPartial({ header: this.#member.header(revision), ...fields });
+    this.#inOrder(() => void this.#stream.send(response));
   }
 
   /** Sends now, or after the events that are waiting for an engine on disk. */
@@ -253,7 +273,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
   }
 
   #send(response: Uint8Array): void {
-    this.#stream.raw.send(response);
+    this.#stream.raw.send(handOver(response));
   }
 }
 

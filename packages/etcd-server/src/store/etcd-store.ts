@@ -9,6 +9,8 @@ import { runTxn } from './apply/txn.js';
 import { databaseBytes } from './database-bytes.js';
 import { decodeCommand } from './command.js';
 import { continueWith } from './continue-with.js';
+import { run, settled } from './coroutine.js';
+import type { Coroutine } from './coroutine.js';
 import type { KeyString } from './key-string.js';
 import type { Change } from './mvcc/key-value-store.js';
 import { readPreviousRecords } from './mvcc/previous-records.js';
@@ -29,7 +31,7 @@ import { createState } from './store-state.js';
 import type { StoreState } from './store-state.js';
 import { storedHistory } from './watch/change-history.js';
 import type { ChangeHistory } from './watch/change-history.js';
-import { TurnBudget, turnsOf } from './work-in-turns.js';
+import { recordsIn, TurnBudget, turnsOf } from './work-in-turns.js';
 import type { NextTurn } from './work-in-turns.js';
 
 /** The result of applying a command: etcd's response message, with only the revision in its header, or an error. */
@@ -48,6 +50,8 @@ export interface StoreDeps {
 
 const leaseBytes = 24;
 const rememberedHashes = 10;
+/** The entries and changed keys that are applied, written and published per event-loop iteration. */
+const recordsPerSlice = 4_000;
 
 /**
  * etcd's MVCC store, leases, users and alarms as a replicated state machine. It applies commands in log order, and can
@@ -70,6 +74,8 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
   /** The queue of compactions and hash computations, which run one at a time. */
   #maintenance: Promise<unknown> = Promise.resolve();
   #epoch = 0;
+  /** The work since the last write to the engine. */
+  #sliceRecords = 0;
   /** The hashes of the latest compactions, oldest first. */
   #hashes: readonly StoreHash[] = [];
   /** The allocated size. Compaction frees space within it, and defragmentation shrinks it. */
@@ -163,32 +169,32 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     return () => void this.#observers.delete(observer);
   }
 
-  /** Applies committed entries in order and writes their changes as one batch. Returns one result per entry. */
+  /**
+   * Applies committed entries in order and writes their changes as one batch. Returns one result per entry. Very many
+   * entries are applied as several batches, yielding to the event loop between them.
+   */
   apply(entries: readonly CommittedEntry[]): readonly StoreResult[] | Promise<readonly StoreResult[]> {
+    return run(this.#applyAll(entries));
+  }
+
+  *#applyAll(entries: readonly CommittedEntry[]): Coroutine<readonly StoreResult[]> {
     const results: StoreResult[] = [];
-    const from = (start: number): Awaitable<readonly StoreResult[]> => {
-      for (let offset = start; offset < entries.length; offset += 1) {
-        const result = this.#applyOne(entries[offset]!);
-        if (result instanceof Promise) {
-          return result.then((resolved) => {
-            results.push(resolved);
-            return from(offset + 1);
-          });
-        }
-        results.push(result);
-      }
-      const last = entries.at(-1);
-      if (last === undefined) return results;
-      saveStatus(this.#state, last.index);
-      return continueWith(this.#space.writeInTurns(this.#state.writes.take(), this.#nextTurn), () => {
-        this.#state.keys.records.written();
-        this.#written = this.#state.keys.revision;
-        this.#appliedIndex = last.index;
-        this.#publish();
-        return results;
-      });
-    };
-    return from(0);
+    for (const entry of entries) {
+      const result = this.#applyOne(entry);
+      results.push(result instanceof Promise ? ((yield result) as StoreResult) : result);
+      this.#sliceRecords += recordsIn(entry.data.length);
+      const isLast = results.length === entries.length;
+      if (!isLast && this.#sliceRecords < recordsPerSlice) continue;
+      saveStatus(this.#state, entry.index);
+      yield* settled(this.#space.writeInTurns(this.#state.writes.take(), this.#nextTurn));
+      this.#state.keys.records.written();
+      this.#written = this.#state.keys.revision;
+      this.#appliedIndex = entry.index;
+      this.#sliceRecords = 0;
+      this.#publish();
+      if (!isLast) yield this.#nextTurn();
+    }
+    return results;
   }
 
   /** Returns a snapshot of the current state, for Raft to store or send. */
@@ -368,8 +374,8 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     compaction.catch(() => undefined);
   }
 
-  #afterMaintenance<Result>(run: () => Promise<Result>): Promise<Result> {
-    const result = this.#maintenance.then(run);
+  #afterMaintenance<Result>(task: () => Promise<Result>): Promise<Result> {
+    const result = this.#maintenance.then(task);
     this.#maintenance = result.catch(() => undefined);
     return result;
   }
@@ -398,6 +404,7 @@ export class EtcdStore implements StateMachine<StoreResult>, ServedStore {
     };
     return {
       changed: (revision, changes) => {
+        this.#sliceRecords += changes.length;
         this.#afterWrite.push(() => {
           for (const observer of this.#observers) observer.changed(revision, changes);
         });

@@ -37,8 +37,8 @@ export async function loadState(space: StoreSpace, state: StoreState, nextTurn: 
   const [written, downgrade] = await space.getMany([statusKey, downgradeKey], 'meta');
   const status = decodeStatus(written);
   const unfinished = space.batch();
-  await space.iterate({ family: 'lease' }, (key, value) => leases.restore(key, value));
-  await space.iterate({ family: 'auth' }, (key, value) => auth.restore(key, value));
+  await visitInTurns(space, { family: 'lease' }, nextTurn, (key, value) => leases.restore(key, value));
+  await visitInTurns(space, { family: 'auth' }, nextTurn, (key, value) => auth.restore(key, value));
   await space.iterate({ family: 'alarm' }, (_key, value) => alarms.restore(value));
   await visitInTurns(space, { family: 'key' }, nextTurn, (key, record) => {
     const revision = decodeRevisionKey(key);

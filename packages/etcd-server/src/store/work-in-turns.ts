@@ -5,6 +5,14 @@ import { continueWith } from './continue-with.js';
 /** The number of records read, compared or encoded per event-loop iteration, which is about 10 ms of work. */
 const recordsPerTurn = 5_000;
 
+/** Copying this many bytes costs as much as the fixed work per record. */
+const bytesPerRecord = 2048;
+
+/** Returns the work of handling one record of this size, for `TurnBudget.spend`. */
+export function recordsIn(bytes: number): number {
+  return 1 + Math.floor(bytes / bytesPerRecord);
+}
+
 /** A function that yields to the event loop. */
 export type NextTurn = () => Promise<void>;
 
@@ -33,9 +41,9 @@ export class TurnBudget {
 /** Applies `act` to the items in chunks, yielding to the event loop between them. It is synchronous for a few items. */
 export function mapInTurns<Item, Result>(
   items: readonly Item[],
-  act: (some: readonly Item[]) => Awaitable<Result[]>,
+  act: (some: readonly Item[]) => Awaitable<readonly Result[]>,
   nextTurn: NextTurn,
-): Awaitable<Result[]> {
+): Awaitable<readonly Result[]> {
   if (items.length <= recordsPerTurn) return act(items);
   return (async () => {
     const results: Result[] = [];

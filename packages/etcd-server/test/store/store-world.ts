@@ -28,7 +28,8 @@ export class StoreWorld {
     const { state } = store;
     this.#hub = new WatchHub({ history: () => store.history(), clock, compactRevision, failed }, state.keys.revision);
     store.observe({
-      changed: (revision, changes) => this.#hub.changed(revision, changes),
+      changed: (_revision, changes) => this.#hub.changed(changes),
+      applied: () => this.#hub.flush(),
       restored: () => this.#hub.restored(store.state.keys.revision),
       compacted: () => this.#hub.compacted(),
       leaseGranted: () => undefined,

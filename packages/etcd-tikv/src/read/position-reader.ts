@@ -32,6 +32,8 @@ export class PositionReader {
   readonly position: Position;
   readonly #parts: ReadParts;
   #rows: Promise<RowReader> | undefined;
+  /** The changes whose previous records were requested in the current task, and the read that serves them all. */
+  #previous: { readonly changes: Change[]; readonly read: Promise<Map<Change, Uint8Array | undefined>> } | undefined;
 
   constructor(parts: ReadParts, position: Position) {
     this.#parts = parts;
@@ -80,10 +82,25 @@ export class PositionReader {
   }
 
   /**
-   * Returns the record that each key had in the revision before its change. It reads the keys once, before the first
-   * change, and replays the log from there.
+   * Returns the record that each key had in the revision before its change. All calls of one task share a read, so
+   * watchers that catch up together replay the log once.
    */
   async previousRecords(changes: readonly Change[]): Promise<(Uint8Array | undefined)[]> {
+    this.#previous ??= { changes: [], read: Promise.resolve().then(() => this.#readRequested()) };
+    for (const change of changes) this.#previous.changes.push(change);
+    const found = await this.#previous.read;
+    return changes.map((change) => found.get(change));
+  }
+
+  async #readRequested(): Promise<Map<Change, Uint8Array | undefined>> {
+    const changes = this.#previous!.changes.sort((a, b) => a.main - b.main);
+    this.#previous = undefined;
+    const records = await this.#replay(changes);
+    return new Map(changes.map((change, at) => [change, records[at]]));
+  }
+
+  /** Reads the keys once, before the first change, and replays the log from there. `changes` are in revision order. */
+  async #replay(changes: readonly Change[]): Promise<(Uint8Array | undefined)[]> {
     const from = changes[0]!.main;
     const keys = [...new Set(changes.map(({ key }) => key))];
     const before = await (await this.viewAt(from - 1)).getMany(keys);

@@ -40,7 +40,7 @@ interface FoundKey extends KeyState {
   readonly record: Uint8Array;
 }
 
-/** Reads a range from TiKV, and builds the response by the same rules as `etcd-raft`. */
+/** Reads a range from TiKV, and builds the response by the same rules as `EtcdStore`. */
 export async function readRange(read: RangeRead, request: RangeRequest): Promise<StoredRange> {
   const { view, revision, nextTurn } = read;
   const range = keyRange(request.key, request.rangeEnd);

@@ -67,17 +67,21 @@ export async function applyBatch(
   for (const { lease } of keys.values()) if (lease !== 0n) leaseIds.add(lease);
   // All writes wait for a range at an old revision, so the rows that it only passes over count too.
   const limits = { budget, nextTurn: async () => budget.charge(costPerTurn) };
-  const state = partialState({
-    head: before,
-    keys,
-    leases: [...leaseIds].flatMap((id) => leases.get(id) ?? []),
-    tables,
-    readElsewhere: (range) => (isExternal(range) ? history.range(range, limits) : undefined),
-  });
+  const turns = new TurnBudget(nextTurn);
+  const state = await partialState(
+    {
+      head: before,
+      keys,
+      leases: [...leaseIds].flatMap((id) => leases.get(id) ?? []),
+      tables,
+      readElsewhere: (range) => (isExternal(range) ? history.range(range, limits) : undefined),
+    },
+    turns,
+  );
 
   const ledger = new Ledger(keys, leases);
   const position = { index: BigInt(before.batch + 1), term: before.epoch };
-  const context = { state, events: ledger, position, budget: new TurnBudget(nextTurn) };
+  const context = { state, events: ledger, position, budget: turns };
   const results: object[] = [];
   for (const [at, command] of commands.entries()) {
     const overLimit = checkLimits(footprints[at]!, ledger, layout, maxCommandBytes);
@@ -89,6 +93,7 @@ export async function applyBatch(
       if (!(error instanceof Refusal)) throw error;
       results.push(error);
     }
+    await ledger.settle(turns);
   }
   if (ledger.hasRevokedTokens) tables.setTokenSecret(random.bytes(secretBytes));
   return {

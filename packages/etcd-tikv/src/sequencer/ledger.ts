@@ -1,4 +1,12 @@
-import type { ApplyEvents, Change, Footprint, KeyString, Lease, LeaseTable } from '@tikv-client/etcd-server/internal';
+import type {
+  ApplyEvents,
+  Change,
+  Footprint,
+  KeyString,
+  Lease,
+  LeaseTable,
+  TurnBudget,
+} from '@tikv-client/etcd-server/internal';
 import type { LeaseRow } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
 import { liveKey } from '../state/load-keys.js';
@@ -20,6 +28,8 @@ export class Ledger implements ApplyEvents {
   hasRevokedTokens = false;
   readonly #leases: ReadonlyMap<bigint, LeaseRow>;
   readonly #sizes = new Map<bigint, LeaseSize>();
+  /** The changes of the latest command, until `settle`. */
+  #unsettled: readonly Change[] = [];
 
   constructor(before: ReadonlyMap<KeyString, LiveKey>, leases: ReadonlyMap<bigint, LeaseRow>) {
     this.before = before;
@@ -27,6 +37,13 @@ export class Ledger implements ApplyEvents {
   }
 
   changed(_revision: number, changes: readonly Change[]): void {
+    this.#unsettled = changes;
+  }
+
+  /** Records the changes of the latest command. Call it after each one. It yields to the event loop if they are many. */
+  async settle(budget: TurnBudget): Promise<void> {
+    const changes = this.#unsettled;
+    this.#unsettled = [];
     for (const { key } of changes) this.previous.push(this.#current(key)?.record);
     for (const change of changes) {
       const { key, deleted, record } = change;
@@ -35,6 +52,8 @@ export class Ledger implements ApplyEvents {
       this.#resize(next?.lease, key, 1);
       this.after.set(key, next);
       this.changes.push(change);
+      const turn = budget.spend(1);
+      if (turn !== undefined) await turn;
     }
   }
 

@@ -1,3 +1,4 @@
+import { TurnBudget } from '@tikv-client/etcd-server/internal';
 import type { Command } from '@tikv-client/etcd-server/internal';
 import type { Clock, Logger } from '@tikv-client/runtime';
 import { FutureTimestampError, UndeterminedError } from 'tikv-client';
@@ -82,7 +83,7 @@ export function runBatch(deps: RunBatchDeps, attempt: BatchAttempt): Promise<Fin
     const batch = applying.value;
     const { startTs } = txn;
     if (!attempt.isHeartbeat && !hasEffect(batch, before)) return { ...batch, startTs, commitTs: undefined };
-    writeBatch(txn, layout, batch, before);
+    await writeBatch(txn, layout, batch, before, new TurnBudget(deps.nextTurn));
     attempt.signal.throwIfAborted();
     attempt.mayCommit = true;
     try {

@@ -1,3 +1,4 @@
+import type { TurnBudget } from '@tikv-client/etcd-server/internal';
 import type { Transaction } from 'tikv-client';
 import { encodeHead } from '../format/head.js';
 import type { Head } from '../format/head.js';
@@ -10,6 +11,9 @@ import type { AppliedBatch } from './apply-batch.js';
 
 type Writes = Pick<Transaction, 'delete' | 'put' | 'startTs'>;
 
+/** The size of a small change in the log, such as a deletion. */
+const logBytesPerRecord = 32;
+
 /** Returns whether a batch has anything to commit. */
 export function hasEffect({ head, leases, ledger, tables }: AppliedBatch, before: Head): boolean {
   const isCompacted = head.compactRevision !== before.compactRevision;
@@ -18,7 +22,13 @@ export function hasEffect({ head, leases, ledger, tables }: AppliedBatch, before
 }
 
 /** Adds the rows of a batch to its transaction. `before` is the head that the transaction has read. */
-export function writeBatch(txn: Writes, layout: Layout, batch: AppliedBatch, before: Head): void {
+export async function writeBatch(
+  txn: Writes,
+  layout: Layout,
+  batch: AppliedBatch,
+  before: Head,
+  budget: TurnBudget,
+): Promise<void> {
   const { head, leases, ledger, tables } = batch;
   txn.put(layout.head, encodeHead(head));
   for (const [key, next] of ledger.after) {
@@ -30,9 +40,14 @@ export function writeBatch(txn: Writes, layout: Layout, batch: AppliedBatch, bef
     if (next !== undefined && next.lease !== 0n && (old?.lease !== next.lease || old.bytes !== next.bytes)) {
       txn.put(layout.attachmentsOf(next.lease).keyOf(key), encodeAttachment(next.bytes));
     }
+    const turn = budget.spend(1);
+    if (turn !== undefined) await turn;
   }
   const changes = { baseTs: txn.startTs, baseRevision: before.revision, changes: ledger.changes };
-  for (const [name, value] of encodeLogRows(changes)) txn.put(layout.log.keyOf(name), value);
+  for (const [name, value] of encodeLogRows(changes)) {
+    txn.put(layout.log.keyOf(name), value);
+    await budget.spend(value.length / logBytesPerRecord);
+  }
   for (const [id, row] of leases) write(txn, layout.leases.keyOf(leaseName(id)), row && encodeLeaseRow(row));
   if (tables !== undefined) writeTables(txn, layout, tables);
 }

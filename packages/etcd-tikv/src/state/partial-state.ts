@@ -8,7 +8,14 @@ import {
   readRecordFields,
   RecordStore,
 } from '@tikv-client/etcd-server/internal';
-import type { AppliedState, ExternalRanges, KeyString, LeaseTtl, WriteSink } from '@tikv-client/etcd-server/internal';
+import type {
+  AppliedState,
+  ExternalRanges,
+  KeyString,
+  LeaseTtl,
+  TurnBudget,
+  WriteSink,
+} from '@tikv-client/etcd-server/internal';
 import type { Head } from '../format/head.js';
 import type { LiveKey } from './load-keys.js';
 import type { SmallTables } from './small-tables.js';
@@ -33,7 +40,10 @@ function notLoaded(): never {
  * Builds `etcd-server`'s state from the rows that some commands can touch. Applying those commands to it has the same
  * result as on a state that holds everything.
  */
-export function partialState({ head, keys: loaded, leases: named, tables, readElsewhere }: LoadedRows): AppliedState {
+export async function partialState(
+  { head, keys: loaded, leases: named, tables, readElsewhere }: LoadedRows,
+  budget: TurnBudget,
+): Promise<AppliedState> {
   const leases = new LeaseTable(discard);
   for (const lease of named) leases.restore(leaseKey(lease.id), encodeLease(lease));
   const records = new RecordStore({ getMany: notLoaded, iterate: notLoaded }, discard);
@@ -50,6 +60,8 @@ export function partialState({ head, keys: loaded, leases: named, tables, readEl
     if (record !== undefined) records.append({ main, sub }, record, false);
     leases.attach(key, lease);
     leases.settle();
+    const turn = budget.spend(1);
+    if (turn !== undefined) await turn;
   }
   const { auth, alarms, downgrade } = tables;
   return { keys, leases, auth, alarms, downgrade, permission: new PermissionCheck(auth, leases), readElsewhere };

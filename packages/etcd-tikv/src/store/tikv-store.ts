@@ -152,6 +152,7 @@ export class TikvStore implements ServedStore {
       if (position.compactRevision > before.compactRevision) {
         observer.compacted(position.compactRevision, before.compactRevision);
       }
+      observer.applied?.();
     }
     return true;
   }
@@ -228,14 +229,17 @@ export class TikvStore implements ServedStore {
     const keys = await loadKeys(await reader.rows(), this.#deps.layout, [footprint], (cost) =>
       limits.budget.charge(cost),
     );
-    const { keys: store, readElsewhere } = partialState({
-      head: reader.position,
-      keys,
-      leases: [],
-      tables: this.tables,
-      readElsewhere: (range) => (isExternal(range) ? reader.range(range, limits) : undefined),
-    });
     const budget = new TurnBudget(limits.nextTurn);
+    const { keys: store, readElsewhere } = await partialState(
+      {
+        head: reader.position,
+        keys,
+        leases: [],
+        tables: this.tables,
+        readElsewhere: (range) => (isExternal(range) ? reader.range(range, limits) : undefined),
+      },
+      budget,
+    );
     return runTxn({ store, write: store.begin(), budget, isAwaited: true, readElsewhere }, request);
   }
 

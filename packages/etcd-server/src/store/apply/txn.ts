@@ -129,6 +129,8 @@ function* execute(work: TxnWork, read: RecordReader, txn: TxnRequest, path: TxnP
       case 'requestPut': {
         const response = operations.put(store, read, write, request.requestPut);
         parts.push({ wanted: none, fill: () => ({ kind: 'put', response }) });
+        const turn = work.budget.spend(1);
+        if (turn !== undefined) yield turn;
         break;
       }
       case 'requestDeleteRange':

@@ -16,17 +16,21 @@ export async function removeCompacted(
 ): Promise<void> {
   let from: KeyString | undefined;
   do {
-    const dropped: Uint8Array[] = [];
+    /** Three numbers for each record. Building its key is left to the loop that yields. */
+    const dropped: number[] = [];
     let bytes = 0;
     from = store.index.compact(revision, from, keysPerTurn, (main, sub, tombstone, recordBytes) => {
-      const key = revisionKey(main, sub, tombstone);
-      dropped.push(key);
-      bytes += key.length + recordBytes;
+      dropped.push(main, sub, Number(tombstone));
+      bytes += recordBytes;
     });
     // One key may have had a million revisions.
-    for (let done = 0; done < dropped.length; done += keysPerTurn) {
+    for (let at = 0; at < dropped.length;) {
       const batch = space.batch();
-      for (const key of dropped.slice(done, done + keysPerTurn)) batch.delete('key', key);
+      for (const end = Math.min(dropped.length, at + 3 * keysPerTurn); at < end; at += 3) {
+        const key = revisionKey(dropped[at]!, dropped[at + 1]!, dropped[at + 2] === 1);
+        batch.delete('key', key);
+        bytes += key.length;
+      }
       await space.write(batch);
       await nextTurn();
     }

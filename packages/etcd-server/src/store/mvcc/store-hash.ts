@@ -48,7 +48,7 @@ export async function hashKeys(
   try {
     // Old records count when no key is left at all, a quirk that the number depends on. At a compaction the keys that were deleted
     // just then are left, too.
-    const anyLeft = isAnyAlive(index, revision) || (isCompaction && (await endsInDelete(snapshot, revision)));
+    const anyLeft = isAnyAlive(index, revision) || (isCompaction && (await endsInDelete(snapshot, revision, nextTurn)));
     let hash = crc32c(bucketName);
     const range = { start: revisionKey(0, 0, false), end: revisionKey(revision + 1, 0, false) };
     await visitInTurns(snapshot, { family: 'key', ...range }, nextTurn, (key, record) => {
@@ -66,11 +66,12 @@ export async function hashKeys(
   }
 }
 
-async function endsInDelete(snapshot: SpaceReader, revision: number): Promise<boolean> {
+async function endsInDelete(snapshot: SpaceReader, revision: number, nextTurn: () => Promise<void>): Promise<boolean> {
   let found = false;
   const range = { start: revisionKey(revision, 0, false), end: revisionKey(revision + 1, 0, false) };
-  await snapshot.iterate({ family: 'key', ...range }, (key) => {
-    found ||= decodeRevisionKey(key).tombstone;
+  await visitInTurns(snapshot, { family: 'key', ...range }, nextTurn, (key) => {
+    found = decodeRevisionKey(key).tombstone;
+    return !found;
   });
   return found;
 }

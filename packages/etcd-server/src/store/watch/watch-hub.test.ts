@@ -148,7 +148,8 @@ test('many clients who want much are not all told in one turn', async () => {
   }
   const nothing = (): void => undefined;
   store.observe({
-    changed: (revision, changes) => hub.changed(revision, changes),
+    changed: (_revision, changes) => hub.changed(changes),
+    applied: () => hub.flush(),
     restored: nothing,
     compacted: nothing,
     leaseGranted: nothing,
@@ -185,7 +186,8 @@ test('who watches from a moment ago is told the same without a way to the engine
   const hub = new WatchHub(deps, stored.revision);
   const nothing = (): void => undefined;
   store.observe({
-    changed: (revision, changes) => hub.changed(revision, changes),
+    changed: (_revision, changes) => hub.changed(changes),
+    applied: () => hub.flush(),
     restored: () => hub.restored(stored.revision),
     compacted: nothing,
     leaseGranted: nothing,
@@ -265,7 +267,8 @@ async function listeningHub(puts: number, clock: WatchHubDeps['clock'] = systemC
   );
   const nothing = (): void => undefined;
   store.observe({
-    changed: (revision, changes) => hub.changed(revision, changes),
+    changed: (_revision, changes) => hub.changed(changes),
+    applied: () => hub.flush(),
     restored: nothing,
     compacted: nothing,
     leaseGranted: nothing,
@@ -351,7 +354,8 @@ test('a compaction takes nothing from who is behind since a moment ago, and the 
   const hub = new WatchHub(deps, stored.revision);
   const nothing = (): void => undefined;
   store.observe({
-    changed: (revision, changes) => hub.changed(revision, changes),
+    changed: (_revision, changes) => hub.changed(changes),
+    applied: () => hub.flush(),
     restored: nothing,
     compacted: () => hub.compacted(),
     leaseGranted: nothing,

@@ -2,9 +2,11 @@ import type { Clock } from '@tikv-client/runtime';
 import type { Change } from '../mvcc/key-value-store.js';
 import type { ChangeHistory } from './change-history.js';
 import { KeptHistory } from './kept-history.js';
+import { Matches, wantedBy } from './matches.js';
+import type { Match } from './matches.js';
 import { RecentChanges } from './recent-changes.js';
+import { SendBudget } from './send-budget.js';
 import { WatcherGroup } from './watcher-group.js';
-import { memoryOf } from './watcher.js';
 import type { Watcher, WatchOptions, WatchTarget } from './watcher.js';
 
 /**
@@ -13,10 +15,8 @@ import type { Watcher, WatchOptions, WatchTarget } from './watcher.js';
  */
 const recordsPerPass = 4000;
 const bytesPerPass = 2 * 1024 * 1024;
-/** Events collected in one pass for all watchers together. Each takes an array slot, so this is about 3 MiB. */
-const eventsPerPass = 250_000;
-/** Memory of the events that all watchers are sent in one event-loop iteration. They are encoded for each watcher. */
-const bytesPerTurn = 16 * 1024 * 1024;
+/** Memory of the events of one pass for all watchers together. Other watchers wait while they are sent. */
+const fanOutBytesPerPass = 64 * 1024 * 1024;
 
 /** The source of an unsynced watcher's events: the cache, history retained at a compaction, or the store. */
 type Source = 'recent' | 'kept' | 'stored';
@@ -34,15 +34,20 @@ export interface WatchHubDeps {
 /**
  * The watchers of one member's store.
  *
- * A synced watcher receives changes as they are applied. An unsynced one reads history until it has caught up. A
- * watcher whose client stops reading becomes unsynced, so no events are buffered for slow clients. One shared cache
- * holds the latest changes.
+ * A synced watcher receives the changes of each applied batch in one response. An unsynced one reads history until it
+ * has caught up. A watcher becomes unsynced if its client stops reading, or if the event-loop iteration has no budget
+ * left for it, so no events are buffered for any watcher. One shared cache holds the latest changes.
  */
 export class WatchHub {
   readonly #deps: WatchHubDeps;
   readonly #synced = new WatcherGroup();
   readonly #unsynced = new WatcherGroup();
   readonly #recent = new RecentChanges();
+  /** Separate, so that watchers which read history cannot displace the synced ones. */
+  readonly #syncedBudget: SendBudget;
+  readonly #unsyncedBudget: SendBudget;
+  /** The changes of each revision since the last `flush`. */
+  #pending: (readonly Change[])[] = [];
   /** The revision below which new watchers cannot start. */
   #compactRevision: number;
   #kept: KeptHistory | undefined;
@@ -55,6 +60,8 @@ export class WatchHub {
 
   constructor(deps: WatchHubDeps, revision: number) {
     this.#deps = deps;
+    this.#syncedBudget = new SendBudget(deps.clock);
+    this.#unsyncedBudget = new SendBudget(deps.clock);
     this.#revision = revision;
     this.#compactRevision = deps.compactRevision();
   }
@@ -110,28 +117,60 @@ export class WatchHub {
     return this.#revision;
   }
 
-  /** Delivers the changes of one revision. They must already be in the engine. */
-  changed(revision: number, changes: readonly Change[]): void {
-    this.#revision = revision;
+  /** Takes the changes of the next revision, which must already be in the engine. Call `flush` in the same task. */
+  changed(changes: readonly Change[]): void {
     this.#recent.add(changes);
+    this.#pending.push(changes);
+  }
+
+  /** Delivers the revisions that `changed` has taken. */
+  flush(): void {
+    const revisions = this.#pending;
+    if (revisions.length === 0) return;
+    this.#pending = [];
+    this.#revision = revisions.at(-1)![0]!.main;
     if (this.#synced.size === 0) return;
-    const batches = new Map<Watcher, Change[]>();
-    for (const change of changes) this.#synced.visit(change.key, (watcher) => void collect(batches, watcher, change));
-    let bytes = 0;
+    const count = revisions.reduce((sum, { length }) => sum + length, 0);
+    if (count > recordsPerPass) return this.#deferAll(revisions);
+    const matches = new Matches(this.#synced, () => true);
+    for (const changes of revisions) for (const change of changes) matches.add(change);
+    const budget = this.#syncedBudget;
     let isLate = false;
-    for (const [watcher, wanted] of batches) {
-      const mustYield = bytes >= bytesPerTurn || wanted.length > recordsPerPass;
-      if (watcher.target.isBlocked || mustYield) {
-        isLate ||= mustYield;
-        this.#synced.delete(watcher);
-        watcher.nextRevision = revision;
-        this.#unsynced.add(watcher);
-      } else {
-        bytes += memoryOf(wanted);
-        this.#send(watcher, wanted, revision);
+    for (const match of matches.all()) {
+      for (const watcher of match.watchers) {
+        const { isBlocked } = watcher.target;
+        if (isBlocked || budget.isSpent || match.bytes > bytesPerPass) {
+          this.#defer(watcher, match.changes[0]!.main);
+          isLate ||= !isBlocked;
+        } else this.#send(watcher, match, this.#revision, budget);
       }
     }
     if (isLate) this.#sync();
+  }
+
+  /** Leaves changes that are too many to match at once to the reads of history, for all watchers that may want some. */
+  #deferAll(revisions: readonly (readonly Change[])[]): void {
+    const { key: firstKey, main: from } = revisions[0]![0]!;
+    let [low, high] = [firstKey, firstKey];
+    for (const changes of revisions) {
+      for (const { key } of changes) {
+        if (key < low) low = key;
+        else if (key > high) high = key;
+      }
+    }
+    for (const watcher of this.#synced.all()) {
+      const { range } = watcher;
+      const endsAfterLow = range.single ? range.start >= low : range.end === undefined || range.end > low;
+      if (range.start <= high && endsAfterLow) this.#defer(watcher, from);
+    }
+    this.#sync();
+  }
+
+  /** Makes a synced watcher read history, from the revision `from` on. */
+  #defer(watcher: Watcher, from: number): void {
+    if (watcher.nextRevision > this.#revision || !this.#synced.delete(watcher)) return;
+    watcher.nextRevision = Math.max(watcher.nextRevision, from);
+    this.#unsynced.add(watcher);
   }
 
   /**
@@ -139,6 +178,7 @@ export class WatchHub {
    * one large change, keep access to the compacted history until the next compaction.
    */
   compacted(): void {
+    this.flush();
     const before = this.#compactRevision;
     this.#compactRevision = this.#deps.compactRevision();
     // Two compactions may be applied in one batch.
@@ -170,9 +210,12 @@ export class WatchHub {
     }
   }
 
-  #send(watcher: Watcher, changes: readonly Change[], revision: number): void {
-    this.#sentEvents += changes.length;
-    watcher.target.sendEvents(watcher, changes, revision);
+  #send(watcher: Watcher, { changes, bytes }: Match, revision: number, budget: SendBudget): void {
+    const wanted = wantedBy(watcher, changes);
+    this.#sentEvents += wanted.length;
+    const previousBytes = wanted.length === 0 ? 0 : watcher.target.sendEvents(watcher, wanted, revision);
+    // Filtering is work too, so all of the range's changes count.
+    budget.spend(bytes + (typeof previousBytes === 'number' ? previousBytes : 0));
   }
 
   #enroll(watcher: Watcher): void {
@@ -261,21 +304,23 @@ export class WatchHub {
     }
     const newest = this.#revision;
     const { batches, upTo } = await this.#read(from, kept?.revision ?? newest, kept);
-    let bytes = 0;
+    const budget = this.#unsyncedBudget;
     for (const watcher of readers) {
-      if (!watcher.isActive || watcher.nextRevision > upTo) continue;
-      const wanted = batches.get(watcher);
-      if (wanted !== undefined) {
-        // Other watchers may have filled the same stream. Do not buffer events for hundreds of them.
-        if (watcher.target.isBlocked || bytes >= bytesPerTurn) continue;
-        bytes += memoryOf(wanted);
-        this.#send(watcher, wanted, newest);
+      const match = batches.get(watcher);
+      // The encoded events live as long as their changes.
+      batches.delete(watcher);
+      if (match !== undefined && budget.isSpent) await budget.renewed();
+      if (!watcher.isActive) continue;
+      if (watcher.nextRevision <= upTo) {
+        if (match !== undefined) {
+          // Other watchers may have filled the same stream. Do not buffer events for hundreds of them.
+          if (watcher.target.isBlocked) continue;
+          this.#send(watcher, match, newest, budget);
+        }
+        watcher.nextRevision = upTo + 1;
+        if (watcher.nextRevision >= this.#compactRevision) this.#kept?.settle(watcher);
       }
-      watcher.nextRevision = upTo + 1;
-      if (watcher.nextRevision >= this.#compactRevision) this.#kept?.settle(watcher);
-    }
-    for (const watcher of readers) {
-      if (watcher.isActive && watcher.nextRevision > this.#revision && this.#unsynced.delete(watcher)) {
+      if (watcher.nextRevision > this.#revision && this.#unsynced.delete(watcher)) {
         this.#synced.add(watcher);
         watcher.target.caughtUp(watcher);
       }
@@ -291,53 +336,38 @@ export class WatchHub {
     from: number,
     newest: number,
     kept: KeptHistory | undefined,
-  ): Promise<{ readonly batches: ReadonlyMap<Watcher, Change[]>; readonly upTo: number }> {
-    const batches = new Map<Watcher, Change[]>();
+  ): Promise<{ readonly batches: Map<Watcher, Match>; readonly upTo: number }> {
+    const matches = new Matches(this.#unsynced, ({ lastRead }) => lastRead === this.#reads);
     let upTo = newest;
     let records = 0;
     let bytes = 0;
-    let events = 0;
     let last = from;
     const take = (change: Change): boolean => {
       const { main, record } = change;
-      if ((records >= recordsPerPass || bytes >= bytesPerPass || events >= eventsPerPass) && main > last) {
+      const isFull = records >= recordsPerPass || bytes >= bytesPerPass || matches.fanOutBytes >= fanOutBytesPerPass;
+      if (isFull && main > last) {
         upTo = main - 1;
         return false;
       }
       records += 1;
       bytes += record.length;
       last = main;
-      this.#unsynced.visit(change.key, (watcher) => {
-        if (watcher.lastRead === this.#reads && collect(batches, watcher, change)) events += 1;
-      });
+      matches.add(change);
       return true;
     };
     const recent = this.#recent.since(from);
-    if (recent !== undefined) {
-      recent.every(take);
-      return { batches, upTo };
+    if (recent !== undefined) recent.every(take);
+    else if (kept !== undefined) await kept.read((history) => history.read(from, newest, take));
+    else {
+      const stored = this.#deps.history();
+      try {
+        await stored.read(from, newest, take);
+      } finally {
+        stored.close();
+      }
     }
-    const visit = (history: ChangeHistory): Promise<void> => history.read(from, newest, take);
-    if (kept !== undefined) {
-      await kept.read(visit);
-      return { batches, upTo };
-    }
-    const stored = this.#deps.history();
-    try {
-      await visit(stored);
-    } finally {
-      stored.close();
-    }
+    const batches = new Map<Watcher, Match>();
+    for (const match of matches.all()) for (const watcher of match.watchers) batches.set(watcher, match);
     return { batches, upTo };
   }
-}
-
-/** Adds a change to the watcher's batch. Returns false if the watcher does not want it. */
-function collect(batches: Map<Watcher, Change[]>, watcher: Watcher, change: Change): boolean {
-  if (change.main < watcher.nextRevision || (change.deleted ? watcher.withoutDeletes : watcher.withoutPuts))
-    return false;
-  const batch = batches.get(watcher);
-  if (batch === undefined) batches.set(watcher, [change]);
-  else batch.push(change);
-  return true;
 }

@@ -3,7 +3,7 @@ import { IntervalTree } from './interval-tree.js';
 import type { Watcher } from './watcher.js';
 
 /** The watchers of one key or range. Most have a single watcher, and a set would be larger than the watcher. */
-type Watchers = Watcher | Set<Watcher>;
+export type Watchers = Watcher | Set<Watcher>;
 
 const aboveAllKeys = '\u0100';
 
@@ -45,14 +45,11 @@ export class WatcherGroup {
     return true;
   }
 
-  /** Visits the watchers of `key`. `visit` must not change the group. */
-  visit(key: KeyString, visit: (watcher: Watcher) => void): void {
-    const visitAll = (watchers: Watchers | undefined): void => {
-      if (watchers instanceof Set) for (const watcher of watchers) visit(watcher);
-      else if (watchers !== undefined) visit(watchers);
-    };
-    visitAll(this.#byKey.get(key));
-    this.#byRange.stab(key, visitAll);
+  /** Visits the watchers of each range that contains `key`. `visit` must not change the group. */
+  visit(key: KeyString, visit: (watchers: Watchers) => void): void {
+    const ofKey = this.#byKey.get(key);
+    if (ofKey !== undefined) visit(ofKey);
+    this.#byRange.stab(key, visit);
   }
 
   #update({ range }: Watcher, update: (watchers: Watchers | undefined) => Watchers | undefined): void {

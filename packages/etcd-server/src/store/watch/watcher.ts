@@ -7,16 +7,24 @@ const changeOverheadBytes = 400;
 /** Estimates the memory that changes take on their way to one watcher. */
 export function memoryOf(changes: readonly Change[]): number {
   let bytes = 0;
-  for (const { key, record } of changes) bytes += changeOverheadBytes + key.length + record.length;
+  for (const change of changes) bytes += memoryOfChange(change);
   return bytes;
+}
+
+/** Like `memoryOf`, for one change. */
+export function memoryOfChange({ key, record }: Change): number {
+  return changeOverheadBytes + key.length + record.length;
 }
 
 /** The destination of watchers' events: one stream of one client. */
 export interface WatchTarget {
   /** Whether the client's send buffer is full. Its watchers then pause, and later catch up from history. */
   readonly isBlocked: boolean;
-  /** Sends the changes of complete revisions, in order. `revision` is the store's current revision. */
-  sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): void;
+  /**
+   * Sends the changes of complete revisions, in order. `revision` is the store's current revision. Watchers that want the
+   * same changes get the same array. Returns the bytes of any previous values that it has sent with them.
+   */
+  sendEvents(watcher: Watcher, changes: readonly Change[], revision: number): number | void;
   /** Reports that the watcher was cancelled because its next revision has been compacted. */
   sendCompacted(watcher: Watcher, compactRevision: number): void;
   /** Reports that the watcher was cancelled because history could not be read. Another member may still have it. */
