@@ -70,6 +70,7 @@ export class SharedEvents {
       const { records, at } = reads.get(change)!;
       return continueWith(records, (all) => all[at]);
     });
-    return found.some((record) => record instanceof Promise) ? Promise.all(found) : (found as PreviousRecords);
+    if (!found.some((record) => record instanceof Promise)) return found as PreviousRecords;
+    return Promise.all(found.map(async (record) => record));
   }
 }
