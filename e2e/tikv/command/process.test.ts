@@ -38,9 +38,9 @@ test('the built program pipes bytes, and handles a closed pipe and SIGINT', asyn
 });
 
 test('the largest value prints with a heap of 128 MiB', async () => {
-  const { client, url } = await setUp();
+  const { tikv, url } = await setUp();
   const length = 8 * 2 ** 20 - 256;
-  await client.runTransaction((txn) => Promise.resolve(txn.put('a', new Uint8Array(length))));
+  await tikv('put a --stdin', { stdin: new Uint8Array(length) });
   const child = spawn(process.execPath, ['--max-old-space-size=128', program, 'get', 'a', '--url', url]);
   onTestFinished(() => void child.kill('SIGKILL'));
   const [stdout, [code]] = await Promise.all([buffer(child.stdout), once(child, 'close')]);

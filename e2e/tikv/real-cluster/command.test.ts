@@ -82,3 +82,15 @@ test.each(['v1ttl', 'v2'] as const)(
     expect(ttls).toEqual([expect.closeTo(86_400, -3), expect.closeTo(3600, -3), 0]);
   },
 );
+
+test('the tikv command restores the largest value beside small ones', async () => {
+  const cluster = await clusterUnderTest();
+  const tikv = commandFor(`tikv://${cluster.pdEndpoints.join(',')}`);
+  const [range, largest] = [['--prefix', cluster.prefix], Buffer.alloc(8 * 2 ** 20 - 512, 'x')];
+  await fill(await cluster.connect(), cluster.prefix, 10, 'x'.repeat(1000));
+  expect((await tikv(['put', cluster.key('largest'), '--stdin'], { stdin: largest })).code).toBe(0);
+  const { bytes } = await tikv(['dump', '-', ...range]);
+  await tikv(['delete', ...range, '--yes']);
+  expect(jsonLines((await tikv('restore - --json', { stdin: bytes })).stdout)).toMatchObject([{ written: 11 }]);
+  expect((await tikv(['get', cluster.key('largest'), '--binary'])).bytes.equals(largest)).toBe(true);
+});

@@ -4,7 +4,7 @@ import { maxPairBytes } from '../context/client-options.js';
 import { escapeBytes } from '../format/escape.js';
 import { formatSize } from '../format/quantities.js';
 
-/** A block is one line of a dump, and one transaction of a restore. It is full at either limit. */
+/** A block is one line of a dump, and one step of a restore. It is full at either limit. */
 const blockKeys = 1024;
 const blockBytes = 2 ** 20;
 
@@ -25,4 +25,14 @@ export async function* inBlocks<P extends TxnPair>(pairs: AsyncIterable<P>): Asy
     [block, bytes] = [[], 0];
   }
   if (block.length > 0) yield block;
+}
+
+/** Splits a block into transactions, in key order. A large pair gets its own, because it may fit in a Raft entry only alone. */
+export function isolateLargePairs(block: readonly TxnPair[]): TxnPair[][] {
+  const groups: TxnPair[][] = [[]];
+  for (const pair of block) {
+    if (pair.key.length + pair.value.length < blockBytes) groups.at(-1)!.push(pair);
+    else groups.push([pair], []);
+  }
+  return groups.filter(({ length }) => length > 0);
 }

@@ -151,3 +151,18 @@ test('the stored dump of format version 1 still opens', async () => {
   expect(rows.join('')).toBe(readFileSync(new URL('contents.tsv', stored), 'utf8'));
   expect(found.map(({ kind }) => kind)).toEqual(['header', 'block', 'block', 'end']);
 });
+
+test('the stored dumps of format version 2 still open', async () => {
+  const stored = new URL('../../test/stored/written-by-format-2/', import.meta.url);
+  const pair = (key: string, value: string): object => ({ key: Buffer.from(key), value: Buffer.from(value) });
+  expect(await read(readFileSync(new URL('txn.dump', stored)))).toMatchObject([
+    { header: { data: 'txn' } },
+    { pairs: [pair('set/ada', ''), pair('user/1', 'Ada')] },
+    { kind: 'end' },
+  ]);
+  expect(await read(readFileSync(new URL('raw.dump', stored)))).toMatchObject([
+    { header: { data: 'raw' } },
+    { pairs: [pair('cache/1', ''), { ...pair('session/1', 'ada'), expiresAtSeconds: 4_951_905_444n }] },
+    { kind: 'end' },
+  ]);
+});

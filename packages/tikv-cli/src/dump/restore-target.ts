@@ -5,6 +5,7 @@ import { escapeBytes } from '../format/escape.js';
 import { describePlace, placeOf } from '../format/place.js';
 import { connectForWrite } from '../guard/check-write.js';
 import { sendRawWrite } from '../guard/send-raw-write.js';
+import { isolateLargePairs } from './blocks.js';
 import { sizeOf } from './dump-format.js';
 import type { DumpHeader, DumpPair, DumpPosition } from './dump-format.js';
 import { nowSeconds, scanRaw } from './raw-pairs.js';
@@ -69,7 +70,9 @@ export class RestoreTarget {
   /** Writes what the target lacks of the dump's next block. */
   async write(block: readonly DumpPair[]): Promise<void> {
     const missing = (await this.#remaining?.of(block, { allowGaps: this.#isRaw })) ?? block;
-    if (missing.length > 0) await (this.#isRaw ? this.#writeRaw(missing) : this.#commit(missing));
+    if (missing.length === 0) return;
+    if (this.#isRaw) return this.#writeRaw(missing);
+    for (const pairs of isolateLargePairs(missing)) await this.#commit(pairs);
   }
 
   /** Throws if the target had keys after the dump's last one. */
