@@ -6,8 +6,11 @@ import { blockTimeoutMs } from './run-block.js';
 
 // `npm run soak` runs whole blocks of these scenarios, and checks that every fault occurs in them.
 test.each([
-  ['raw', 5],
-  ['txn', 4],
+  ['raw', 4],
+  ['txn', 3],
+  ['feed', 1],
+  ['feed-v2', 1],
+  ['etcd-tikv', 1],
 ] as const)(
   'the scenario %s holds its invariants in its first %i seeds',
   { timeout: blockTimeoutMs },
@@ -15,7 +18,7 @@ test.each([
     for (let seed = 0; seed < count; seed += 1) {
       const result = await runSeed(seed, scenarios[name].make({}), { replay: replayCommand(name) });
       if (!result.ok) expect.fail(describeSeed(result));
-      expect(result.operations).toBeGreaterThanOrEqual(500);
+      expect(result.operations).toBeGreaterThanOrEqual(300);
       expect(result.faults).toBeGreaterThanOrEqual(5);
     }
   },

@@ -4,6 +4,7 @@ import { etcdTikvScenario } from '../etcd-tikv/etcd-tikv-scenario.js';
 import { replayCommand } from '../replay.js';
 import { scenarios } from '../scenarios.js';
 import { Totals } from '../totals.js';
+import { findBug } from './find-bug.js';
 import { blockTimeoutMs, missedFaults } from './run-block.js';
 
 /** The test runs seeds from this one on until every fault has struck, which takes two or three. */
@@ -24,5 +25,13 @@ describe('seeded simulation of etcd on TiKV', { timeout: blockTimeoutMs }, () =>
     console.log(`simulation of etcd-tikv:\n${totals.toString()}`);
     expect(missed()).toEqual([]);
     expect((await runSeed(firstSeed, etcdTikvScenario())).hash).toBe(hashes[0]);
+  });
+
+  test.each([
+    ['missing-fence', 3],
+    ['published-before-commit', 0],
+    ['skipped-log-row', 0],
+  ])('%s is found', async (bug, seed) => {
+    expect(await findBug('etcd-tikv', bug, seed)).toMatch(/violated|gives up|never tells/);
   });
 });
