@@ -21,7 +21,7 @@ export type { CommandProcess } from './cli/command-process.js';
 export { featureGates } from './cli/feature-gates.js';
 export { durationMs, isTrue } from './cli/flag-values.js';
 export { boolean, duration, integer, text, urls } from './cli/flag.js';
-export type { Flag, FlagTable } from './cli/flag.js';
+export type { Flag, FlagKind, FlagTable } from './cli/flag.js';
 export { flagGroups, flags, flagTable, idleFlags } from './cli/flags.js';
 export type { FlagName } from './cli/flags.js';
 export { flagSections, helpSection, helpText, wrap } from './cli/help-text.js';
