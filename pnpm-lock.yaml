@@ -553,12 +553,12 @@ importers:
       '@tikv-client/etcd-proto':
         specifier: workspace:^
         version: link:../etcd-proto
+      '@tikv-client/http2':
+        specifier: workspace:^
+        version: link:../http2
       '@tikv-client/runtime':
         specifier: workspace:^
         version: link:../runtime
-      '@tikv-client/transport':
-        specifier: workspace:^
-        version: link:../transport
 
   packages/etcd-proto:
     dependencies:
@@ -1371,6 +1371,9 @@ importers:
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
+      etcd3:
+        specifier: 'catalog:'
+        version: 1.1.2
       tikv-client:
         specifier: workspace:^
         version: link:../../packages/tikv-client

@@ -1,4 +1,7 @@
 // The parts of channels and servers that do not depend on the wire. `transport` uses them for grpc-js and its in-memory network.
+// `etcd-client` takes the endpoint list from here, so that it does not depend on grpc-js.
+export { Endpoints } from './client/endpoints.js';
+export type { EndpointsOptions } from './client/endpoints.js';
 export { explainBreak } from './client/explain-break.js';
 export { systemLookup } from './client/lookup.js';
 export { ReconnectingChannel } from './client/reconnecting-channel.js';
@@ -10,6 +13,7 @@ export type { SilenceWatchOptions, Traffic } from './sockets/silence-watch.js';
 export { TlsSource, secure, secureHttpSocket } from './client/tls.js';
 export type { TlsTarget } from './client/tls.js';
 export { Inbox } from './grpc/inbox.js';
+export { addressOf, endpointsOf, parseEndpoint } from './protocol/endpoint.js';
 export { highWaterBytes } from './protocol/high-water.js';
 export { errorOfStatus } from './protocol/status-error.js';
 export { statusCodeOf } from './protocol/status.js';

@@ -45,13 +45,23 @@ export type {
   UpgradeHandler,
   UpgradingConnection,
 } from '@tikv-client/http2';
-export { resolveChannelOptions, secureHttpSocket, settleChannelOptions } from '@tikv-client/http2/building-blocks';
-export type { ResolvedChannelOptions, SettledChannelOptions } from '@tikv-client/http2/building-blocks';
+export {
+  Endpoints,
+  addressOf,
+  endpointsOf,
+  parseEndpoint,
+  resolveChannelOptions,
+  secureHttpSocket,
+  settleChannelOptions,
+} from '@tikv-client/http2/building-blocks';
+export type {
+  EndpointsOptions,
+  ResolvedChannelOptions,
+  SettledChannelOptions,
+} from '@tikv-client/http2/building-blocks';
 export { resolveAddressMap } from './client/address-map.js';
 export type { AddressMap, AddressMapper } from './client/address-map.js';
 export { callMethod } from './client/call-method.js';
-export { Endpoints } from './client/endpoints.js';
-export type { EndpointsOptions } from './client/endpoints.js';
 export { createGrpcTransport } from './client/grpc-transport.js';
 export type { GrpcTransportDeps } from './client/grpc-transport.js';
 export { MappedTransport } from './client/mapped-transport.js';
@@ -66,7 +76,6 @@ export type { HealthSource } from './health/health-statuses.js';
 export type { LinkPolicy, LinkVerdict } from './memory/link.js';
 export { MemoryNetwork } from './memory/memory-network.js';
 export type { MemoryNetworkDeps } from './memory/memory-network.js';
-export { addressOf, endpointsOf, parseEndpoint } from './protocol/endpoint.js';
 export type { GrpcImplementation } from './protocol/implementation.js';
 export { createGrpcListener } from './server/grpc-listener.js';
 export type { GrpcListenerDeps } from './server/grpc-listener.js';

@@ -1,12 +1,16 @@
+import { copyBytes } from '@tikv-client/codec';
 import { etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { DeadlineExceededError } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallLimits, CallOptions } from '@tikv-client/runtime';
-import { StatusCode, parseEndpoint } from '@tikv-client/transport';
-import type { Endpoints } from '@tikv-client/transport';
+import { StatusCode } from '@tikv-client/http2';
+import { parseEndpoint } from '@tikv-client/http2/building-blocks';
+import type { Status } from '@tikv-client/http2';
+import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
+import { serverStream } from '../call/streams.js';
 import { checkInt64Like } from './members.js';
 
 /** Options of a call that is addressed to one member. */
@@ -51,9 +55,6 @@ export interface Alarm {
 
 const alarmTypes = { noSpace: etcdserverpb.AlarmType.NOSPACE, corrupt: etcdserverpb.AlarmType.CORRUPT } as const;
 const { GET, DEACTIVATE } = etcdserverpb.AlarmRequest_AlarmAction;
-
-/** Parts of a snapshot that wait for their reader; etcd's have 32 KiB. */
-const partsWaiting = 64;
 
 /** The API for member status, alarms, defragmentation and backups, available as `client.maintenance`. */
 export class Maintenance {
@@ -161,50 +162,16 @@ export class Maintenance {
     limits: CallLimits & { readonly signal: AbortSignal },
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const caller = this.#caller;
-    const { signal } = limits;
-    const arrived: Uint8Array[] = [];
-    let wake = (): void => {};
-    /** Lets the member send more. */
-    let goOn = (): void => {};
-    let end: { readonly failure?: unknown } | undefined;
-    const finish = (how: { readonly failure?: unknown }): void => {
-      end ??= how;
-      wake();
+    const { path, request, response } = maintenanceMethods.Snapshot;
+    const onEnd = (status: Status): void => {
+      if (status.code === StatusCode.OK) return;
+      limits.signal.throwIfAborted();
+      if (status.code === StatusCode.DEADLINE_EXCEEDED) throw new DeadlineExceededError({ what: 'snapshot' });
+      throw caller.judge(status, endpoint).reason;
     };
-    const method = maintenanceMethods.Snapshot;
-    const call = this.#endpoints.channel(endpoint).stream(
-      method.path,
-      { ...limits, metadata: caller.metadata(true) },
-      {
-        onMessage(bytes) {
-          arrived.push(method.response.decode(bytes).blob.slice());
-          wake();
-          return arrived.length < partsWaiting ? undefined : new Promise<void>((resolve) => (goOn = resolve));
-        },
-        onEnd(status) {
-          if (status.code === StatusCode.OK) finish({});
-          else if (signal.aborted) finish({ failure: signal.reason });
-          else if (status.code === StatusCode.DEADLINE_EXCEEDED) {
-            finish({ failure: new DeadlineExceededError({ what: 'snapshot' }) });
-          } else finish({ failure: caller.judge(status, endpoint).reason });
-        },
-      },
-    );
-    try {
-      call.send(method.request.encode({}));
-      call.end();
-      for (;;) {
-        const next = arrived.shift();
-        if (arrived.length < partsWaiting) goOn();
-        if (next !== undefined) yield next;
-        else if (end === undefined) await new Promise<void>((resolve) => (wake = resolve));
-        else if ('failure' in end) throw end.failure;
-        else return;
-      }
-    } finally {
-      goOn();
-      call.cancel('the snapshot is no longer being read');
-    }
+    const options = { ...limits, metadata: caller.metadata(true) };
+    const messages = serverStream(this.#endpoints.channel(endpoint), path, request.encode({}), options, onEnd);
+    for await (const bytes of messages) yield copyBytes(response.decode(bytes).blob);
   }
 }
 

@@ -1,10 +1,12 @@
 import type { Method } from '@tikv-client/etcd-proto';
 import { followSignals } from '@tikv-client/runtime';
 import type { CallLimits, Clock, Timer } from '@tikv-client/runtime';
-import { StatusCode } from '@tikv-client/transport';
-import type { Channel, Endpoints, Metadata, Status } from '@tikv-client/transport';
+import { StatusCode } from '@tikv-client/http2';
+import type { Channel, Metadata, Status, UnaryDone } from '@tikv-client/http2';
+import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { EtcdError } from './etcd-error.js';
 import type { EtcdClientSettings } from './options.js';
+import { firstResponse } from './streams.js';
 import type { Verdict } from './verdict.js';
 
 /** How a call may be made. */
@@ -15,6 +17,8 @@ export interface CallManner {
   readonly repeatable: boolean;
   /** A member that sees no leader may answer. @default false */
   readonly leaderless?: boolean | undefined;
+  /** The method is a bidirectional stream, on which one request gets one response. @default false */
+  readonly isStream?: boolean | undefined;
   /** Only this member is asked. */
   readonly endpoint?: string | undefined;
   /** Called with the monotonic time at which the successful attempt started. */
@@ -161,10 +165,14 @@ export class Attempts<Req, Res> {
               cancel();
             })
           : undefined;
-      const cancel = channel.unary(method.path, request, options, (...outcome) => {
+      const done: UnaryDone = (...outcome) => {
         connecting?.cancel();
         resolve(outcome);
-      });
+      };
+      const cancel =
+        manner.isStream === true
+          ? firstResponse(channel, method.path, request, options, done)
+          : channel.unary(method.path, request, options, done);
     });
     // The transport checks a silent connection when a call on it times out, which a cancelled attempt never does.
     const isOutrun = this.#ended.signal.aborted && this.#overdue.has(endpoint);

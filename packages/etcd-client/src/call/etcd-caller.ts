@@ -3,14 +3,16 @@ import type { BackoffKind } from '@tikv-client/backoff';
 import { ClosedError, DeadlineExceededError, InvalidArgumentError, UndeterminedError } from '@tikv-client/errors';
 import { authMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
 import type { DeepPartial, Method } from '@tikv-client/etcd-proto';
-import { resolveCall, shareSignal, waitWithin } from '@tikv-client/runtime';
-import type { CallLimits, CallOptions, Clock, Random } from '@tikv-client/runtime';
-import type { Channel, Endpoints, Metadata, Status } from '@tikv-client/transport';
+import { followSignals, resolveCall, shareSignal, waitWithin } from '@tikv-client/runtime';
+import type { CallLimits, CallOptions, Clock, Random, Timer } from '@tikv-client/runtime';
+import type { Channel, Metadata, Status } from '@tikv-client/http2';
+import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { Attempts } from './attempts.js';
 import type { Answered, CallManner, Patience } from './attempts.js';
 import { EtcdError } from './etcd-error.js';
 import { connectPatienceMs } from './options.js';
 import type { EtcdClientSettings } from './options.js';
+import { serverStream } from './streams.js';
 import { Tokens } from './tokens.js';
 import { judgeStatus } from './verdict.js';
 import type { Verdict } from './verdict.js';
@@ -46,8 +48,8 @@ export class EtcdCaller {
 
   constructor(deps: CallerDeps) {
     this.#deps = deps;
-    const { user, password } = deps.settings;
-    this.tokens = new Tokens(user === undefined ? undefined : () => this.#authenticate(user, password ?? ''));
+    const { user, password, token } = deps.settings;
+    this.tokens = new Tokens(user === undefined ? undefined : () => this.#authenticate(user, password ?? ''), token);
   }
 
   /** Aborted by `close`. */
@@ -175,6 +177,39 @@ export class EtcdCaller {
         await attempts.allEnded();
         throw error;
       });
+    }
+  }
+
+  /**
+   * Reads a server stream from the current member, for work that the caller can also finish in another way. It ends without an error
+   * if the call fails, or if the reader has waited `attemptTimeoutMs` for a message.
+   */
+  async *tryStream<Req, Res>(
+    method: Method<Req, Res>,
+    request: Req,
+    options: CallOptions,
+    leaderless: boolean,
+  ): AsyncGenerator<Res, void, undefined> {
+    const { clock, endpoints, settings } = this.#deps;
+    const { limits, release } = this.begin({ signal: options.signal }, Infinity);
+    const stalled = new AbortController();
+    const { signal } = followSignals(limits.signal, stalled.signal);
+    const stallMs = Math.min(settings.attemptTimeoutMs, options.timeoutMs ?? settings.timeoutMs);
+    const startTimer = (): Timer | undefined =>
+      stallMs === Infinity ? undefined : clock.setTimer(stallMs, () => stalled.abort());
+    const channel = endpoints.channel(endpoints.inOrder()[0] as string);
+    const rpc = { deadline: Infinity, signal, metadata: this.metadata(leaderless) };
+    let timer = startTimer();
+    try {
+      for await (const bytes of serverStream(channel, method.path, method.request.encode(request), rpc)) {
+        timer?.cancel();
+        limits.signal.throwIfAborted();
+        yield method.response.decode(bytes);
+        timer = startTimer();
+      }
+    } finally {
+      timer?.cancel();
+      release();
     }
   }
 

@@ -16,6 +16,7 @@ export type EtcdErrorKind =
   | 'leaseLost'
   | 'lockLost'
   | 'keyWithoutLease'
+  | 'mirrorTooLarge'
   | 'permissionDenied'
   | 'authenticationFailed'
   | 'unauthenticated'

@@ -1,6 +1,6 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
-import type { ChannelOptions, ChannelTls } from '@tikv-client/transport';
-import { endpointsOf, parseEndpoint } from '@tikv-client/transport';
+import type { ChannelOptions, ChannelTls } from '@tikv-client/http2';
+import { endpointsOf, parseEndpoint } from '@tikv-client/http2/building-blocks';
 
 /** Options of `createEtcdClient`. */
 export interface EtcdClientOptions {
@@ -13,6 +13,13 @@ export interface EtcdClientOptions {
   readonly user?: string | undefined;
   /** The password of `user`. */
   readonly password?: string | undefined;
+  /** An auth token that was obtained elsewhere, in place of `user` and `password`. The client cannot renew it. */
+  readonly token?: string | undefined;
+  /**
+   * The milliseconds between reads of the member list. The client then also uses the client URLs that voting members advertise.
+   * @default only `endpoints` are used
+   */
+  readonly autoSyncIntervalMs?: number | undefined;
   /** The TLS options of every connection, such as `{ ca, cert, key, serverName }`. @default plain text */
   readonly tls?: ChannelTls | undefined;
   /**
@@ -44,14 +51,22 @@ export interface EtcdClientSettings {
   readonly endpoints: readonly string[];
   readonly user?: string | undefined;
   readonly password?: string | undefined;
+  readonly token?: string | undefined;
+  /** Infinity turns the sync off. */
+  readonly autoSyncIntervalMs: number;
   readonly timeoutMs: number;
   readonly attemptTimeoutMs: number;
   readonly watchBufferBytes: number;
   readonly channel: ChannelOptions;
 }
 
-const numbers = { timeoutMs: 10_000, attemptTimeoutMs: 2_000, watchBufferBytes: 8 * 2 ** 20 } as const;
-const known = new Set([...Object.keys(numbers), 'endpoints', 'user', 'password', 'tls', 'channel']);
+const numbers = {
+  timeoutMs: 10_000,
+  attemptTimeoutMs: 2_000,
+  watchBufferBytes: 8 * 2 ** 20,
+  autoSyncIntervalMs: Infinity,
+} as const;
+const known = new Set([...Object.keys(numbers), 'endpoints', 'user', 'password', 'token', 'tls', 'channel']);
 
 /** What the second argument of `createEtcdClient` has. */
 export const depNames = { transport: true, clock: true, random: true, logger: true } as const;
@@ -73,7 +88,7 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
   for (const field of Object.keys(options)) {
     if (!known.has(field)) throw ConfigError.unknown(field, known, depNames);
   }
-  const { tls, channel, user, password } = options;
+  const { tls, channel, user, password, token } = options;
   const named = endpointsOf(options.endpoints);
   if (named.length === 0) {
     throw new ConfigError('endpoints', "must name at least one member of etcd: 'host:2379'");
@@ -84,7 +99,12 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
     if (value !== undefined && typeof value !== 'string') throw new ConfigError(field, 'must be a string');
   }
   if (password !== undefined && user === undefined) throw new ConfigError('user', 'must be given with a password');
+  if (token !== undefined && (typeof token !== 'string' || !/^[!-~]+$/.test(token))) {
+    throw new ConfigError('token', 'must be a string of printable ASCII characters, without spaces or line breaks');
+  }
+  if (token !== undefined && user !== undefined) throw new ConfigError('token', 'cannot be combined with user');
   return {
+    autoSyncIntervalMs: positive(options, 'autoSyncIntervalMs'),
     timeoutMs: positive(options, 'timeoutMs'),
     attemptTimeoutMs: positive(options, 'attemptTimeoutMs'),
     watchBufferBytes: positive(options, 'watchBufferBytes'),
@@ -92,6 +112,7 @@ export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClient
     channel: { ...keepalive, ...channel, ...(settled && { tls: settled }) },
     user,
     password,
+    token,
   };
 }
 

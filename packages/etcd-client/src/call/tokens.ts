@@ -1,4 +1,4 @@
-import type { Metadata } from '@tikv-client/transport';
+import type { Metadata } from '@tikv-client/http2';
 
 /** The token of a client with a user: fetched when first needed and when a server no longer takes it, once for all who wait. */
 export class Tokens {
@@ -8,9 +8,10 @@ export class Tokens {
   #needless = false;
   #fetching: Promise<void> | undefined;
 
-  /** `fetch` resolves to undefined where authentication is off. Left out: the client has no user. */
-  constructor(fetch: (() => Promise<string | undefined>) | undefined) {
+  /** `fetch` resolves to undefined where authentication is off. Left out: the client has no user, and at most a `preset` token. */
+  constructor(fetch: (() => Promise<string | undefined>) | undefined, preset: string | undefined) {
     this.#fetch = fetch;
+    this.#token = preset;
   }
 
   /** What a call carries; compare it to find out whether there is a newer one. */

@@ -1,4 +1,4 @@
-import { StatusCode } from '@tikv-client/transport';
+import { StatusCode } from '@tikv-client/http2';
 import { expect, test } from 'vitest';
 import { judgeStatus } from './verdict.js';
 

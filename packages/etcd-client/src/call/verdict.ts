@@ -1,5 +1,5 @@
-import { StatusCode, describeStatus } from '@tikv-client/transport';
-import type { Status } from '@tikv-client/transport';
+import { StatusCode, describeStatus } from '@tikv-client/http2';
+import type { Status } from '@tikv-client/http2';
 import { EtcdError, kindOfText } from './etcd-error.js';
 
 /**

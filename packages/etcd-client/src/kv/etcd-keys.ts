@@ -6,7 +6,8 @@ import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
 import { toRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
-import type { KeyValue } from './key-value.js';
+import type { KeyPrefix } from './key-prefix.js';
+import { KeyValue } from './key-value.js';
 import {
   deleteOptionNames,
   deleteRequest,
@@ -16,9 +17,9 @@ import {
   rangeRequest,
 } from './operations.js';
 import type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, RangeResult } from './operations.js';
-import { deleteResult, putResult, rangeResult } from './results.js';
+import { deleteResult, putResult, rangeResult, revisionOf } from './results.js';
 import { scanPages } from './scan-pages.js';
-import type { ReadPage } from './scan-pages.js';
+import type { ReadPage, StreamPages } from './scan-pages.js';
 import { txnRequest, txnResult } from './txn.js';
 import type { Operation, Txn, TxnResult } from './txn.js';
 
@@ -27,19 +28,30 @@ export type ScanOptions = Pick<RangeOptions, 'revision' | 'serializable' | 'keys
 
 const scanOptionNames = ['revision', 'serializable', 'keysOnly', 'descending'] as const;
 
-/** Reads and writes of keys. */
+/** A part of a scan. The first part has the revision and cluster of the whole scan. */
+interface ScanPage {
+  readonly kvs: readonly KeyValue[];
+  readonly revision: bigint;
+  readonly clusterId: bigint;
+}
+
+/** Reads and writes of the keys of one namespace. */
 export class EtcdKeys {
+  readonly prefix: KeyPrefix;
   readonly #caller: EtcdCaller;
 
-  constructor(caller: EtcdCaller) {
+  constructor(caller: EtcdCaller, prefix: KeyPrefix) {
+    this.prefix = prefix;
     this.#caller = caller;
   }
 
   async range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<RangeResult> {
     checkCallOptions(options, rangeOptionNames);
-    const request = rangeRequest(range, options);
+    const request = this.prefix.addToRange(rangeRequest(range, options));
     const manner = { operation: 'range', repeatable: true, leaderless: request.serializable };
-    return rangeResult(await this.#caller.call(kvMethods.Range, request, options, manner));
+    const response = await this.#caller.call(kvMethods.Range, request, options, manner);
+    this.prefix.strip(response.kvs);
+    return rangeResult(response);
   }
 
   scan(range: KeyOrRange, options?: ScanOptions): AsyncIterableIterator<KeyValue> {
@@ -52,13 +64,19 @@ export class EtcdKeys {
   async put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<PutResult> {
     checkCallOptions(options, putOptionNames);
     const manner = { operation: 'put', repeatable: false };
-    return putResult(await this.#caller.call(kvMethods.Put, putRequest(key, value, options), options, manner));
+    const request = this.prefix.addToKey(putRequest(key, value, options));
+    const response = await this.#caller.call(kvMethods.Put, request, options, manner);
+    this.prefix.strip([response.prevKv]);
+    return putResult(response);
   }
 
   async delete(range: KeyOrRange, options?: DeleteOptions & CallOptions): Promise<DeleteResult> {
     checkCallOptions(options, deleteOptionNames);
     const manner = { operation: 'delete', repeatable: false };
-    return deleteResult(await this.#caller.call(kvMethods.DeleteRange, deleteRequest(range, options), options, manner));
+    const request = this.prefix.addToRange(deleteRequest(range, options));
+    const response = await this.#caller.call(kvMethods.DeleteRange, request, options, manner);
+    this.prefix.strip(response.prevKvs);
+    return deleteResult(response);
   }
 
   /** `repeatable`: the transaction is made so that carrying it out twice is the same as once. */
@@ -70,7 +88,9 @@ export class EtcdKeys {
     checkCallOptions(options, []);
     const { request, writes } = txnRequest(txn);
     const manner = { operation: 'transaction', repeatable: repeatable || !writes };
-    return txnResult(txn, await this.#caller.call(kvMethods.Txn, request, options, manner));
+    const response = await this.#caller.call(kvMethods.Txn, this.prefix.addToTxn(request), options, manner);
+    this.prefix.stripTxn(response);
+    return txnResult(txn, response);
   }
 
   async compact(revision: bigint, options?: CallOptions & { readonly physical?: boolean | undefined }): Promise<void> {
@@ -79,23 +99,34 @@ export class EtcdKeys {
     await this.#caller.call(kvMethods.Compact, fields, options, { operation: 'compact', repeatable: false });
   }
 
-  async *#scan(range: KeyOrRange, options: ScanOptions, ended: AbortSignal): AsyncGenerator<KeyValue, void, undefined> {
+  /** Yields the pages of a scan, of which there is at least one. */
+  async *pages(range: KeyOrRange, options: ScanOptions): AsyncGenerator<ScanPage, void, undefined> {
     const { timeoutMs, signal, ...rest } = options;
-    const request = rangeRequest(range, rest);
+    const caller = this.#caller;
+    const call = { timeoutMs, signal };
+    const request = this.prefix.addToRange(rangeRequest(range, rest));
     const manner = { operation: 'scan', repeatable: true, leaderless: request.serializable };
-    const read: ReadPage = async (fields) => {
-      const either = followSignals(signal, ended);
-      try {
-        either.signal.throwIfAborted();
-        return await this.#caller.call(kvMethods.Range, fields, { timeoutMs, signal: either.signal }, manner);
-      } finally {
-        either.release();
+    const read: ReadPage = (fields) => caller.call(kvMethods.Range, fields, call, manner);
+    const stream: StreamPages = async function* (fields) {
+      for await (const { rangeResponse } of caller.tryStream(kvMethods.RangeStream, fields, call, manner.leaderless)) {
+        if (rangeResponse !== undefined) yield rangeResponse;
       }
     };
+    for await (const page of scanPages(request, rest.descending === true, read, stream)) {
+      // `scanPages` continues from the stored keys, so they must stay as they are.
+      const kvs = page.kvs.map((kv) => new KeyValue({ ...kv, key: this.prefix.relative(kv.key) }));
+      yield { kvs, revision: revisionOf(page), clusterId: page.header?.clusterId ?? 0n };
+    }
+  }
+
+  async *#scan(range: KeyOrRange, options: ScanOptions, ended: AbortSignal): AsyncGenerator<KeyValue, void, undefined> {
+    const { signal, release } = followSignals(options.signal, ended);
     try {
-      for await (const page of scanPages(request, rest.descending === true, read)) yield* rangeResult(page).kvs;
+      for await (const { kvs } of this.pages(range, { ...options, signal })) yield* kvs;
     } catch (error) {
       if (!ended.aborted) throw error;
+    } finally {
+      release();
     }
   }
 }

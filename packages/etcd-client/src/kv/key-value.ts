@@ -1,8 +1,6 @@
 import { copyBytes } from '@tikv-client/codec';
 import type { mvccpb } from '@tikv-client/etcd-proto';
-
-/** Keeps a leading U+FEFF, so that the text encodes to the stored bytes again. */
-const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
+import { exactText } from './exact-text.js';
 
 /** A key with its value and revisions. The caller owns the bytes. */
 export class KeyValue {
@@ -29,14 +27,17 @@ export class KeyValue {
     this.lease = kv.lease;
   }
 
-  /** The key, decoded as UTF-8. */
+  /** The key, decoded like `text`. */
   get keyText(): string {
-    return utf8.decode(this.key);
+    return exactText(this.key);
   }
 
-  /** The value, decoded as UTF-8. */
+  /**
+   * The value, decoded as UTF-8. A leading U+FEFF is kept. Each invalid byte becomes a lone surrogate, so that a call rejects the string
+   * instead of writing other bytes. Use `value` for binary data.
+   */
   get text(): string {
-    return utf8.decode(this.value);
+    return exactText(this.value);
   }
 
   /** Returns a form for `JSON.stringify`, with bytes and 64-bit numbers as strings. */

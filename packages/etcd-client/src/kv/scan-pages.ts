@@ -1,10 +1,13 @@
 import { copyBytes, nextKey } from '@tikv-client/codec';
 import { etcdserverpb } from '@tikv-client/etcd-proto';
+import { EtcdError } from '../call/etcd-error.js';
 import { revisionOf } from './results.js';
 
 type Request = etcdserverpb.RangeRequest;
 type Page = etcdserverpb.RangeResponse;
 export type ReadPage = (request: Request) => Promise<Page>;
+/** Yields the beginning of an ascending range in order: all of it, part of it, or nothing. */
+export type StreamPages = (request: Request) => AsyncIterable<Page>;
 
 /** Keys of the first page of a scan; later pages have as many as make about a megabyte. */
 const firstPage = 100;
@@ -12,24 +15,32 @@ const pageBytes = 2 ** 20;
 const longestPage = 10_000;
 /** Pages that a descending scan reads before it lists the remaining keys. A scan that ends earlier avoids the listing. */
 const pagesBeforeListing = 4;
+/** A shorter range takes too few pages to gain from a stream. */
+const minKeysToStream = 1_000n;
 
 /**
  * The pages of a scan, all at the revision of the first, so that concurrent writes neither add nor hide a key.
  *
  * etcd reads and sorts the whole range for each descending page, whatever its limit. A long descending scan therefore lists the keys
  * once in ascending order, keeps one of them per page as a boundary, and requests the short ranges between the boundaries.
+ *
+ * etcd also counts the rest of the range for each page. A long ascending scan therefore continues with `stream` after its first page,
+ * which fixes the revision. Pages take over wherever the stream ends, so an old server or a broken connection needs no other handling.
  */
 export async function* scanPages(
   first: Request,
   descending: boolean,
   read: ReadPage,
+  stream?: StreamPages,
 ): AsyncGenerator<Page, void, undefined> {
   const request = { ...first };
   let boundaries: Uint8Array[] = [];
   let limit = firstPage;
+  let clusterId = 0n;
   for (let pages = 1; ; pages += 1) {
     const page = await read({ ...request, key: boundaries.at(-1) ?? request.key, limit: BigInt(limit) });
     if (request.revision === 0n) request.revision = revisionOf(page);
+    clusterId = sameCluster(clusterId, page);
     yield page;
     const last = page.kvs.at(-1);
     const bytes = page.kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
@@ -45,8 +56,24 @@ export async function* scanPages(
     } else if (descending) {
       request.rangeEnd = copyBytes(last.key);
       if (pages === pagesBeforeListing) boundaries = await listBoundaries(request, limit, read);
-    } else request.key = nextKey(last.key);
+    } else {
+      request.key = nextKey(last.key);
+      if (pages > 1 || stream === undefined || page.count < minKeysToStream) continue;
+      for await (const part of stream({ ...request })) {
+        const streamed = part.kvs.at(-1);
+        if (streamed !== undefined) request.key = nextKey(streamed.key);
+        yield part;
+      }
+    }
   }
+}
+
+/** Another cluster has other data at the same revision. An ID of 0 is unknown. */
+function sameCluster(expected: bigint, { header }: Page): bigint {
+  const found = header?.clusterId ?? 0n;
+  if (expected === 0n || found === 0n || found === expected) return expected === 0n ? found : expected;
+  const message = `the scan began in cluster ${expected.toString(16)}, but the endpoints now lead to cluster ${found.toString(16)}`;
+  throw new EtcdError({ kind: 'clusterChanged', message });
 }
 
 /** Every `step`th key of the range, in ascending order. */

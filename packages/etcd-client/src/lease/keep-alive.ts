@@ -1,6 +1,7 @@
 import { leaseMethods } from '@tikv-client/etcd-proto';
 import type { Clock } from '@tikv-client/runtime';
-import type { ClientStream, Endpoints } from '@tikv-client/transport';
+import type { ClientStream } from '@tikv-client/http2';
+import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 
 export interface KeepAliveDeps {

@@ -25,15 +25,22 @@ export interface Lease extends AsyncDisposable {
    * that is not awaited is not an unhandled rejection.
    */
   revoke(options?: CallOptions): Promise<void>;
+  /**
+   * Stops renewing the lease without revoking it, and aborts `lost`. Its keys stay until the TTL expires, unless a client adopts or
+   * renews it. Afterwards `revoke` does nothing.
+   */
+  release(): void;
 }
 
 export interface LeaseDeps {
   readonly clock: Clock;
   readonly keepAlive: KeepAlive;
   readonly revoke: (id: bigint, options: CallOptions | undefined) => Promise<void>;
+  /** Called once, when the renewals stop. */
+  readonly onOver: () => void;
 }
 
-interface Grant {
+export interface Grant {
   readonly id: bigint;
   readonly ttlSeconds: number;
   /** When the grant was requested, on the monotonic scale. */
@@ -92,6 +99,11 @@ export class KeptLease implements Lease {
     }
   }
 
+  release(): void {
+    this.lose('it was released');
+    this.#ended = true;
+  }
+
   /** Nobody may rely on it any more. With `mayLive` the server may have it still. */
   lose(why: string, { mayLive = false } = {}): void {
     if (this.#over) return;
@@ -129,9 +141,12 @@ export class KeptLease implements Lease {
   }
 
   #finish(): void {
+    // The same ID may have been adopted again since.
+    if (this.#over) return;
     this.#over = true;
     this.#renewal?.cancel();
     this.#end?.cancel();
     this.#deps.keepAlive.remove(this.id);
+    this.#deps.onOver();
   }
 }

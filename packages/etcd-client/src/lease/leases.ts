@@ -3,13 +3,13 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import { InvalidArgumentError } from '@tikv-client/errors';
 import { jsonReady } from '@tikv-client/runtime';
 import type { CallOptions, Clock } from '@tikv-client/runtime';
-import type { Endpoints } from '@tikv-client/transport';
+import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
 import { KeepAlive } from './keep-alive.js';
 import { KeptLease } from './lease.js';
-import type { Lease } from './lease.js';
+import type { Grant, Lease } from './lease.js';
 
 /** Options of `leases.grant` and `leases.grantExpiring`. */
 export interface GrantOptions extends CallOptions {
@@ -46,7 +46,7 @@ export class Leases {
   readonly #caller: EtcdCaller;
   readonly #clock: Clock;
   readonly #keepAlive: KeepAlive;
-  readonly #kept = new Set<KeptLease>();
+  readonly #kept = new Map<bigint, KeptLease>();
 
   constructor(caller: EtcdCaller, endpoints: Endpoints, clock: Clock) {
     this.#caller = caller;
@@ -64,19 +64,54 @@ export class Leases {
    */
   async grant(ttlSeconds: number, options: GrantOptions = {}): Promise<Lease> {
     const { answer, grantedAt } = await this.#grant(ttlSeconds, options);
+    // The server granted the ID again, so the earlier lease with it has ended.
+    this.#kept.get(answer.ID)?.lose('it has expired or was revoked');
+    return this.#keep({
+      id: answer.ID,
+      ttlSeconds: Number(answer.TTL),
+      grantedAt,
+      clusterId: answer.header?.clusterId,
+    });
+  }
+
+  /**
+   * Takes over an existing lease, such as one of an earlier process, and renews it as `grant` does. If this client already renews it,
+   * returns the same object. Throws an `EtcdError` of kind `leaseNotFound` if it has expired or was revoked.
+   */
+  async adopt(id: bigint, options?: CallOptions): Promise<Lease> {
+    const renewal = await this.#renew(id, options);
+    return this.#kept.get(id) ?? this.#keep(renewal);
+  }
+
+  /** Renews any lease once. Throws an `EtcdError` of kind `leaseNotFound` if it has expired or was revoked. */
+  async renew(id: bigint, options?: CallOptions): Promise<ExpiringLease> {
+    const { ttlSeconds } = await this.#renew(id, options);
+    return jsonReady({ id, ttlSeconds });
+  }
+
+  async #renew(id: bigint, options: CallOptions | undefined): Promise<Grant> {
+    checkCallOptions(options, []);
+    const fields = { ID: checkInt64(id, 'id', 1n) };
+    let grantedAt = this.#clock.monotonic();
+    const onAnswered = (startedAt: number): void => {
+      grantedAt = startedAt;
+    };
+    const manner = { operation: 'lease renewal', repeatable: true, isStream: true, onAnswered };
+    const { TTL, header } = await this.#caller.call(leaseMethods.LeaseKeepAlive, fields, options, manner);
+    if (TTL > 0n) return { id, ttlSeconds: Number(TTL), grantedAt, clusterId: header?.clusterId };
+    throw new EtcdError({ kind: 'leaseNotFound', message: `lease ${id.toString(16)} has expired or was revoked` });
+  }
+
+  #keep(grant: Grant): Lease {
     // Nothing would stop the renewals of a lease that is created after close.
     this.#caller.closing.throwIfAborted();
-    const grant = { id: answer.ID, ttlSeconds: Number(answer.TTL), grantedAt, clusterId: answer.header?.clusterId };
     const lease = new KeptLease(grant, {
       clock: this.#clock,
       keepAlive: this.#keepAlive,
-      revoke: async (leaseId, limits) => {
-        this.#kept.delete(lease);
-        await this.revoke(leaseId, limits);
-      },
+      revoke: (id, options) => this.revoke(id, options),
+      onOver: () => this.#kept.delete(grant.id),
     });
-    this.#kept.add(lease);
-    lease.lost.addEventListener('abort', () => this.#kept.delete(lease), { once: true });
+    this.#kept.set(grant.id, lease);
     return lease;
   }
 
@@ -147,7 +182,7 @@ export class Leases {
 
   /** Stops all renewals. The leases expire within their TTL. */
   close(): void {
-    for (const lease of this.#kept) lease.lose('the client is closed');
+    for (const lease of this.#kept.values()) lease.lose('the client is closed');
     this.#keepAlive.close();
   }
 }

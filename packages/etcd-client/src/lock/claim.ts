@@ -2,6 +2,7 @@ import type { Bytes } from '../arguments/bytes.js';
 import { EtcdError } from '../call/etcd-error.js';
 import { compare } from '../kv/compare.js';
 import type { EtcdKeys } from '../kv/etcd-keys.js';
+import { exactText } from '../kv/exact-text.js';
 import type { KeyValue } from '../kv/key-value.js';
 import { operation } from '../kv/txn.js';
 import type { Watches } from '../watch/watches.js';
@@ -48,12 +49,13 @@ const lookedAt = 16;
  * when the claim itself is gone, and of kind `keyWithoutLease` when a key is before it that nobody waits with.
  */
 export async function waitForTurn(
-  { keys, watches }: ClaimDeps,
+  deps: ClaimDeps,
   prefix: Uint8Array,
   { key, createRevision }: Claim,
   signal: AbortSignal,
   onWait: () => void,
 ): Promise<void> {
+  const { keys } = deps;
   const limits = untilAborted(signal);
   const before = { limit: lookedAt, sortBy: 'createRevision', descending: true, ...limits } as const;
   for (;;) {
@@ -63,23 +65,98 @@ export async function waitForTurn(
     for (const kv of kvs) checkLeased(kv, prefix);
     onWait();
     // The one right before is enough to watch: others leave without waking everybody.
-    const watch = await watches.open(last.key, { from: revision + 1n, only: 'delete', ...limits });
-    try {
-      await watch.next();
-    } catch (error) {
-      // The wait was longer than the history that is kept; the next read shows who is before.
-      if (!(error instanceof EtcdError) || error.kind !== 'compacted') throw error;
-    } finally {
-      watch.close();
-    }
+    await waitForDeletion(deps, last.key, revision, signal);
   }
   const own = await keys.range(key, limits);
-  if (own.kvs[0]?.createRevision !== createRevision) {
-    throw new EtcdError({
-      kind: 'lockLost',
-      message: 'the lock or election key no longer exists: its lease expired or was revoked, or the key was deleted',
-    });
+  if (own.kvs[0]?.createRevision !== createRevision) throw claimLost();
+}
+
+/** Takes the first place of an empty line, and `etcd3Key` if given, in one transaction. Undefined if either is taken. */
+export async function enterEmptyLine(
+  { keys }: ClaimDeps,
+  prefix: Uint8Array,
+  key: Uint8Array,
+  etcd3Key: Uint8Array | undefined,
+  lease: bigint,
+  signal: AbortSignal,
+): Promise<Claim | undefined> {
+  const extra = etcd3Key === undefined ? [] : [etcd3Key];
+  const txn = {
+    compare: [compare.createRevision({ prefix }, '=', 0n), ...extra.map((one) => compare.absent(one))],
+    success: [key, ...extra].map((one) => operation.put(one, '', { lease })),
+    failure: [
+      operation.range({ prefix }, { limit: 1, sortBy: 'createRevision' }),
+      ...extra.map((one) => operation.range(one)),
+    ],
+  };
+  const response = await keys.txn(txn, untilAborted(signal), true);
+  if (response.succeeded) return { key, createRevision: response.revision };
+  const [holder, etcd3Holder] = response.results.map(({ kvs }) => kvs[0]);
+  // An earlier attempt, whose response was lost, may have succeeded.
+  if (holder?.lease === lease) return { key, createRevision: holder.createRevision };
+  if (holder !== undefined) checkLeased(holder, prefix);
+  if (etcd3Holder !== undefined) checkEtcd3Leased(etcd3Holder);
+  return undefined;
+}
+
+/** Takes the key with which `etcd3` locks, for the first claim in line. `etcd3` has no queue, so its callers may overtake the claim. */
+export async function takeEtcd3Key(
+  deps: ClaimDeps,
+  etcd3Key: Uint8Array,
+  { key, createRevision }: Claim,
+  lease: bigint,
+  signal: AbortSignal,
+  onWait: () => void,
+): Promise<void> {
+  const txn = {
+    compare: [compare.createRevision(key, '=', createRevision), compare.absent(etcd3Key)],
+    success: [operation.put(etcd3Key, '', { lease })],
+    failure: [operation.range(key), operation.range(etcd3Key)],
+  } as const;
+  for (;;) {
+    const response = await deps.keys.txn(txn, untilAborted(signal), true);
+    if (response.succeeded) return;
+    const [own, holder] = response.results.map(({ kvs }) => kvs[0]);
+    if (own?.createRevision !== createRevision || holder === undefined) throw claimLost();
+    // An earlier attempt, whose response was lost, may have succeeded.
+    if (holder.lease === lease) return;
+    checkEtcd3Leased(holder);
+    onWait();
+    await waitForDeletion(deps, etcd3Key, response.revision, signal);
   }
+}
+
+/** Resolves when the key has been deleted after `revision`, or may have been. */
+async function waitForDeletion(
+  { watches }: ClaimDeps,
+  key: Uint8Array,
+  revision: bigint,
+  signal: AbortSignal,
+): Promise<void> {
+  const watch = await watches.open(key, { from: revision + 1n, only: 'delete', ...untilAborted(signal) });
+  try {
+    await watch.next();
+  } catch (error) {
+    // The wait was longer than the history that is kept; the next read shows who is before.
+    if (!(error instanceof EtcdError) || error.kind !== 'compacted') throw error;
+  } finally {
+    watch.close();
+  }
+}
+
+function claimLost(): EtcdError {
+  return new EtcdError({
+    kind: 'lockLost',
+    message: 'the lock or election key no longer exists: its lease expired or was revoked, or the key was deleted',
+  });
+}
+
+function checkEtcd3Leased({ keyText, lease }: KeyValue): void {
+  if (lease !== 0n) return;
+  throw new EtcdError({
+    kind: 'keyWithoutLease',
+    message: `the key ${keyText} has no lease, so it would block the lock forever. Delete the key, or choose a name that is not a key of other data`,
+  });
 }
 
 /**
@@ -88,7 +165,7 @@ export async function waitForTurn(
  */
 export function checkLeased({ keyText, lease }: KeyValue, prefix: Uint8Array): void {
   if (lease !== 0n) return;
-  const line = new TextDecoder().decode(prefix);
+  const line = exactText(prefix);
   throw new EtcdError({
     kind: 'keyWithoutLease',
     message: `the key ${keyText} has no lease, so it would block the lock or election forever. Delete the key, or choose a name whose prefix holds no other data (this name owns all keys that begin with ${line})`,

@@ -1,26 +1,24 @@
 import { concatBytes, copyBytes } from '@tikv-client/codec';
 import { DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
 import { followSignals, runWithin } from '@tikv-client/runtime';
-import type { CallOptions, Clock, Random } from '@tikv-client/runtime';
+import type { CallOptions } from '@tikv-client/runtime';
 import type { Bytes } from '../arguments/bytes.js';
 import { toBytes } from '../arguments/bytes.js';
 import { checkCallOptions } from '../arguments/check-options.js';
-import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError } from '../call/etcd-error.js';
 import type { KeyValue } from '../kv/key-value.js';
 import { compare } from '../kv/compare.js';
 import { operation } from '../kv/txn.js';
 import type { Lease } from '../lease/lease.js';
 import type { Leases } from '../lease/leases.js';
-import { checkLeased, enterLine, waitForTurn } from './claim.js';
-import type { Claim, ClaimDeps } from './claim.js';
-import type { ClaimOptions, Held, Leadership, Lock } from './lock.js';
+import type { MirrorDeps } from '../mirror/follower.js';
+import { checkLeased, enterEmptyLine, enterLine, takeEtcd3Key, waitForTurn } from './claim.js';
+import type { Claim } from './claim.js';
+import type { ClaimOptions, Held, Leadership, Lock, LockOptions } from './lock.js';
+import { observeLeader } from './observe-leader.js';
 
-export interface ClaimsDeps extends ClaimDeps {
-  readonly caller: EtcdCaller;
+export interface ClaimsDeps extends MirrorDeps {
   readonly leases: Leases;
-  readonly clock: Clock;
-  readonly random: Random;
 }
 
 const defaultTtlSeconds = 10;
@@ -34,6 +32,15 @@ interface Claimed {
   readonly release: (options?: CallOptions) => Promise<void>;
 }
 
+/** One try to become the holder. */
+interface Attempt {
+  readonly key: Uint8Array;
+  readonly lease: bigint;
+  readonly signal: AbortSignal;
+  /** Call it when another client has to be waited for. */
+  readonly onWait: () => void;
+}
+
 /** Locks and elections: lines of keys, each under a lease of its own. */
 export class Claims {
   readonly #deps: ClaimsDeps;
@@ -42,13 +49,35 @@ export class Claims {
     this.#deps = deps;
   }
 
-  async lock(name: Bytes, options?: ClaimOptions): Promise<Lock> {
-    const { held, release, lease } = await this.#claim(name, '', 'lock', options);
-    return { ...held, unlock: release, [Symbol.asyncDispose]: () => lease[Symbol.asyncDispose]() };
+  async lock(name: Bytes, options?: LockOptions): Promise<Lock> {
+    const prefix = prefixOf(name);
+    const etcd3Key = etcd3KeyOf(name, options);
+    const claimed = await this.#claim(prefix, 'lock', options, async (attempt) => {
+      const claim = await this.#waitInLine(prefix, '', attempt);
+      const { lease, signal, onWait } = attempt;
+      if (etcd3Key !== undefined) await takeEtcd3Key(this.#deps, etcd3Key, claim, lease, signal, onWait);
+      return claim;
+    });
+    return lockOf(claimed as Claimed);
+  }
+
+  async tryLock(name: Bytes, options?: LockOptions): Promise<Lock | undefined> {
+    const prefix = prefixOf(name);
+    const etcd3Key = etcd3KeyOf(name, options);
+    const claimed = await this.#claim(prefix, 'tryLock', options, ({ key, lease, signal }) =>
+      enterEmptyLine(this.#deps, prefix, key, etcd3Key, lease, signal),
+    );
+    return claimed === undefined ? undefined : lockOf(claimed);
   }
 
   async campaign(name: Bytes, value: Bytes, options?: ClaimOptions): Promise<Leadership> {
-    const { key, held, release, lease } = await this.#claim(name, value, 'campaign', options);
+    checkCallOptions(options, ['ttlSeconds']);
+    const prefix = prefixOf(name);
+    const bytes = toBytes(value, 'value');
+    const claimed = await this.#claim(prefix, 'campaign', options, (attempt) =>
+      this.#waitInLine(prefix, bytes, attempt),
+    );
+    const { key, held, release, lease } = claimed as Claimed;
     const proclaim = async (next: Bytes, limits?: CallOptions): Promise<void> => {
       const txn = { compare: [held.held], success: [operation.put(key, next, { lease: lease.id })] };
       const { succeeded } = await this.#deps.keys.txn(txn, limits);
@@ -66,57 +95,78 @@ export class Claims {
     return leader;
   }
 
+  observeLeader(name: Bytes, options?: CallOptions): AsyncIterableIterator<KeyValue | undefined> {
+    checkCallOptions(options, []);
+    return observeLeader(this.#deps, prefixOf(name), { ...options });
+  }
+
+  async #waitInLine(prefix: Uint8Array, value: Bytes, { key, lease, signal, onWait }: Attempt): Promise<Claim> {
+    const claim = await enterLine(this.#deps, key, value, lease, signal);
+    await waitForTurn(this.#deps, prefix, claim, signal, onWait);
+    return claim;
+  }
+
+  /** Runs `acquire` with a new lease and key. Resolves to undefined only if `acquire` does. */
   async #claim(
-    name: Bytes,
-    value: Bytes,
-    what: 'lock' | 'campaign',
+    prefix: Uint8Array,
+    what: 'lock' | 'tryLock' | 'campaign',
     options: ClaimOptions | undefined,
-  ): Promise<Claimed> {
-    checkCallOptions(options, ['ttlSeconds']);
-    const prefix = prefixOf(name);
-    const { ttlSeconds = defaultTtlSeconds, ...call } = options ?? {};
+    acquire: (attempt: Attempt) => Promise<Claim | undefined>,
+  ): Promise<Claimed | undefined> {
+    const { ttlSeconds = defaultTtlSeconds, signal, timeoutMs } = options ?? {};
     let why = 'no member has responded';
     const onWait = (): void => {
       why = 'other clients are ahead in the queue';
     };
     const late = (): Error => new DeadlineExceededError({ what: `${what}: ${why}` });
+    const enter = (asked: AbortSignal): Promise<Claimed | undefined> =>
+      this.#enter(prefix, ttlSeconds, asked, (attempt) => acquire({ ...attempt, onWait }));
     // Who waits in line waits as long as it takes, unless told otherwise.
-    return this.#deps.caller.within(
-      call,
-      (limits) =>
-        runWithin((signal) => this.#enter(prefix, value, ttlSeconds, signal, onWait), this.#deps.clock, limits, late),
-      Infinity,
-    );
+    const defaultTimeoutMs = what === 'tryLock' ? undefined : Infinity;
+    const { caller, clock } = this.#deps;
+    return caller.within({ signal, timeoutMs }, (limits) => runWithin(enter, clock, limits, late), defaultTimeoutMs);
   }
 
   async #enter(
     prefix: Uint8Array,
-    value: Bytes,
     ttlSeconds: number,
     asked: AbortSignal,
-    onWait: () => void,
-  ): Promise<Claimed> {
+    acquire: (attempt: Omit<Attempt, 'onWait'>) => Promise<Claim | undefined>,
+  ): Promise<Claimed | undefined> {
     const lease = await this.#deps.leases.grant(ttlSeconds, { signal: asked });
     const { signal, release: forget } = followSignals(asked, lease.lost);
+    let claim: Claim | undefined;
     try {
       const unique = this.#deps.random.below(2 ** 32).toString(16);
       const key = concatBytes(prefix, new TextEncoder().encode(`${lease.id.toString(16)}-${unique}`));
-      const claim = await enterLine(this.#deps, key, value, lease.id, signal);
-      await waitForTurn(this.#deps, prefix, claim, signal, onWait);
-      return { key, held: heldBy(claim, lease), lease, release: (limits) => lease.revoke(limits) };
-    } catch (error) {
-      // Out of the line, so that nobody waits for a claim that nobody wants. What fails here ends with the lease.
-      void lease.revoke().catch(() => {});
-      throw error;
+      claim = await acquire({ key, lease: lease.id, signal });
+      if (claim === undefined) return undefined;
+      return { key, held: this.#heldBy(claim, lease), lease, release: (limits) => lease.revoke(limits) };
     } finally {
       forget();
+      // Out of the line, so that nobody waits for a claim that nobody wants. What fails here ends with the lease.
+      if (claim === undefined) void lease.revoke().catch(() => {});
     }
+  }
+
+  #heldBy({ key, createRevision }: Claim, { lost }: Lease): HeldFields {
+    const held = this.#deps.keys.prefix.bind(compare.createRevision(key, '=', createRevision));
+    // The caller may do with its copy what it likes.
+    return { key: copyBytes(key), token: createRevision, held, lost };
   }
 }
 
-function heldBy({ key, createRevision }: Claim, { lost }: Lease): HeldFields {
-  // The caller may do with its copy what it likes.
-  return { key: copyBytes(key), token: createRevision, held: compare.createRevision(key, '=', createRevision), lost };
+function lockOf({ held, release, lease }: Claimed): Lock {
+  return { ...held, unlock: release, [Symbol.asyncDispose]: () => lease[Symbol.asyncDispose]() };
+}
+
+/** Checks a lock's options, and returns the key that `etcd3` would lock, if they ask for it. */
+function etcd3KeyOf(name: Bytes, options: LockOptions | undefined): Uint8Array | undefined {
+  checkCallOptions(options, ['ttlSeconds', 'etcd3Compatible']);
+  const { etcd3Compatible = false } = options ?? {};
+  if (typeof etcd3Compatible !== 'boolean')
+    throw InvalidArgumentError.of('etcd3Compatible', 'a boolean', etcd3Compatible);
+  return etcd3Compatible ? toBytes(name, 'name') : undefined;
 }
 
 function prefixOf(name: Bytes): Uint8Array {

@@ -7,12 +7,22 @@ export interface ClaimOptions extends CallOptions {
   readonly ttlSeconds?: number | undefined;
 }
 
+/** Options of `lock` and `tryLock`. */
+export interface LockOptions extends ClaimOptions {
+  /**
+   * Whether the holder also takes the key `name` itself, which is how the npm package `etcd3` locks. The lock then excludes holders
+   * of both kinds.
+   * @default false
+   */
+  readonly etcd3Compatible?: boolean | undefined;
+}
+
 /**
  * A lock or leadership. One client holds it until that client releases it, dies, or is partitioned for longer than the
  * TTL.
  */
 export interface Held extends AsyncDisposable {
-  /** The etcd key that represents this holder. */
+  /** The etcd key that represents this holder, relative to the lock's namespace. */
   readonly key: Uint8Array;
   /**
    * A fencing token, which is greater for every later holder. Send it with writes to other systems, which should reject
@@ -21,7 +31,7 @@ export interface Held extends AsyncDisposable {
   readonly token: bigint;
   /**
    * A condition that is true while this client is the holder. Add it to a transaction's `compare` to prevent writes
-   * after the loss.
+   * after the loss. It works in a transaction of any namespace.
    */
   readonly held: Condition;
   /** A signal that aborts as soon as another client may be the holder. */

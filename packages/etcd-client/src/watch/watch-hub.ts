@@ -1,11 +1,13 @@
 import { watchMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { Clock, Logger, Timer } from '@tikv-client/runtime';
-import type { ClientStream, Endpoints, Status } from '@tikv-client/transport';
+import type { ClientStream, Status } from '@tikv-client/http2';
+import type { Endpoints } from '@tikv-client/http2/building-blocks';
 import type { WireRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
 import { EtcdError, kindOfText } from '../call/etcd-error.js';
 import { connectPatienceMs } from '../call/options.js';
+import type { KeyPrefix } from '../kv/key-prefix.js';
 import { Fifo } from './fifo.js';
 import { HistoryCheck } from './history-check.js';
 import type { Suspect } from './history-check.js';
@@ -24,13 +26,17 @@ export interface WatchHubDeps {
 
 /** What is asked of the server, the place in the history aside. */
 export interface WatchSubject {
+  /** The stored keys, which begin with `prefix`. */
   readonly range: WireRange;
+  readonly prefix: KeyPrefix;
   readonly prevKv: boolean;
   /** The reader wants to hear how far the watch is while nothing happens. */
   readonly progress: boolean;
   /** The cluster that the first revision belongs to; undefined or 0: whichever answers first. */
   readonly clusterId: bigint | undefined;
   readonly filters: etcdserverpb.WatchCreateRequest_FilterType[];
+  /** Called with the cause when an established watch is interrupted, and without one whenever a member begins to serve it. */
+  readonly onConnectionChange: (outage: EtcdError | undefined) => void;
 }
 
 /**
@@ -216,6 +222,7 @@ export class WatchHub {
       return this.#refused(stream, watched, answer);
     }
     if (this.#isForeign(watched, answer)) return;
+    for (const { kv, prevKv } of answer.events) watched.subject.prefix.strip([kv, prevKv]);
     const batch = watched.position.take(answer);
     if (batch === undefined || (batch.events.length === 0 && !watched.subject.progress)) return;
     watched.queue.push(batch);
@@ -237,8 +244,10 @@ export class WatchHub {
     watched.standing = { kind: 'live', id: answer.watchId, isForeign: false };
     stream.live.set(answer.watchId, watched);
     position.created(revision);
-    if (!this.#isForeign(watched, answer) && revision + 1n < position.next) this.#checkHistory(watched, undefined);
+    const isForeign = this.#isForeign(watched, answer);
+    if (!isForeign && revision + 1n < position.next) this.#checkHistory(watched, undefined);
     queue.begin(position.next);
+    if (!isForeign) this.#noteConnection(watched, undefined);
     watched.onCreated();
   }
 
@@ -367,6 +376,18 @@ export class WatchHub {
     this.#deps.logger.warn('watches are interrupted', { why, watches: this.#watched.size });
     this.#connect();
     this.#pauseMs = Math.min(longestPauseMs, Math.max(firstPauseMs, this.#pauseMs * 2));
+    const outage = new EtcdError(
+      { kind: 'unavailable', message: `the watch is interrupted: ${why}` },
+      { trace: false },
+    );
+    for (const watched of this.#watched) this.#noteConnection(watched, outage);
+  }
+
+  #noteConnection({ queue, subject }: Watched, outage: EtcdError | undefined): void {
+    const connected = outage === undefined;
+    if (queue.connected === connected) return;
+    queue.noteConnected(connected);
+    subject.onConnectionChange(outage);
   }
 
   #send(stream: OpenStream, request: etcdserverpb.WatchRequest): void {

@@ -23,6 +23,8 @@ export interface Watch extends AsyncIterableIterator<WatchBatch>, AsyncDisposabl
    * you resume.
    */
   readonly clusterId: bigint;
+  /** Whether a member is serving the watch. It is false during an outage, and after the watch has ended. */
+  readonly connected: boolean;
   /** Ends the watch. Idempotent. */
   close(): void;
 }
@@ -48,6 +50,7 @@ export class WatchQueue implements Watch {
   #position = 0n;
   #resumeFrom = 0n;
   #clusterId = 0n;
+  #connected = false;
   #over: { readonly failure?: { readonly reason: unknown } } | undefined;
   /** Called once, however it ends. */
   onOver: (reason: unknown) => void = () => {};
@@ -66,6 +69,14 @@ export class WatchQueue implements Watch {
 
   get clusterId(): bigint {
     return this.#clusterId;
+  }
+
+  get connected(): boolean {
+    return this.#connected && this.#over === undefined;
+  }
+
+  noteConnected(connected: boolean): void {
+    this.#connected = connected;
   }
 
   /** A member watches from here on; only the first time counts. */

@@ -6,6 +6,9 @@ import { checkCallOptions, checkInt64 } from '../arguments/check-options.js';
 import type { KeyOrRange } from '../arguments/key-range.js';
 import { toRange } from '../arguments/key-range.js';
 import type { EtcdCaller } from '../call/etcd-caller.js';
+import type { EtcdError } from '../call/etcd-error.js';
+import { notify } from '../call/notify.js';
+import type { KeyPrefix } from '../kv/key-prefix.js';
 import type { WatchHub } from './watch-hub.js';
 import type { Watch } from './watch.js';
 
@@ -24,34 +27,56 @@ export interface WatchOptions extends CallOptions {
   readonly only?: 'put' | 'delete' | undefined;
   /** Whether to deliver periodic empty batches that report the watch's revision while nothing changes. */
   readonly progress?: boolean | undefined;
+  /**
+   * Called with `false` and the cause when an outage begins, and with `true` when a member serves the watch again. The watch resumes by
+   * itself and misses no event. It is not called for the first connection, or when the watch ends.
+   */
+  readonly onConnectionChange?: ((connected: boolean, cause: EtcdError | undefined) => void) | undefined;
 }
 
 const { NOPUT, NODELETE } = etcdserverpb.WatchCreateRequest_FilterType;
 const filters = { put: [NODELETE], delete: [NOPUT] } as const;
 
-/** Opens watches. */
+/** Opens watches in one namespace. */
 export class Watches {
   readonly #caller: EtcdCaller;
   readonly #hub: WatchHub;
   readonly #clock: Clock;
+  readonly #prefix: KeyPrefix;
 
-  constructor(caller: EtcdCaller, hub: WatchHub, clock: Clock) {
+  constructor(caller: EtcdCaller, hub: WatchHub, clock: Clock, prefix: KeyPrefix) {
+    this.#prefix = prefix;
     this.#caller = caller;
     this.#hub = hub;
     this.#clock = clock;
   }
 
-  /** Resolves once a member watches. `timeoutMs` bounds that; `signal` ends the watch at any time. */
-  async open(range: KeyOrRange, options: WatchOptions = {}): Promise<Watch> {
-    checkCallOptions(options, ['from', 'clusterId', 'previous', 'only', 'progress']);
-    const { from = 0n, clusterId, previous = false, only, progress = false, signal, ...call } = options;
+  /**
+   * Resolves once a member watches. `timeoutMs` bounds that; `signal` ends the watch at any time. Unless the watch `resumes`, an outage
+   * fails it.
+   */
+  async open(range: KeyOrRange, options: WatchOptions = {}, { resumes = true } = {}): Promise<Watch> {
+    checkCallOptions(options, ['from', 'clusterId', 'previous', 'only', 'progress', 'onConnectionChange']);
+    const {
+      from = 0n,
+      clusterId,
+      previous = false,
+      only,
+      progress = false,
+      onConnectionChange,
+      signal,
+      ...call
+    } = options;
     if (only !== undefined && !Object.hasOwn(filters, only))
       throw InvalidArgumentError.of('only', "'put' or 'delete'", only);
     if (clusterId !== undefined && typeof clusterId !== 'bigint')
       throw InvalidArgumentError.of('clusterId', 'a bigint', clusterId);
+    if (onConnectionChange !== undefined && typeof onConnectionChange !== 'function')
+      throw InvalidArgumentError.of('onConnectionChange', 'a function', onConnectionChange);
     const start = checkInt64(from, 'from');
     const subject = {
-      range: toRange(range, 'range'),
+      range: this.#prefix.addToRange(toRange(range, 'range')),
+      prefix: this.#prefix,
       prevKv: previous,
       progress,
       clusterId,
@@ -59,7 +84,14 @@ export class Watches {
     };
     return this.#caller.within({ ...call, signal }, async (limits) => {
       let onCreated = (): void => {};
-      const { watch, fail } = this.#hub.open(subject, start, () => onCreated());
+      let wasInterrupted = false;
+      const onChange = (outage: EtcdError | undefined): void => {
+        wasInterrupted ||= outage !== undefined;
+        if (!wasInterrupted) return;
+        if (!resumes) fail(outage);
+        else if (onConnectionChange !== undefined) notify(onConnectionChange, outage === undefined, outage);
+      };
+      const { watch, fail } = this.#hub.open({ ...subject, onConnectionChange: onChange }, start, () => onCreated());
       const onAbort = (): void => fail(signal?.reason);
       const ready = new Promise<void>((resolve, reject) => {
         onCreated = resolve;

@@ -1,5 +1,5 @@
 import { ConfigError, describeValue } from '@tikv-client/errors';
-import { addressOf } from '../protocol/endpoint.js';
+import { addressOf } from '@tikv-client/http2/building-blocks';
 
 /**
  * Maps the addresses that a cluster advertises to addresses that are reachable from this process.

@@ -1,6 +1,7 @@
 import type { Clock } from '@tikv-client/runtime';
-import { StatusCode, describeStatus } from '@tikv-client/http2';
-import type { Channel, ChannelOptions, ChannelState, Status, Transport } from '@tikv-client/http2';
+import { StatusCode, describeStatus } from '../protocol/status.js';
+import type { Status } from '../protocol/status.js';
+import type { Channel, ChannelOptions, ChannelState, Transport } from './channel.js';
 import { hedgedRound } from './hedged-round.js';
 
 /** Options of `Endpoints`. */

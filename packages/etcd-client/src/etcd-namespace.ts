@@ -1,0 +1,183 @@
+import type { TupleKey, TupleLayout, TuplePrefix, ValueCodec, ViewCodec } from '@tikv-client/codec';
+import { InvalidArgumentError } from '@tikv-client/errors';
+import type { CallOptions } from '@tikv-client/runtime';
+import type { Bytes } from './arguments/bytes.js';
+import { toBytes } from './arguments/bytes.js';
+import type { KeyOrRange } from './arguments/key-range.js';
+import { EtcdKeys } from './kv/etcd-keys.js';
+import type { ScanOptions } from './kv/etcd-keys.js';
+import { EtcdPrefix } from './kv/etcd-prefix.js';
+import type { ReadOptions } from './kv/etcd-prefix.js';
+import type { KeyPrefix } from './kv/key-prefix.js';
+import type { KeyValue } from './kv/key-value.js';
+import type { DeleteOptions, DeleteResult, PutOptions, PutResult, RangeOptions, RangeResult } from './kv/operations.js';
+import type { Operation, Txn, TxnResult } from './kv/txn.js';
+import { Claims } from './lock/claims.js';
+import type { ClaimsDeps } from './lock/claims.js';
+import type { ClaimOptions, Leadership, Lock, LockOptions } from './lock/lock.js';
+import { openMirror } from './mirror/follower.js';
+import type { Mirror, MirrorOptions } from './mirror/mirror.js';
+import type { WatchHub } from './watch/watch-hub.js';
+import type { Watch } from './watch/watch.js';
+import { Watches } from './watch/watches.js';
+import type { WatchOptions } from './watch/watches.js';
+
+/** The parts of a client that all of its namespaces share. */
+type SharedParts = Omit<ClaimsDeps, 'keys' | 'watches'> & { readonly hub: WatchHub };
+
+/**
+ * The keys, transactions, watches, locks and elections under a prefix, as returned by `EtcdClient.namespace`. Keys in arguments and
+ * results are relative to the prefix. The client itself is the namespace of all keys.
+ */
+export class EtcdNamespace {
+  readonly #deps: SharedParts & ClaimsDeps;
+  readonly #keys: EtcdKeys;
+  readonly #watches: Watches;
+  readonly #claims: Claims;
+
+  /** Use `EtcdClient.namespace`. */
+  constructor(shared: SharedParts, prefix: KeyPrefix) {
+    this.#keys = new EtcdKeys(shared.caller, prefix);
+    this.#watches = new Watches(shared.caller, shared.hub, shared.clock, prefix);
+    this.#deps = { ...shared, keys: this.#keys, watches: this.#watches };
+    this.#claims = new Claims(this.#deps);
+  }
+
+  /** Returns the namespace of the keys that begin with `prefix`. It shares the client's connections, and needs no closing. */
+  namespace(prefix: Bytes): EtcdNamespace {
+    return new EtcdNamespace(this.#deps, this.#keys.prefix.nested(toBytes(prefix, 'prefix')));
+  }
+
+  /**
+   * Returns a typed view of the keys under a prefix: `etcd.prefix('users/', json<User>())`. Its keys are text, or tuples with
+   * `{ key: tuple('string', 'integer'), value: json<Order>() }`.
+   */
+  prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): EtcdPrefix<V, K>;
+  prefix<V>(prefix: Bytes, codec: ValueCodec<V>): EtcdPrefix<V>;
+  prefix(prefix: Bytes | TuplePrefix, codec: ViewCodec<unknown>): unknown {
+    return new EtcdPrefix(this.#keys, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
+  }
+
+  /** Reads one key. Returns `undefined` if it does not exist. */
+  async get(key: Bytes, options?: ReadOptions): Promise<KeyValue | undefined> {
+    return (await this.#keys.range(toBytes(key, 'key'), options)).kvs[0];
+  }
+
+  /** Reads a range of keys in one request. */
+  range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<RangeResult> {
+    return this.#keys.range(range, options);
+  }
+
+  /** Iterates over a range of any size, page by page, at a single revision. */
+  scan(range: KeyOrRange, options?: ScanOptions): AsyncIterableIterator<KeyValue> {
+    return this.#keys.scan(range, options);
+  }
+
+  /** Writes a key. */
+  put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<PutResult> {
+    return this.#keys.put(key, value, options);
+  }
+
+  /** Deletes a key or a range. */
+  delete(range: KeyOrRange, options?: DeleteOptions & CallOptions): Promise<DeleteResult> {
+    return this.#keys.delete(range, options);
+  }
+
+  /**
+   * Runs an atomic transaction. Build its conditions with `compare`, and its operations with `operation`.
+   * @example
+   * ```ts
+   * const { succeeded } = await etcd.txn({
+   *   compare: [compare.absent('owner')],
+   *   success: [operation.put('owner', 'me')],
+   * });
+   * ```
+   */
+  txn<const Success extends readonly Operation[] = [], const Failure extends readonly Operation[] = []>(
+    txn: Txn<Success, Failure>,
+    options?: CallOptions,
+  ): Promise<TxnResult<Success, Failure>> {
+    return this.#keys.txn(txn, options);
+  }
+
+  /**
+   * Watches a key or range. Every change is delivered once and in order, across reconnections and member failures.
+   *
+   * Resolves once the watch is established, so that no later write is missed. Iteration fails with an `EtcdError` of
+   * kind `compacted` if the needed history is gone, and of kind `futureRevision` or `clusterChanged` if the cluster was
+   * restored from a snapshot.
+   * @example
+   * ```ts
+   * for await (const { events } of await etcd.watch({ prefix: 'config/' })) {
+   *   for (const { type, kv } of events) console.log(type, kv.keyText);
+   * }
+   * ```
+   */
+  watch(range: KeyOrRange, options?: WatchOptions): Promise<Watch> {
+    return this.#watches.open(range, options);
+  }
+
+  /**
+   * Opens a live, read-only copy of the keys under a prefix, and resolves once it is loaded. It stays exact across outages, compaction
+   * and restores. Throws an `EtcdError` of kind `mirrorTooLarge` if the keys need more than `maxBytes`.
+   * @example
+   * ```ts
+   * const flags = await etcd.mirror('flags/', json<boolean>());
+   * console.log(flags.get('dark-mode'));
+   * flags.onChange((changes) => console.log(changes));
+   * ```
+   */
+  async mirror<V>(prefix: Bytes, codec: Pick<ValueCodec<V>, 'decode'>, options?: MirrorOptions): Promise<Mirror<V>> {
+    if (typeof codec?.decode !== 'function')
+      throw InvalidArgumentError.of('codec', 'a codec, such as text() or json()', codec);
+    return openMirror(this.#deps, toBytes(prefix, 'prefix'), ({ value }) => codec.decode(value), options);
+  }
+
+  /**
+   * Acquires a distributed lock. Without `timeoutMs` it waits indefinitely.
+   *
+   * All keys that begin with `name` and `/` belong to the lock. If one of them has no lease, the call fails with an
+   * `EtcdError` of kind `keyWithoutLease`.
+   * @example
+   * ```ts
+   * const lock = await etcd.lock('jobs/nightly');
+   * try {
+   *   await etcd.txn({ compare: [lock.held], success: [operation.put('report', 'done')] });
+   * } finally {
+   *   await lock.unlock();
+   * }
+   * ```
+   */
+  lock(name: Bytes, options?: LockOptions): Promise<Lock> {
+    return this.#claims.lock(name, options);
+  }
+
+  /**
+   * Acquires a lock if nobody holds it or waits for it, and otherwise resolves to `undefined` without waiting. An outage is an error,
+   * never `undefined`. Keys work as for `lock`.
+   */
+  tryLock(name: Bytes, options?: LockOptions): Promise<Lock | undefined> {
+    return this.#claims.tryLock(name, options);
+  }
+
+  /**
+   * Campaigns in an election, and resolves when this client is the leader. Other clients see `value`. Timeouts and keys
+   * work as for `lock`.
+   */
+  campaign(name: Bytes, value: Bytes, options?: ClaimOptions): Promise<Leadership> {
+    return this.#claims.campaign(name, value, options);
+  }
+
+  /** Returns the key and proclaimed value of an election's leader, or `undefined` if there is none. */
+  leader(name: Bytes, options?: CallOptions): Promise<KeyValue | undefined> {
+    return this.#claims.leader(name, options);
+  }
+
+  /**
+   * Yields what `leader` returns, first the current result and then each new one. A slow consumer skips to the latest leader. It
+   * continues across outages, until the loop is left or `signal` aborts.
+   */
+  observeLeader(name: Bytes, options?: CallOptions): AsyncIterableIterator<KeyValue | undefined> {
+    return this.#claims.observeLeader(name, options);
+  }
+}
