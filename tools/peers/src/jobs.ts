@@ -4,6 +4,7 @@ import { runEtcdClientPy, runJetcd } from './etcd/run-clients.js';
 import { runCheckPerf } from './etcd/run-check-perf.js';
 import { runEtcdClient } from './etcd/run-etcd-client.js';
 import { runEtcdSuite } from './etcd/etcd-suite.js';
+import { runEtcd3Contention } from './etcd/run-etcd3-contention.js';
 import { runEtcd3 } from './etcd/run-etcd3.js';
 import { runEtcd } from './etcd/run-etcd.js';
 import { runFlags } from './etcd/run-flags.js';
@@ -97,6 +98,12 @@ export const jobs: readonly Job[] = [
     run: () => runEtcd(3, true),
   },
   { name: 'etcd3', about: 'the npm client etcd3, compared with etcd', lane: 'etcd', run: runEtcd3 },
+  {
+    name: 'etcd3-contention',
+    about: 'etcd3 and etcd-client contend for locks and elections',
+    lane: 'etcd',
+    run: runEtcd3Contention,
+  },
   { name: 'jetcd', about: 'the Java client jetcd, compared with etcd', lane: 'etcd', run: runJetcd },
   { name: 'etcd-client-py', about: 'a Python client, compared with etcd', lane: 'etcd', run: runEtcdClientPy },
   { name: 'kubernetes', about: "Kubernetes' API server on three members", long: true, run: runKubernetes },
@@ -133,7 +140,7 @@ export const jobs: readonly Job[] = [
     lane: 'etcd',
     run: runMigrationThroughTikv,
   },
-  { name: 'etcd-client', about: 'its own tests, on etcd and on etcd-raft', long: true, run: runEtcdClient },
+  { name: 'etcd-client', about: 'its own tests, on etcd, etcd-raft and etcd-tikv', long: true, run: runEtcdClient },
   { name: 'etcd-suite', about: "etcd's client tests", long: true, run: () => runEtcdSuite('common') },
   { name: 'etcd-suite-e2e', about: "etcd's end-to-end tests", long: true, run: () => runEtcdSuite('e2e') },
   { name: 'etcd-check-perf', about: 'etcdctl check perf, compared with etcd', long: true, run: runCheckPerf },

@@ -5,7 +5,7 @@ import type { PeerResult, Verdict } from '../runner/peer-result.js';
 import { buildEtcd } from '../runner/toolchains.js';
 import { runVitest } from '../runner/vitest.js';
 import type { EtcdProgram } from './etcd-servers.js';
-import { ourProgram } from './our-program.js';
+import { comparesFrontEnds, frontEndProgram, ourProgram } from './our-program.js';
 
 const tests = 'e2e/etcd/client';
 /** They decide about single packets, or use what only the embedded cluster can do. */
@@ -14,7 +14,7 @@ const embeddedOnly = `${tests}/embedded/**`;
 const workers = 3;
 
 /**
- * The tests of `etcd-client`, on etcd itself and on our server: three members that are processes, killed and started again, behind proxies
+ * The tests of `etcd-client`, on etcd itself and on our servers: three members that are processes, killed and started again, behind proxies
  * that hold packets back and break connections. With `ETCD_BIN` they run only on the `etcd` in that folder.
  */
 export async function runEtcdClient(): Promise<PeerResult> {
@@ -29,9 +29,18 @@ export async function runEtcdClient(): Promise<PeerResult> {
   const programs: readonly EtcdProgram[] = [
     { name: 'etcd', command: [etcd] },
     ...(other === undefined ? [ourProgram()] : []),
+    ...(other === undefined && comparesFrontEnds ? [frontEndProgram()] : []),
   ];
-  for (const { name, command } of programs) {
-    const results = await runVitest(args, { ETCD_COMMAND: JSON.stringify(command) });
+  for (const { name, command, startStorage } of programs) {
+    const storage = await startStorage?.();
+    const flags = Object.entries(storage?.flags ?? {}).map(([flag, value]) => `--${flag}=${value}`);
+    const environment = { ETCD_COMMAND: JSON.stringify([...command, ...flags]) };
+    let results: Verdict[];
+    try {
+      results = await runVitest(args, environment);
+    } finally {
+      await storage?.stop();
+    }
     for (const verdict of results) {
       const id = `${name}: ${verdict.id}`;
       verdicts.push(verdict.outcome === 'skipped' ? { id, outcome: 'failed', detail: 'skipped' } : { ...verdict, id });
@@ -39,7 +48,7 @@ export async function runEtcdClient(): Promise<PeerResult> {
     notes.push(`${results.length} tests on ${name}`);
   }
   return {
-    ...summary({ name: 'etcd-client', about: 'its own tests, on etcd and on etcd-raft' }, version, verdicts),
+    ...summary({ name: 'etcd-client', about: 'its own tests, on etcd, etcd-raft and etcd-tikv' }, version, verdicts),
     notes,
   };
 }
