@@ -72,6 +72,12 @@ export const benches: Readonly<Record<string, Bench>> = {
     load: async () => (await import('./etcd-tikv/etcd-tikv.js')).etcdTikv,
     defaults: { inFlights: [1, 256] },
   },
+  'etcd-client': {
+    about: 'gets, puts and watch events, compared with etcd3 and clientv3; runs only by name',
+    load: async () => (await import('./etcd-client.js')).etcdClient,
+    defaults: { inFlights: [64], seconds: 2, rounds: 1 },
+    isOptIn: true,
+  },
   kubernetes: {
     about: "a Kubernetes cluster's load on etcd, etcd-raft and etcd-tikv; runs only by name",
     load: async () => (await import('./kubernetes/kubernetes.js')).kubernetes,

@@ -1,0 +1,60 @@
+import { join } from 'node:path';
+import { ourProgram } from '../../../peers/src/etcd/our-program.js';
+import { buildGo } from '../measure/go-build.js';
+import { runClient, script } from '../measure/processes.js';
+import { inRotation } from '../measure/rounds.js';
+import type { Contender } from '../measure/rounds.js';
+import { valueBytes } from '../measure/settings.js';
+import type { Settings } from '../measure/settings.js';
+import { printTable, ratio, say } from '../measure/tables.js';
+import type { Measurement } from '../measure/window.js';
+import { startMembers } from './etcd/clusters.js';
+
+const operations = ['get', 'put', 'watch'];
+const watchesPerKey = 100;
+const watchedKeys = 4;
+/** Calls or events before a measurement begins. */
+const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 10_000);
+const goals: Readonly<Record<string, number>> = { etcd3: 0.2, clientv3: 1 };
+
+/** The CPU of `etcd-client`, `etcd3` and clientv3 on one server. */
+export const etcdClient = {
+  operations,
+  async run(settings: Settings): Promise<void> {
+    const go = buildGo('go-etcd-client');
+    const clients: Readonly<Record<string, readonly string[]>> = {
+      'etcd-client': script('client-etcd'),
+      etcd3: script('client-etcd3'),
+      ...(go === undefined ? {} : { clientv3: [go] }),
+    };
+    const folder = process.env['ETCD_BIN'];
+    const server = await startMembers(
+      folder === undefined ? ourProgram() : { name: 'etcd', command: [join(folder, 'etcd')] },
+      1,
+    );
+    try {
+      for (const operation of operations.filter((one) => settings.operations?.has(one) !== false)) {
+        const perCall = operation === 'watch' ? watchesPerKey : 1;
+        const environment = { BENCH_WARM_OPERATIONS: String(Math.ceil(warmOperations / perCall)) };
+        for (const inFlight of operation === 'watch' ? [watchedKeys] : settings.inFlights) {
+          const load = [operation, inFlight, settings.valueBytes ?? valueBytes, watchesPerKey, settings.seconds];
+          const args = [...load.map(String), server.endpoints[0]!];
+          const contenders = Object.entries(clients).map(([name, command]): Contender => ({
+            name,
+            async measure() {
+              const calls = await runClient<Measurement>({ pid: server.pids[0] }, [...command, ...args], environment);
+              return { ...calls, operations: calls.operations * perCall };
+            },
+          }));
+          const results = await inRotation(contenders, settings.rounds);
+          printTable(`${operation} on ${server.name}, ${inFlight} in flight`, results);
+          for (const { name, clientMicros } of results.slice(1)) {
+            say(`of ${name}: client CPU ${ratio(results[0]!.clientMicros, clientMicros)} (goal ≤ ${goals[name]})`);
+          }
+        }
+      }
+    } finally {
+      await server.stop();
+    }
+  },
+};
