@@ -2,7 +2,7 @@ import { createEtcdClient, operation, text } from '@tikv-client/etcd-client';
 import type { EtcdClient, Mirror } from '@tikv-client/etcd-client';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { until } from '../until.js';
 import { RestorableCluster } from './restorable-cluster.js';
 import type { Backup } from './restorable-cluster.js';
@@ -62,7 +62,7 @@ class Simulation {
       await fault!(backup);
       await this.#write(this.#random.below(3));
       await until(this.clock, () => mirror.isCurrent && describeMap(mirror) === this.#latest);
-      expect(describeMap(replayed)).toBe(this.#latest);
+      assert.equal(describeMap(replayed), this.#latest);
     }
     this.#reader.close();
     this.#writer.close();
