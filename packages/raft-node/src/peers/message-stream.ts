@@ -1,4 +1,5 @@
 import type { Message } from '@tikv-client/raft';
+import { handOver } from '@tikv-client/transport';
 import type { Channel, ClientStream, Metadata, Status } from '@tikv-client/transport';
 import { encodeMessages, peerPaths } from './peer-protocol.js';
 
@@ -70,7 +71,7 @@ export class MessageStream {
         this.#queue.push(batch.length < batch.buffer.byteLength ? new Uint8Array(batch) : batch);
         this.#queuedBytes += batch.length + batchOverheadBytes;
       } else {
-        this.#isBlocked = !this.#stream.send(batch);
+        this.#isBlocked = !this.#stream.send(handOver(batch));
       }
     }
     return true;
@@ -88,7 +89,7 @@ export class MessageStream {
     for (; !this.#isBlocked && sent < this.#queue.length; sent++) {
       const batch = this.#queue[sent]!;
       this.#queuedBytes -= batch.length + batchOverheadBytes;
-      this.#isBlocked = !this.#stream.send(batch);
+      this.#isBlocked = !this.#stream.send(handOver(batch));
     }
     this.#queue.splice(0, sent);
     if (!this.#isBlocked && this.#isAccepted) this.#events.onDrain();
