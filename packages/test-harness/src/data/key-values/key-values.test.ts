@@ -34,6 +34,10 @@ describe('files of keys and values', () => {
     ['a.tsv', String.raw`a${'\t'}\"1\"` + '\n  \nkey\tvalue', ['a="1"', 'key=value']],
     ['a.jsonl', Buffer.from('\ufeff{"key":"a","value":"1"}\r\n', 'utf16le'), ['a=1']],
     ['a.tsv', 'Key\tValue\na\t1\n\t\n', ['a=1']],
+    ['a.tsv', 'value\tkey\n1\ta\n\tb', ['a=1', 'b=']],
+    ['a.tsv', '\r\nnote\t Value\tKEY\t\r\nx\t1\\t2\ta\t\r\n', ['a=1\t2']],
+    ['a.tsv', 'sep=\t\nvalue\tkey\n1\ta', ['a=1']],
+    ['a.tsv', 'value\tkey\n"1"\ta', ['a=1']],
     // These are valid without quoting rules, so their quotes are data.
     ['a.tsv', 'a\t"1\nb\t2"\nc\t"say "x""\\n', ['a="1', 'b=2"', 'c="say "x""\n']],
     ['a.tsv', 'a\tC:\\temp\n"b"\t"1 ""x"""\n', ['a=C:\\temp', 'b=1 "x"']],
@@ -66,6 +70,10 @@ describe('files of keys and values', () => {
     ['a.csv', 'a;1,5\nb;2,5', 'line 1, column 1: the separator may be "," or ";"; add a header line'],
     ['a.csv', Buffer.from('a,1\nb,\u00fc', 'latin1'), 'line 2, column 1: invalid UTF-8'],
     ['a.tsv', 'a\t1\n\u00fcb', 'line 2, column 3: the line ends without a tab'],
+    ['a.tsv', 'My records\t\n\t\nkey\tvalue\na\t1', 'line 1, column 1: a title precedes the header'],
+    ['a.tsv', 'My records\nvalue\tkey\n1\ta', 'line 1, column 1: a title precedes the header'],
+    ['a.tsv', 'value\tkey\n1\t', 'line 2, column 3: the key must not be empty'],
+    ['a.tsv', 'key\tvalue\tnote\na\t1\tx\ty', 'line 2, column 6: unexpected tab after 3 fields'],
     ['a.tsv', '\t1', 'line 1, column 1: the key must not be empty'],
     ['a.tsv', '\u00fc\t1\t2', 'line 1, column 4: unexpected second tab'],
     ['a.tsv', String.raw`a${'\t'}\\\x`, 'line 1, column 5: a backslash must start'],
@@ -95,6 +103,12 @@ describe('files of keys and values', () => {
         expect(found).toEqual(records.map(([key, value]) => `${key}=${value}`));
       }),
     );
+  });
+
+  test('a TSV file that is longer than the sample for its header loses no record', async () => {
+    const keys = Array.from({ length: 6000 }, (_, at) => `key ${at}`);
+    const text = `value\tkey\r\n${keys.map((key) => `a\\tb\t${key}\r\n`).join('')}`;
+    expect(await recordsOf('a.tsv', text, 101)).toEqual(keys.map((key) => `${key}=a\tb`));
   });
 
   test('a CSV file that is longer than the sample for its separator loses no record', async () => {

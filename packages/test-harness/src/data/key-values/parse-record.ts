@@ -3,6 +3,8 @@ import type { Pair } from '@tikv-client/workloads';
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type { ParseError } from 'jsonc-parser';
 import { wordsOf } from '../parse-json.js';
+import { widthOf } from './header.js';
+import type { Columns } from './header.js';
 import type { Flaw } from './record-error.js';
 
 /**
@@ -60,33 +62,55 @@ function nestingFlaw(text: string): Flaw | undefined {
 const [tab, backslash] = [0x09, 0x5c];
 const escapes: Readonly<Record<string, number>> = { t: 0x09, n: 0x0a, r: 0x0d, '"': 0x22, '\\': 0x5c };
 
-/** Parses a key, a tab and a value as raw bytes, with the escapes `\t`, `\r`, `\"`, `\\` and one for a line feed. */
-export function parseTabbedRecord(line: Uint8Array): Pair | undefined {
-  const bytes = Buffer.from(line.buffer, line.byteOffset, line.length);
-  const middle = bytes.indexOf(tab);
-  if (middle < 1 || bytes.indexOf(tab, middle + 1) >= 0) return undefined;
-  const [name, content] = [bytes.subarray(0, middle), bytes.subarray(middle + 1)];
-  if (isQuoted(name) || isQuoted(content)) return undefined;
+/**
+ * Parses a key, a tab and a value as raw bytes, with the escapes `\t`, `\r`, `\"`, `\\` and one for a line feed.
+ * `header` is the file's header, if it has one.
+ */
+export function parseTabbedRecord(line: Uint8Array, header: Columns | undefined): Pair | undefined {
+  const fields = fieldsOf(line);
+  const [name, content] = [fields[header?.key ?? 0], fields[header?.value ?? 1]];
+  if (name === undefined || content === undefined || name.length === 0) return undefined;
+  if (isTooWide(fields, header) || fields.some(isQuoted)) return undefined;
   const key = unescaped(name);
   const value = unescaped(content);
   return key === undefined || value === undefined ? undefined : { key, value };
 }
 
-export function flawOfTabbed(line: Uint8Array): Flaw {
+function fieldsOf(line: Uint8Array): Buffer[] {
+  const bytes = Buffer.from(line.buffer, line.byteOffset, line.length);
+  const fields: Buffer[] = [];
+  let from = 0;
+  for (let to = bytes.indexOf(tab); to >= 0; to = bytes.indexOf(tab, from)) {
+    fields.push(bytes.subarray(from, to));
+    from = to + 1;
+  }
+  return [...fields, bytes.subarray(from)];
+}
+
+function isTooWide(fields: readonly Buffer[], header: Columns | undefined): boolean {
+  return header === undefined ? fields.length > 2 : widthOf(fields) > header.width;
+}
+
+/** Explains why `parseTabbedRecord` rejected a line. */
+export function flawOfTabbed(line: Uint8Array, header: Columns | undefined): Flaw {
   const bytes = Buffer.from(line.buffer, line.byteOffset, line.length);
   const at = (place: number): number => bytes.toString('utf8', 0, place).length;
-  const middle = bytes.indexOf(tab);
-  if (middle < 0) return { at: at(bytes.length), problem: 'the line ends without a tab between key and value' };
-  if (middle === 0) return { at: 0, problem: 'the key must not be empty' };
-  const second = bytes.indexOf(tab, middle + 1);
-  if (second >= 0)
-    return { at: at(second), problem: String.raw`unexpected second tab; inside a value, write it as \t` };
-  for (const from of [0, middle + 1])
-    if (isQuoted(bytes.subarray(from, from === 0 ? middle : bytes.length)))
-      return {
-        at: at(from),
-        problem: String.raw`the field is in spreadsheet-style quotes; remove them, or write \" if they are part of the data`,
-      };
+  const fields = fieldsOf(line);
+  const startOf = (field: number): number => at((fields[field]?.byteOffset ?? 0) - bytes.byteOffset);
+  const { key, value, width } = header ?? { key: 0, value: 1, width: 2 };
+  if (fields.length <= Math.max(key, value))
+    return { at: at(bytes.length), problem: 'the line ends without a tab between key and value' };
+  if (fields[key]?.length === 0) return { at: startOf(key), problem: 'the key must not be empty' };
+  if (isTooWide(fields, header))
+    return {
+      at: startOf(width) - 1,
+      problem: String.raw`unexpected ${width === 2 ? 'second tab' : `tab after ${width} fields`}; inside a value, write it as \t`,
+    };
+  if (fields.some(isQuoted))
+    return {
+      at: startOf(fields.findIndex(isQuoted)),
+      problem: String.raw`the field is in spreadsheet-style quotes; remove them, or write \" if they are part of the data`,
+    };
   for (let place = bytes.indexOf(backslash); place >= 0; place = bytes.indexOf(backslash, place + 2))
     if (escapes[String.fromCharCode(bytes[place + 1] ?? 0)] === undefined)
       return { at: at(place), problem: String.raw`a backslash must start \t, \n, \r, \" or \\` };

@@ -3,6 +3,8 @@ import type { Pair } from '@tikv-client/workloads';
 import { CsvError, Parser } from 'csv-parse';
 import type { Options } from 'csv-parse';
 import { parse as parseAll } from 'csv-parse/sync';
+import { headerOf, rejectTitle, sampleOf, widthOf, withSampleFirst } from './header.js';
+import type { Columns } from './header.js';
 import { RecordError } from './record-error.js';
 import { maxRecordBytes } from './record-format.js';
 import type { RecordReader } from './record-format.js';
@@ -12,8 +14,6 @@ export const readCsv: RecordReader = (file, chunks) => readQuoted(file, chunks, 
 /** The same with tabs, as spreadsheets write it. */
 export const readQuotedTsv: RecordReader = (file, chunks) => readQuoted(file, chunks, ['\t']);
 
-/** The separator is detected in this many bytes at the start. */
-const sampleBytes = 64 * 2 ** 10;
 const syntax = {
   record_delimiter: ['\r\n', '\n', '\r'],
   relax_column_count: true,
@@ -32,20 +32,12 @@ async function* readQuoted(
   chunks: AsyncIterable<Uint8Array>,
   separators: readonly string[],
 ): AsyncGenerator<readonly Pair[], void> {
-  let head = Buffer.alloc(0);
   let reader: CsvRecords | undefined;
-  for await (const chunk of chunks) {
-    if (reader !== undefined) yield await reader.write(chunk);
-    else if ((head = Buffer.concat([head, chunk])).length >= sampleBytes) {
-      reader = new CsvRecords(file, dialectOf(file, head, separators));
-      yield await reader.write(head);
-    }
+  for await (const chunk of withSampleFirst(chunks)) {
+    reader ??= new CsvRecords(file, dialectOf(file, sampleOf(chunk), separators));
+    yield await reader.write(chunk);
   }
-  if (reader === undefined) {
-    reader = new CsvRecords(file, dialectOf(file, head, separators));
-    yield await reader.write(head);
-  }
-  yield await reader.end();
+  if (reader !== undefined) yield await reader.end();
 }
 
 interface Dialect {
@@ -58,8 +50,7 @@ interface Dialect {
 /** Excel's line that names the separator. */
 const separatorLine = /^sep=(.)(?=[\r\n])/i;
 
-function dialectOf(file: string, head: Buffer, separators: readonly string[]): Dialect {
-  const text = head.toString('latin1', 0, sampleBytes);
+function dialectOf(file: string, text: string, separators: readonly string[]): Dialect {
   const named = separatorLine.exec(text)?.[1];
   const hasSeparatorLine = named !== undefined;
   const samples = (named === undefined ? separators : [named]).map((delimiter) => ({
@@ -81,13 +72,7 @@ function dialectOf(file: string, head: Buffer, separators: readonly string[]): D
     throw new RecordError(file, { line: 1, column: 1 }, problem);
   }
   const { delimiter, rows } = best!;
-  const titles = rows.findIndex(([, value = '']) => value !== '');
-  if (titles > 0 && headerOf(rows[titles]!) !== undefined)
-    throw new RecordError(
-      file,
-      { line: 1, column: 1 },
-      'a title precedes the header; remove the lines above the header',
-    );
+  rejectTitle(file, rows);
   if (delimiter !== '\t' && rows.filter(([, value = '']) => value.startsWith(' ')).length > rows.length / 2) {
     const problem = `most values start with a space; add the header "key${delimiter} value" to drop those spaces, or "key${delimiter}value" to keep them`;
     throw new RecordError(file, { line: 1, column: 1 }, problem);
@@ -104,23 +89,6 @@ function sampleRows(text: string, delimiter: string): string[][] {
     if (!(error instanceof CsvError)) throw error;
   }
   return rows.filter((row) => row.some((field) => field.trim() !== ''));
-}
-
-/** The number of fields. Spreadsheets add empty ones on the right, and those do not count. */
-function widthOf(row: ReadonlyArray<{ readonly length: number }>): number {
-  return Math.max(Math.min(2, row.length), row.findLastIndex(({ length }) => length > 0) + 1);
-}
-
-interface Columns {
-  readonly key: number;
-  readonly value: number;
-  readonly width: number;
-}
-
-function headerOf(row: readonly string[]): Columns | undefined {
-  const names = row.map((name) => name.trim().toLowerCase());
-  const [key, value] = [names.indexOf('key'), names.indexOf('value')];
-  return key < 0 || value < 0 ? undefined : { key, value, width: widthOf(row) };
 }
 
 /** Feeds the parser and collects its records. */
