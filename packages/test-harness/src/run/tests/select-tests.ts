@@ -1,11 +1,12 @@
 import type { Test } from '@tikv-client/sql-test';
+import { formerTitles } from './former-titles.js';
 
 export interface TestSelection {
   /** Suite names. Undefined selects all. */
   readonly suites?: readonly string[] | undefined;
   readonly tags?: readonly string[] | undefined;
   readonly withoutTags?: readonly string[] | undefined;
-  /** Substrings of IDs or titles, ignoring case. */
+  /** Substrings of IDs, titles or former titles, ignoring case. */
   readonly texts?: readonly string[] | undefined;
   /** Exact ids. */
   readonly ids?: ReadonlySet<string> | undefined;
@@ -29,7 +30,9 @@ export function selectTests<Named extends Pick<Test, 'id' | 'suite' | 'title' | 
   assertKnown('suite', suites, known.suite);
   assertKnown('tag', [...(tags ?? []), ...withoutTags], known.tag);
   const matches = (test: Named, text: string): boolean =>
-    `${test.id} ${test.title}`.toLowerCase().includes(text.toLowerCase());
+    [test.title, formerTitles[`${test.suite}/${test.id}`] ?? test.title].some((title) =>
+      `${test.id} ${title}`.toLowerCase().includes(text.toLowerCase()),
+    );
   const unknown = texts?.find((text) => !all.some((test) => matches(test, text)));
   if (unknown !== undefined)
     throw new SelectionError(`no test has "${unknown}" in its ID or title; "tikv-harness list" shows all tests`);
