@@ -116,6 +116,8 @@ class TestRun {
   readonly #nameOf = (name: string): string => name.slice(this.#test.id.length + 1);
   #size: TestResult['belowNominalSize'];
   #isSchemaDenied = false;
+  /** When the test's body times out, on the monotonic clock. */
+  #deadline = 0;
 
   constructor(test: Test, server: SqlServer, options: RunTestOptions, clock: Clock, runTag: string) {
     this.#test = test;
@@ -173,7 +175,9 @@ class TestRun {
     if (ending.failure !== undefined) ending = failed({ ...ending.failure, atMs });
     try {
       // Tear down even after an interrupt, so that nothing is left on the server.
-      await this.#within(teardownMs, this.#tearDown(admin, ending.outcome), 'teardown', undefined);
+      const limits = { deadline: this.#clock.monotonic() + teardownMs };
+      const late = (): Error => new TestTimeoutError(`teardown took longer than ${teardownMs} ms`);
+      await waitWithin(this.#tearDown(admin, ending.outcome), this.#clock, limits, late);
     } catch (error) {
       this.#cleanupFailures.push(describe(error).message);
     }
@@ -194,7 +198,9 @@ class TestRun {
 
   async #runWithinTime(): Promise<void> {
     try {
-      await this.#within(this.#timeoutMs, this.#test.run(this.#context()), 'the test', this.#options.signal);
+      const context = this.#context();
+      context.restartTimeout();
+      await this.#untilDeadline(this.#test.run(context));
     } catch (error) {
       // Record the lock waits before closing one session unblocks another.
       const open = await this.#statements.end(this.#server, this.#nameOf);
@@ -204,14 +210,15 @@ class TestRun {
     }
   }
 
-  #within(timeoutMs: number, work: Promise<void>, what: string, signal: AbortSignal | undefined): Promise<void> {
-    const limits = { deadline: this.#clock.monotonic() + timeoutMs, signal };
-    return waitWithin(
-      work,
-      this.#clock,
-      limits,
-      () => new TestTimeoutError(`${what} took longer than ${timeoutMs} ms`),
-    );
+  async #untilDeadline(work: Promise<void>): Promise<void> {
+    const limits = { deadline: this.#deadline, signal: this.#options.signal };
+    const late = (): Error => new TestTimeoutError(`the test took longer than ${this.#timeoutMs} ms`);
+    try {
+      await waitWithin(work, this.#clock, limits, late);
+    } catch (error) {
+      if (!(error instanceof TestTimeoutError) || this.#deadline === limits.deadline) throw error;
+      await this.#untilDeadline(work);
+    }
   }
 
   /** Attempts every step, so that one failure leaves as little as possible on the server. */
@@ -312,6 +319,9 @@ class TestRun {
       },
       afterwards: (statement) => {
         this.#afterwards.push(statement);
+      },
+      restartTimeout: () => {
+        this.#deadline = this.#clock.monotonic() + this.#timeoutMs;
       },
       skip: (reason) => {
         throw new SkippedTest(reason);

@@ -83,6 +83,8 @@ export interface TestContext {
    * order.
    */
   afterwards(statement: string): void;
+  /** Gives the test its whole timeout again, from now. A test that repeats its work calls it before each round. */
+  restartTimeout(): void;
   /** Stops the test and reports it as skipped. */
   skip(reason: string): never;
 }

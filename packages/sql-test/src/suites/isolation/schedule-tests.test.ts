@@ -1,3 +1,4 @@
+import { SimulatedClock } from '@tikv-client/runtime';
 import { parseSchedule } from '@tikv-client/sql-schedule';
 import { SqlError } from '@tikv-client/sql-session';
 import { ScriptedServer } from '@tikv-client/sql-session/internal';
@@ -102,4 +103,19 @@ it('uses a schedule that the caller has parsed, instead of parsing the text agai
   expect(scheduleTests('one', 'not a schedule', { suite: 'schedules', parsed })).toMatchObject([
     { title: 'Parsed once' },
   ]);
+});
+
+it.each([
+  [700, undefined],
+  [1100, expect.stringContaining('the test took longer than 1000 ms')],
+])('gives a recording of 700 ms and its rerun of %i ms a timeout each', async (rerunMs, reason) => {
+  const clock = new SimulatedClock();
+  const durations = [700, rerunMs];
+  const server = new ScriptedServer((sql) =>
+    sql === 'slow' ? clock.sleep(durations.shift() ?? 0).then(() => ({})) : undefined,
+  );
+  server.waits = [];
+  const [test] = scheduleTests('slow', 'A: slow', { suite: 'schedules', rewrite: () => {} });
+  const result = await clock.runUntil(runTest(test as Test, server, { timeoutMs: 1000 }, { clock }));
+  expect(result?.reason).toEqual(reason);
 });

@@ -57,18 +57,21 @@ const playingMs = 10_000;
 
 /**
  * Reruns a schedule that was just recorded, to detect results that depend on a race. A race needs two sessions, one of
- * which waits. Any other schedule is rerun once.
+ * which waits. Any other schedule is rerun once. Each run has the test's whole timeout.
  */
 async function rerun(t: TestContext, reporter: ScheduleReporter, written: Schedule): Promise<void> {
   const waits = written.lines.some(({ variants }) =>
     variants.some(({ expected }) => expected.some(({ type }) => type === 'waits')),
   );
   const end = t.clock.monotonic() + playingMs;
+  t.restartTimeout();
   await runOnce(t, reporter, written, { database: t.schema, onCheck: counter(t) }, ', on a rerun');
-  for (let runs = 2; waits && runs <= maxReruns && t.clock.monotonic() < end; runs++)
+  for (let runs = 2; waits && runs <= maxReruns && t.clock.monotonic() < end; runs++) {
+    t.restartTimeout();
     await inNewSchema(t, `again${runs}`, (database) =>
       runOnce(t, reporter, written, { database }, `, on rerun ${runs}`),
     );
+  }
 }
 
 function counter(t: TestContext): () => void {
