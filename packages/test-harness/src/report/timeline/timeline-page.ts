@@ -69,7 +69,7 @@ input, button { font: inherit; } canvas { width: 100%; display: block; margin: .
 #scroll { overflow: auto; max-height: 55vh; }
 table { border-collapse: collapse; width: 100%; font-size: .88em; } th, td { text-align: left; vertical-align: top; padding: .15rem .5rem; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
 .by-lane { table-layout: fixed; } .by-lane th:first-child { width: 5.5rem; }
-th { position: sticky; top: 0; background: Canvas; } td:first-child { white-space: nowrap; font-variant-numeric: tabular-nums; opacity: .75; }
+th { position: sticky; top: 0; z-index: 1; background: Canvas; } td:first-child { white-space: nowrap; font-variant-numeric: tabular-nums; opacity: .75; }
 tbody tr { cursor: pointer; } tr.picked { outline: 2px solid var(--pick); outline-offset: -2px; } tr.hit { background: #d4a72c33; }
 tr.error td, tr.verdict td { color: var(--bad); } small { opacity: .75; }
 @media (max-width: 60rem) { main { flex-direction: column; } aside { width: auto; } nav { max-height: 12rem; } }
