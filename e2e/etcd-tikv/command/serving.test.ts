@@ -33,25 +33,28 @@ test('on an embedded cluster it serves the JSON gateway, the key API, health and
   expect(await command.exitCode).toBe(0);
 });
 
-test('on SIGTERM the built program hands over to the other front end', async () => {
-  // A takeover without a handover would wait for 150 s, which is longer than this test may run.
-  const common = [`--pd=${(await startTikv()).pdEndpoints.join()}`, '--election-timeout=50000'];
-  const { url, flags } = await freeUrls();
-  const child = spawn(process.execPath, [program, ...flags, ...common, '--name=first'], { env: {} });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const exited = once(child, 'exit');
-  for await (const line of createInterface(child.stderr)) if (line.includes('ready to serve client requests')) break;
-  const second = await startFrontEnd('http', ...common, '--name=second');
-  const etcd = connect(second.url);
-  await connect(url).put('a', '1');
-  expect((await etcd.members.list()).map(({ name }) => name).toSorted()).toEqual(['first', 'second']);
+test.each(['SIGTERM', 'SIGHUP'] as const)(
+  'on %s the built program hands over to the other front end',
+  async (signal) => {
+    // A takeover without a handover would wait for 150 s, which is longer than this test may run.
+    const common = [`--pd=${(await startTikv()).pdEndpoints.join()}`, '--election-timeout=50000'];
+    const { url, flags } = await freeUrls();
+    const child = spawn(process.execPath, [program, ...flags, ...common, '--name=first'], { env: {} });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const exited = once(child, 'exit');
+    for await (const line of createInterface(child.stderr)) if (line.includes('ready to serve client requests')) break;
+    const second = await startFrontEnd('http', ...common, '--name=second');
+    const etcd = connect(second.url);
+    await connect(url).put('a', '1');
+    expect((await etcd.members.list()).map(({ name }) => name).toSorted()).toEqual(['first', 'second']);
 
-  child.kill('SIGTERM');
-  expect(await exited).toEqual([null, 'SIGTERM']);
-  await second.command.line('became the sequencer');
-  await etcd.put('b', '2');
-  expect((await etcd.get('a'))?.text).toBe('1');
-});
+    child.kill(signal);
+    expect(await exited).toEqual([null, signal]);
+    await second.command.line('became the sequencer');
+    await etcd.put('b', '2');
+    expect((await etcd.get('a'))?.text).toBe('1');
+  },
+);
 
 test('a signal stops a front end that is waiting for PD', async () => {
   const tikv = await startTikv();

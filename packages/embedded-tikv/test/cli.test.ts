@@ -76,12 +76,19 @@ describe('the command', () => {
     expect(errors).toEqual(['error: stores: must be an integer between 1 and 64\n']);
   });
 
-  test('as a process it leaves with 0 on SIGTERM and on SIGINT', async () => {
-    const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
-    const program =
-      process.env['TEST_BUILT_PACKAGES'] === '1'
-        ? [pathOf('../dist/cli/main.js')]
-        : ['--conditions=source', '--import', 'tsx', pathOf('../src/cli/main.ts')];
+  const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
+  const program =
+    process.env['TEST_BUILT_PACKAGES'] === '1'
+      ? [pathOf('../dist/cli/main.js')]
+      : ['--conditions=source', '--import', 'tsx', pathOf('../src/cli/main.ts')];
+
+  test('a closed pipe does not change the exit code', async () => {
+    const child = spawn(process.execPath, [...program, '--help'], { stdio: ['ignore', 'pipe', 'ignore'] });
+    child.stdout.destroy();
+    expect(await new Promise((resolve) => child.once('exit', resolve))).toBe(0);
+  });
+
+  test('as a process it exits with 0 on SIGTERM, SIGINT and SIGHUP', async () => {
     const end = async (signal: NodeJS.Signals) => {
       const child = spawn(process.execPath, [...program, '--stores', '1'], {
         stdio: ['ignore', 'pipe', 'inherit'],
@@ -92,9 +99,10 @@ describe('the command', () => {
       return exited;
     };
     // If something kept it from ending, the process would end itself with 1.
-    expect(await Promise.all([end('SIGTERM'), end('SIGINT')])).toEqual([
+    expect(await Promise.all([end('SIGTERM'), end('SIGINT'), end('SIGHUP')])).toEqual([
       ['SIGTERM', 0, null],
       ['SIGINT', 0, null],
+      ['SIGHUP', 0, null],
     ]);
   }, 30_000);
 });

@@ -71,7 +71,7 @@ export function parseCli(args: readonly string[], version: string): CliOptions |
     text += part;
   };
   const command = new Command('embedded-tikv')
-    .description('Run an in-memory TiKV-compatible cluster (PD and stores) until SIGTERM or SIGINT.')
+    .description('Run an in-memory TiKV-compatible cluster (PD and stores) until SIGTERM, SIGINT or SIGHUP.')
     .optionsGroup('Network:')
     .option(
       '--pd-addr <host:port>',

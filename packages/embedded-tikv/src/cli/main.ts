@@ -7,14 +7,17 @@ const stopMs = 10_000;
 
 let isStopping = false;
 const stopped = new Promise<void>((resolve) => {
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-    process.once(signal, () => {
-      isStopping = true;
-      resolve();
-      setTimeout(() => process.exit(1), stopMs).unref();
-    });
-  }
+  const stop = (): void => {
+    isStopping = true;
+    resolve();
+    setTimeout(() => process.exit(1), stopMs).unref();
+  };
+  process.once('SIGTERM', stop).once('SIGINT', stop);
+  // A terminal that closes can send SIGHUP twice: through the shell and through the kernel.
+  process.on('SIGHUP', stop);
 });
+// A reader that has left, such as `head -1`, must not stop the cluster or change the exit code.
+for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
 
 const { version } = createRequire(import.meta.url)('../../package.json') as { readonly version: string };
 runCluster({

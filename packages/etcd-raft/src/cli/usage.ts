@@ -20,7 +20,7 @@ export function usage(): string {
     ),
     ...flagSections(flagGroups, Object.keys(idleFlags)),
     wrap(
-      'Exit codes: 0 stopped, 1 invalid configuration or failure, 2 usage error. After SIGTERM or SIGINT, the member shuts down and exits by that signal.',
+      'Exit codes: 0 stopped, 1 invalid configuration or failure, 2 usage error. After SIGTERM, SIGINT or SIGHUP, the member shuts down and exits by that signal.',
     ),
   );
 }

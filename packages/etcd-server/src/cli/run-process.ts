@@ -9,13 +9,14 @@ const stopMs = 8_000;
 export function runProcess(command: (io: CommandProcess) => Promise<number>): void {
   let signalled: NodeJS.Signals | undefined;
   const stopped = new Promise<'signal'>((resolve) => {
-    for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-      process.once(signal, () => {
-        signalled = signal;
-        resolve('signal');
-        setTimeout(() => end(0, signalled), stopMs).unref();
-      });
-    }
+    const stop = (signal: NodeJS.Signals): void => {
+      signalled ??= signal;
+      resolve('signal');
+      setTimeout(() => end(0, signalled), stopMs).unref();
+    };
+    process.once('SIGTERM', stop).once('SIGINT', stop);
+    // A terminal that closes can send SIGHUP twice: through the shell and through the kernel.
+    process.on('SIGHUP', stop);
   });
 
   const io: CommandProcess = {

@@ -20,7 +20,7 @@ export function usage(): string {
     ),
     ...flagSections(flagGroups, ignoredFlags),
     wrap(
-      'Exit codes: 0 stopped, 1 invalid configuration or failure, 2 usage error. After SIGTERM or SIGINT, the front end shuts down and exits by that signal.',
+      'Exit codes: 0 stopped, 1 invalid configuration or failure, 2 usage error. After SIGTERM, SIGINT or SIGHUP, the front end shuts down and exits by that signal.',
     ),
   );
 }

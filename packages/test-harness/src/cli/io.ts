@@ -11,12 +11,14 @@ export interface CliIo {
   readonly progress?: NodeJS.WriteStream | undefined;
   /** Standard output as a stream, where `demo` shows its progress. */
   readonly stdout?: NodeJS.WriteStream | undefined;
+  /** Whether standard output has lost its reader. `print` then discards its lines. */
+  readonly isOutputClosed?: (() => boolean) | undefined;
   /** The log of `--log-file`. */
   readonly log?: Logger | undefined;
   /** Collects the command's secrets as they become known. */
   readonly secrets?: Secrets | undefined;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Aborted by the first SIGINT or SIGTERM. */
+  /** Aborted by the first SIGINT, SIGTERM or SIGHUP. */
   readonly signal: AbortSignal;
   /** Whether the command may prompt the user. */
   readonly interactive: boolean;

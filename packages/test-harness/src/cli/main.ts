@@ -8,33 +8,61 @@ import type { CliIo } from './io.js';
 import { runHarness } from './run-harness.js';
 import { isUsageError } from './usage-error.js';
 
+/** How long the clean-up after an unexpected error may take. */
+const cleanupMs = 60_000;
+/** `timeout` and `npx` pass a signal on, so that it arrives twice. A repeat within this time is the same request. */
+const duplicateSignalMs = 100;
+
+const interruption = new AbortController();
+let isRunning = false;
+let hasStrayError = false;
+let isOutputClosed = false;
+
 watchStrayErrors((error) => {
-  fail(error);
-  process.exit();
+  if (!hasStrayError) fail(error);
+  hasStrayError = true;
+  if (!isRunning) process.exit();
+  interruption.abort(error);
+  setTimeout(() => process.exit(), cleanupMs).unref();
 });
-// A reader such as `head` may close the pipe early, which is not a failure.
+// A command outlives its output, so that it still cleans up, writes its reports and exits with its own code.
+process.stderr.on('error', () => undefined);
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code === 'EPIPE') process.exit(0);
-  throw error;
+  // A reader such as `head` may close the pipe early, and a terminal may hang up. Neither is a failure.
+  const hasReaderLeft = error.code === 'EPIPE' || error.code === 'ECONNRESET' || process.stdout.isTTY;
+  if (!isOutputClosed && !hasReaderLeft) {
+    process.stderr.write(`cannot write to standard output: ${error.message}\n`);
+    process.exitCode ||= 1;
+  }
+  isOutputClosed = true;
 });
-main().catch(fail);
+void main()
+  .catch(fail)
+  .finally(() => {
+    isRunning = false;
+    // The source of the error, such as a timer, may keep the process alive.
+    if (hasStrayError) process.exit();
+  });
 
 async function main(): Promise<void> {
   const { version } = createRequire(import.meta.url)('../../package.json') as { readonly version: string };
-  // The handlers are installed after parsing, so that Ctrl-C still kills a test module that hangs while it loads.
-  let interruption: AbortSignal | undefined;
   const io: CliIo = {
     print: (line) => process.stdout.write(`${line}\n`),
     printStatus: (line) => process.stderr.write(`${line}\n`),
     progress: process.stderr,
     stdout: process.stdout,
     environment: process.env,
+    isOutputClosed: () => isOutputClosed,
+    // The handlers are installed after parsing, so that Ctrl-C still kills a test module that hangs while it loads.
     get signal() {
-      return (interruption ??= abortOnSignals());
+      if (!isRunning) abortOnSignals();
+      isRunning = true;
+      return interruption.signal;
     },
     interactive: process.stdin.isTTY && process.stdout.isTTY,
   };
-  process.exitCode = await runHarness(process.argv.slice(2), io, version);
+  const exitCode = await runHarness(process.argv.slice(2), io, version);
+  if (exitCode !== 0 && !hasStrayError) process.exitCode = exitCode;
 }
 
 function fail(error: unknown): void {
@@ -48,15 +76,15 @@ function fail(error: unknown): void {
   process.exitCode = isExpected ? 2 : 1;
 }
 
-/** The first SIGINT or SIGTERM aborts the returned signal. The second exits immediately. */
-function abortOnSignals(): AbortSignal {
-  const controller = new AbortController();
-  const stop = (): void => {
-    if (controller.signal.aborted) process.exit(130);
-    process.stderr.write('\nstopping after the calls in flight; press Ctrl-C again to exit immediately\n');
-    controller.abort(new Error('interrupted'));
+/** The first SIGINT, SIGTERM or SIGHUP interrupts the command. A later SIGINT or SIGTERM exits immediately. */
+function abortOnSignals(): void {
+  let firstAt: number | undefined;
+  const stop = (signal: NodeJS.Signals): void => {
+    if (firstAt === undefined) {
+      firstAt = performance.now();
+      process.stderr.write('\nstopping after the calls in flight; press Ctrl-C again to exit immediately\n');
+      interruption.abort(new Error('interrupted'));
+    } else if (signal !== 'SIGHUP' && performance.now() - firstAt > duplicateSignalMs) process.exit(130);
   };
-  process.on('SIGINT', stop);
-  process.on('SIGTERM', stop);
-  return controller.signal;
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, stop);
 }

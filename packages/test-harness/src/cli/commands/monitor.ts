@@ -55,7 +55,7 @@ async function monitor(
         if (last[at] === undefined || line !== describe(last[at])) io.print(line);
       }
       last = polled;
-      if (systemClock.monotonic() >= deadline) break;
+      if (systemClock.monotonic() >= deadline || io.isOutputClosed?.() === true) break;
     }
   } catch (error) {
     if (io.signal.aborted) return 130;
