@@ -4,6 +4,8 @@ import { etcdFaults, etcdScenario } from './etcd/etcd-scenario.js';
 import { etcdTikvFaults, etcdTikvScenario } from './etcd-tikv/etcd-tikv-scenario.js';
 import { frontEndBugs } from './etcd-tikv/front-end-bugs.js';
 import { faultNamesOf } from './faults/plan-faults.js';
+import { procedureBugs } from './procedures/procedure-bugs.js';
+import { procedureFaults, proceduresScenario } from './procedures/procedures-scenario.js';
 import type { ScenarioOptions } from './scenario-options.js';
 import { tikvBugs } from './seeded-bugs.js';
 import { feedBugs } from './tikv-feed/feed-bugs.js';
@@ -73,6 +75,32 @@ export const scenarios = {
     bugs: [],
     faults: [...keyspaceFeedFaults.always, 'merge'],
     felt: ['feedChanges', 'feedStarts', 'duplicatedRequests'],
+  },
+  procedures: {
+    make: proceduresScenario,
+    bugs: Object.keys(procedureBugs),
+    faults: procedureFaults,
+    felt: [
+      'committed',
+      'dumps',
+      'resumedDumps',
+      'watchesAfterDumps',
+      'restoresToSource',
+      'restoresToStandby',
+      'resumedRestores',
+      'rawRestores',
+      'scans',
+      'snapshots',
+      'readsBehindGc',
+      'gcRounds',
+      'foreignGcRounds',
+      'holdsAcrossRestarts',
+      'promisedReads',
+      'copiesChecked',
+      'resumedConsumers',
+      'recopies',
+      'positionsRejected',
+    ],
   },
   etcd: {
     make: ({ bug, ...options } = {}) => etcdScenario({ ...options, bug: etcdBugNames.find((name) => name === bug) }),

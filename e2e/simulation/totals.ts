@@ -32,6 +32,23 @@ const counters = [
   'replayedEvents',
   'compactedReads',
   'longOutages',
+  'dumps',
+  'resumedDumps',
+  'rawRestores',
+  'restoresToSource',
+  'restoresToStandby',
+  'resumedRestores',
+  'watchesAfterDumps',
+  'scans',
+  'readsBehindGc',
+  'gcRounds',
+  'foreignGcRounds',
+  'holdsAcrossRestarts',
+  'promisedReads',
+  'copiesChecked',
+  'resumedConsumers',
+  'recopies',
+  'positionsRejected',
 ] as const;
 
 export type Counter = (typeof counters)[number];
@@ -83,6 +100,7 @@ export class Totals {
   /** What the checkers had before them. */
   #judged(): string {
     const [attempts, committed] = [this.get('attempts'), this.get('committed')];
+    if (this.get('dumps') > 0) return this.#procedures();
     if (this.get('takeovers') > 0) {
       return (
         `${this.get('changes')} changes reported identically by every front end and watch, ${this.get('oldReads')} reads at old revisions, ` +
@@ -104,6 +122,20 @@ export class Totals {
       `${this.get('asyncCommit')} async commit, ${this.get('twoPhase')} 2PC; ${this.get('flushes')} flushes of ` +
       `pipelined transactions; ${this.get('staleReads')} stale snapshots`
     );
+  }
+
+  #procedures(): string {
+    const n = (counter: Counter): number => this.get(counter);
+    return [
+      `${n('dumps')} dumps (${n('resumedDumps')} resumed, ${n('watchesAfterDumps')} followed by a watch), ` +
+        `${n('restoresToSource')} restores to the same cluster and ${n('restoresToStandby')} to another ` +
+        `(${n('resumedRestores')} resumed), ${n('rawRestores')} raw restores`,
+      `${n('scans')} scans and ${n('snapshots')} long snapshots complete, ${n('readsBehindGc')} commands failed behind garbage collection`,
+      `${n('gcRounds')} collections and ${n('foreignGcRounds')} foreign ones, ${n('promisedReads')} reads of promised history, ` +
+        `${n('holdsAcrossRestarts')} collectors restarted within their hold`,
+      `${n('copiesChecked')} copies checked, ${n('resumedConsumers')} consumers resumed, ${n('recopies')} copied again, ` +
+        `${n('positionsRejected')} foreign positions rejected; ${n('committed')} transactions committed`,
+    ].join('\n');
   }
 
   #feeds(): string[] {
