@@ -10,7 +10,7 @@ import { Recorder } from './recorder.js';
 const perSecond = { updates: 300, hotUpdates: 5, shortLeases: 10, lists: 1 / 2, compactions: 1 / 5 };
 const keepAliveSeconds = 10;
 /** V8 needs about this many updates to optimize their path. */
-const maxWarmUpdates = 10_000;
+const maxWarmUpdates = 20_000;
 const warmSeconds = 2;
 const hotPrefix = '/registry/hot/';
 
@@ -23,7 +23,6 @@ export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<Kuber
   const store = new ObjectStore(calls);
   const recorder = new Recorder(calls);
   await store.fill([...keys, ...hotKeys]);
-  let compactTo = store.revision;
 
   const leaseIds: bigint[] = [];
   const grant = async (TTL: bigint): Promise<bigint> => {
@@ -44,6 +43,7 @@ export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<Kuber
   let updates = 0;
   // The step is a prime, so updates are scattered and every object has its turn.
   const nextKey = (): string => keys[(updates++ * 7_919) % objects]!;
+  let compactTo = 0n;
   const compact = (): Promise<unknown> => {
     const revision = compactTo;
     compactTo = store.revision;
@@ -60,7 +60,9 @@ export async function mix(calls: EtcdCalls, plan: KubernetesPlan): Promise<Kuber
       at(perSecond.compactions, compact),
     ]);
   };
-  await forEachIndex(Math.min(objects, maxWarmUpdates), 64, () => update(nextKey(), 1));
+  await forEachIndex(Math.min(2 * objects, maxWarmUpdates), 64, () => update(nextKey(), 1));
+  // The warm-up compacts these updates, so the measured compactions see only the mix's own.
+  compactTo = store.revision - 1n;
   await run(warmSeconds);
   return recorder.measure(plan, () => run(plan.seconds));
 }
