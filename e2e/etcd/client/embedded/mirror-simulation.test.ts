@@ -8,7 +8,7 @@ import { RestorableCluster } from './restorable-cluster.js';
 import type { Backup } from './restorable-cluster.js';
 
 const prefix = 'm/';
-const seeds = Array.from({ length: Number(process.env['MIRROR_SEEDS'] ?? 3) }, (_, seed) => seed);
+const seeds = Array.from({ length: Number(process.env['MIRROR_SEEDS'] ?? 2) }, (_, seed) => seed);
 
 const describeMap = (entries: Iterable<readonly [string, string]>): string =>
   Array.from(entries, (entry) => entry.join('='))

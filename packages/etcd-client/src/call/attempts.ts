@@ -74,7 +74,7 @@ export class Attempts<Req, Res> {
   readonly #call: Call<Req, Res>;
   readonly #overdue = new Map<string, Promise<void>>();
   readonly #ended = new AbortController();
-  readonly #release: () => void;
+  readonly #release: (() => void) | undefined;
   #onLateOutcome: (outcome: Outcome<Res>) => void = () => {};
   #wasOverdue = false;
 
@@ -82,9 +82,11 @@ export class Attempts<Req, Res> {
     this.#deps = deps;
     this.#call = call;
     this.hasOthers = call.manner.endpoint === undefined && deps.endpoints.addresses.length > 1;
-    const { signal, release } = followSignals(call.limits.signal, this.#ended.signal);
-    this.limits = { deadline: call.limits.deadline, signal };
-    this.#release = release;
+    // Only a hedged attempt can outlive its call, and signals are expensive to create.
+    const canHedge = this.hasOthers && call.manner.repeatable;
+    const either = canHedge ? followSignals(call.limits.signal, this.#ended.signal) : undefined;
+    this.limits = either === undefined ? call.limits : { deadline: call.limits.deadline, signal: either.signal };
+    this.#release = either?.release;
     this.lateOutcome = new Promise((resolve) => (this.#onLateOutcome = resolve));
   }
 
@@ -126,7 +128,7 @@ export class Attempts<Req, Res> {
   /** Cancels the attempts that are still running. */
   end(): void {
     if (this.#wasOverdue) this.#ended.abort();
-    this.#release();
+    this.#release?.();
   }
 
   #keepRunning(endpoint: string, attempt: Promise<Outcome<Res>>): void {
@@ -175,7 +177,7 @@ export class Attempts<Req, Res> {
           : channel.unary(method.path, request, options, done);
     });
     // The transport checks a silent connection when a call on it times out, which a cancelled attempt never does.
-    const isOutrun = this.#ended.signal.aborted && this.#overdue.has(endpoint);
+    const isOutrun = this.#overdue.has(endpoint) && this.#ended.signal.aborted;
     if (isOutrun && channel.state === 'ready' && channel.bytesReceived === receivedBefore) caller.probe(channel);
     this.limits.signal?.throwIfAborted();
     if (bytes === undefined) {

@@ -14,7 +14,7 @@ const operations = ['get', 'put', 'watch'];
 const watchesPerKey = 100;
 const watchedKeys = 4;
 /** Calls or events before a measurement begins. */
-const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 10_000);
+const warmOperations = Number(process.env['BENCH_WARM_OPERATIONS'] ?? 20_000);
 const goals: Readonly<Record<string, number>> = { etcd3: 0.2, clientv3: 1 };
 
 /** The CPU of `etcd-client`, `etcd3` and clientv3 on one server. */
