@@ -129,7 +129,7 @@ export class Totals {
     return [
       `${n('dumps')} dumps (${n('resumedDumps')} resumed, ${n('watchesAfterDumps')} followed by a watch), ` +
         `${n('restoresToSource')} restores to the same cluster and ${n('restoresToStandby')} to another ` +
-        `(${n('resumedRestores')} resumed), ${n('rawRestores')} raw restores`,
+        `(${n('resumedRestores')} of both after a failure), ${n('rawRestores')} raw restores`,
       `${n('scans')} scans and ${n('snapshots')} long snapshots complete, ${n('readsBehindGc')} commands failed behind garbage collection`,
       `${n('gcRounds')} collections and ${n('foreignGcRounds')} foreign ones, ${n('promisedReads')} reads of promised history, ` +
         `${n('holdsAcrossRestarts')} collectors restarted within their hold`,

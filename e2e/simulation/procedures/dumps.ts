@@ -59,7 +59,7 @@ class DumpJob {
   async attempt(): Promise<Backup | 'resume' | 'start again'> {
     const run = this.#run;
     const file = this.#file;
-    const isResumed = this.#hasDurableHeader;
+    const begunAt = this.#timestamp;
     const args = ['dump', file, '--prefix', dataPrefix, '--keep-snapshot', `${keepSnapshotMs}ms`];
     if (this.#keepsHold) args.push('--hold-for', `${holdForMs}ms`);
     if (++this.#attempts > 1) args.push('--resume');
@@ -67,12 +67,12 @@ class DumpJob {
     const exit = await tikv(run, this.#host, run.source, args, {
       onWrite: (command, chunk) => this.#afterWrite(command, chunk, () => (wasProtected = true)),
       // A power failure can leave a header that is not recognizable.
-      mayExitWith: this.#attempts > 1 && !isResumed ? [exitCodes.badDump] : [],
+      mayExitWith: this.#attempts > 1 && !this.#hasDurableHeader ? [exitCodes.badDump] : [],
     });
     run.promises.withdraw(this.#holder('running'));
     if (exit.code === exitCodes.ok) {
       run.count('dumps');
-      if (isResumed) run.count('resumedDumps');
+      if (begunAt === this.#timestamp) run.count('resumedDumps');
       return this.#finish(exit);
     }
     if (lostHistory(exit)) run.count('readsBehindGc');
