@@ -82,6 +82,15 @@ describe('keys and values', () => {
     expect(formats.keyJson('key', Buffer.from('C:\\app\n'))).toEqual({ key: 'C:\\app\n' });
   });
 
+  test.each(['list[0]', 'grid[1][2]', 'page/[id]', 'host/[2001:db8::1]', 'tags[]'])(
+    'the tuple format reads and prints %s as text',
+    (text) => {
+      const formats = new Formats({ keyFormat: 'tuple' });
+      expect(formats.parseKey(text, 'the key')).toEqual(Buffer.from(text));
+      expect(formats.keyText(Buffer.from(text))).toBe(text);
+    },
+  );
+
   test('legible text stays as it is', () => {
     expect(escapeBytes(Buffer.from(String.raw`{"é":"a\nb"}`))).toBe(String.raw`{"é":"a\nb"}`);
     expect(escapeBytes(Buffer.from([0xc3, 0xa9, 0xc3, 0x09]))).toBe(String.raw`é\xc3\x09`);
@@ -111,6 +120,8 @@ describe('keys and values', () => {
     ['tuple', '["ada"]', 'parentheses'],
     ['tuple', 'order/["ada", 1]', 'parentheses'],
     ['tuple', 'order/[1]', 'parentheses'],
+    ['tuple', "order/['ada', 1n]", 'parentheses'],
+    ['tuple', 'order/[1, "ada"]', 'parentheses'],
     ['text', 'a\ud83d', 'not UTF-8'],
     ['tuple', '(1 2)', 'comma'],
     ['tuple', '(1', 'closing parenthesis'],

@@ -7,8 +7,11 @@ import { asBuffer, escapeBytes, toJson, unescapeBytes } from './escape.js';
 const maxPrefixBytes = 256;
 const maxDepth = 32;
 const token = /\s*("(?:[^"\\]|\\.)*"|[(),]|[^\s(),"]+|\S)/g;
-/** Text that is probably a tuple in the array notation of programs. It would otherwise be taken for a text key. */
-const inBrackets = /^\[|\[\s*"|\[.*\]\s*$/;
+/**
+ * Text that is probably a tuple in the array notation of programs, and would otherwise be taken for a text key. The bracket begins the key,
+ * precedes a string, or is between a separator and a number. Keys such as `list[0]` and `page/[id]` are text.
+ */
+const inBrackets = /^\[|\[\s*["']|[^\w\]]\[\s*-?\d[\w.]*\s*(?:,.*)?\]\s*$/;
 const words = new Map<string, TupleElement>([
   ['true', true],
   ['false', false],
