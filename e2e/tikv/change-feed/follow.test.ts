@@ -1,4 +1,4 @@
-import { TooLargeError, json, tuple } from 'tikv-client';
+import { FutureTimestampError, TooLargeError, json, tuple } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
 import { Simulated } from '../hostile/simulated.js';
@@ -144,6 +144,17 @@ describe('follow', () => {
       expect(await collect(other)).toBe(saved.timestamp);
       await mirror.sync(client, { protect });
       expect(mirror.copyReasons).toEqual(['start']);
+    }));
+
+  test('leaves its protection in place if it is given a timestamp in the future', () =>
+    withTxn(async ({ client }) => {
+      const [mirror, protect] = [new Mirror(range), { id: 'mirror' }];
+      await mirror.sync(client, { protect });
+      const held = async (): Promise<bigint[]> => (await client.admin.holds()).map(({ timestamp }) => timestamp);
+      const before = await held();
+      const after = 2n * (await client.pd.getTimestamp());
+      expect(await failure(mirror.follow(client, { protect, after }))).toBeInstanceOf(FutureTimestampError);
+      expect([before.length, await held()]).toEqual([1, before]);
     }));
 
   test('waits out an outage of PD at its start, and one of the stores in the middle of a copy', () =>

@@ -1,5 +1,5 @@
 import { nextKey } from '@tikv-client/codec';
-import { PdError, TikvError, TooLargeError, TxnAbortedByGcError } from '@tikv-client/errors';
+import { FutureTimestampError, PdError, TikvError, TooLargeError, TxnAbortedByGcError } from '@tikv-client/errors';
 import type { CallLimits } from '@tikv-client/runtime';
 import type { ChangeFeed } from '../api/change-feed.js';
 import type { FeedDeps, FeedScan } from '../api/feed-deps.js';
@@ -75,6 +75,8 @@ export class Follower<C> {
     const next = this.#next;
     const now = await this.#deps.getTimestamp(this.#limits());
     const after = typeof next === 'bigint' ? next : now;
+    // `watch` rejects this too, but by then the hold would have left the last valid position.
+    if (after > now) throw new FutureTimestampError(after, now);
     this.#exactFrom ??= now;
     const protection = await this.#protect(after);
     // The feed opens first, so that the old copy stays in use for as long as a feed cannot start.
