@@ -28,7 +28,8 @@ export interface FeedStateOptions {
 }
 
 export interface StoredBatch {
-  readonly changes: readonly StoredChange[];
+  /** The caller owns this array. */
+  readonly changes: StoredChange[];
   readonly timestamp: bigint;
 }
 

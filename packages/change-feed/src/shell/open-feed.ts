@@ -146,7 +146,9 @@ export class OpenFeed<C> implements ChangeFeed<unknown, unknown, C> {
     const stored = state.take(batchBytes);
     this.#puller.resumeIfDrained();
     if (stored === undefined || (stored.changes.length === 0 && !progress)) return undefined;
-    const changes = stored.changes.map(convert);
+    // Each stored change is dropped once it is converted, so that a large commit is not in memory twice.
+    const pending = stored.changes.reverse();
+    const changes = Array.from({ length: pending.length }, () => convert(pending.pop() as StoredChange));
     this.#timestamp = stored.timestamp;
     this.#deps.observer?.onBatch(changes.length);
     return { changes, timestamp: stored.timestamp, position: this.position };
