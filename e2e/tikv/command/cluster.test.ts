@@ -103,6 +103,7 @@ describe('watch', () => {
     await tikv('delete --prefix j/ --yes');
     const full = await tikv(`${watch} --buffer 128KiB --previous`);
     expect(full).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('a larger --buffer') });
+    expect(full.stderr).not.toContain('bufferBytes');
     for (const flags of ['--buffer 128KiB', '--buffer 128KiB --no-previous', '--buffer 1MiB --previous']) {
       expect((await tikv(`${watch} ${flags}`)).stdout.match(/\tdelete\t/g)).toHaveLength(20);
     }

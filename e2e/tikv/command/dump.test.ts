@@ -258,6 +258,16 @@ describe('restore', () => {
     },
   );
 
+  test("a restore to the dump's own emptied range says that feeds can have missed the deletions", async () => {
+    const { client, tikv, file } = await dumped(3);
+    await client.txn.deleteRange({ prefix: 'k/' });
+    const note = expect.stringContaining('change feeds have missed the deletions');
+    expect(await tikv(['restore', file])).toMatchObject({ code: 0, stderr: note });
+    expect(await tikv(['restore', file, '--overwrite'])).toMatchObject({ code: 0, stderr: '' });
+    const elsewhere = await setUp();
+    expect(await elsewhere.tikv(['restore', file])).toMatchObject({ code: 0, stderr: '' });
+  });
+
   test('a key that another client writes during the restore is kept', async () => {
     const { file } = await dumped(3);
     const { tikv } = await setUp();

@@ -37,6 +37,13 @@ export async function restore(context: Context, name: string, flags: RestoreFlag
   const { written, expired, expiredBytes } = target;
   const present = position.keys - written - expired;
   const place = placeOf(await context.connect());
+  const { clusterId, keyspace } = position.header!;
+  // The range was emptied since the dump. Nothing shows how, and a feed's position stays valid in the same keyspace.
+  if (flags.overwrite !== true && clusterId === place.clusterId && keyspace === place.keyspace) {
+    print.note(
+      'If deleteRange or unsafeDestroyRange emptied this range, change feeds have missed the deletions. Make their consumers copy it again',
+    );
+  }
   const outcome = [
     `Restored ${describeContents({ ...position, keys: position.keys - expired, bytes: position.bytes - expiredBytes })}`,
     ...(present > 0 ? [`${formatCount(present, 'key')} already present`] : []),

@@ -86,6 +86,8 @@ function explain(error: unknown, { buffer, previous }: WatchFlags): never {
 function warningsTo(print: Printer): Logger {
   const warn = (message: string, fields?: LogFields): void => {
     const cause = fields?.['error'];
+    // This error ends the command, which then explains it in terms of its flags.
+    if (cause instanceof TooLargeError) return;
     print.warn(cause instanceof Error ? `${message}: ${cause.message}` : message);
   };
   return { ...silentLogger, warn, error: warn };
