@@ -2,7 +2,7 @@
 export { isolationLevels } from './isolation/isolation-profiles.js';
 export { orderOf } from './orders/find-failing-order.js';
 export { compareOutput } from './paste/compare-output.js';
-export { describeReading } from './paste/describe-reading.js';
+export { describeReading, describeUnused } from './paste/describe-reading.js';
 export { inFile, readScheduleFile } from './paste/read-report.js';
 export type { ScheduleFile } from './paste/read-report.js';
 export { withOriginal } from './paste/to-schedule.js';

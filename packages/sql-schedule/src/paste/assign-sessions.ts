@@ -1,5 +1,5 @@
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
-import { isShortName, saysItWaits, stepIn, suggestsSwitch, trailingLabelIn } from './labels.js';
+import { hintsAtSession, isShortName, saysItWaits, stepIn, trailingLabelIn } from './labels.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
 import {
@@ -8,6 +8,7 @@ import {
   endsTransaction,
   fingerprint,
   isPreamble,
+  isTypicalSetup,
   opensTransaction,
   readsOnlyTables,
 } from './sql-shape.js';
@@ -17,6 +18,8 @@ export interface Assigned {
   readonly candidates: readonly Candidate[];
   readonly ignored: readonly Ignored[];
   readonly warnings: readonly Note[];
+  /** The lines of output and of remarks that no statement has among its `reported` results. */
+  readonly unread: readonly number[];
 }
 
 /** Gives each statement its session, its step number and the reporter's output. */
@@ -30,6 +33,14 @@ const howToName = 'name its session, as in /* t1 */ BEGIN; or with -- session 1 
 /** "The final state is:", "Finally, check the table". A further word, such as "expected" or a product, may change the meaning. */
 const finalResult =
   /^\W*(?:(?:the|check) )*(?:final(?:ly)?|afterwards|(?:in|at) the end)(?:[ ,]+(?:check|the|result|state|table|rows|data|is|are|has))*\W*$/i;
+
+const reasons = { comment: 'a comment', remark: 'a remark', prose: 'prose', shell: 'a shell command' };
+
+/** Any words behind a statement may be its result. A step number is not, but a bare number behind a query may be. */
+function mayBeResult(remark: string, sql: string): boolean {
+  const rest = remark.replace(/\bstep\W*\d+/i, '');
+  return /\p{L}/u.test(rest) || (/\d/.test(rest) && /^select\b/i.test(sql));
+}
 
 /** What an unlabelled statement belongs to. */
 type Scope =
@@ -45,6 +56,9 @@ class Assigner {
   readonly candidates: (Candidate & { readonly reported: Reported[] })[] = [];
   readonly ignored: Ignored[] = [];
   readonly warnings: Note[] = [];
+  readonly unread: number[] = [];
+  /** Each session's last statement, by its name in lower case. */
+  readonly #latest = new Map<string, Assigner['candidates'][number]>();
   /** Names such as `t1` that are tables in this report, and never start a transaction as a heading. */
   readonly #tableNames: ReadonlySet<string>;
   /** The first spelling of each name, by its lower case. */
@@ -53,6 +67,7 @@ class Assigner {
   #section: Section = 'steps';
   /** The line of the first section of results, or of the version, below the steps. */
   #endOfSteps: number | undefined;
+  #hasSteps = false;
   #block = 0;
   #headingsInBlock = 0;
   #isFenced = false;
@@ -66,7 +81,8 @@ class Assigner {
   readonly #inTransaction = new Set<string>();
   /** Whether a statement may have made one connection behave differently from another. */
   #hasConnectionState = false;
-  readonly #fingerprints = new Set<string>();
+  /** The fingerprints of the queries so far. */
+  readonly #queries = new Set<string>();
 
   constructor(tokens: readonly Token[]) {
     const names = new Set(
@@ -90,11 +106,7 @@ class Assigner {
         this.#step = token.step;
         return;
       case 'section':
-        if (
-          token.section !== 'steps' &&
-          this.candidates.some((one) => one.section === 'steps' && isSession(one.session))
-        )
-          this.#endOfSteps ??= token.line;
+        if (token.section !== 'steps' && this.#hasSteps) this.#endOfSteps ??= token.line;
         this.#section = token.section;
         this.#block++;
         this.#canTakeOutput = false;
@@ -120,6 +132,9 @@ class Assigner {
     this.#scope = { type: 'heading', session };
     this.#step = step ?? (this.#isBelowStatement() ? undefined : this.#step);
     this.#isBelowHeading = true;
+    // Among the results, output under a label may belong to any step of that session, unless one is waiting.
+    const isWaiting = this.#latest.get(session.toLowerCase())?.reported[0]?.type === 'waits';
+    this.#canTakeOutput = this.#section === 'steps' || isWaiting;
     if (this.#isFenced) this.#headingsInBlock++;
   }
 
@@ -139,21 +154,18 @@ class Assigner {
   }
 
   #text({ line, kind, text }: Token & { readonly type: 'text' }): void {
+    if (kind === 'skipped') return;
+    this.ignored.push({ line, until: line, reason: reasons[kind] });
+    if (kind === 'remark') return;
     this.#introduction.push(text);
-    this.ignored.push({
-      line,
-      until: line,
-      reason: kind === 'shell' ? 'a shell command' : kind === 'prose' ? 'prose' : 'a comment',
-    });
     if (kind !== 'comment' && !/^(?:\w+ )?(?:output|result|returns|got)s?(?: is)?:?$/i.test(text))
       this.#canTakeOutput = false;
     if (/\b(?:expect|should)/i.test(text)) this.#canTakeOutput = false;
-    const current = 'session' in this.#scope ? this.#scope.session : undefined;
     if (this.#scope.type === 'setup') {
       const isIntroduction = kind === 'comment' || /^#|:$/.test(text);
-      this.#scope = { type: 'setup', mention: isIntroduction && suggestsSwitch(text, undefined) ? line : undefined };
+      this.#scope = { type: 'setup', mention: isIntroduction && hintsAtSession(text) ? line : undefined };
     } else if (kind === 'shell' && !this.#isBelowHeading) this.#endScope(`line ${line} may open another connection`);
-    else if (suggestsSwitch(text, current)) this.#endScope(`line ${line} mentions another session`);
+    else if (hintsAtSession(text)) this.#endScope(`line ${line} mentions another session`);
   }
 
   #endScope(why: string): void {
@@ -173,7 +185,8 @@ class Assigner {
     // The remark at the end of a line describes the line's last statement.
     const previous = this.candidates.at(-1);
     if (result !== undefined && previous?.until === line && previous.session === session) previous.reported.pop();
-    this.candidates.push({
+    if (remarked === undefined && this.#section !== 'expected' && mayBeResult(remark, sql)) this.unread.push(until);
+    const candidate: Assigner['candidates'][number] = {
       line,
       until,
       session,
@@ -188,11 +201,14 @@ class Assigner {
         this.#endOfSteps === undefined || isResult(this.#section)
           ? doubt
           : `the steps end at line ${this.#endOfSteps}; move this statement above that line, or delete it`,
-    });
+    };
+    this.candidates.push(candidate);
+    this.#hasSteps ||= this.#section === 'steps' && isSession(session);
     this.#isBelowHeading = false;
     this.#canTakeOutput = true;
     this.#introduction = [];
-    this.#fingerprints.add(fingerprint(sql));
+    this.#latest.set(key, candidate);
+    if (/^select\b/i.test(sql)) this.#queries.add(fingerprint(sql));
     if (opensTransaction(sql)) this.#inTransaction.add(session);
     else if (endsTransaction(sql) && !/\bchain\b/i.test(sql)) this.#inTransaction.delete(session);
     this.#hasConnectionState ||= changesConnection(sql) || /^(?:set|use)\b/i.test(sql);
@@ -211,7 +227,7 @@ class Assigner {
         : this.#introduction.every((text) => finalResult.test(text));
     const isSameEverywhere = this.#inTransaction.size === 0 && !this.#hasConnectionState && readsOnlyTables(sql);
     // A query that equals an earlier step may only quote it.
-    if (this.#section !== 'steps' || !isInPlace || !isSameEverywhere || this.#fingerprints.has(fingerprint(sql)))
+    if (this.#section !== 'steps' || !isInPlace || !isSameEverywhere || this.#queries.has(fingerprint(sql)))
       return undefined;
     this.warnings.push({ line, text: `names no session; no transaction is open, so it runs in ${last.session}` });
     return last.session;
@@ -253,11 +269,7 @@ class Assigner {
       const session = this.#anySessionFor(statement);
       return session === undefined ? unknown(scope.why) : { session, remark, isNamed: false, doubt: undefined };
     }
-    if (
-      scope.type === 'setup' &&
-      scope.mention !== undefined &&
-      !/^(?:create|drop|use|insert|set)\b/i.test(statement.sql)
-    )
+    if (scope.type === 'setup' && scope.mention !== undefined && !isTypicalSetup(statement.sql))
       return unknown(`line ${scope.mention} mentions a session without naming it clearly`);
     if (scope.type === 'setup') return { session: 'setup', remark, isNamed: false, doubt: undefined };
     if (trailing?.form === 'remarked' && !/^(?:is )?(?:unblock|resum|return|continu)/i.test(trailing.remark))
@@ -280,17 +292,16 @@ class Assigner {
   }
 
   #output(reported: Reported, session: string | undefined): void {
-    const owner =
-      session === undefined
-        ? this.#canTakeOutput
-          ? this.candidates.at(-1)
-          : undefined
-        : this.candidates.findLast((one) => one.session.toLowerCase() === session.toLowerCase());
+    const heading = this.#isBelowHeading && this.#scope.type === 'heading' ? this.#scope.session : undefined;
+    const name = session ?? heading;
+    const last = name === undefined ? this.candidates.at(-1) : this.#latest.get(name.toLowerCase());
+    const owner = session !== undefined || this.#canTakeOutput ? last : undefined;
     const { line } = reported;
     if (this.#section === 'expected')
       this.ignored.push({ line, until: line, reason: 'output that the reporter expected' });
-    else if (owner === undefined || owner.reported.some(({ type }) => type !== 'waits' || reported.type === 'waits'))
+    else if (owner === undefined || owner.reported.some(({ type }) => type !== 'waits' || reported.type === 'waits')) {
       this.ignored.push({ line, until: line, reason: 'output that does not directly follow its statement' });
-    else owner.reported.push(reported);
+      this.unread.push(line);
+    } else owner.reported.push(reported);
   }
 }

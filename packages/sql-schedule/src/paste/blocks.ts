@@ -17,6 +17,7 @@ export function splitBlocks(paste: string): Block[] {
   const lines = paste.split(/\r?\n/).map((text, at) => ({ line: at + 1, text }));
   const outside = lines.some(({ text }) => opening.test(text.trim())) ? 'prose' : 'plain';
   const blocks: Block[] = [];
+  const lastClose = lines.findLastIndex(({ text }) => text.includes('-->'));
   let from = 0;
   for (let at = 0; at < lines.length; at++) {
     const text = lines[at]?.text.trim() ?? '';
@@ -24,9 +25,8 @@ export function splitBlocks(paste: string): Block[] {
     if (fence === null && !text.startsWith('<!--')) continue;
     blocks.push(...splitTables(lines.slice(from, at), outside, ''));
     if (fence === null) {
-      const end = findFrom(lines, at, (next) => next.includes('-->'));
       // An HTML comment that is never closed is a stray line, and must not hide the rest of the file.
-      const last = end === lines.length ? at : end;
+      const last = at > lastClose ? at : findFrom(lines, at, (next) => next.includes('-->'));
       blocks.push({ kind: 'html-comment', language: '', lines: lines.slice(at, last + 1) });
       at = last;
     } else {

@@ -2,7 +2,7 @@
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { prerequisiteIn } from './labels.js';
 import { isSession } from './model.js';
-import type { Note, Step, Token } from './model.js';
+import type { Candidate, Note, Step, Token } from './model.js';
 import {
   changesConnection,
   createdTable,
@@ -20,7 +20,6 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
   if (sessions.length === 0) return [];
   rejectOpenTransaction(setup);
   rejectAliases(sessions);
-  rejectSecondScenario(steps);
   rejectUnmetPrerequisite(sessions);
   rejectStepsInProse(steps, tokens);
   // With an invariant, the user can search for the order with --interleavings.
@@ -33,13 +32,18 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
 
 /** "Run these concurrently", about sessions that are listed one after the other, leaves their order open. */
 function checkConcurrency(steps: readonly Step[], tokens: readonly Token[]): Note[] {
+  if (steps.some(({ step }) => step !== undefined)) return [];
   const switches = steps.filter(({ session }, at) => at > 0 && session !== steps[at - 1]?.session);
   const second = switches[steps[0]?.session === 'init' ? 1 : 0];
   if (second === undefined || switches.length >= new Set(steps.map(({ session }) => session)).size) return [];
   const mention = tokens.find(
     (token) =>
       token.type === 'text' &&
-      /\b(?:run|execute|submit|start)\b.*\b(?:concurrent|simultaneous|in parallel|at the same time)/i.test(token.text),
+      token.kind !== 'remark' &&
+      token.kind !== 'skipped' &&
+      /\b(?:run|execute|submit|start)\b.*\b(?:concurrent|simultaneous|in parallel|at the same time)/i.test(
+        token.text.slice(0, 1000),
+      ),
   );
   if (mention === undefined) return [];
   const last = steps
@@ -57,6 +61,7 @@ function isolationInProse(steps: readonly Step[], tokens: readonly Token[]): Not
   const mention = tokens.find(
     (token) =>
       token.type === 'text' &&
+      token.kind !== 'skipped' &&
       (/\bread[ -](?:un)?committed\b|\bserializable\b/i.test(token.text) || /\bRC\b/.test(token.text)),
   );
   return mention === undefined || steps.some(({ sql }) => /isolation/i.test(sql))
@@ -92,26 +97,44 @@ function rejectAliases(steps: readonly Step[]): void {
   }
 }
 
-/** A second CREATE TABLE of a table of the setup starts another test, unless the table was dropped or renamed. */
-function rejectSecondScenario(steps: readonly Step[]): void {
+/**
+ * Rejects a CREATE TABLE that starts another test. Either the setup's table still exists, or a statement without a
+ * session's label creates one while two sessions have finished above it and two start below it.
+ */
+export function rejectSecondScenario(steps: readonly Candidate[]): void {
+  const isStep = ({ session }: Step): boolean => isSession(session) && session !== 'init';
+  const lastSession = steps.findLast(isStep)?.session;
+  const lastSwitch = steps.findLastIndex((one) => isStep(one) && one.session !== lastSession);
+  const above = new Set<string>();
+  const inTransaction = new Set<string>();
   const created = new Map<string, number>();
-  for (const { line, session, sql, reported } of steps) {
+  for (const [at, step] of steps.entries()) {
+    const { line, session, sql, reported, isNamed } = step;
+    if (isStep(step)) above.add(session);
+    if (opensTransaction(sql)) inTransaction.add(session);
+    else if (endsTransaction(sql)) inTransaction.delete(session);
+    const isBetweenTests = above.size > 1 && inTransaction.size === 0 && at < lastSwitch;
     if (/^(?:drop|rename|use|alter\b.*\brename)\b/i.test(sql)) created.clear();
     const table = /\bif\s+not\s+exists\b/i.test(sql) || sql.includes(' => ') ? undefined : createdTable(sql);
-    if (table === undefined) continue;
-    if (created.has(table) && !reported.some(({ type }) => type === 'error'))
+    if (table !== undefined && created.has(table) && !reported.some(({ type }) => type === 'error'))
       throw new ScheduleSyntaxError(
         line,
         `line ${created.get(table)} has already created ${table}; keep one scenario per file`,
       );
-    if (session === 'setup' || session === 'init') created.set(table, line);
+    if (isBetweenTests && createdTable(sql) !== undefined && !(isNamed && isStep(step)))
+      throw new ScheduleSyntaxError(
+        line,
+        "this looks like the setup of another scenario; keep one scenario per file, or put its session's label directly above this statement",
+      );
+    if (table !== undefined && (session === 'setup' || session === 'init')) created.set(table, line);
   }
 }
 
 function rejectUnmetPrerequisite(steps: readonly Step[]): void {
+  const starts = new Map(steps.map(({ session }, at) => [session.toLowerCase(), at] as const).toReversed());
   for (const [at, { line, remark }] of steps.entries()) {
     const name = /block|wait|return|resum/i.test(remark) ? undefined : prerequisiteIn(remark)?.toLowerCase();
-    if (name !== undefined && steps.findIndex(({ session }) => session.toLowerCase() === name) > at)
+    if (name !== undefined && (starts.get(name) ?? -1) > at)
       throw new ScheduleSyntaxError(
         line,
         `the comment puts this statement after ${name}, which starts below; move it, or number the steps`,
@@ -121,7 +144,7 @@ function rejectUnmetPrerequisite(steps: readonly Step[]): void {
 
 /** "Then run `commit` in session 1" is a step, and skipping it would change the test. */
 function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[]): void {
-  const keys = steps.map(({ sql }) => fingerprint(sql));
+  let keys: string | undefined;
   const start = Math.min(
     ...steps
       .filter(({ session }) => isSession(session))
@@ -134,12 +157,13 @@ function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[]): v
     if (token.type !== 'text' || token.kind !== 'prose' || !isInSteps) continue;
     const { line, text } = token;
     const next = tokens.slice(at + 1, at + 4).find(({ type }) => type === 'statement');
-    const nextKey = next?.type === 'statement' ? fingerprint(next.sql) : '';
+    const nextKey = next?.type === 'statement' ? fingerprint(next.sql.slice(0, 2000)) : '';
     const isMissing = [...text.matchAll(/(\b(?:run|execute|issue|do):? )?`([^`]+)`/gi)].some(([, order, code = '']) => {
       const key = fingerprint(code).replace(/;$/, '');
       if (sqlShape(code) !== 'whole' || isPlainRead(code) || code.includes('...') || nextKey.startsWith(key))
         return false;
-      const isKnown = keys.some((one) => one.startsWith(key));
+      keys ??= [...new Set(steps.map(({ sql }) => `\n${fingerprint(sql.slice(0, 2000))}`))].join('');
+      const isKnown = keys.includes(`\n${key}`);
       return line > start ? order !== undefined || !isKnown : !isKnown && (order !== undefined || /;$|[(=]/.test(code));
     });
     const isOrder =
@@ -154,7 +178,7 @@ function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[]): v
     if (isMissing || isOrder || isAssignment)
       throw new ScheduleSyntaxError(
         line,
-        'this sentence seems to contain a step; write the statement on its own line with its session, or delete the sentence',
+        'this sentence seems to contain a step; write the statement on its own line with its session, or put "-- remark:" in front of the sentence',
       );
   }
 }

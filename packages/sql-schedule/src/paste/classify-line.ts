@@ -1,12 +1,13 @@
 import { hideQuoted } from '../syntax/quoted-text.js';
 import { headingIn, isColumnHeader, saysItWaits, splitPrefix, stepIn, wordHeadingIn } from './labels.js';
 import type { Heading, Prefix } from './labels.js';
+import { remarkMarker } from './mentions.js';
 import type { Section } from './model.js';
 import { hasTerminator, sqlShape, startsSql } from './sql-shape.js';
 
 /** What a line is, judged without its neighbours. */
 export type LineClass =
-  | { readonly type: 'blank' | 'comment' | 'prose' | 'shell' | 'columns' | 'unknown' }
+  | { readonly type: 'blank' | 'comment' | 'remark' | 'prose' | 'shell' | 'columns' | 'unknown' }
   | ({ readonly type: 'sql' } & Prefix)
   | ({ readonly type: 'heading' } & Heading)
   | { readonly type: 'word'; readonly word: string }
@@ -32,6 +33,7 @@ const caption = /^(?:(?:[a-z-]+ ){0,3}(?:test ?case|scenario|example)(?: \d+)?|c
  */
 export function classifyLine(text: string, isProse: boolean): LineClass {
   if (/^(?:[-=*_~#\s]*|->\s*;?|;|\.{3}|…|<\/?\w+>)$/.test(text)) return { type: 'blank' };
+  if (text.startsWith(remarkMarker)) return { type: 'remark' };
   if (isColumnHeader(text)) return { type: 'columns' };
   const prefix = splitPrefix(text);
   const rest = withoutCodeSpan(prefix.rest);
@@ -44,11 +46,11 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
     return { type: 'heading', session: prefix.label, step: prefix.step };
   if (prefix.label !== undefined && rest !== '' && !isComment && !isProse)
     return { type: saysItWaits(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
-  if (prefix.label !== undefined && rest === '') return { type: 'heading', session: prefix.label, step: prefix.step };
   const heading = headingIn(text, isComment);
-  // "Session 1: it hangs" describes a session, and does not introduce its statements.
-  if (heading !== undefined && (isComment || prefix.label === undefined || rest.endsWith(':')))
-    return { type: 'heading', ...heading };
+  // `/* session 2, then come back */` would be a label in front of a statement, but is not one on its own.
+  if (prefix.label !== undefined && rest === '' && (!isComment || /^\/\* *\w+ *\*\/$/.test(text)))
+    return { type: 'heading', session: prefix.label, step: prefix.step };
+  if (heading !== undefined) return { type: 'heading', ...heading };
   const section = sectionIn(text, isProse);
   if (section !== undefined) return { type: 'section', section };
   const step = /^\W*step/i.test(text) ? stepIn(text) : undefined;

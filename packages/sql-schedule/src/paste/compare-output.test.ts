@@ -44,3 +44,34 @@ test('a reproduced report lists the queries that it shows no output for', () => 
     '  line 3 of the report shows no output, so it was not compared',
   ]);
 });
+
+const deleted = 'a> delete from t;\nQuery OK, 1 row affected';
+
+test.each([
+  ['a remark', `${deleted}\na> select 1; -- gives 11, which is the bug`, 3],
+  ['a bare number', `${deleted}\na> select 1; -- 11`, 3],
+  ['a comment', `${deleted}\na> select 1;\n-- returns 11`, 4],
+  ['prose', `${deleted}\na> select 1;\nThe value is 11 here.`, 4],
+  ['a shortened grid', `${deleted}\na> select 1;\n${grid('| 1 | 1 |')}\n90 rows in set`, 4],
+  ['output without a statement', `${deleted}\nERROR 1213 (40001): Deadlock\na> select 1;`, 3],
+  ['an error in the description', `It fails with error 1213.\n${deleted}\na> select 1;`, 1],
+  ['a repetition with other output', `${deleted}\na> select 1;\n## Actual\n${deleted.replace('1', '2')}`, 6],
+])('a result in %s is named as not compared', (_, paste, line) => {
+  const recorded = parseSchedule('a: delete from t => 1 changed\na: select 1 => 12');
+  expect(compareOutput(readPaste(paste), recorded, true).slice(0, 2)).toEqual([
+    expect.stringMatching(/^Partly compared: this server agrees with the report in 1 of 1 result, but/),
+    expect.stringContaining(`line ${line} of the report was not compared: `),
+  ]);
+});
+
+test("output under a label is the result of that session's last statement", () => {
+  const paste =
+    '-- session 2\ndelete from t; -- blocks\n-- session 1\ncommit;\n-- session 2\nERROR 1213 (40001): Deadlock';
+  expect(readPaste(paste).steps.map(({ reported }) => reported)).toEqual([
+    [
+      { type: 'waits', line: 2 },
+      { type: 'error', code: 1213, line: 6 },
+    ],
+    [],
+  ]);
+});

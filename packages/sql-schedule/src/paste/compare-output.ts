@@ -27,7 +27,7 @@ export function describeReported(result: ReportedResult): string {
  *
  * @param isComplete Whether the run reached the end. If not, a statement without a result may not have run.
  */
-export function compareOutput({ steps }: Reading, recorded: Schedule, isComplete: boolean): string[] {
+export function compareOutput({ steps, uncompared }: Reading, recorded: Schedule, isComplete: boolean): string[] {
   const differences: string[] = [];
   let compared = 0;
   const results = resultsOf(recorded);
@@ -55,17 +55,19 @@ export function compareOutput({ steps }: Reading, recorded: Schedule, isComplete
       ...differences,
     ];
   if (!isComplete) return [`Not compared: the run stopped early, after ${count} that the report also has.`];
-  // The bug may be in a result that the report gives only in words.
-  const unseen = statements.filter(({ sql, reported }) => isPlainRead(sql) && reported.length === 0);
-  const caveat =
-    compared === 0
-      ? []
-      : unseen.map(({ line }) => `  line ${line} of the report shows no output, so it was not compared`);
+  const unread = uncompared.map(({ line, text }) => `  line ${line} of the report was not compared: ${text}`);
+  if (compared === 0) return ['Not compared: the report has no client output that belongs to a step.', ...unread];
+  const unreadLines = new Set(uncompared.map(({ line }) => line));
+  const agreement = `this server agrees with the report in ${compared} of ${count}`;
   return [
-    compared === 0
-      ? 'Not compared: the report has no client output that belongs to a step.'
-      : `Reproduced: this server agrees with the report in ${compared} of ${count}.`,
-    ...caveat,
+    unread.length === 0
+      ? `Reproduced: ${agreement}.`
+      : `Partly compared: ${agreement}, but the report may state more. Check these lines yourself.`,
+    ...unread,
+    ...statements
+      .filter(({ sql, reported }) => isPlainRead(sql) && reported.length === 0)
+      .filter(({ until }) => !unreadLines.has(until))
+      .map(({ line }) => `  line ${line} of the report shows no output, so it was not compared`),
   ];
 }
 

@@ -7,10 +7,6 @@ import type { Reading } from './model.js';
 /** The lines of a dry run: what would run, in which order, and what a paste has besides. */
 export function describeReading(schedule: Schedule, reading: Reading | undefined): string[] {
   const steps = reading?.steps.filter(({ session }) => isSession(session)) ?? [];
-  const part = (title: string, lines: readonly string[]): string[] =>
-    lines.length === 0 ? [] : [`${title}:`, ...lines];
-  const at = (line: number, text: string, until = line): string =>
-    `  ${(until > line ? `lines ${line}-${until}` : `line ${line}`).padEnd(12)} ${text}`;
   const describe = ({ number, text, variants }: Omit<Schedule['setup'][number], 'sql'>): string => {
     const expected = variants.find(({ when }) => when.length === 0)?.expected;
     return at(number, expected === undefined ? text : `${text} => ${describeExpectations(expected)}`);
@@ -29,4 +25,20 @@ export function describeReading(schedule: Schedule, reading: Reading | undefined
     ...part('Ignored', reading?.ignored.map(({ line, until, reason }) => at(line, reason, until)) ?? []),
     ...part('Warnings', reading?.warnings.map(({ line, text }) => at(line, text)) ?? []),
   ];
+}
+
+/** The lines between a paste's first and last step that were not used, under a title. Empty if there are none. */
+export function describeUnused({ unused }: Reading): string[] {
+  return part(
+    'Lines between the steps that were not used',
+    unused.map(({ line, until, reason }) => at(line, reason, until)),
+  );
+}
+
+function part(title: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [`${title}:`, ...lines];
+}
+
+function at(line: number, text: string, until = line): string {
+  return `  ${(until > line ? `lines ${line}-${until}` : `line ${line}`).padEnd(12)} ${text}`;
 }

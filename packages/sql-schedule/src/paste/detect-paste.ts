@@ -39,12 +39,19 @@ export function isMisreadAsSchedule(text: string, schedule: Schedule): boolean {
     if (head.startsWith('/*') || severalStatements.test(hideQuoted(entry.sql))) return true;
     if (sqlShape(entry.sql) === 'none' && isSentence(head)) return true;
     let sql = splitComment(splitPrefix(head).rest)[0];
+    const depthOf = (code: string): number => code.split('(').length - code.split(')').length;
+    let depth = depthOf(sql);
+    let isInBody = /^create\b.*\bbegin\b/i.test(sql);
     // The schedule syntax joins an unlabelled line to the statement above it.
     return below.some((line) => {
       const { type } = classifyLine(line, false);
-      const isNested = sql.split('(').length > sql.split(')').length || /^create\b.*\bbegin\b/i.test(sql);
+      const isNested = depth > 0 || isInBody;
       const isNew = sql !== '' && !isNested && (type === 'sql' ? !continuesStatement(sql, line) : type === 'heading');
-      sql = `${sql} ${splitComment(line)[0]}`.trim();
+      const [code] = splitComment(line);
+      sql = `${sql} ${code}`.trim();
+      depth += depthOf(code);
+      isInBody ||= /^create\b/i.test(sql) && /\bbegin\b/i.test(code);
+      if (sql.length > 1100) sql = `${sql.slice(0, 1000)} ${sql.slice(-99)}`;
       return isNew || (type === 'prose' && /[.:!?]$/.test(line));
     });
   });

@@ -1,35 +1,47 @@
 // Reports often show their statements twice: once as steps, and again with output.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { describeReported } from './compare-output.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Step } from './model.js';
 import { createdTable, endsTransaction, fingerprint, isPlainRead, isVersionQuery } from './sql-shape.js';
 
-type Keyed = Candidate & { readonly key: string };
+export interface Unique {
+  readonly steps: readonly Candidate[];
+  readonly ignored: readonly Ignored[];
+  /** The lines of output that was dropped with its statement, and that no step has too. */
+  readonly unread: readonly number[];
+}
 
-/** Keeps each step once, with the output of its repetition. Rejects a remaining statement that has no session. */
-export function dropRepetitions(candidates: readonly Candidate[]): { steps: Step[]; ignored: Ignored[] } {
+/** Keeps each step once, with the output of its repetition. The steps end with the first one that has a `doubt`. */
+export function dropRepetitions(candidates: readonly Candidate[]): Unique {
   // Some templates ask for the results before the steps.
   const hasSteps = candidates.some(({ section, session }) => !isResult(section) && isSession(session));
   const stepsFirst = candidates.toSorted((a, b) => Number(isResult(a.section)) - Number(isResult(b.section)));
-  const all = (hasSteps ? stepsFirst : candidates).map((one): Keyed => ({ ...one, key: fingerprint(one.sql) }));
-  const kept: Keyed[] = [];
+  const all = hasSteps ? stepsFirst : candidates;
+  const kept: Candidate[] = [];
   const ignored: Ignored[] = [];
-  const ignore = ({ line, until }: Step, reason: string): void => void ignored.push({ line, until, reason });
-  const merge = (repeated: readonly Keyed[], places: readonly number[]): void => {
+  const unread: number[] = [];
+  const ignore = ({ line, until, sql, reported }: Step, reason: string, known: Step['reported'] = []): void => {
+    ignored.push({ line, until, reason });
+    const texts = known.map(describeReported);
+    for (const one of isVersionQuery(sql) ? [] : reported)
+      if (!texts.includes(describeReported(one))) unread.push(one.line);
+  };
+  const merge = (repeated: readonly Candidate[], places: readonly number[]): void => {
     for (const [at, again] of repeated.entries()) {
       const place = places[at] ?? 0;
-      const first = kept[place] as Keyed;
+      const first = kept[place] as Candidate;
       const hasResult = first.reported.some(({ type }) => type !== 'waits');
       if (!hasResult && again.reported.length > 0) {
         const waited = again.reported.some(({ type }) => type === 'waits') ? [] : first.reported;
         kept[place] = { ...first, reported: [...waited, ...again.reported] };
       }
-      ignore(again, `repeats line ${first.line}`);
+      ignore(again, `repeats line ${first.line}`, kept[place]?.reported);
     }
   };
   let firstSession = -1;
   for (let at = 0; at < all.length;) {
-    const next = all[at] as Keyed;
+    const next = all[at] as Candidate;
     const whole = firstSession < 0 ? undefined : wholeRepetition(kept, firstSession, all, at);
     if (whole !== undefined) {
       merge(all.slice(at, at + whole.length), whole);
@@ -38,8 +50,9 @@ export function dropRepetitions(candidates: readonly Candidate[]): { steps: Step
       ignore(next, 'a query for the version');
       at++;
     } else if (firstSession >= 0 && hasSteps && isResult(next.section)) {
-      const end = all.findIndex(({ block }, place) => place > at && block !== next.block);
-      const excerpt = all.slice(at, end < 0 ? undefined : end);
+      let end = at;
+      while (all[end]?.block === next.block) end++;
+      const excerpt = all.slice(at, end);
       const places = placesOf(excerpt, kept);
       if (Array.isArray(places)) merge(excerpt, places);
       else if (places === 'ambiguous') for (const one of excerpt) ignore(one, 'quotes a step, but it is unclear which');
@@ -52,7 +65,7 @@ export function dropRepetitions(candidates: readonly Candidate[]): { steps: Step
         }
       at += excerpt.length;
     } else {
-      if (next.doubt !== undefined) throw new ScheduleSyntaxError(next.line, next.doubt);
+      if (next.doubt !== undefined) return { steps: [...kept, next], ignored, unread };
       const waiting = placeOfWaiting(kept, next);
       if (waiting >= 0) {
         merge([next], [waiting]);
@@ -64,29 +77,43 @@ export function dropRepetitions(candidates: readonly Candidate[]): { steps: Step
       at++;
     }
   }
-  return { steps: kept, ignored };
+  return { steps: kept, ignored, unread };
 }
 
-function isSame(first: Keyed, again: Keyed | undefined): boolean {
-  return first.key === again?.key && (!again.isNamed || !isSession(first.session) || first.session === again.session);
+const keys = new WeakMap<Step, string>();
+
+/** The fingerprint of a step. It is computed on demand, because most of a long setup is never compared. */
+function keyOf(step: Step): string {
+  const key = keys.get(step) ?? fingerprint(step.sql);
+  keys.set(step, key);
+  return key;
+}
+
+function isSame(first: Candidate, again: Candidate | undefined): boolean {
+  return (
+    again !== undefined &&
+    keyOf(first) === keyOf(again) &&
+    (!again.isNamed || !isSession(first.session) || first.session === again.session)
+  );
 }
 
 /** The places in `kept` of the statements from `all[at]` on, if they repeat everything, with or without the setup. */
 function wholeRepetition(
-  kept: readonly Keyed[],
+  kept: readonly Candidate[],
   firstSession: number,
-  all: readonly Keyed[],
+  all: readonly Candidate[],
   at: number,
 ): number[] | undefined {
-  const next = all[at] as Keyed;
+  const next = all[at] as Candidate;
   for (const from of new Set([0, firstSession])) {
-    if (!isSame(kept[from] as Keyed, next) || all.length - at < kept.length - from) continue;
+    if (!isSame(kept[from] as Candidate, next) || all.length - at < kept.length - from) continue;
+    const isNewBlock = next.block !== kept.at(-1)?.block;
+    if (!isSame(kept.at(-1) as Candidate, all[at + kept.length - from - 1])) continue;
     const original = kept.slice(from);
     if (!original.every((one, place) => isSame(one, all[at + place]))) continue;
     const again = all.slice(at, at + original.length);
     const hasOutput = (steps: readonly Step[]): boolean =>
       steps.some(({ reported }) => reported.some(({ type }) => type !== 'waits'));
-    const isNewBlock = next.block !== kept.at(-1)?.block;
     if (
       original.some(({ sql }) => createdTable(sql) !== undefined) ||
       (isNewBlock && next.section !== 'steps' && original.length > 1) ||
@@ -103,18 +130,23 @@ function wholeRepetition(
 }
 
 /** A terminal is often copied twice around a statement that waits: first without its output, and later with it. */
-function placeOfWaiting(kept: readonly Keyed[], next: Keyed): number {
+function placeOfWaiting(kept: readonly Candidate[], next: Candidate): number {
   if (!next.reported.some(({ type }) => type !== 'waits') || isPlainRead(next.sql)) return -1;
   const place = kept.findLastIndex(({ session }) => session === next.session);
   const first = kept[place];
-  if (first?.key !== next.key || place === kept.length - 1 || first.reported.some(({ type }) => type !== 'waits'))
+  if (
+    first === undefined ||
+    keyOf(first) !== keyOf(next) ||
+    place === kept.length - 1 ||
+    first.reported.some(({ type }) => type !== 'waits')
+  )
     return -1;
-  const before = kept.slice(0, place).findLast(({ session }) => session === next.session) ?? kept[place - 1];
+  const before = kept.findLast(({ session }, at) => at < place && session === next.session) ?? kept[place - 1];
   return first.reported.length > 0 || (before?.reported.length ?? 0) > 0 ? place : -1;
 }
 
 /** The places of the steps that an excerpt quotes, in order. Undefined if it has a statement that is not a step. */
-function placesOf(excerpt: readonly Keyed[], kept: readonly Keyed[]): number[] | 'ambiguous' | undefined {
+function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): number[] | 'ambiguous' | undefined {
   let place = -1;
   const earliest = excerpt.map((one) => (place = kept.findIndex((step, at) => at > place && isSame(step, one))));
   if (earliest.includes(-1)) return undefined;
@@ -130,8 +162,8 @@ function placesOf(excerpt: readonly Keyed[], kept: readonly Keyed[]): number[] |
   return isFinal || !excerpt.every(({ sql }) => isPlainRead(sql)) ? earliest : 'ambiguous';
 }
 
-function differsFromSteps(excerpt: readonly Keyed[], kept: readonly Keyed[]): ScheduleSyntaxError {
-  const stranger = excerpt.find((one) => !kept.some((step) => isSame(step, one))) ?? (excerpt[0] as Keyed);
+function differsFromSteps(excerpt: readonly Candidate[], kept: readonly Candidate[]): ScheduleSyntaxError {
+  const stranger = excerpt.find((one) => !kept.some((step) => isSame(step, one))) ?? (excerpt[0] as Candidate);
   return new ScheduleSyntaxError(
     stranger.line,
     'the statements in this section of results differ from the steps above; delete them, or move them to the steps',

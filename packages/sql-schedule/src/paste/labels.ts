@@ -1,13 +1,16 @@
 // The ways in which reports name a session or number a step.
 import { hasTerminator, startsSql } from './sql-shape.js';
 
-const noun = '(?:session|sess|client|conn(?:ection)?|terminal|window|thread|tx|txn|trx|trans?|transaction|会话|事务)';
+/** The words for a session, as a pattern. */
+export const noun =
+  '(?:session|sess|client|conn(?:ection)?|terminal|window|thread|tx|txn|trx|trans?|transaction|会话|事务)';
 /** `Session 1`, `txn2`, `client B`. A letter needs a separator, or `sessions` would be a name. */
 const longName = String.raw`${noun}(?:[ _#-]*\d+|[ _-]+[a-z])(?![\w'])`;
 /** `T1`, `s2`, `con1`. A table can have such a name too. */
 const shortName = String.raw`(?:t|s|c|con)\d{1,2}(?![\w'])`;
 const ordinals = ['first', 'second', 'third', 'fourth'];
-const ordinalName = String.raw`(?:\d(?:st|nd|rd|th)|${ordinals.join('|')}) (?:session|connection|terminal|client)\b`;
+/** `second session`, as a pattern. */
+export const ordinalName = String.raw`(?:\d(?:st|nd|rd|th)|${ordinals.join('|')}) (?:session|connection|terminal|client)\b`;
 const anyName = String.raw`(?:${longName}|${shortName}|${ordinalName}|(?:session|client|conn|txn|tx)[a-fx-z]\b)`;
 
 /** Words that introduce a part of a report, or follow "session" and "transaction" in a sentence. */
@@ -80,6 +83,7 @@ export function splitPrefix(text: string): Prefix {
     const named = labelForms.map((form) => form.exec(rest)).find((found) => found !== null);
     const name = named?.groups?.['name'] ?? '';
     const prompt = clientPrompt.exec(rest);
+    if (named === undefined && prompt === null) break;
     if (prompt !== null && !wholeName.test(name)) {
       hasPrompt = true;
       rest = rest.slice(prompt[0].length);
@@ -101,56 +105,64 @@ function isLabel(name: string, written: string, rest: string): boolean {
   return !introducesCode.test(name) && (startsSql(rest) || clientPrompt.test(rest) || /^\[[a-z ]+\]/.test(rest));
 }
 
-const leadIn =
-  '(?:(?:and|then|now|next|finally|first|meanwhile|afterwards|back|again|in|on|from|at|to|the|a|new|switch|go|open|start|using|use|run|execute|this|following)[ ,]+)*';
-const plainHeading = new RegExp(
-  String.raw`^${leadIn}(${anyName})(?:[ ,]+(?:again|run|runs|execute|executes|continues|continued|do|does|this|the|following))*\s*(?:$|[,:：.(-](.*))`,
+const leadIn = '(?:(?:and|then|now|next|finally|first|meanwhile|afterwards|back|again)[ ,]+)*';
+/** `Then, back in the`, `Run this on`. Without a preposition, as in "now run session 2", the line is an instruction. */
+const place = `(?:${leadIn}(?:(?=.*:$)(?:run|execute) (?:this |the following )?)?(?:in|on|from|using|back to) )?(?:the |a new |new )?`;
+const runsThis = ',? (?:runs?|executes?|continues|do|does)(?: this| the following)?(?=:)';
+const wholeLabel = new RegExp(
+  String.raw`^${place}(${anyName})(?: again| continued)?(?: ?\(([^()]*)\))?(?:[ ,:.-]+step[ #]*\d+)?(?:${runsThis})? ?[:：.]?$`,
   'i',
 );
 const namedByWord = new RegExp(String.raw`^(${noun})[ _-]+(\w+) ?:?$`, 'i');
-const sessionAsSubject = new RegExp(String.raw`^${leadIn}(${longName}|${ordinalName})`, 'i');
-const sessionAsPlace = new RegExp(String.raw`\b(?:in|on|from|using) (?:the )?(${longName}|${ordinalName})`, 'i');
-const anyMention = new RegExp(String.raw`(?<![\w.])${anyName}`, 'gi');
+/** One clause with the session as its subject or its place: "Session 2 locks the row", "Read the row from session 2". */
+const oneClause = new RegExp(
+  String.raw`^${leadIn}(?:(?:in |on )?(?:the )?(${longName}|${ordinalName}),?(?: then| now)? ([\w ]+)|([\w ]+) (?:in|on|from|using) (?:the )?(${longName}|${ordinalName})):?$`,
+  'i',
+);
+const anyMention = new RegExp(String.raw`(?<![\w.])(?:${longName}|${ordinalName})`, 'i');
 const unnamedSession =
   /\b(?:another|other|new|separate|different|second|both|each|either|one) (?:\w+ )?(?:session|connection|terminal|client|window|shell|one)s?\b|另一个|另外/i;
-/** Verbs that report what happened to a session, which does not say who runs the next statement. */
+/** Words that start another clause or report what happened to a session, which does not say who runs the block below. */
 const outcome =
-  /\b(?:is|was|gets|got|should|will|would|still|while|after|before|until|when|once|blocks|blocked|unblock\w*|waits|waiting|hangs|resume\w*|return\w*|sees?|fails|holds|has)\b/i;
+  /\b(?:and|then|so|but|not|is|was|gets|got|should|will|would|still|while|after|before|until|when|once|blocks|blocked|unblock\w*|waits?|waiting|hangs|resume\w*|return\w*|sees?|fails|holds|has)\b/i;
 
-function undecorated(text: string): string {
+/** A line without its comment marker, Markdown emphasis, rules and list marker. */
+export function undecorated(text: string): { readonly step: number | undefined; readonly rest: string } {
   const bare = text.replaceAll(/\*\*|__|`/g, '').replace(/^[\s#/*=>~-]+/, '');
   let end = bare.length;
   while (end > 0 && /[\s#/*=~-]/.test(bare.charAt(end - 1))) end--;
-  return bare.slice(0, end).replace(/^[[(]([^\])]*)[\])]:?$/, '$1');
+  return splitListMarker(bare.slice(0, end).replace(/^[[(]([^\])]*)[\])]:?$/, '$1'));
 }
 
 export interface Heading {
   readonly session: string;
   readonly step: number | undefined;
+  /** Whether the line could also be an ordinary comment, as `-- session alice` and `-- connection lost` could. */
+  readonly mayBeComment?: boolean;
 }
 
-/** The session that a comment or a line of prose names for the statements below it. */
+/** The session that a line names for the statements below it, if the whole line is a label. */
 export function headingIn(text: string, isComment: boolean): Heading | undefined {
   if (text.length > 300) return undefined;
-  const marker = splitListMarker(undecorated(text));
+  const marker = undecorated(text);
   const { rest } = marker;
   const step = marker.step ?? stepIn(rest);
-  const [, name, remark = ''] = plainHeading.exec(rest) ?? [];
-  if (name !== undefined) {
-    const elsewhere = sessionAsPlace.exec(remark)?.[1];
-    const isRedirected =
-      !/\b(?:block|wait)/i.test(remark) &&
-      (elsewhere !== undefined || (unnamedSession.test(remark) && !remark.endsWith(')')));
-    return isRedirected || /^\s*(?:session|and\b)/i.test(remark) ? undefined : { session: sessionName(name), step };
-  }
+  const [, name, aside = ''] = wholeLabel.exec(rest) ?? [];
+  if (name !== undefined) return anyMention.test(aside) ? undefined : { session: sessionName(name), step };
   const [, kind, word] = namedByWord.exec(rest) ?? [];
-  if (word !== undefined && (isComment || rest.endsWith(':')) && !notNames.test(word))
-    return { session: sessionName(`${kind}${word}`), step };
-  // A sentence that introduces code: "Session 2 then locks the same row:".
-  const actor = (sessionAsSubject.exec(rest) ?? sessionAsPlace.exec(rest))?.[1];
-  const isOnlyMention = [...rest.matchAll(anyMention)].filter(([found]) => !isShortName(found)).length === 1;
-  if (actor === undefined || !isOnlyMention || outcome.test(rest) || unnamedSession.test(rest)) return undefined;
-  return rest.endsWith(':') || /^#{2,} /.test(text) ? { session: sessionName(actor), step } : undefined;
+  if (word === undefined || notNames.test(word) || !(isComment || rest.endsWith(':'))) return undefined;
+  return { session: sessionName(`${kind}${word}`), step, mayBeComment: !rest.endsWith(':') };
+}
+
+/** The session in the caption of a code block: "Session 2 then locks the same row:". */
+export function captionIn(text: string): Heading | undefined {
+  if (text.length > 300 || !/^#{2,} |:\**$/.test(text)) return undefined;
+  const { rest, step } = undecorated(text);
+  const [, subject, predicate, action, location] = oneClause.exec(rest) ?? [];
+  const [name, words = ''] = [subject ?? location, predicate ?? action];
+  if (name === undefined || anyMention.test(words) || outcome.test(words) || unnamedSession.test(words))
+    return undefined;
+  return { session: sessionName(name), step: step ?? stepIn(rest) };
 }
 
 /** A word and a colon alone on a line, such as `alice:`, or a word alone in a block comment. */
@@ -159,24 +171,9 @@ export function wordHeadingIn(text: string): string | undefined {
   return word === undefined || notNames.test(word) ? undefined : word;
 }
 
-/** Whether a text could mean that another session than `current` runs the statements below it. */
-export function suggestsSwitch(text: string, current: string | undefined): boolean {
-  const rest = splitListMarker(undecorated(text.slice(0, 1000))).rest;
-  if (
-    unnamedSession.test(rest) ||
-    /^[A-Z]:?$/.test(rest) ||
-    (namedByWord.test(rest) && !/ (?:start|end|begin|commit)s?$/i.test(rest))
-  )
-    return true;
-  return [...rest.matchAll(anyMention)].some(({ 0: name, index }) => {
-    const before = rest.slice(0, index);
-    const isObject = /\b(?:by|for|blocks?|unblocks?|than|with|of|until|(?:blocks?|blocked|waits?|waiting) on) $/i.test(
-      before,
-    );
-    // In the middle of a sentence, `t1` is far more often a table.
-    const isTable = isShortName(name) && name.startsWith('t') && !/^(?:\w+ )?(?:in |on )?$/.test(before);
-    return !isObject && !isTable && sessionName(name).toLowerCase() !== current?.toLowerCase();
-  });
+/** Whether a text speaks of a session without naming it: "in another terminal". */
+export function hintsAtSession(text: string): boolean {
+  return unnamedSession.test(text);
 }
 
 const trailingName = new RegExp(

@@ -21,9 +21,13 @@ export type ReportedResult =
 
 export type Reported = ReportedResult & { readonly line: number };
 
-export interface Ignored {
+/** A range of lines, including both ends. */
+export interface Span {
   readonly line: number;
   readonly until: number;
+}
+
+export interface Ignored extends Span {
   readonly reason: string;
 }
 
@@ -46,15 +50,25 @@ export interface Statement {
 export type Token = { readonly line: number } & (
   | ({ readonly type: 'statement' } & Statement)
   /** Names the session of the statements below it. */
-  | { readonly type: 'heading'; readonly session: string; readonly step?: number | undefined }
+  | {
+      readonly type: 'heading';
+      readonly session: string;
+      readonly step?: number | undefined;
+      readonly mayBeComment?: boolean;
+    }
   | { readonly type: 'step'; readonly step: number }
   | { readonly type: 'section'; readonly section: Section }
   /** A fenced block or a table starts or ends. */
   | { readonly type: 'boundary'; readonly kind: 'open' | 'close' | 'table' }
-  | { readonly type: 'text'; readonly kind: 'comment' | 'prose' | 'shell'; readonly text: string }
+  /** A `remark` is marked as one, or follows a statement. The lines of `skipped` text are not copied into the schedule. */
+  | {
+      readonly type: 'text';
+      readonly kind: 'comment' | 'prose' | 'shell' | 'remark' | 'skipped';
+      readonly text: string;
+    }
   /** Belongs to the last statement of `session`, or else to the last statement. */
   | { readonly type: 'output'; readonly result: ReportedResult; readonly session?: string | undefined }
-  | ({ readonly type: 'ignored' } & Ignored)
+  | ({ readonly type: 'ignored'; readonly mayBeResult?: boolean } & Ignored)
 );
 
 /** A statement with its session. */
@@ -93,6 +107,10 @@ export interface Reading {
   /** Comments and prose, which become comments of the schedule. */
   readonly comments: readonly Note[];
   readonly ignored: readonly Ignored[];
+  /** The ignored lines between the first and the last step, each with the reason and the start of its text. */
+  readonly unused: readonly Ignored[];
+  /** The lines that may state a result, but are not among the steps' `reported` results. */
+  readonly uncompared: readonly Note[];
   /** Rules that were applied and that the user should check. */
   readonly warnings: readonly Note[];
 }

@@ -1,5 +1,6 @@
 // The commands of mysqltest, the test language of MySQL and MariaDB.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { startsSql } from './sql-shape.js';
 
 export type Directive =
   /** `connect` and `connection`: the statements below run on this connection. */
@@ -9,7 +10,7 @@ export type Directive =
   | { readonly type: 'sql'; readonly sql: string }
   | { readonly type: 'error'; readonly code: number }
   | { readonly type: 'delimiter'; readonly delimiter: string }
-  | { readonly type: 'ignored'; readonly reason: string };
+  | { readonly type: 'ignored'; readonly reason: string; readonly mayBeResult?: boolean };
 
 const errorCodes: Readonly<Record<string, number>> = {
   ER_CHECKREAD: 1020,
@@ -44,8 +45,15 @@ export function directiveIn(text: string, line: number): Directive | undefined {
       `the mysqltest command "${text}" is not supported; write plain SQL or delete it`,
     );
   };
-  // With a space after the dashes, the line may be an English comment.
+  // With a space after the dashes, the line may be an English comment. Without dashes, it may be a sentence.
   const isSpaced = dashes !== undefined && dashes !== '--';
+  const hasCommandArgument =
+    /^(?:$|[($\d]|\S+\.inc$|\w+ ?, ?(?:localhost|127\.))/.test(argument) || startsSql(argument);
+  const isOneWord = word === command && /^\S+$/.test(argument);
+  const isTerminated = dashes === undefined && argument !== tail.trim();
+  if (dashes !== '--' && !hasCommandArgument && !isOneWord && !isTerminated && !(isSpaced && formatting.test(command)))
+    return undefined;
+  if (dashes === undefined && !isTerminated && /^[A-Z][a-z]/.test(word) && !startsSql(argument)) return undefined;
   if (command === 'connect' || command === 'connection' || command === 'disconnect') {
     const session = (command === 'connect' ? /^\(?\s*(\w+)\s*,/ : /^(\w+)$/).exec(argument)?.[1];
     if (session === undefined) return isSpaced ? undefined : unsupported();
@@ -62,7 +70,7 @@ export function directiveIn(text: string, line: number): Directive | undefined {
     const code = errorCodes[argument] ?? Number(argument);
     return code > 0
       ? { type: 'error', code }
-      : { type: 'ignored', reason: 'mysqltest: an error without one known number' };
+      : { type: 'ignored', reason: 'mysqltest: an error without one known number', mayBeResult: true };
   }
   if (command === 'delimiter')
     return { type: 'delimiter', delimiter: argument.replace(/(?<=.)(?:\||\/\/|\$\$)$/, '') || ';' };

@@ -12,16 +12,19 @@ export function orderSteps(given: readonly Step[]): { steps: readonly Step[]; wa
   assertOneSequence(numbered);
   const warnings: Note[] = [];
   const sorted = numbered.toSorted((a, b) => numberOf(a) - numberOf(b));
+  const predecessors = new Map(sorted.map((one, at) => [one, sorted[at - 1]]));
   const before = new Map<Step, Step[]>();
-  const last: Step[] = [];
   const pending = new Map<string, Step[]>();
   const previous = new Map<string, Step>();
   for (const one of steps) {
     const waiting = pending.get(one.session) ?? [];
-    pending.set(one.session, one.step === undefined ? [...waiting, one] : []);
-    if (one.step === undefined) continue;
+    pending.set(one.session, one.step === undefined ? waiting : []);
+    if (one.step === undefined) {
+      waiting.push(one);
+      continue;
+    }
     // Unnumbered statements have one possible place if no other session acts between their numbered neighbours.
-    const isCertain = sorted[sorted.indexOf(one) - 1] === previous.get(one.session);
+    const isCertain = predecessors.get(one) === previous.get(one.session);
     for (const unnumbered of isCertain ? [] : waiting) {
       if (!isPreamble(unnumbered.sql)) throw needsNumber(unnumbered);
       warnings.push({ line: unnumbered.line, text: `has no step number, and runs directly before step ${one.step}` });
@@ -31,9 +34,8 @@ export function orderSteps(given: readonly Step[]): { steps: readonly Step[]; wa
   }
   for (const [session, rest] of pending) {
     if (rest[0] !== undefined && sorted.at(-1)?.session !== session) throw needsNumber(rest[0]);
-    last.push(...rest);
   }
-  const ordered = [...sorted.flatMap((one) => [...(before.get(one) ?? []), one]), ...last];
+  const ordered = [...sorted.flatMap((one) => [...(before.get(one) ?? []), one]), ...[...pending.values()].flat()];
   return { steps: [...given.filter(({ session }) => !isSession(session)), ...ordered], warnings };
 }
 

@@ -1,11 +1,13 @@
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { hideQuoted, splitComment } from '../syntax/quoted-text.js';
 import { findFrom } from './blocks.js';
+import { notALabel, shortened } from './check-lines.js';
 import { classifyLine, isSentence } from './classify-line.js';
 import type { LineClass } from './classify-line.js';
 import { deadlockLogAt } from './deadlock-log.js';
-import { isSessionName, saysItWaits, splitPrefix } from './labels.js';
+import { captionIn, isSessionName, saysItWaits, splitPrefix } from './labels.js';
 import type { Prefix } from './labels.js';
+import { mentionsAnySession, remarkMarker } from './mentions.js';
 import type { SourceLine, Token } from './model.js';
 import { directiveIn } from './mysqltest.js';
 import type { Directive } from './mysqltest.js';
@@ -25,6 +27,8 @@ export interface LineOptions {
   /** Whether the lines are outside the fences of a Markdown file, where text is prose unless it is clearly SQL. */
   readonly isProse: boolean;
   readonly isMysqltest: boolean;
+  /** Whether a fenced block follows the lines, so that the last one may be its caption. */
+  readonly isAboveCode?: boolean;
   /** Whether the lines are a cell in a session's column, where statements need no delimiter. */
   readonly isCell?: boolean;
 }
@@ -36,6 +40,7 @@ export function readLines(lines: readonly SourceLine[], options: LineOptions): T
 
 /** Non-breaking and other Unicode spaces as plain ones, and no zero-width characters, outside quotes. */
 export function withPlainSpaces(text: string): string {
+  if (!/[^\S\t ]|[\u200B\u2060]/.test(text)) return text;
   return text.replaceAll(
     /(?<!\w)'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|([^\S\t ])|([\u200B\u2060])/g,
     (part, space, empty) => (space === undefined ? (empty === undefined ? part : '') : ' '),
@@ -59,6 +64,10 @@ class LineReader {
   readonly #startOfSteps: number;
   /** The index of the statement that `#mayNameSession` found last, which keeps long prose linear. */
   #nextStatement = 0;
+  /** The index of the next empty line or delimiter that `#isProseAfterAll` found last, for the same reason. */
+  #endOfParagraph = -1;
+  /** The index of the line that may be the caption of a code block, or -1. */
+  readonly #captionAt: number;
   #hasStatement = false;
   #delimiter = ';';
   /** The statement that has no delimiter yet. */
@@ -68,8 +77,12 @@ class LineReader {
 
   constructor(lines: readonly SourceLine[], options: LineOptions) {
     this.#raw = lines;
-    this.#lines = lines.map(({ line, text }) => ({ line, text: withPlainSpaces(text).trim() }));
+    this.#lines = lines.map((one) => {
+      const text = withPlainSpaces(one.text).trim();
+      return text === one.text ? one : { line: one.line, text };
+    });
     this.#options = options;
+    this.#captionAt = options.isAboveCode === true ? this.#lines.findLastIndex(({ text }) => text !== '') : -1;
     this.#startOfSteps = options.isProse ? -1 : startOfSteps(this.#lines);
   }
 
@@ -86,15 +99,20 @@ class LineReader {
       this.#scan((this.#raw[at]?.text ?? '').replace(/^\s+['"`]> ?/, ''), line);
       return 1;
     }
+    // The rows of a long INSERT need no classification.
+    if (text.startsWith('(') && this.#open !== undefined && this.#lines[at - 1]?.text.endsWith('),') === true) {
+      this.#scan(text, line);
+      return 1;
+    }
     const directive = this.#options.isMysqltest ? this.#directiveAt(text, line) : undefined;
     if (directive !== undefined) return this.#obey(directive, at);
     const logLength = deadlockLogAt(this.#lines, at);
     if (logLength > 0) {
       this.#close();
-      this.#ignore(at, logLength, 'a server log');
+      this.#ignore(at, logLength, 'a server log', true);
       return logLength;
     }
-    const found = classifyLine(text, this.#options.isProse);
+    const found = this.#classify(at);
     const output = found.type === 'columns' ? undefined : outputAt(this.#lines, at);
     if (output !== undefined) {
       const lines = this.#lines.slice(at, at + output.length);
@@ -106,7 +124,7 @@ class LineReader {
       this.#close();
       const { result, session } = output;
       if (result !== undefined) this.#tokens.push({ type: 'output', line, result, session });
-      else this.#ignore(at, output.length, 'client output without a complete result');
+      else this.#ignore(at, output.length, 'client output without a complete result', output.isChatter !== true);
       return output.length;
     }
     if (this.#open !== undefined && this.#continues(this.#open, text, found)) {
@@ -115,9 +133,17 @@ class LineReader {
     }
     if (text.startsWith('/*') && !text.includes('*/')) return this.#skipComment(at);
     // A comment or an empty line can be in the middle of a statement.
-    if (found.type !== 'comment' && found.type !== 'blank') this.#close();
+    if (found.type !== 'comment' && found.type !== 'remark' && found.type !== 'blank') this.#close();
     this.#take(found, at);
     return 1;
+  }
+
+  #classify(at: number): LineClass {
+    const { text } = this.#lines[at] as SourceLine;
+    const found = classifyLine(text, this.#options.isProse);
+    const mayBeCaption = at === this.#captionAt && ['prose', 'section', 'step'].includes(found.type);
+    const caption = mayBeCaption ? captionIn(text) : undefined;
+    return caption === undefined ? found : { type: 'heading', ...caption };
   }
 
   #directiveAt(text: string, line: number): Directive | undefined {
@@ -139,7 +165,7 @@ class LineReader {
       // Without dashes, a command goes on until its semicolon.
       const last = text.startsWith('--') ? at : findFrom(this.#lines, at, (next) => next.includes(';'));
       const length = last === this.#lines.length ? 1 : last - at + 1;
-      this.#ignore(at, length, directive.reason);
+      this.#ignore(at, length, directive.reason, directive.mayBeResult);
       return length;
     }
     return 1;
@@ -147,21 +173,24 @@ class LineReader {
 
   #continues({ scanner, line }: Open, text: string, found: LineClass): boolean {
     if (text.startsWith('->') || text === this.#delimiter) return true;
-    if (found.type === 'blank' || found.type === 'comment') return /^\/\*[+!T]|^\*$/.test(text);
+    if (found.type === 'remark' || found.type === 'delimiter') return false;
+    if (found.type === 'blank' || found.type === 'comment') return /^\/\*(?:[+!T]|M!)|^[*;]$/.test(text);
     if (found.type === 'sql' && (found.hasPrompt || found.label !== undefined))
       return scanner.isNested && !found.hasPrompt && !isSessionName(found.label ?? '');
-    if (scanner.isNested) return found.type !== 'heading' || !/^(?:--|#|\/)/.test(text);
-    if (isSelfContained(scanner.sql)) return false;
+    if (scanner.isNested || scanner.needsDelimiter)
+      return found.type !== 'heading' || (scanner.isNested && !/^(?:--|#|\/)/.test(text));
+    const sql = scanner.excerpt;
+    if (isSelfContained(sql) || (/^\w+ \d+\b[\w .:]*$/.test(text) && mentionsAnySession(text))) return false;
     if (found.type === 'sql') {
-      if (continuesStatement(scanner.sql, text)) return true;
-      if (/^create\b/i.test(scanner.sql) && /^\(?select\b/i.test(text))
+      if (continuesStatement(sql, text)) return true;
+      if (/^create\b/i.test(sql) && /^\(?select\b/i.test(text))
         throw new ScheduleSyntaxError(line, 'end this statement with a semicolon, or write AS before the SELECT below');
       return false;
     }
     if (found.type === 'prose')
       return !isSentence(text) || /^(?:from|where|and|or|order|group|values|limit)\b.*[^.:]$/i.test(text);
-    // Outside quotes and routines, SQL has no colon before a space.
-    if (/: /.test(hideQuoted(splitComment(text)[0]).replaceAll(/\/\*.*?\*\//g, ''))) return false;
+    // Outside quotes and routines, SQL has no colon before a space, and no full stop.
+    if (/: |[a-z]\.$/.test(hideQuoted(splitComment(text)[0]))) return false;
     return (
       found.type === 'unknown' && !saysItWaits(text) && !readsLikeEnglish(text) && splitPrefix(text).label === undefined
     );
@@ -171,6 +200,7 @@ class LineReader {
     const { line, text } = this.#lines[at] as SourceLine;
     switch (found.type) {
       case 'blank':
+        if (/^(?:\.{3}|…)$/.test(text)) this.#ignore(at, 1, 'an ellipsis');
         return;
       case 'sql':
         if (this.#isProseAfterAll(found, at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
@@ -180,8 +210,11 @@ class LineReader {
         this.#delimiter = found.delimiter;
         return;
       case 'heading':
+        this.#tokens.push({ ...found, line });
+        return;
       case 'step':
         this.#tokens.push({ ...found, line });
+        if (!/^\W*step\W*\d+\W*$/i.test(text)) this.#tokens.push({ type: 'text', kind: 'comment', line, text });
         return;
       case 'section':
         this.#tokens.push({ ...found, line }, { type: 'text', kind: 'prose', line, text });
@@ -190,9 +223,10 @@ class LineReader {
         // Outside code, "Summary:" is more likely than a session called Summary.
         if (this.#options.isProse && /^[A-Z][a-z]+$/.test(found.word))
           this.#tokens.push({ type: 'text', kind: 'prose', line, text });
-        else this.#tokens.push({ type: 'heading', line, session: found.word });
+        else this.#tokens.push({ type: 'heading', line, session: found.word, mayBeComment: text.startsWith('/*') });
         return;
       case 'comment':
+      case 'remark':
       case 'prose':
       case 'shell':
         this.#tokens.push({ type: 'text', kind: found.type, line, text });
@@ -202,7 +236,8 @@ class LineReader {
       case 'unknown':
         if (saysItWaits(text)) this.#tokens.push({ type: 'output', line, result: { type: 'waits' } });
         else if (this.#isLooseProse(at)) this.#tokens.push({ type: 'text', kind: 'prose', line, text });
-        else throw notSql(line, text);
+        else if (!hasTerminator(text) && mentionsAnySession(text)) throw notALabel(line, text);
+        else throw notSql(line, text, this.#options.isProse);
     }
   }
 
@@ -230,11 +265,9 @@ class LineReader {
   /** "Create table" between code blocks is a title, unless its paragraph goes on to a semicolon. */
   #isProseAfterAll({ label, hasPrompt, rest }: Prefix, at: number): boolean {
     if (!this.#options.isProse || label !== undefined || hasPrompt || sqlShape(rest) === 'whole') return false;
-    const paragraph = this.#lines.slice(
-      at,
-      findFrom(this.#lines, at, (next) => next === ''),
-    );
-    return !paragraph.some(({ text }) => hasTerminator(text));
+    if (this.#endOfParagraph < at)
+      this.#endOfParagraph = findFrom(this.#lines, at, (next) => next === '' || hasTerminator(next));
+    return (this.#lines[this.#endOfParagraph]?.text ?? '') === '';
   }
 
   #begin(prefix: Prefix, line: number): void {
@@ -256,7 +289,8 @@ class LineReader {
       ended.push(open);
       const next = splitPrefix(rest);
       const isStatement = startsSql(next.rest) && (hasTerminator(next.rest) || !/^[(A-Z][a-z]/.test(next.rest));
-      if (!isStatement && /^\w[^#]*;$/.test(rest) && !rest.includes('--')) throw notSql(line, rest);
+      if (!isStatement && /^\w[^#]*;$/.test(rest) && !rest.includes('--'))
+        throw notSql(line, rest, this.#options.isProse);
       const prefix = { ...open.prefix, label: next.label ?? open.prefix.label };
       const scanner = new StatementScanner(line, this.#delimiter);
       this.#open = isStatement ? { scanner, prefix, line, until: line, remark: '' } : undefined;
@@ -267,7 +301,7 @@ class LineReader {
     for (const open of ended) this.#emit(open, remark || open.remark, open === ended.at(-1) ? expectation : '');
     if (this.#open === undefined || remark === '') return;
     this.#open.remark ||= remark;
-    if (this.#open.remark !== remark) this.#tokens.push({ type: 'text', kind: 'comment', line, text: rest });
+    if (this.#open.remark !== remark) this.#tokens.push({ type: 'text', kind: 'remark', line, text: rest });
   }
 
   /** Ends the open statement, which has no delimiter. */
@@ -280,13 +314,13 @@ class LineReader {
     if (sqlShape(sql) === 'opening')
       throw new ScheduleSyntaxError(
         open.line,
-        `"${sql}" is not a whole statement; complete it, or put # in front of it`,
+        `"${sql}" is not a whole statement; complete it, or ${howToSkip(sql, this.#options.isProse)}`,
       );
     const { label, hasPrompt } = open.prefix;
     if (label === undefined && !hasPrompt && this.#options.isCell !== true && /^[A-Z][a-z]+ [^=*(]*$/.test(sql))
       throw new ScheduleSyntaxError(
         open.line,
-        `"${sql}" may be SQL or prose; end it with a semicolon, or put # in front of it`,
+        `"${sql}" may be SQL or prose; end it with a semicolon, or ${howToSkip(sql, this.#options.isProse)}`,
       );
     this.#emit(open, open.remark, '');
   }
@@ -294,9 +328,11 @@ class LineReader {
   #emit({ scanner, prefix, line, until }: Open, remark: string, expectation: string): void {
     const { label, hasPrompt, step } = prefix;
     // `update … (blocked)`, in a statement without a delimiter.
-    const [, code = scanner.sql, aside = ''] = /^(.*) (\([a-z .]+\))$/is.exec(scanner.sql) ?? [];
+    const whole = scanner.sql;
+    const aside = / (\([a-z .]+\))$/i.exec(whole.slice(-40))?.[1] ?? '';
+    const code = whole.slice(0, -aside.length - 1);
     const hasAside = saysItWaits(aside) && !/\b(?:values?|in|key|index|by)$/i.test(code);
-    const sql = `${hasAside ? code : scanner.sql}${expectation}`;
+    const sql = `${hasAside ? code : whole}${expectation}`;
     if (sql === '') {
       if (remark !== '') this.#tokens.push({ type: 'text', kind: 'comment', line, text: `-- ${remark}` });
       return;
@@ -324,13 +360,19 @@ class LineReader {
         'end this comment with */ at the end of a line',
       );
     for (const { line, text } of this.#lines.slice(at, last + 1))
-      this.#tokens.push({ type: 'text', kind: 'comment', line, text });
+      this.#tokens.push({ type: 'text', kind: text.startsWith(remarkMarker) ? 'remark' : 'comment', line, text });
     return last - at + 1;
   }
 
-  #ignore(at: number, length: number, reason: string): void {
+  #ignore(at: number, length: number, reason: string, mayBeResult = false): void {
     const line = this.#lines[at]?.line ?? 0;
-    this.#tokens.push({ type: 'ignored', line, until: this.#lines[at + length - 1]?.line ?? line, reason });
+    this.#tokens.push({
+      type: 'ignored',
+      line,
+      until: this.#lines[at + length - 1]?.line ?? line,
+      reason,
+      mayBeResult,
+    });
   }
 }
 
@@ -347,10 +389,14 @@ function startOfSteps(lines: readonly SourceLine[]): number {
 const sideBySide =
   'sessions side by side are read only from a Markdown table; write one with a column per session, or one statement per line as in A: BEGIN';
 
-function notSql(line: number, text: string): ScheduleSyntaxError {
-  const shown = text.length > 80 ? `${text.slice(0, 80)}…` : text;
+function notSql(line: number, text: string, isProse: boolean): ScheduleSyntaxError {
   return new ScheduleSyntaxError(
     line,
-    `"${shown}" is not a statement; correct it, or put # in front of it if it is not SQL`,
+    `"${shortened(text)}" is not a statement; correct it, or ${howToSkip(text, isProse)} if it is not SQL`,
   );
+}
+
+/** In Markdown, `#` would start a section. A comment that may name a session would be rejected, or become a label. */
+function howToSkip(text: string, isProse: boolean): string {
+  return `put ${isProse || /\d/.test(text) || mentionsAnySession(text) ? `"${remarkMarker}"` : '#'} in front of it`;
 }

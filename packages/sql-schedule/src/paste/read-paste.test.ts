@@ -413,7 +413,7 @@ test.each([
   ['a mistyped verb', `Intro\n${fenced('-- session 1\nupdat acct set cash = 1;')}`, 4, 'is not a statement'],
   ['a log line below a statement without a delimiter', "s1> set @a = 1\njob 1 sent: 'do 1'", 2, 'is not a statement'],
   ['a typographic quote', 's1> begin;\ns1> select ‘a’;', 2, 'plain quote'],
-  ['a heading that may be a name', '-- session 1\nbegin;\n-- session fred\ncommit;', 4, 'line 3 mentions'],
+  ['a heading that may be a name', '-- session 1\nbegin;\n-- session fred\ncommit;', 3, 'resembles a label'],
   ['an open quote', "s1> begin;\ns1> select 'a;\ns2> begin;", 2, "closing '"],
   ['two writers in one row', '| a | b |\n|-|-|\n| delete from t | commit |', 3, 'its own row'],
   ['words in place of a statement', '| a | b |\n|-|-|\n| begin | |\n| commit the work | |', 4, 'is not a statement'],

@@ -2,6 +2,7 @@ import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import type { Block } from './blocks.js';
 import { classifyLine, withoutCodeSpan } from './classify-line.js';
 import { headingIn, isSessionName, saysItWaits, sessionName } from './labels.js';
+import { remarkMarker } from './mentions.js';
 import type { Token } from './model.js';
 import { readLines, withPlainSpaces } from './read-lines.js';
 import { endsTransaction, isPlainRead, isPreamble, sqlShape } from './sql-shape.js';
@@ -119,11 +120,13 @@ function readRow({ line, cells }: Row, columns: readonly Column[]): Token[] {
   const remark = textOf('remarks');
   const result = saysItWaits(remark) ? ({ type: 'waits' } as const) : resultIn(remark);
   if (remark === '') return active.flat();
+  if (active.length === 0)
+    return [{ type: 'text', kind: remark.startsWith(remarkMarker) ? 'remark' : 'comment', line, text: remark }];
   return [
     ...active.flat(),
     result !== undefined && statements.length === 1
       ? { type: 'output', line, result }
-      : { type: 'ignored', line, until: line, reason: `a remark in the table: ${remark}` },
+      : { type: 'ignored', line, until: line, reason: `a remark in the table: ${remark}`, mayBeResult: true },
   ];
 }
 
@@ -140,7 +143,8 @@ function readCell(cell: readonly string[], line: number, session: string, step: 
     (sqlShape(text) === 'none' || /\b(?:success|succe[es]d|ok\b|block|return|fail|done|finish)/i.test(text)) &&
     !/[;=]/.test(text) &&
     (!/^[a-z]+$/i.test(text) || /^(?:ok|done|success|resumed?s?|unblocked|returns|timeout|deadlock)$/i.test(text));
-  if (isRemark) return [{ type: 'ignored', line, until: line, reason: `a remark in the table: ${text}` }];
+  if (isRemark)
+    return [{ type: 'ignored', line, until: line, reason: `a remark in the table: ${text}`, mayBeResult: true }];
   const tokens = readLines(
     cell.map((part) => ({ line, text: part })),
     { isProse: false, isMysqltest: false, isCell: true },

@@ -33,15 +33,18 @@ const statements = [
 ];
 const setup = ['create table t1 (id int primary key, v int, note text)', "insert into t1 values (1, 1, ';')"];
 
-const moves = fc.array(
-  fc.record({
-    session: fc.integer({ min: 1, max: 3 }),
-    sql: fc.constantFrom(...statements),
-    isUpperCase: fc.boolean(),
-    style: fc.nat(59),
-  }),
-  { minLength: 1, maxLength: 9 },
-);
+const moves = fc
+  .array(
+    fc.record({
+      session: fc.integer({ min: 1, max: 3 }),
+      sql: fc.constantFrom(...statements),
+      isUpperCase: fc.boolean(),
+      style: fc.nat(59),
+    }),
+    { minLength: 1, maxLength: 9 },
+  )
+  // Steps that start over in a new block are rejected, because they may be a transcript.
+  .filter(([first, ...rest]) => rest.every(({ session, sql }) => session !== first?.session || sql !== first.sql));
 
 const pick = (move: Move, ...forms: string[]): string => forms[move.style % forms.length] ?? '';
 const linesOf = ({ sql, isUpperCase }: Move): string[] => sql.map((line) => (isUpperCase ? line.toUpperCase() : line));
@@ -254,3 +257,63 @@ test.each(Object.entries(layouts))('a random schedule written with %s is read ba
     { numRuns: 30 },
   );
 });
+
+/** Lines that name a session or misspell a label. `NAME` is the name of a session of the schedule. */
+const suspicious = fc.oneof(
+  fc
+    .tuple(
+      fc.constantFrom('-- X', '# X', '/* X */', '// X'),
+      fc.constantFrom(
+        'now run NAME, then come back',
+        'now run NAME',
+        'NAME commits',
+        'NAME, then back here',
+        'NAME: roll back',
+        'wait for NAME',
+        'NAME locks the row:',
+        'step 9: let NAME finish',
+        'meanwhile the second session commits',
+        'sesion 2',
+        'Sessoin 1:',
+        'conection B',
+        'session two',
+      ),
+    )
+    .map(([comment, words]) => comment.replace('X', words)),
+  fc.constantFrom('Session 2 commits.', 'Then NAME does the same.', 'session 2 rolls back', 'Sesion 2:', 'sesion2:'),
+);
+const neutral = fc.constantFrom(
+  '-- a row is locked now',
+  '# version 2 behaves alike',
+  '/* take a short break */',
+  'The next part is the interesting one.',
+  '-- remark: now run NAME, then come back',
+  '-- remark: session 2',
+);
+
+test.each(Object.entries(layouts).filter(([title]) => !title.includes('column')))(
+  'a line between the steps of %s is rejected if it names a session, and listed otherwise',
+  (_, layout) => {
+    const read = (lines: readonly Line[]): ReturnType<typeof readScheduleFile> =>
+      readScheduleFile(lines.map(textOf).join('\n'));
+    const statementsOf = ({ schedule }: ReturnType<typeof read>): string[] =>
+      [...schedule.setup, ...schedule.lines].map(({ text }) => text);
+    fc.assert(
+      fc.property(moves, fc.nat(), suspicious, neutral, (all, choice, bad, harmless) => {
+        const lines = layout.render(all);
+        const places = lines.flatMap((line, at) => (typeof line === 'string' ? [] : [at])).slice(1);
+        fc.pre(places.length > 0);
+        const at = places[choice % places.length] ?? 0;
+        const inserted = (text: string): Line[] =>
+          lines.toSpliced(at, 0, text.replace('NAME', `${layout.name}${all[0]?.session}`));
+        expect(() => read(inserted(bad))).toThrow(expect.objectContaining({ line: at + 1 }));
+        for (const text of [harmless, `-- remark: ${bad}`]) {
+          const file = read(inserted(text));
+          expect(statementsOf(file)).toEqual(statementsOf(read(lines)));
+          expect(file.paste?.unused.map(({ line }) => line)).toContain(at + 1);
+        }
+      }),
+      { numRuns: 30 },
+    );
+  },
+);

@@ -78,9 +78,19 @@ const opening = new RegExp(
 const english =
   /(?<![\w.@$])(?:the|this|that|these|those|should|will|would|we|you|are|was|were|does|did|has|have|but|which|please|again|both|it|below|above|following|statement(?! \w+ ?=)|blocked|blocks|hangs|fails|failed|succeeds|works|returned|returns(?! \w*(?:int|char|text|decimal|double|bool|date))|is(?! (?:not|null|true|false|unknown)\b))(?![\w.(])/i;
 
+/** Opens a comment that servers execute. MariaDB's dumps start with one for version 999999, which no server does. */
+const versioned = String.raw`/\*M?!(?!999999)\d*`;
+const startOfVersioned = new RegExp(`^${versioned}`);
+const commentMarks = new RegExp(String.raw`${versioned}|/\*.*?\*/|\*/`, 'g');
+
+/** Whether a text starts with a versioned comment, such as `/*!40101`. */
+export function startsVersioned(text: string): boolean {
+  return startOfVersioned.test(text);
+}
+
 /** The start of a text's first statement, with quoted text masked, comments removed and white space collapsed. */
 function outlineOf(text: string): { readonly outline: string; readonly isTerminated: boolean } {
-  const [code] = splitComment(text.slice(0, 2000).replaceAll(/\/\*.*?\*\//g, ' '));
+  const [code] = splitComment(text.slice(0, 2000).replaceAll(commentMarks, ' '));
   const masked = hideQuoted(code);
   const end = masked.search(/;|\\g/i);
   const outline = (end < 0 ? masked : masked.slice(0, end)).replaceAll(/\s+/g, ' ').replace(/^[( ]+/, '');
@@ -98,6 +108,7 @@ export function sqlShape(text: string): 'whole' | 'opening' | 'verb' | 'none' {
   const [, verb = '', rest = ''] = /^([a-z]+)\b ?(.*)$/is.exec(outline) ?? [];
   const whole = wholeStatements.get(verb.toLowerCase());
   if (whole === undefined) return 'none';
+  if (startsVersioned(text)) return 'whole';
   const isEnglish = english.test(outline);
   if (isTerminated) return whole.test(rest) || !isEnglish ? 'whole' : 'verb';
   // The columns of a table can be called anything.
@@ -141,9 +152,9 @@ const clauses: readonly (readonly [statement: RegExp, line: RegExp])[] = [
   [/(?:[,(=]|\b(?:union|all|distinct|except|intersect|as|for|key|on|in|exists|from|join))$/i, /^/],
 ];
 
-/** Whether a line that starts like a statement is a clause of `sql`, which has no delimiter yet. */
+/** Whether a line that starts like a statement is a clause of `sql`, which has no delimiter yet, and may lack its middle. */
 export function continuesStatement(sql: string, line: string): boolean {
-  const { outline } = outlineOf(sql.length > 2000 ? `${sql.slice(0, 1000)} ${sql.slice(-100)}` : sql);
+  const { outline } = outlineOf(sql);
   return clauses.some(([statement, clause]) => statement.test(outline) && clause.test(line));
 }
 
@@ -153,7 +164,7 @@ export function isSelfContained(sql: string): boolean {
 }
 
 export function opensTransaction(sql: string): boolean {
-  return /^(?:begin\b|start\s+transaction|xa\s+(?:start|begin)|lock\s+tables?\b|set\b.*\bautocommit\s*=\s*(?:0|off|false))/i.test(
+  return /^(?:begin\b(?!\s+not\b)|start\s+transaction|xa\s+(?:start|begin)|lock\s+tables?\b|set\b.*\bautocommit\s*=\s*(?:0|off|false))/i.test(
     sql,
   );
 }
@@ -173,7 +184,12 @@ export function changesConnection(sql: string): boolean {
 
 /** Whether a statement only starts a transaction or configures its session. */
 export function isPreamble(sql: string): boolean {
-  return /^(?:begin\b|start\s+transaction|use\s|set\s+(?!global\b|@@global\.))/i.test(sql);
+  return /^(?:begin\b(?!\s+not\b)|start\s+transaction|use\s|set\s+(?!global\b|@@global\.))/i.test(sql);
+}
+
+/** Whether a statement is of a kind that prepares a test or occurs in a dump. */
+export function isTypicalSetup(sql: string): boolean {
+  return /^(?:create|drop|use|insert|set|(?:un)?lock tables)\b/i.test(sql) || startsVersioned(sql);
 }
 
 /** Whether a statement neither writes nor locks. */

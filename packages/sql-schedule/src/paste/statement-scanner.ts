@@ -1,15 +1,28 @@
+import { blocksOpenedBy, bodyOf } from '../sandbox/stored-programs.js';
+import { tokenize } from '../sandbox/tokenize.js';
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { endOfQuoted } from '../syntax/quoted-text.js';
+import { startsVersioned } from './sql-shape.js';
 
-const routine = /^create\s[^(]*\b(?:procedure|function|trigger|event)\b/i;
+/** How much of a statement's start and end is examined for each line. Examining all of it would take quadratic time. */
+const headLength = 1000;
+const tailLength = 100;
 
-/** Collects one statement from one or more lines, following quotes, comments and parentheses. */
+/** Collects one statement from one or more lines, following quotes, comments, parentheses and stored programs. */
 export class StatementScanner {
   readonly #line: number;
   readonly #delimiter: string;
-  #sql = '';
+  /** The text up to the last semicolon inside the statement. */
+  #earlier = '';
+  /** The text since then. */
+  #piece = '';
+  #head = '';
+  #tail = '';
   /** What closes the open quote or comment. */
   #closer = '';
-  #depth = 0;
+  #parentheses = 0;
+  /** The blocks of a stored program that are open at the end of `#earlier`. */
+  #blocks = 0;
 
   constructor(line: number, delimiter: string) {
     this.#line = line;
@@ -18,66 +31,107 @@ export class StatementScanner {
 
   /** The statement so far, on one line. */
   get sql(): string {
-    return this.#sql.trim();
+    return (this.#earlier + this.#piece).trim();
+  }
+
+  /** The statement so far, without the middle of a long one. */
+  get excerpt(): string {
+    return (this.#head + this.#tail).trim();
   }
 
   get isInQuotes(): boolean {
     return this.#closer !== '';
   }
 
-  /** Whether a parenthesis or the body of a stored routine is open. */
+  /** Whether a parenthesis or a block is open, or a stored program still lacks its body. */
   get isNested(): boolean {
-    return this.#depth > 0 || this.#isInRoutine();
+    if (this.#parentheses > 0 || this.#blocks > 0) return true;
+    const body = this.#earlier === '' ? programBodyIn(this.#head) : undefined;
+    return body !== undefined && (body.length === 0 || blocksOpenedBy(body) > 0);
+  }
+
+  /** Whether only the delimiter ends the statement, because its lines can look like statements themselves. */
+  get needsDelimiter(): boolean {
+    const head = this.#head.trimStart();
+    return this.#delimiter !== ';' || startsVersioned(head) || programBodyIn(head) !== undefined;
   }
 
   /** Adds a line. `rest` is the text after the delimiter if `isEnded`, and otherwise the line's comment. */
   add(text: string): { readonly isEnded: boolean; readonly rest: string } {
-    this.#sql += this.#closer === "'" || this.#closer === '"' ? String.raw`\n` : ' ';
-    let part = '';
-    const stop = (isEnded: boolean, at: number): ReturnType<StatementScanner['add']> => {
-      this.#sql += this.isInQuotes ? part : part.trimEnd();
-      return { isEnded, rest: text.slice(at).trim() };
+    this.#append(this.#closer === "'" || this.#closer === '"' ? String.raw`\n` : ' ');
+    let from = 0;
+    let at = 0;
+    const stop = (isEnded: boolean, length: number): ReturnType<StatementScanner['add']> => {
+      this.#append(this.isInQuotes ? text.slice(from, at) : text.slice(from, at).trimEnd());
+      return { isEnded, rest: text.slice(at + length).trim() };
     };
-    for (let at = 0; at < text.length; at++) {
+    while (at < text.length) {
       const char = text.charAt(at);
       if (this.#closer !== '') {
-        const length = char === '\\' && /['"]/.test(this.#closer) ? 2 : text.startsWith('*/', at) ? 2 : 1;
-        if (text.startsWith(this.#closer, at)) this.#closer = '';
-        part += text.slice(at, at + length);
-        at += length - 1;
-      } else if (text.startsWith(this.#delimiter, at) && !(this.#delimiter === ';' && this.#isInRoutine(part)))
-        return stop(true, at + this.#delimiter.length);
-      else if (/^\\g(?!\w)/i.test(text.slice(at, at + 3))) return stop(true, at + 2);
-      else if (char === '#' || /^(?:--(?:\s|$)|\/\/)/.test(text.slice(at, at + 3))) return stop(false, at);
-      else {
-        if ('‘’“”'.includes(char))
-          throw new ScheduleSyntaxError(
-            this.#line,
-            `an editor has put ${char} in this statement; replace it with a plain quote`,
-          );
-        if (`'"\``.includes(char)) this.#closer = char;
-        else if (text.startsWith('/*', at)) this.#closer = '*/';
-        else if (char === '(') this.#depth++;
-        else if (char === ')') this.#depth--;
-        part += /[^\S\t]/.test(char) ? ' ' : char;
-      }
+        const end = endOfQuoted(text, at, this.#closer);
+        if (end >= 0) this.#closer = '';
+        at = end < 0 ? text.length : end;
+      } else if (this.#delimiter !== ';' && text.startsWith(this.#delimiter, at))
+        return stop(true, this.#delimiter.length);
+      else if (char === ';') {
+        this.#append(text.slice(from, at));
+        from = at;
+        this.#blocks = this.#openBlocks();
+        if (this.#delimiter === ';' && this.#blocks === 0) return stop(true, 1);
+        this.#append(';');
+        this.#earlier += this.#piece;
+        this.#piece = '';
+        from = ++at;
+      } else if (char === '\\' && /^g(?!\w)/i.test(text.slice(at + 1, at + 3))) return stop(true, 2);
+      else if ('#-/'.includes(char) && /^(?:#|--(?:\s|$)|\/\/)/.test(text.slice(at, at + 3))) return stop(false, 0);
+      else if (char > '~' && /\s/.test(char)) {
+        this.#append(`${text.slice(from, at)} `);
+        from = ++at;
+      } else at += this.#readCode(text, at);
     }
-    return stop(false, text.length);
+    return stop(false, 0);
   }
 
-  /** Rejects a statement that ends inside a quote, a comment or a routine's body. */
+  /** Rejects a statement that ends inside a quote, a comment or a stored program's body. */
   assertClosed(): void {
-    const missing = this.#closer === '' && this.#isInRoutine() ? 'END' : this.#closer;
+    const missing = this.#closer === '' && this.#openBlocks() > 0 ? 'END' : this.#closer;
     if (missing !== '') throw new ScheduleSyntaxError(this.#line, `this statement lacks a closing ${missing}`);
   }
 
-  /** Without a DELIMITER command, a routine's semicolons end nothing until each BEGIN and CASE has its END. */
-  #isInRoutine(part = ''): boolean {
-    const sql = this.#sql.length > 200 ? this.#sql : this.#sql + part;
-    if (!routine.test(sql.slice(0, 200).trim())) return false;
-    const words = (this.#sql + part).replaceAll(/'[^']*'|"[^"]*"|`[^`]*`/g, '');
-    const opened = words.match(/\bbegin\b|(?<!\bend\s+)\bcase\b/gi) ?? [];
-    const closed = words.match(/\bend\b(?!\s+(?:if|loop|while|repeat|for)\b)/gi) ?? [];
-    return opened.length > closed.length;
+  /** Returns how many characters it has read. The content of a versioned comment is code. */
+  #readCode(text: string, at: number): number {
+    const char = text.charAt(at);
+    if ('‘’“”'.includes(char))
+      throw new ScheduleSyntaxError(
+        this.#line,
+        `an editor has put ${char} in this statement; replace it with a plain quote`,
+      );
+    if (text.startsWith('/*', at)) {
+      if (!startsVersioned(text.slice(at, at + 10))) this.#closer = '*/';
+      return 2;
+    }
+    if (`'"\``.includes(char)) this.#closer = char;
+    else if (char === '(') this.#parentheses++;
+    else if (char === ')') this.#parentheses--;
+    return text.startsWith('*/', at) && text[at + 2] !== '*' ? 2 : 1;
   }
+
+  #append(text: string): void {
+    this.#piece += text;
+    const room = headLength - this.#head.length;
+    this.#head += text.slice(0, room);
+    if (text.length > room) this.#tail = (this.#tail + text.slice(room)).slice(-tailLength);
+  }
+
+  /** The blocks that are open at the end of the text so far. */
+  #openBlocks(): number {
+    if (this.#blocks > 0) return this.#blocks + blocksOpenedBy(tokenize(this.#piece));
+    return Math.max(0, blocksOpenedBy(programBodyIn(this.#piece) ?? []));
+  }
+}
+
+function programBodyIn(sql: string): ReturnType<typeof bodyOf> {
+  const head = sql.slice(0, 300);
+  const mayBeProgram = /\b(?:procedure|function|trigger|event|atomic)\b/i.test(head);
+  return mayBeProgram && bodyOf(tokenize(head)) !== undefined ? bodyOf(tokenize(sql)) : undefined;
 }

@@ -8,6 +8,8 @@ export interface Output {
   readonly length: number;
   /** Undefined if the lines hold no result, or only a part of one. */
   readonly result: ReportedResult | undefined;
+  /** Whether the line is a message of the client that says nothing about a result. */
+  readonly isChatter?: boolean;
   /** The session that the output names. */
   readonly session?: string | undefined;
 }
@@ -15,8 +17,9 @@ export interface Output {
 const border = /^\+-[-+]*$/;
 const rowHeading = /^\*{3,} *\d+\. row *\*{3,}$/;
 const rowCount = /^(\d+) rows? in set/i;
+const partOfResult = /^(?:\+-|\|(?!\|)|Query OK|\d+ rows? in set|Rows matched|Records: |(?:Warning|Note) \(Code)/i;
 const chatter =
-  /^(?:\+-|\|(?!\|)|Query OK|\d+ rows? in set|Rows matched|Records: |Database changed|(?:Warning|Note) \(Code|Reading table information|You can turn off this feature|No connection\. Trying|Connection id:|Current database:|Bye$|Time: [\d.]+s|\^C|ERROR:? ?$|No query specified)/i;
+  /^(?:Database changed|Reading table information|You can turn off this feature|No connection\. Trying|Connection id:|Current database:|Bye$|Time: [\d.]+s|\^C|ERROR:? ?$|No query specified)/i;
 /** The transcripts of TiDB's test tools: `-- t1 >> 1 rows affected`, continued by `-- t1    | 1 |`. */
 const echoed = /^-- (\w+) (?:>> ?(.*)|\s*([+|].*|\d+ rows? affected|is blocked|resumed))$/;
 
@@ -43,7 +46,8 @@ export function outputAt(lines: readonly SourceLine[], at: number): Output | und
   const result = resultIn(text.replace(/^-- /, ''));
   if (result !== undefined && /^(?:Rows matched|Records):/.test(lines[at + 1]?.text.trim() ?? ''))
     return { length: 2, result };
-  return result !== undefined || chatter.test(text) ? { length: 1, result } : undefined;
+  const isChatter = chatter.test(text);
+  return result !== undefined || isChatter || partOfResult.test(text) ? { length: 1, result, isChatter } : undefined;
 }
 
 function echoedOutput(lines: readonly SourceLine[], at: number): Output {
@@ -74,10 +78,16 @@ function gridRows(grid: readonly string[], count: string | undefined): ReportedR
 /** The output of `\G`. Its values can be anything, including empty lines and text that looks like SQL. */
 function verticalRows(lines: readonly SourceLine[], at: number): Output {
   const isPrompt = (text: string): boolean => splitPrefix(text).hasPrompt;
-  const stop = findFrom(lines, at, (text) => rowCount.test(text) || isPrompt(text));
+  const isLabel = (text: string): boolean => /^(?:--|#|\/\*)/.test(text) && headingIn(text, true) !== undefined;
+  const isFirstRow = (text: string): boolean => rowHeading.test(text) && text.includes(' 1. ');
+  const stop = findFrom(
+    lines,
+    at + 1,
+    (text) => rowCount.test(text) || isPrompt(text) || isLabel(text) || isFirstRow(text),
+  );
   const isCounted = rowCount.test(lines[stop]?.text.trim() ?? '');
   const isNext = (text: string): boolean =>
-    text === '' || isPrompt(text) || text.startsWith('/*') || headingIn(text, true) !== undefined;
+    text === '' || isPrompt(text) || /^(?:--|#|\/\*)/.test(text) || headingIn(text, true) !== undefined;
   const end = isCounted ? stop : findFrom(lines, at, isNext);
   const rows: string[][] = [];
   let isWhole = true;

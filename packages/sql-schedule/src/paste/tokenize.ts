@@ -1,6 +1,7 @@
 import { splitBlocks } from './blocks.js';
 import type { Block } from './blocks.js';
 import { reasonToSkip } from './classify-block.js';
+import { remarkMarker } from './mentions.js';
 import type { Token } from './model.js';
 import { isDirective } from './mysqltest.js';
 import { readLines, withPlainSpaces } from './read-lines.js';
@@ -11,23 +12,35 @@ import { changesConnection, opensTransaction } from './sql-shape.js';
 export function tokenize(paste: string): Token[] {
   const blocks = splitBlocks(paste);
   const isMysqltest = blocks.some(({ lines }) => lines.some(({ text }) => isDirective(withPlainSpaces(text).trim())));
-  const tokens = blocks.flatMap((block) => readBlock(block, isMysqltest));
+  const tokens = blocks.flatMap((block, at) => readBlock(block, isMysqltest, blocks[at + 1]?.kind === 'fenced'));
   return isMysqltest ? withDefaultConnection(tokens) : tokens;
 }
 
-function readBlock(block: Block, isMysqltest: boolean): Token[] {
+function readBlock(block: Block, isMysqltest: boolean, isAboveCode: boolean): Token[] {
   const { kind, lines } = block;
   const [line, until] = [lines[0]?.line ?? 0, lines.at(-1)?.line ?? 0];
   if (kind === 'table') return readTable(block);
-  if (kind === 'html-comment') return [{ type: 'ignored', line, until, reason: 'an HTML comment' }];
-  if (kind !== 'fenced') return readLines(lines, { isProse: kind === 'prose', isMysqltest });
+  if (kind === 'html-comment')
+    return [{ type: 'ignored', line, until, reason: 'an HTML comment' }, ...skippedText(block)];
+  if (kind !== 'fenced') return readLines(lines, { isProse: kind === 'prose', isMysqltest, isAboveCode });
   const reason = reasonToSkip({ ...block, lines: lines.map((one) => ({ ...one, text: withPlainSpaces(one.text) })) });
-  if (reason !== undefined) return [{ type: 'ignored', line, until, reason }];
+  if (reason !== undefined)
+    return [
+      { type: 'ignored', line, until, reason, mayBeResult: /log|error|without SQL/.test(reason) },
+      ...(reason === 'a block without SQL' ? skippedText(block) : []),
+    ];
   return [
     { type: 'boundary', kind: 'open', line },
     ...readLines(lines, { isProse: false, isMysqltest }),
     { type: 'boundary', kind: 'close', line: until },
   ];
+}
+
+/** The lines of an ignored block that holds words, which must not name a session either. */
+function skippedText({ lines }: Block): Token[] {
+  return lines.flatMap(({ line, text }): Token[] =>
+    text.includes(remarkMarker) ? [] : [{ type: 'text', kind: 'skipped', line, text: text.trim() }],
+  );
 }
 
 /** A mysqltest script starts on the connection `default`. Its first statements are setup until one leaves state there. */

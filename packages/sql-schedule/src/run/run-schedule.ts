@@ -112,10 +112,12 @@ export function lineAfterWriting(line: number, found: readonly FoundAnswer[]): n
 
 /** Writes results into a schedule's text. Throws ScheduleSyntaxError if the new text would not parse. */
 export function writeAnswers(schedule: string, found: readonly FoundAnswer[]): string {
+  const byLine = new Map<number, FoundAnswer[]>();
+  for (const answer of found) byLine.set(answer.line, [...(byLine.get(answer.line) ?? []), answer]);
   const written = schedule
     .split('\n')
     .flatMap((text, at) => {
-      const here = found.filter(({ line }) => line === at + 1);
+      const here = byLine.get(at + 1) ?? [];
       const own = here.find(({ late }) => !late);
       const indent = /^\s*/.exec(text)?.[0] ?? '';
       const [code, comment] = splitComment(text);

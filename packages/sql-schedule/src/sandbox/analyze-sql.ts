@@ -5,7 +5,7 @@ import { isInstanceScoped, isRestorable } from './global-variables.js';
 import { findSchemaUses, isIdentifier, qualifiedNameAt } from './schema-uses.js';
 import type { ScanOptions } from './schema-uses.js';
 import { externalEngines, kindOf, schemaObjects, serverFunctions } from './statement-kinds.js';
-import { bodyStart, flowControlOf, rowVariablesOf } from './stored-programs.js';
+import { bodyStart, flowControlOf, objectKindAt, rowVariablesOf, storedPrograms } from './stored-programs.js';
 import { findKey, keyAt, keywords, readingsOf, splitAt, tokenize } from './tokenize.js';
 import type { Token } from './tokenize.js';
 
@@ -30,10 +30,6 @@ export function analyzeSql(sql: string, options: AnalyzeOptions): Effects {
 }
 
 const explainedVerbs = keywords('SELECT INSERT REPLACE UPDATE DELETE WITH');
-const modifiers = keywords(
-  'OR REPLACE GLOBAL TEMPORARY UNIQUE FULLTEXT SPATIAL VECTOR COLUMNAR AGGREGATE ONLINE OFFLINE IGNORE SQL SECURITY INVOKER',
-);
-const storedPrograms = keywords('TRIGGER PROCEDURE FUNCTION EVENT');
 const databaseOptions = keywords('DEFAULT CHARACTER CHARSET COLLATE COMMENT ENCRYPTION READ PLACEMENT SET');
 const scopes = keywords('GLOBAL SESSION LOCAL PERSIST PERSIST_ONLY INSTANCE');
 const listingsOfSchema = keywords('TABLES STATUS TRIGGERS EVENTS');
@@ -317,19 +313,6 @@ class Analyzer {
   /** A grant on a sandboxed schema applies to its stand-in. */
   #grantedSchemas(tokens: readonly Token[]): void {
     for (const use of findSchemaUses(tokens, { access: 'read' })) this.#effects.schemas.push(use);
-  }
-}
-
-/** The index of the keyword that says what CREATE, ALTER or DROP acts on. */
-function objectKindAt(tokens: readonly Token[]): number {
-  let at = 1;
-  for (;;) {
-    const key = keyAt(tokens, at);
-    if ((key === 'ALGORITHM' || key === 'DEFINER') && keyAt(tokens, at + 1) === '=') {
-      at += 3;
-      while (tokens[at]?.kind === 'variable' || /^[()]$/.test(keyAt(tokens, at))) at++;
-    } else if (modifiers.has(key) || key === 'DEFINER') at++;
-    else return at;
   }
 }
 

@@ -1,10 +1,28 @@
 import { findKey, keyAt, keywords } from './tokenize.js';
 import type { Token } from './tokenize.js';
 
+const modifiers = keywords(
+  'OR REPLACE GLOBAL TEMPORARY UNIQUE FULLTEXT SPATIAL VECTOR COLUMNAR AGGREGATE ONLINE OFFLINE IGNORE SQL SECURITY INVOKER',
+);
+/** The kinds of object that have a body. */
+export const storedPrograms = keywords('TRIGGER PROCEDURE FUNCTION EVENT');
 const characteristics = keywords(
   'COMMENT LANGUAGE SQL NOT DETERMINISTIC CONTAINS NO READS MODIFIES DATA SECURITY DEFINER INVOKER',
 );
 const functionBodies = keywords('RETURN BEGIN IF CASE WHILE LOOP REPEAT FOR :');
+
+/** The index of the keyword that says what CREATE, ALTER or DROP acts on. */
+export function objectKindAt(tokens: readonly Token[]): number {
+  let at = 1;
+  for (;;) {
+    const key = keyAt(tokens, at);
+    if ((key === 'ALGORITHM' || key === 'DEFINER') && keyAt(tokens, at + 1) === '=') {
+      at += 3;
+      while (tokens[at]?.kind === 'variable' || /^[()]$/.test(keyAt(tokens, at))) at++;
+    } else if (modifiers.has(key) || key === 'DEFINER') at++;
+    else return at;
+  }
+}
 
 /** The index at which the body of a stored program starts, or -1. `from` is the index after the keyword `kind`. */
 export function bodyStart(tokens: readonly Token[], kind: string, from: number): number {
@@ -26,6 +44,40 @@ export function bodyStart(tokens: readonly Token[], kind: string, from: number):
     return keyAt(tokens, at) === ':' ? at - 1 : at;
   }
   return tokens.findIndex((token, at) => at > end && token.kind !== 'string' && !characteristics.has(token.key));
+}
+
+/**
+ * The body of the stored program or anonymous block that a statement defines. It is empty if the tokens end before the
+ * body, and undefined for any other statement.
+ */
+export function bodyOf(tokens: readonly Token[]): readonly Token[] | undefined {
+  const verb = keyAt(tokens, 0);
+  if (verb === 'BEGIN') return keyAt(tokens, 1) === 'NOT' ? tokens : undefined;
+  const at = objectKindAt(tokens);
+  const kind = keyAt(tokens, at);
+  if (!storedPrograms.has(kind) || (verb !== 'CREATE' && (verb !== 'ALTER' || kind !== 'EVENT'))) return undefined;
+  const start = bodyStart(tokens, kind, at + 1);
+  return start < 0 ? [] : tokens.slice(start);
+}
+
+const blockOpeners = keywords('BEGIN IF CASE WHILE LOOP REPEAT FOR');
+/** The sandbox rejects a statement that is nested more deeply. */
+const maxFlowControl = 100;
+
+/**
+ * The number of blocks that the text between two semicolons of a body opens, less the number that it closes. Only the
+ * start of a statement counts, so a column called `end` or the function `IF()` changes nothing.
+ */
+export function blocksOpenedBy(tokens: readonly Token[]): number {
+  let opened = 0;
+  let rest = tokens;
+  for (let taken = 0; rest.length > 0 && taken < maxFlowControl; taken++) {
+    const verb = keyAt(rest, 1) === ':' ? '' : keyAt(rest, 0);
+    if (verb === 'END' || verb === 'UNTIL') return opened - 1;
+    if (blockOpeners.has(verb)) opened++;
+    rest = flowControlOf(rest)?.rest ?? [];
+  }
+  return opened;
 }
 
 /** The flow control at the start of a statement. */

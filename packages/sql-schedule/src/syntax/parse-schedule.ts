@@ -140,7 +140,7 @@ function readPart(entry: Entry, number: number, text: string): void {
   const arrow = /(?:^|\s)=>\s/.exec(hideQuoted(text));
   const before = (arrow === null ? text : text.slice(0, arrow.index)).trim();
   const condition = /^when (.+)$/.exec(before);
-  if (condition === null || arrow === null) entry.sql = `${entry.sql} ${before}`.trim();
+  if ((condition === null || arrow === null) && before !== '') entry.sql += entry.sql === '' ? before : ` ${before}`;
   if (arrow === null) return;
   try {
     const when = condition?.[1] === undefined ? [] : parseFacts(condition[1]);
@@ -157,6 +157,7 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
   const last: QueryLine[] = [];
   const always: QueryLine[] = [];
   const exactlyOne: (Line & { sessions: readonly string[] })[] = [];
+  const waiters = new Set<string>();
   for (const { number, until, who, sql, variants } of entries) {
     const line = { number, until, variants, text: sql === '' ? `${who}:` : `${who}: ${sql}` };
     const group = /^exactly one of (.+)$/.exec(who)?.[1];
@@ -167,7 +168,8 @@ function assemble(title: string, entries: readonly Entry[]): Schedule {
     } else if (who === 'setup') setup.push({ ...line, sql });
     else if (who === 'finally') last.push({ ...line, sql });
     else if (who === 'always') always.push({ ...line, sql });
-    else lines.push({ ...line, ...actionOf(who, sql, number, lines) });
+    else lines.push({ ...line, ...actionOf(who, sql, number, waiters.has(who)) });
+    if (variants.some(({ expected }) => expected.some(({ type }) => type === 'waits'))) waiters.add(who);
   }
   rejectUnknownSessions(lines, exactlyOne);
   return { title, needs, setup, lines, finally: last, always, exactlyOne };
@@ -188,13 +190,10 @@ function rejectUnknownSessions(lines: readonly ScheduleLine[], exactlyOne: Sched
 
 type Action<Union = ScheduleLine> = Union extends unknown ? Omit<Union, keyof Line> : never;
 
-function actionOf(session: string, sql: string, number: number, before: readonly ScheduleLine[]): Action {
+function actionOf(session: string, sql: string, number: number, hasWaited: boolean): Action {
   if (sql === '') {
-    const may = before.some(
-      (line) =>
-        line.session === session && line.variants.some(({ expected }) => expected.some(({ type }) => type === 'waits')),
-    );
-    if (!may) throw new ScheduleSyntaxError(number, `${session} has no earlier statement that is expected to wait`);
+    if (!hasWaited)
+      throw new ScheduleSyntaxError(number, `${session} has no earlier statement that is expected to wait`);
     return { type: 'answer', session };
   }
   const [, event, rest = ''] = /^\[([\w ]+)\]\s*(.*)$/.exec(sql) ?? [];

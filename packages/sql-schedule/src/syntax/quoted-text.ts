@@ -1,16 +1,39 @@
-const quoted = /'(?:[^'\\]|\\.|'')*'|"(?:[^"\\]|\\.|"")*"|`[^`]*`|\/\*.*?\*\//gs;
-
 /** Blanks out quoted text and block comments. Every other character keeps its position. */
 export function hideQuoted(text: string): string {
-  return text.replaceAll(quoted, (part) => '_'.repeat(part.length));
+  const opening = /['"`]|\/\*/g;
+  // Not searching twice for a closing mark that is missing keeps the scan linear.
+  let unclosed = '';
+  let hidden = '';
+  for (let found = opening.exec(text); found !== null; found = opening.exec(text)) {
+    const [mark] = found;
+    const end = unclosed.includes(mark) ? -1 : endOfQuoted(text, opening.lastIndex, mark === '/*' ? '*/' : mark);
+    if (end < 0) unclosed += mark;
+    else {
+      hidden += text.slice(hidden.length, found.index) + '_'.repeat(end - found.index);
+      opening.lastIndex = end;
+    }
+  }
+  return hidden + text.slice(hidden.length);
+}
+
+/** The offset behind the mark that closes a string, a quoted name or a comment, or -1. */
+export function endOfQuoted(text: string, from: number, closer: string): number {
+  const hasEscapes = closer === "'" || closer === '"';
+  for (let at = from; at < text.length; at++) {
+    if (hasEscapes && text[at] === '\\') at++;
+    else if (text.startsWith(closer, at)) return at + closer.length;
+  }
+  return -1;
 }
 
 /**
  * Splits a line into its code and its trailing comment (`-- …` or `# …`). The comment includes the preceding spaces.
  */
 export function splitComment(line: string): readonly [code: string, comment: string] {
-  const at = hideQuoted(line).search(/\s*(?:--(?:\s|$)|#)/);
-  return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at)];
+  const mark = hideQuoted(line).search(/--(?:\s|$)|#/);
+  if (mark < 0) return [line, ''];
+  const code = line.slice(0, mark).trimEnd();
+  return [code, line.slice(code.length)];
 }
 
 /** Reports about TiDB name a session in a comment: `/* t1 *\/ SELECT 1` is `t1: SELECT 1`. */

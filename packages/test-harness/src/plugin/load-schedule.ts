@@ -7,6 +7,7 @@ import {
   assertAllowed,
   compareOutput,
   describeReading,
+  describeUnused,
   inFile,
   parsePermissions,
   readScheduleFile,
@@ -25,6 +26,8 @@ const maxParentheses = 200;
 export interface ScheduleModule extends TestModule {
   /** How the file was read and what the sandbox does with it, for a dry run. */
   readonly describe: (allow: unknown) => { readonly lines: readonly string[]; readonly isAllowed: boolean };
+  /** The list of the lines between a paste's steps that were not used. Empty if there are none. */
+  readonly unused: readonly string[];
   /** How the results written into a paste compare with the reporter's. Empty until they are written. */
   readonly comparison: () => readonly string[];
 }
@@ -77,6 +80,7 @@ export function loadSchedule(path: string): ScheduleModule {
         isAllowed: plan.rejections.length === 0,
       };
     },
+    unused: paste === undefined ? [] : describeUnused(paste),
     comparison: () => comparison,
     tests(values) {
       const allow = permissionsIn(values['run.allow']);

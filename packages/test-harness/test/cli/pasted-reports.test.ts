@@ -115,3 +115,13 @@ test('the sandbox names the line of the paste, before any server is contacted', 
   expect([dry.code, dry.lines.at(-1)]).toEqual([2, expect.stringMatching(/^ {2}line 6: rejected: /)]);
   expect(await call('run @users.md --dry-run --allow accounts')).toMatchObject({ code: 0 });
 });
+
+test('a run lists the lines between the steps that it did not use', async () => {
+  await using server = await startImportServer();
+  write('unused.md', report(2).replace('-- session 2', '-- restart the proxy here\n-- session 2'));
+  const { code, lines } = await call('run @unused.md --write-answers', { TIDB_URL: server.url });
+  expect([code, lines.join('\n')]).toEqual([
+    0,
+    expect.stringContaining('were not used:\n  line 8       a comment: -- restart the proxy here\n'),
+  ]);
+});

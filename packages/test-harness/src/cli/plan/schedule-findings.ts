@@ -21,16 +21,18 @@ export function scheduleFindings(
       if (interleaves) for (const path of paths) rmSync(smallestOf(path), { force: true });
     },
     describe: () =>
-      describeComparisons(schedules) +
+      describePastes(schedules) +
       describeWritten(originals, replay) +
       (interleaves ? describeSmallest(paths, replay) : ''),
   };
 }
 
-/** Whether each paste that received results was reproduced. */
-function describeComparisons(schedules: readonly ScheduleModule[]): string {
+/** The lines of each paste that were not used, and whether it was reproduced if it received results. */
+function describePastes(schedules: readonly ScheduleModule[]): string {
   return schedules
-    .map(({ path, comparison }) => (comparison().length === 0 ? '' : `${path}: ${comparison().join('\n')}\n`))
+    .flatMap(({ path, unused, comparison }) =>
+      [unused, comparison()].map((lines) => (lines.length === 0 ? '' : `${path}: ${lines.join('\n')}\n`)),
+    )
     .join('');
 }
 

@@ -1,0 +1,95 @@
+// Rejects a paste if a line that is not used may be a step, a label or the start of another scenario.
+import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+import { undecorated } from './labels.js';
+import { hasMisspeltLabel, remarkMarker, SessionNames } from './mentions.js';
+import { isSession } from './model.js';
+import type { Span, Step, Token } from './model.js';
+import { createdTable, isTypicalSetup } from './sql-shape.js';
+
+/** The title of a further scenario: `Case 2`, `Another example`, `How to repeat`. */
+const scenario =
+  /^(?:(?:scenario|test ?case|case|test|example|variant|experiment|repro\w*)[ #]*(?:\d+|[b-z]|two)\b|(?:an?other|second|next|alternative) (?:scenario|test|case|example|variant|repro)|how to (?:repeat|reproduce)\W*$|steps to reproduce\W*$)/i;
+/** A remark on the statement above it, which can be neither a step nor a label. */
+const saysWhomItBlocks = /^-- this (?:un)?blocks \w+(?: \w)?$/;
+
+/** The rejection of a line that names a session or nearly matches a label. */
+export function notALabel(line: number, text: string): ScheduleSyntaxError {
+  return new ScheduleSyntaxError(
+    line,
+    `"${shortened(text)}" names a session or resembles a label, but is not a label or a step; write a step as its SQL below a label such as "-- session 2", in the place where it runs, or put "${remarkMarker}" in front of a remark`,
+  );
+}
+
+/** The start of a line, for a message. */
+export function shortened(text: string): string {
+  return text.length > 80 ? `${text.slice(0, 80)}…` : text;
+}
+
+/** The lines from the first step, or its label, to the last step. */
+export function spanOf(steps: readonly Step[], tokens: readonly Token[]): Span {
+  let [line, until] = [Infinity, 0];
+  for (const step of steps)
+    if (isSession(step.session)) [line, until] = [Math.min(line, step.line), Math.max(until, step.until)];
+  const above = tokens.findLast((token) => token.line < line && ['statement', 'section'].includes(token.type));
+  const label = tokens.find((token) => token.type === 'heading' && token.line > (above?.line ?? 0));
+  return { line: Math.min(line, label?.line ?? line), until };
+}
+
+/**
+ * Throws at the first line that names a session or nearly matches a label, and is not used as a label. `all`
+ * also has the statements that do not run.
+ */
+export function checkLines(steps: readonly Step[], tokens: readonly Token[], all: readonly Step[]): void {
+  const span = spanOf(steps, tokens);
+  const names = new SessionNames(
+    all.flatMap(({ session }) => (session !== '' && isSession(session) ? session : [])),
+    all.flatMap(({ sql }) => createdTable(sql) ?? []),
+  );
+  const first = tokens.find((token) => token.type === 'heading' && token.line >= span.line);
+  const allowsAnyWord = first?.type === 'heading' && first.line === span.line && first.mayBeComment === true;
+  /** The last line above the steps that would be rejected among them. */
+  let introduction: { readonly line: number; readonly text: string } | undefined;
+  for (const [at, token] of tokens.entries()) {
+    const { line } = token;
+    if (line > span.until) continue;
+    if (token.type === 'heading' && line >= span.line) {
+      if ((token.mayBeComment === true && !allowsAnyWord) || hasMisspeltLabel(token.session))
+        throw notALabel(line, token.session);
+    } else if (token.type === 'statement') {
+      if (introduction !== undefined && line < span.line && mayBeLabelOf(token.sql, introduction.text))
+        throw notALabel(introduction.line, introduction.text);
+      introduction = undefined;
+      const comment = /^\/\*[^!+]{1,200}?\*\//.exec(token.sql)?.[0];
+      if (token.label === undefined && comment !== undefined && names.isIn(comment)) throw notALabel(line, comment);
+      const misspelt = [token.label ?? '', /^\w+ ?\w?/.exec(token.remark)?.[0] ?? ''].find(hasMisspeltLabel);
+      if (misspelt !== undefined)
+        throw new ScheduleSyntaxError(line, `"${misspelt}" resembles a label; correct its spelling, or delete it`);
+    } else if (token.type === 'text' && token.kind !== 'remark') {
+      if (tokens[at - 1]?.type === 'statement' && saysWhomItBlocks.test(token.text)) continue;
+      if (!names.isIn(token.text)) continue;
+      if (line >= span.line) throw notALabel(line, token.text);
+      introduction = token;
+    }
+  }
+}
+
+/** Whether a line that mentions a session may have been meant to take a statement out of the setup. */
+function mayBeLabelOf(sql: string, text: string): boolean {
+  const { rest } = undecorated(text);
+  if (rest.split(' ').length <= 2) return true;
+  if (rest.endsWith(':')) return !/^(?:create|drop|use)\b/i.test(sql);
+  return !isTypicalSetup(sql);
+}
+
+/** Throws at the title of a scenario that has steps above and below it. */
+export function rejectScenarioTitle(steps: readonly Step[], tokens: readonly Token[]): void {
+  const first = steps.find(({ session }) => isSession(session))?.line ?? 0;
+  const { until } = spanOf(steps, tokens);
+  for (const token of tokens)
+    if (token.type === 'text' && token.kind !== 'remark' && token.line > first && token.line < until)
+      if (scenario.test(undecorated(token.text).rest))
+        throw new ScheduleSyntaxError(
+          token.line,
+          `"${shortened(token.text)}" starts another scenario; keep one scenario per file, or put "${remarkMarker}" in front of this line if the steps go on`,
+        );
+}

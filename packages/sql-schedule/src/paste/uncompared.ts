@@ -1,0 +1,33 @@
+// Finds what a report may say about results, besides the output that belongs to its steps.
+import { isSession } from './model.js';
+import type { Section, Span, Step, Token } from './model.js';
+
+const resultWords =
+  /\b(?:return|give|gave|get|got|show|see|saw|read|print|result|output|error|fail|succe|block|wait|hang|stuck|deadlock|time(?:d |s )?out|empty|null\b|(?:is|are|was|were|has|be|now) -?\d)|=/i;
+const wish = /^(?!.*\b(?:but|instead|actual))(?=.*\b(?:should|expect))/i;
+
+/**
+ * The lines of prose, comments, skipped blocks and setup output that may state a result. The text is not understood, so
+ * this errs on the side of including a line.
+ */
+export function possibleResults(steps: readonly Step[], tokens: readonly Token[], span: Span): number[] {
+  // The row counts of the setup describe the starting point, and not the behaviour.
+  const lines = steps
+    .filter(({ session }) => !isSession(session))
+    .flatMap(({ reported }) => reported.filter(({ type }) => type !== 'changed').map(({ line }) => line));
+  let section: Section = 'steps';
+  let title = 0;
+  for (const token of tokens) {
+    const { line } = token;
+    if (token.type === 'section') [section, title] = [token.section, line];
+    if (section === 'expected' || section === 'version' || line === title) continue;
+    const isInScope = section === 'actual' || line >= span.line;
+    if (token.type === 'ignored' && token.mayBeResult === true && isInScope) lines.push(line);
+    if (token.type !== 'text' || token.kind === 'skipped' || token.kind === 'shell') continue;
+    const text = token.text.slice(0, 1000);
+    // A line that ends in a colon introduces the result below it.
+    const isClaim = (section === 'actual' || resultWords.test(text)) && !text.endsWith(':') && !wish.test(text);
+    if (isInScope ? isClaim : /\berror \d{4}/i.test(text)) lines.push(line);
+  }
+  return lines;
+}
