@@ -1,4 +1,4 @@
-import { json, operation, text } from '@tikv-client/etcd-client';
+import { ClosedError, json, operation, text } from '@tikv-client/etcd-client';
 import type { EtcdClient, MirrorChange } from '@tikv-client/etcd-client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { EtcdUnderTest } from './etcd-under-test.js';
@@ -99,5 +99,48 @@ test(
     expect([aborted.isCurrent, aborted.error, closed.isCurrent]).toEqual([false, 'no longer needed', true]);
     client.close();
     expect(closed).toMatchObject({ isCurrent: false, error: { name: 'ClosedError' } });
+  }),
+);
+
+test(
+  'when a status listener closes the mirror, the other listeners hear that last',
+  inTime(async () => {
+    const mirror = await reader.mirror('e/', text());
+    const statuses: boolean[] = [];
+    mirror.onStatusChange((isCurrent) => isCurrent && mirror.close());
+    mirror.onStatusChange((isCurrent) => statuses.push(isCurrent));
+    etcd.breakConnections('reader');
+    await until(etcd.clock, () => mirror.error instanceof ClosedError);
+    expect(statuses.at(-1)).toBe(false);
+  }),
+);
+
+test(
+  'a write during the listing is reported once',
+  inTime(async () => {
+    let beforeRange: (() => Promise<unknown>) | undefined;
+    const client = etcd.client({}, 'lister', (inner) => ({
+      open(address, options) {
+        const channel = inner.open(address, options);
+        const unary = channel.unary.bind(channel);
+        channel.unary = (...args) => {
+          if (beforeRange === undefined) return unary(...args);
+          void beforeRange().then(() => unary(...args));
+          beforeRange = undefined;
+          return () => {};
+        };
+        return channel;
+      },
+    }));
+    const mirror = await client.mirror('f/', text());
+    const seen: unknown[] = [];
+    mirror.onChange((changes) => seen.push(...changes.map(({ key }) => mirror.get(key))));
+    beforeRange = () => writer.put('f/k', 'first').then(() => writer.put('f/k', 'second'));
+    etcd.breakConnections('lister');
+    await until(etcd.clock, () => seen.length > 0);
+    await writer.put('f/k', 'third');
+    await until(etcd.clock, () => mirror.get('k') === 'third');
+    expect(seen).toEqual(['second', 'third']);
+    client.close();
   }),
 );

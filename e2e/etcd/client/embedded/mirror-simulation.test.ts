@@ -1,7 +1,9 @@
 import { createEtcdClient, operation, text } from '@tikv-client/etcd-client';
 import type { EtcdClient, Mirror } from '@tikv-client/etcd-client';
+import { kvMethods } from '@tikv-client/etcd-proto';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
 import { MemoryNetwork } from '@tikv-client/transport';
+import type { Transport } from '@tikv-client/transport';
 import { assert, expect, test } from 'vitest';
 import { until } from '../until.js';
 import { RestorableCluster } from './restorable-cluster.js';
@@ -14,6 +16,21 @@ const describeMap = (entries: Iterable<readonly [string, string]>): string =>
   Array.from(entries, (entry) => entry.join('='))
     .toSorted()
     .join();
+
+function afterEachRange(inner: Transport, listener: () => void): Transport {
+  return {
+    open(address, options) {
+      const channel = inner.open(address, options);
+      const unary = channel.unary.bind(channel);
+      channel.unary = (path, request, rpc, done) =>
+        unary(path, request, rpc, (...outcome) => {
+          if (path === kvMethods.Range.path && outcome[1] !== undefined) listener();
+          done(...outcome);
+        });
+      return channel;
+    },
+  };
+}
 
 /** Runs every fault once, in an order and with writes that the seed picks, while a mirror follows the prefix. */
 class Simulation {
@@ -28,6 +45,9 @@ class Simulation {
   readonly #writer: EtcdClient;
   readonly #reader: EtcdClient;
   #isReaderCutOff = false;
+  /** The member that cannot reach the other members. Clients still reach it. */
+  #isolated: string | undefined;
+  #onListed: (() => void) | undefined;
   #recorded = 0n;
   #latest = '';
   #writes = 0;
@@ -38,15 +58,13 @@ class Simulation {
     this.#random = random;
     this.#network = new MemoryNetwork({
       clock,
-      link: (from, to) =>
-        this.#isReaderCutOff && [from, to].includes('reader') ? 'stall' : { delayMs: 1 + random.below(5) },
+      link: (from, to) => (this.#isCut([from, to]) ? 'stall' : { delayMs: 1 + random.below(5) }),
     });
     this.#cluster = new RestorableCluster(this.#network, clock, random);
     const { endpoints } = this.#cluster;
-    const client = (host: string): EtcdClient =>
-      createEtcdClient({ endpoints }, { clock, random, transport: this.#network.from(host) });
-    this.#writer = client('writer');
-    this.#reader = client('reader');
+    const client = (transport: Transport): EtcdClient => createEtcdClient({ endpoints }, { clock, random, transport });
+    this.#writer = client(this.#network.from('writer'));
+    this.#reader = client(afterEachRange(this.#network.from('reader'), () => this.#onListed?.()));
   }
 
   async run(): Promise<void> {
@@ -54,14 +72,14 @@ class Simulation {
     await this.#write(3);
     const mirror = await this.#reader.mirror(prefix, text());
     const replayed = this.#observe(mirror);
-    const faults = this.#faults();
+    const faults = this.#faults(mirror);
     while (faults.length > 0) {
       const backup = await this.#cluster.backUp();
       await this.#write(3);
       const [fault] = faults.splice(this.#random.below(faults.length), 1);
       await fault!(backup);
       await this.#write(this.#random.below(3));
-      await until(this.clock, () => mirror.isCurrent && describeMap(mirror) === this.#latest);
+      await this.#caughtUp(mirror);
       assert.equal(describeMap(replayed), this.#latest);
     }
     this.#reader.close();
@@ -69,7 +87,16 @@ class Simulation {
     await this.#cluster.stop();
   }
 
-  #faults(): ((backup: Backup) => Promise<void>)[] {
+  #isCut(ends: readonly string[]): boolean {
+    if (ends.includes('reader')) return this.#isReaderCutOff;
+    return !ends.includes('writer') && ends.some((end) => end.split(':')[0] === this.#isolated);
+  }
+
+  #caughtUp(mirror: Mirror<string>): Promise<void> {
+    return until(this.clock, () => mirror.isCurrent && describeMap(mirror) === this.#latest);
+  }
+
+  #faults(mirror: Mirror<string>): ((backup: Backup) => Promise<void>)[] {
     const compact = (): Promise<void> => this.#writer.compact(this.#recorded);
     const restore = (how: Parameters<RestorableCluster['restore']>[1], writes: number) => (backup: Backup) =>
       this.#unseen(async () => {
@@ -77,9 +104,20 @@ class Simulation {
         this.#recorded = backup.revision + BigInt(how.bump ?? 0) - 1n;
         await this.#write(writes);
       });
+    const disconnect = async (): Promise<void> => {
+      for (const endpoint of this.#cluster.endpoints) this.#network.breakConnections('reader', endpoint);
+    };
     return [
+      disconnect,
+      // Each member in turn, which includes the leader and the mirror's member. The mirror catches up before the partition ends.
       async () => {
-        for (const endpoint of this.#cluster.endpoints) this.#network.breakConnections('reader', endpoint);
+        for (const endpoint of this.#cluster.endpoints) {
+          this.#isolated = endpoint.split(':')[0];
+          await this.#write(2);
+          await this.#caughtUp(mirror);
+          this.#isolated = undefined;
+          this.#network.wake();
+        }
       },
       () => this.#unseen(() => this.#write(3).then(compact)),
       () => this.#unseen(() => this.#write(2).then(() => this.clock.sleep(12_000))),
@@ -91,6 +129,18 @@ class Simulation {
       // The same cluster ID: once behind the mirror's revision, and once past it.
       restore({}, 0),
       restore({}, 6),
+      // The same, right after the mirror has read its listing.
+      async (backup) => {
+        await disconnect();
+        await new Promise<void>((resolve) => {
+          this.#onListed = () => {
+            this.#onListed = undefined;
+            this.#isReaderCutOff = true;
+            resolve();
+          };
+        });
+        await restore({}, 6)(backup);
+      },
     ];
   }
 

@@ -182,7 +182,7 @@ export class EtcdCaller {
 
   /**
    * Reads a server stream from the current member, for work that the caller can also finish in another way. It ends without an error
-   * if the call fails, or if the reader has waited `attemptTimeoutMs` for a message.
+   * if the call fails, or if no message is passed on for `attemptTimeoutMs`. That also frees the stream of a reader that has gone away.
    */
   async *tryStream<Req, Res>(
     method: Method<Req, Res>,
@@ -195,17 +195,21 @@ export class EtcdCaller {
     const stalled = new AbortController();
     const { signal } = followSignals(limits.signal, stalled.signal);
     const stallMs = Math.min(settings.attemptTimeoutMs, options.timeoutMs ?? settings.timeoutMs);
-    const startTimer = (): Timer | undefined =>
-      stallMs === Infinity ? undefined : clock.setTimer(stallMs, () => stalled.abort());
+    const giveUp = (): void => {
+      stalled.abort();
+      release();
+    };
+    const startTimer = (): Timer | undefined => (stallMs === Infinity ? undefined : clock.setTimer(stallMs, giveUp));
     const channel = endpoints.channel(endpoints.inOrder()[0] as string);
     const rpc = { deadline: Infinity, signal, metadata: this.metadata(leaderless) };
     let timer = startTimer();
     try {
       for await (const bytes of serverStream(channel, method.path, method.request.encode(request), rpc)) {
-        timer?.cancel();
         limits.signal.throwIfAborted();
-        yield method.response.decode(bytes);
+        if (stalled.signal.aborted) return;
+        timer?.cancel();
         timer = startTimer();
+        yield method.response.decode(bytes);
       }
     } finally {
       timer?.cancel();

@@ -99,7 +99,8 @@ export class KeepAlive {
         stream.heardAt = this.#deps.clock.monotonic();
         const { ID, TTL, header } = leaseMethods.LeaseKeepAlive.response.decode(bytes);
         const lease = this.#leases.get(ID);
-        if (lease === undefined) return;
+        // A lease that was released and adopted again can get the response to its earlier renewal.
+        if (lease === undefined || lease.askedOn !== stream) return;
         lease.askedOn = undefined;
         endpoints.noteSuccess(endpoint);
         lease.onRenewed(Number(TTL), lease.sentAt, header?.clusterId);

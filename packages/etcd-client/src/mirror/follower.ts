@@ -29,6 +29,12 @@ interface Source {
   readonly closed: AbortSignal;
 }
 
+interface Listing {
+  readonly kvs: ReadonlyMap<string, KeyValue>;
+  readonly revision: bigint;
+  readonly clusterId: bigint;
+}
+
 const defaultMaxBytes = 64 * 2 ** 20;
 const firstPauseMs = 100;
 const maxOutagePauseMs = 2_000;
@@ -60,6 +66,8 @@ export async function openMirror<V>(
   try {
     await new Follower(deps, { prefix, timeoutMs, closed }, contents, view).start();
   } catch (error) {
+    // The listener has not run if the signal was aborted from the start.
+    release();
     close();
     throw error;
   }
@@ -68,15 +76,16 @@ export async function openMirror<V>(
 
 /** Whether an error means that the cluster rejects the mirror, so that a retry helps only after somebody has acted. */
 export function isRejection(error: unknown): boolean {
-  return error instanceof EtcdError && error.kind !== 'unavailable' && !isHistoryLost(error);
+  return error instanceof EtcdError && !isInterruption(error);
 }
 
-function isHistoryLost(error: unknown): boolean {
-  return error instanceof EtcdError && ['compacted', 'futureRevision', 'clusterChanged'].includes(error.kind);
+function isInterruption(error: unknown): boolean {
+  const kinds = ['unavailable', 'compacted', 'futureRevision', 'clusterChanged'];
+  return error instanceof EtcdError && kinds.includes(error.kind);
 }
 
 /**
- * Lists a prefix and watches it from there. After any interruption it lists again instead of resuming the watch: a resumed watch does not
+ * Watches a prefix and lists it. After any interruption it lists again instead of resuming the watch: a resumed watch does not
  * say when it has caught up, and cannot detect a restore that kept the cluster ID and has passed its revision.
  */
 class Follower<V> {
@@ -97,7 +106,7 @@ class Follower<V> {
       try {
         return void this.#run(await this.#load());
       } catch (error) {
-        if (!isHistoryLost(error) || attempt === firstLoadAttempts) throw error;
+        if (!isInterruption(error) || attempt === firstLoadAttempts) throw error;
       }
     }
   }
@@ -122,47 +131,68 @@ class Follower<V> {
     }
   }
 
-  /** Replaces the contents with a listing, and returns a watch of the changes after it. */
+  /**
+   * Replaces the contents with a listing, and returns a watch that covers the changes after it. The watch is opened first, because only
+   * its unbroken stream shows that the cluster was not restored during or after the listing.
+   */
   async #load(): Promise<Watch> {
     const { prefix, timeoutMs, closed } = this.#source;
-    const listing = new Map<string, KeyValue>();
-    let bytes = 0;
-    let first: { readonly revision: bigint; readonly clusterId: bigint } | undefined;
-    for await (const page of this.#deps.keys.pages({ prefix }, { timeoutMs, signal: closed })) {
-      first ??= page;
-      for (const kv of page.kvs) {
-        listing.set(this.#nameOf(kv), kv);
-        bytes += sizeOf(kv);
-      }
-      this.#contents.checkSize(bytes);
-    }
-    const { revision, clusterId } = first as NonNullable<typeof first>;
-    const watch = await this.#deps.watches.open(
-      { prefix },
-      { from: revision + 1n, clusterId, progress: true, timeoutMs, signal: closed },
-      { resumes: false },
-    );
-    if (!watch.connected) {
-      // It reached another cluster than the listing did, or was interrupted at once.
-      watch.close();
+    const options = { progress: true, timeoutMs, signal: closed };
+    const watch = await this.#deps.watches.open({ prefix }, options, { resumes: false });
+    try {
+      const listing = await this.#list();
       closed.throwIfAborted();
-      throw new EtcdError({ kind: 'clusterChanged', message: 'the watch cannot continue from the listing' });
+      checkContinues(watch, listing);
+      this.#view.reportChanges(this.#contents.replace(listing.kvs, listing.revision));
+    } catch (error) {
+      watch.close();
+      throw error;
     }
-    this.#view.reportChanges(this.#contents.replace(listing, revision));
     // A listener may have closed the mirror.
     if (watch.connected) this.#view.reportStatus(true);
     return watch;
   }
 
+  async #list(): Promise<Listing> {
+    const { prefix, timeoutMs, closed } = this.#source;
+    const kvs = new Map<string, KeyValue>();
+    let bytes = 0;
+    let listing: Listing | undefined;
+    for await (const page of this.#deps.keys.pages({ prefix }, { timeoutMs, signal: closed })) {
+      listing ??= { ...page, kvs };
+      for (const kv of page.kvs) {
+        kvs.set(this.#nameOf(kv), kv);
+        bytes += sizeOf(kv);
+      }
+      this.#contents.checkSize(bytes);
+    }
+    return listing as Listing;
+  }
+
   async #follow(watch: Watch): Promise<void> {
     for await (const { events, revision } of watch) {
       this.#source.closed.throwIfAborted();
-      const updates = new Map(events.map(({ type, kv }) => [this.#nameOf(kv), type === 'put' ? kv : undefined]));
+      // The listing already has the watch's first changes.
+      const known = this.#contents.revision;
+      if (revision <= known) continue;
+      const fresh = events.filter(({ kv }) => kv.modRevision > known);
+      const updates = new Map(fresh.map(({ type, kv }) => [this.#nameOf(kv), type === 'put' ? kv : undefined]));
       this.#view.reportChanges(this.#contents.update(updates, revision));
     }
   }
 
   #nameOf({ key }: KeyValue): string {
     return exactText(key.subarray(this.#source.prefix.length));
+  }
+}
+
+/** Throws unless the watch continues the history that the listing was read from. A cluster ID of 0 is unknown. */
+function checkContinues(watch: Watch, { revision, clusterId }: Listing): void {
+  if (!watch.connected) {
+    throw new EtcdError({ kind: 'unavailable', message: 'the watch was interrupted during the listing' });
+  }
+  const isOtherCluster = clusterId !== 0n && watch.clusterId !== 0n && clusterId !== watch.clusterId;
+  if (isOtherCluster || watch.position > revision + 1n) {
+    throw new EtcdError({ kind: 'clusterChanged', message: 'the watch and the listing reached different clusters' });
   }
 }

@@ -91,7 +91,11 @@ export class MirrorView<V> implements Mirror<V> {
   reportStatus(isCurrent: boolean, error?: unknown): void {
     this.#isCurrent = isCurrent;
     this.#error = error;
-    for (const listener of Array.from(this.#statusListeners)) notify(listener, isCurrent, error);
+    for (const listener of Array.from(this.#statusListeners)) {
+      // A listener that closed the mirror has already told everybody a newer status.
+      if (this.#error !== error) return;
+      notify(listener, isCurrent, error);
+    }
   }
 }
 
