@@ -27,7 +27,7 @@ export type { FlagName } from './cli/flags.js';
 export { flagSections, helpSection, helpText, wrap } from './cli/help-text.js';
 export { checkUrls, networkOf, portsOf, requireClientUrls } from './cli/network-config.js';
 export type { NetworkConfig } from './cli/network-config.js';
-export { FlagError, parseFlags, UsageError } from './cli/parse-flags.js';
+export { FlagError, parseFlags, parseFlagsOf, UsageError } from './cli/parse-flags.js';
 export type { GivenFlags } from './cli/parse-flags.js';
 export { preferExact, readFlagsOf, withWarning } from './cli/read-flags.js';
 export type { ParseReading } from './cli/read-flags.js';
@@ -49,12 +49,12 @@ export { urlProblem } from './cli/url-problem.js';
 export { hostOf, listOf } from './cli/urls.js';
 
 // etcd's snapshot files.
-export { isBbolt } from './database/bbolt-file.js';
 export type { DatabaseStatus } from './database/database-status.js';
-export { EtcdDatabase } from './database/etcd-database.js';
-export { endOfLog } from './database/etcd-log.js';
-export { readInBlocks } from './database/read-in-blocks.js';
+export { openSnapshotFile } from './database/snapshot-file.js';
 export { bumpRevision } from './store/bump-revision.js';
+export { decodeRevisionKey, revisionKey } from './store/mvcc/revision.js';
+export type { StoredPair } from './store/store-snapshot.js';
+export { decodeStatus, encodeStatus, statusKey } from './store/store-storage.js';
 
 // Keys, records and the rules of range reads.
 export { keyFromString, keyToString } from './store/key-string.js';
@@ -71,7 +71,7 @@ export {
   orderOf,
   scanLimit,
 } from './store/mvcc/range-read.js';
-export { readRecordFields, readRecordHead, readRecordValue } from './store/mvcc/record.js';
+export { encodeRecord, encodeTombstone, readRecordFields, readRecordHead, readRecordValue } from './store/mvcc/record.js';
 export { decodeRange, finishRange, recordsOf, selectKeys } from './store/mvcc/stored-range.js';
 export type { StoredRange } from './store/mvcc/stored-range.js';
 

@@ -107,10 +107,6 @@ test('what is not served is rejected with a reason', () =>
     await expect(a.call(clusterMethods.MemberRemove, { ID: 1n })).rejects.toMatchObject(
       unimplemented('member changes'),
     );
-    const snapshot = a.open(maintenanceMethods.Snapshot);
-    snapshot.send({});
-    await world.until(() => snapshot.ended);
-    expect({ status: snapshot.ended }).toMatchObject(unimplemented('snapshots'));
   }));
 
 test.each([

@@ -8,6 +8,7 @@ import { serverLogLevel } from '../../../packages/etcd-server/src/cli/server-log
 import { snapshotFlags } from '../../../packages/etcd-raft/src/cli/snapshot-flags.js';
 import { activeFlags, flagTable, ignoredFlags } from '../../../packages/etcd-tikv/src/cli/flags.js';
 import { frontEndConfig } from '../../../packages/etcd-tikv/src/cli/front-end-config.js';
+import { restoreFlags } from '../../../packages/etcd-tikv/src/cli/restore-flags.js';
 import { parseFaults } from '../../../packages/test-harness/src/cli/plan/fault-names.js';
 import { commands as harnessCommands } from '../../../packages/test-harness/src/cli/commands/commands.js';
 import { parseCommandLine } from '../../../packages/test-harness/src/cli/parse/parse-command-line.js';
@@ -119,6 +120,7 @@ function frontEndRows(): Row[] {
     ]),
     ...ignoredFlags.map((name): Row => [`etcd-tikv --${name}`]),
     ...sharedServerRows('etcd-tikv'),
+    ...Object.keys(restoreFlags).map((name): Row => [`etcd-tikv snapshot restore --${name}`]),
   ];
 }
 

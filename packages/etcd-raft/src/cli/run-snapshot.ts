@@ -1,6 +1,6 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { EtcdStore } from '@tikv-client/etcd-server';
-import { bumpRevision, clientTlsFlags, UsageError, withFlagNames } from '@tikv-client/etcd-server/internal';
+import { bumpRevision, clientTlsFlags, openSnapshotFile, UsageError, withFlagNames } from '@tikv-client/etcd-server/internal';
 import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';
@@ -12,7 +12,6 @@ import { makeDataFolder } from './data-folder.js';
 import { directoryProblem } from './data-of-etcd.js';
 import { systemResolver } from './discovery/system-resolver.js';
 import { initialClusterOf } from './initial-cluster-flags.js';
-import { openSnapshotFile } from './snapshot-file.js';
 import { snapshotFlags } from './snapshot-flags.js';
 import type { SnapshotFlags } from './snapshot-flags.js';
 import { writtenStatus } from './snapshot-status.js';

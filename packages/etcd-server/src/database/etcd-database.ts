@@ -61,7 +61,7 @@ export class EtcdDatabase {
     yield snapshotHead;
     let gathered: Uint8Array[] = [];
     let bytes = 0;
-    for await (const pairs of this.#pairs()) {
+    for await (const pairs of this.pairs()) {
       const part = writePairs(pairs);
       gathered.push(part);
       bytes += part.length;
@@ -73,7 +73,8 @@ export class EtcdDatabase {
     yield Buffer.concat(gathered);
   }
 
-  async *#pairs(): AsyncGenerator<readonly StoredPair[]> {
+  /** Iterates over the same contents as pairs: the records in revision order, then the other families, and last the status. */
+  async *pairs(): AsyncGenerator<readonly StoredPair[]> {
     // What a store has that nothing was written to.
     let revision = 1;
     // Records have the same form on both sides.

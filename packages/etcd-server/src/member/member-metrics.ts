@@ -94,8 +94,11 @@ export class MemberMetrics {
     const puts = buffered('etcd_mvcc_put_total', 'Keys written on this member.');
     const deletions = buffered('etcd_mvcc_delete_total', 'Keys deleted on this member.');
     const txns = buffered('etcd_mvcc_txn_total', 'Transactions that changed several keys on this member.');
-    const unlisten = backend.onLeaderChange((leader) => {
-      if (leader !== undefined) leaders.inc();
+    let known: { readonly leader: bigint | undefined; readonly term: bigint } | undefined;
+    const unlisten = backend.onLeaderChange((leader, term) => {
+      // A backend may also report a new connection to the same leader.
+      if (leader !== undefined && (leader !== known?.leader || term !== known.term)) leaders.inc();
+      known = { leader, term };
     });
     let keys = store.countKeys();
     const name = 'etcd_debugging_mvcc_keys_total';

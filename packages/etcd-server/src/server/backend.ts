@@ -47,8 +47,8 @@ export interface Capabilities {
   readonly membership: MembershipChanges;
   /** Returns the hash of the keys at a revision, where 0 means the current one. */
   readonly hashKeys: (revision: bigint) => Promise<StoreHash>;
-  /** Returns a snapshot for a backup. The caller must close it. */
-  readonly takeSnapshot: () => Promise<StoreSnapshot>;
+  /** Returns a snapshot for a backup. The caller must close it. `signal` is aborted when the client has gone. */
+  readonly takeSnapshot: (signal: AbortSignal) => Promise<Pick<StoreSnapshot, 'close' | 'pairs'>>;
 }
 
 /** Each method resolves with all members after the change. */

@@ -66,16 +66,17 @@ export function maintenanceHandlers(member: ServedMember, gate: Gate): Required<
       maintenanceMethods.Snapshot,
       (stream, call) => {
         let wake: (() => void) | undefined;
-        let isClosed = false;
+        const closed = new AbortController();
+        const { signal } = closed;
         const send = async (): Promise<void> => {
           await member.requireAdmin(call);
           const storageVersion = clusterVersion(store);
-          const snapshot = await capability(backend, 'takeSnapshot')();
+          const snapshot = await capability(backend, 'takeSnapshot')(signal);
           await sendSnapshot(new EtcdSnapshot(snapshot, storageVersion), async (part) => {
-            if (!isClosed && !stream.send({ ...part, header: undefined, version: storageVersion })) {
+            if (!signal.aborted && !stream.send({ ...part, header: undefined, version: storageVersion })) {
               await new Promise<void>((resolve) => (wake = resolve));
             }
-            return !isClosed;
+            return !signal.aborted;
           });
           stream.raw.end();
         };
@@ -83,7 +84,7 @@ export function maintenanceHandlers(member: ServedMember, gate: Gate): Required<
           onMessage: () => void send().catch((error: unknown) => stream.fail(error)),
           onDrain: () => wake?.(),
           onClose: () => {
-            isClosed = true;
+            closed.abort();
             wake?.();
           },
         };

@@ -31,6 +31,11 @@ export function clusterOf(
     if (mistake !== undefined) throw new FlagError(`${mistake}. ${embeddedRisk}`);
     return undefined;
   }
+  return parsePdFlag(written);
+}
+
+/** Parses a value of `--pd` that is not empty. @throws FlagError, ConfigError */
+export function parsePdFlag(written: string): ConnectionUrlOptions {
   if (/^tikv:\/\//i.test(written)) return parseConnectionUrl(written);
   // PD's own flags and tools write addresses with http://.
   const addresses = listOf(written).map((address) => address.replace(/^http:\/\/([^/]*)\/?$/i, '$1'));

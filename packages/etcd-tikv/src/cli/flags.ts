@@ -31,6 +31,10 @@ const tikv = {
     'Name of the etcd store in the TiKV cluster, of letters, digits, ".", "_" and "-". Front ends with the same cluster and store serve the same data.',
     'default',
   ),
+  'initial-cluster-state': {
+    ...etcdFlags['initial-cluster-state'],
+    help: '"new" to create the store if it does not exist, or "existing" to exit with an error instead.',
+  },
   gc: boolean(
     'Run the garbage collector of TiKV, which removes old versions in the whole cluster. Turn it off if TiDB or another program collects garbage.',
     true,

@@ -89,6 +89,7 @@ function configOf(flags: FrontEndFlags, tikv: ConnectionUrlOptions | undefined):
       ...portsOf(values),
       name: values.name,
       store: values.store,
+      mustExist: values['initial-cluster-state'] === 'existing',
       // The front end fills in the port that it is given.
       peerUrl: peerUrl.endsWith(':0') ? undefined : peerUrl,
       retention: compactionOf({ ...flags, values }, warnings),

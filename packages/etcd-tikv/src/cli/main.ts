@@ -2,4 +2,6 @@
 import { runProcess } from '@tikv-client/etcd-server/internal';
 import { runFrontEnd } from './run-front-end.js';
 
-runProcess(runFrontEnd);
+runProcess(async (io) =>
+  io.args[0] === 'snapshot' ? (await import('./run-snapshot.js')).runSnapshot(io) : runFrontEnd(io),
+);

@@ -4,6 +4,7 @@ import { flagGroups, ignoredFlags } from './flags.js';
 const commands = helpSection('Usage', [
   ['etcd-tikv --pd HOST:PORT,... [flags]', "Run a front end that serves etcd's API from a TiKV cluster."],
   ['etcd-tikv [flags]', 'Try it on an embedded cluster, whose data is lost when the process exits.'],
+  ['etcd-tikv snapshot restore FILE --pd HOST:PORT,... [flags]', 'Load a snapshot of etcd into a new store.'],
   ['etcd-tikv --version', 'Print the version.'],
   ['etcd-tikv --help', 'Print all flags.'],
 ]);

@@ -34,6 +34,9 @@ export class Table {
 /** The name of the small row that holds the key for signing tokens. No other small row may sort after it. */
 export const tokenSecretName = 't';
 
+/** The limit of `maxRequestBytes`. A record has to fit in one TiKV entry of 6 MiB. */
+export const largestRequestBytes = 5 * 1024 * 1024;
+
 /** Where one store's data is in TiKV. `docs/internals/etcd-on-tikv.md` describes the rows. */
 export class Layout {
   readonly name: string;
@@ -42,6 +45,8 @@ export class Layout {
   /** It sorts first, which makes it the primary key of every batch. */
   readonly head: Uint8Array;
   readonly owner: Uint8Array;
+  /** It exists only while a snapshot is being restored, and holds the ID of that run. All tables sort after it. */
+  readonly restoreMarker: Uint8Array;
   readonly leases: Table;
   readonly keys: Table;
   readonly log: Table;
@@ -63,6 +68,7 @@ export class Layout {
     this.all = new Table(this.prefix);
     this.head = this.all.keyOf('H');
     this.owner = this.all.keyOf('O');
+    this.restoreMarker = this.all.keyOf('R');
     this.leases = this.all.within('e');
     this.#attachments = this.all.within('f');
     this.keys = this.all.within('k');

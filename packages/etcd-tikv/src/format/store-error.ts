@@ -2,6 +2,8 @@
 export type EtcdStoreErrorCode =
   /** Its last rows are missing, because a restore is still running or was interrupted. */
   | 'incomplete'
+  /** It does not exist, and `mustExist` forbids creating it. */
+  | 'missing'
   /** A newer release wrote it. */
   | 'newer-format'
   /** Its prefix holds other data. */

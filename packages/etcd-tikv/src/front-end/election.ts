@@ -9,9 +9,9 @@ import { SequencerLink } from '../peers/sequencer-link.js';
 import { Sequencer } from '../sequencer/sequencer.js';
 import type { SequencerDeps } from '../sequencer/sequencer.js';
 import { readOwnership, release, takeOver } from '../sequencer/takeover.js';
-import type { Ownership } from '../sequencer/takeover.js';
+import type { OpeningDeps, Ownership } from '../sequencer/takeover.js';
 
-export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'> {
+export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'>, OpeningDeps {
   readonly transport: Transport;
 }
 

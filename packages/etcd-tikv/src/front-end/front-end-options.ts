@@ -8,6 +8,7 @@ import type { Listener, Transport } from '@tikv-client/transport';
 import type { Registry } from 'prom-client';
 import { parseConnectionUrl } from 'tikv-client';
 import type { GarbageCollectorOptions, TikvClientDeps, TikvClientOptions } from 'tikv-client';
+import { largestRequestBytes } from '../format/layout.js';
 import type { TikvAccess } from '../read/tikv-access.js';
 import { timingOf } from '../sequencer/timing.js';
 import type { Timing } from '../sequencer/timing.js';
@@ -22,6 +23,12 @@ export interface EtcdFrontEndOptions extends Omit<ClientPortOptions, 'clientAddr
    * @default 'default'
    */
   readonly store?: string | undefined;
+  /**
+   * Whether a missing store is an `EtcdStoreError`. Otherwise the front end creates an empty one. Set it once the store
+   * exists, so that a wrong name or keyspace is not served.
+   * @default false
+   */
+  readonly mustExist?: boolean | undefined;
   /** The front end's name in the member list. @default 'default' */
   readonly name?: string | undefined;
   /** The `host:port` addresses on which to serve clients. Port 0 selects a free port. @default ['127.0.0.1:0'] */
@@ -90,6 +97,7 @@ export interface EtcdFrontEndDeps {
 export interface FrontEndSettings extends ClientPortOptions {
   readonly tikv: TikvClientOptions & { readonly txn: { readonly maxKeyBytes: number } };
   readonly store: string;
+  readonly mustExist: boolean;
   readonly name: string;
   readonly peerAddresses: readonly string[];
   readonly peerUrl: string | undefined;
@@ -102,8 +110,6 @@ export interface FrontEndSettings extends ClientPortOptions {
 }
 
 const mib = 1024 * 1024;
-/** A value has to fit in one TiKV entry of 6 MiB. */
-const largestRequestBytes = 5 * mib;
 /** What remains of TiKV's default `storage.max-key-size` after encoding and a keyspace prefix. */
 const maxTikvKeyBytes = 7275;
 const addressLists = ['clientAddresses', 'peerAddresses', 'httpAddresses', 'statusAddresses', 'keyAddresses'] as const;
@@ -111,6 +117,7 @@ const optionNames: readonly (keyof EtcdFrontEndOptions)[] = [
   ...addressLists,
   'tikv',
   'store',
+  'mustExist',
   'name',
   'peerUrl',
   'retention',
@@ -132,11 +139,12 @@ export function resolveFrontEndOptions(options: EtcdFrontEndOptions): FrontEndSe
   for (const name of Object.keys(options)) {
     if (!(optionNames as readonly string[]).includes(name)) throw ConfigError.unknown(name, optionNames);
   }
-  const { store = 'default', name = 'default', peerUrl, garbageCollector = {} } = options;
+  const { store = 'default', mustExist = false, name = 'default', peerUrl, garbageCollector = {} } = options;
   const { retention = { mode: 'periodic', ms: 3_600_000 } } = options;
   if (typeof store !== 'string' || !/^[\w.-]{1,128}$/.test(store)) {
     throw invalid('store', "1 to 128 letters, digits, '.', '_' or '-'", store);
   }
+  if (typeof mustExist !== 'boolean') throw invalid('mustExist', 'a boolean', mustExist);
   if (typeof name !== 'string') throw invalid('name', 'a string', name);
   for (const list of addressLists) checkAddresses(list, options[list]);
   if (peerUrl !== undefined) checkPeerUrl(peerUrl);
@@ -150,6 +158,7 @@ export function resolveFrontEndOptions(options: EtcdFrontEndOptions): FrontEndSe
     ...options,
     tikv: tikvOptions(options.tikv, timing),
     store,
+    mustExist,
     name,
     clientAddresses: options.clientAddresses ?? ['127.0.0.1:0'],
     peerAddresses: options.peerAddresses ?? ['127.0.0.1:0'],

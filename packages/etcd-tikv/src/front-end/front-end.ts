@@ -19,7 +19,9 @@ import { Layout } from '../format/layout.js';
 import type { EtcdStoreError } from '../format/store-error.js';
 import { followPath, maxMessageBytes } from '../peers/messages.js';
 import { LeaseTime } from '../sequencer/lease-time.js';
-import { randomId, readOwnership } from '../sequencer/takeover.js';
+import { missing, randomId, readOwnership } from '../sequencer/takeover.js';
+import { openScratchFile } from '../snapshot/scratch-file.js';
+import { snapshotSource } from '../snapshot/snapshot-source.js';
 import { StoreTokens } from '../store/store-tokens.js';
 import { TikvStore } from '../store/tikv-store.js';
 import { resolveFrontEndOptions } from './front-end-options.js';
@@ -75,11 +77,14 @@ export class EtcdFrontEnd {
         maxCommandBytes,
         retentionMs: retention !== false && retention.mode === 'periodic' ? retention.ms : undefined,
         admin: client.admin,
+        mustExist: settings.mustExist,
+        keyHistory: (key) => client.txn.history(key),
         transport: peers.transport,
         nextTurn: turnsOf(clock),
         meter: sequencerMetrics(registry),
       },
       randomId(random),
+      snapshotSource({ ...base, store, admin: client.admin, openScratchFile }),
     );
     const catchUp = (): Promise<void> => backend.linearize().catch(() => undefined);
     const { signedTokens = new StoreTokens({ tables: store.tables, clock, ttlMs: limits.authTokenTtlMs, catchUp }) } =
@@ -92,7 +97,9 @@ export class EtcdFrontEnd {
     );
     const listener = deps.clients ?? createGrpcListener({ clock, logger });
     const ports = new ClientPorts(settings, { ...served, services, listener, registry });
-    const metrics = new MemberMetrics({ ...served, registry, services: services.stats, quotaBytes: limits.quotaBytes });
+    // etcd's alerts compare the size with the quota, so a negative one would always be exceeded.
+    const quotaBytes = limits.quotaBytes < 0 ? Infinity : limits.quotaBytes;
+    const metrics = new MemberMetrics({ ...served, registry, services: services.stats, quotaBytes });
     const stopCompaction =
       retention !== false && retention.mode === 'revision' ? startAutoCompaction(retention, served) : undefined;
     this.#ready = new Promise((resolve, reject) => {
@@ -133,10 +140,13 @@ export class EtcdFrontEnd {
     try {
       const layout = new Layout(settings.store, settings.tikv.txn.maxKeyBytes);
       // A store that cannot be served is reported before anything is changed.
-      await readOwnership({ tikv: client.txn, layout, random, logger }).catch((error: unknown) => {
-        // A region can be without a leader for a while. The election keeps trying, and makes the same check.
+      try {
+        const found = await readOwnership({ tikv: client.txn, layout, random, logger });
+        if (found === undefined && settings.mustExist) throw missing(layout);
+      } catch (error) {
+        // A region can be without a leader for a while. The election keeps trying, and makes the same checks.
         if (!(error instanceof DeadlineExceededError || error instanceof RetriesExhaustedError)) throw error;
-      });
+      }
       if (settings.garbageCollector !== false) await client.startGarbageCollector(settings.garbageCollector);
       frontEnd = new EtcdFrontEnd(client, layout, settings, { ...given, clock, random, logger });
       await frontEnd.#start();
@@ -224,8 +234,8 @@ export class EtcdFrontEnd {
 type FilledDeps = EtcdFrontEndDeps & { readonly clock: Clock; readonly random: Random; readonly logger: Logger };
 
 /**
- * Connects to TiKV and opens the front end's ports. It creates the store if that does not exist. Clients are served once
- * `ready()` has resolved, and their connections wait until then.
+ * Connects to TiKV and opens the front end's ports. It creates a missing store, unless `mustExist` is set. Clients are
+ * served once `ready()` has resolved, and their connections wait until then.
  *
  * @throws `ConfigError` for an invalid option, `EtcdStoreError`, the errors of `createTikvClient`, or the error of opening a port.
  * @example

@@ -1,4 +1,4 @@
-import type { Backend } from '@tikv-client/etcd-server/internal';
+import type { Backend, Capabilities } from '@tikv-client/etcd-server/internal';
 import { ReplicationError } from '@tikv-client/replication';
 import type { Member, PeerHandler, ReplicatorCall, ReplicatorStatus } from '@tikv-client/replication';
 import { PendingCalls } from '@tikv-client/replication/internal';
@@ -27,8 +27,8 @@ export class TikvBackend implements Backend {
   readonly unsupported = {
     membership: 'etcd-tikv does not serve member changes: a front end joins by starting, and leaves by stopping',
     hashKeys: 'etcd-tikv does not serve hashes: all front ends read the same copy of the data',
-    takeSnapshot: 'etcd-tikv does not serve snapshots: back up its prefix with `tikv dump`',
   };
+  readonly takeSnapshot: Capabilities['takeSnapshot'];
   readonly election: Election;
   /** Resolves if the store can no longer be served. */
   readonly failed: Promise<EtcdStoreError>;
@@ -45,8 +45,9 @@ export class TikvBackend implements Backend {
   #failure: EtcdStoreError | undefined;
   #timer: Timer;
 
-  constructor(deps: ElectionDeps, memberId: bigint) {
+  constructor(deps: ElectionDeps, memberId: bigint, takeSnapshot: Capabilities['takeSnapshot']) {
     this.store = deps.store;
+    this.takeSnapshot = takeSnapshot;
     this.#deps = deps;
     this.#memberId = memberId;
     this.#calls = new PendingCalls(deps.clock, deps.timing.requestMs, ({ stage }) => {

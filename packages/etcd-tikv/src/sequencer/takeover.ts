@@ -1,13 +1,16 @@
 import type { KeyString } from '@tikv-client/etcd-server/internal';
 import type { Logger, Random } from '@tikv-client/runtime';
+import { isDeepStrictEqual } from 'node:util';
 import { FutureTimestampError, TxnAbortedByGcError, WriteConflictError } from 'tikv-client';
+import type { KeyHistory } from 'tikv-client';
 import { decodeHead, decodeOwner, encodeHead, encodeOwner } from '../format/head.js';
 import type { Head, Owner, Position } from '../format/head.js';
+import { logName } from '../format/layout.js';
 import type { Layout } from '../format/layout.js';
 import { decodeLeaseRow } from '../format/lease-row.js';
 import type { LeaseRow } from '../format/lease-row.js';
+import { decodeLogRow } from '../format/log-row.js';
 import { EtcdStoreError } from '../format/store-error.js';
-import { findBatch, LogGapError } from '../read/event-log.js';
 import { scanRows } from '../read/scan-rows.js';
 import { withTransaction } from '../read/tikv-access.js';
 import type { RowReader, TikvAccess } from '../read/tikv-access.js';
@@ -21,6 +24,14 @@ export interface TakeoverDeps {
   readonly layout: Layout;
   readonly random: Random;
   readonly logger: Logger;
+}
+
+/** What a takeover needs to decide whether, and with how much history, a store is served. */
+export interface OpeningDeps extends TakeoverDeps {
+  /** Whether a missing store is an error. Otherwise it is created. */
+  readonly mustExist: boolean;
+  /** Reads the versions of a TiKV key. */
+  readonly keyHistory: (key: Uint8Array) => Promise<KeyHistory>;
 }
 
 /** The head and the owner of a store, read together. */
@@ -59,14 +70,16 @@ export async function readOwnership({ tikv, layout }: TakeoverDeps): Promise<Own
  * it was seen. The write of the head fences the former sequencer: its next batch sees the new epoch or conflicts.
  */
 export function takeOver(
-  deps: TakeoverDeps,
+  deps: OpeningDeps,
   seen: Head | undefined,
   self: Omit<Owner, 'secret'>,
 ): Promise<Term | undefined> {
-  const { layout, random, tikv } = deps;
+  const { layout, logger, mustExist, random, tikv } = deps;
   return withTransaction(tikv, async (txn, reader) => {
     const stored = await reader.get(layout.head);
-    if ((stored && decodeHead(stored).batch) !== seen?.batch) return undefined;
+    // A restored store can have the batch number of the one that it replaced.
+    if (!isDeepStrictEqual(stored && decodeHead(stored), seen)) return undefined;
+    if (seen === undefined && mustExist) throw missing(layout);
     // Everything is loaded before the commit, because from then on the head has to keep moving.
     const tables = new SmallTables(await loadSmallRows(reader, layout));
     const leases = await loadLeases(reader, layout);
@@ -82,6 +95,9 @@ export function takeOver(
     writeTables(txn, layout, tables);
     try {
       const { commitTs } = await txn.commit();
+      if (seen === undefined) {
+        logger.info('created a new, empty store', { store: layout.name, 'cluster-id': head.clusterId.toString(16) });
+      }
       return { position: { ...head, readTs: commitTs! }, owner, tables: tables.rows, leases };
     } catch (error) {
       if (error instanceof WriteConflictError) return undefined;
@@ -107,12 +123,20 @@ export function randomId(random: Random): bigint {
   return Buffer.from(random.bytes(8)).readBigUInt64BE() || 1n;
 }
 
-function incomplete({ name }: Layout): EtcdStoreError {
-  const problem = `the store ${JSON.stringify(name)} is incomplete, because its restore is running or was interrupted`;
-  return new EtcdStoreError('incomplete', `${problem}; wait for it, or finish it with \`tikv restore FILE --resume\``);
+/** Returns the error for a store that does not exist and must not be created. */
+export function missing({ name }: Layout): EtcdStoreError {
+  const problem = `the store ${JSON.stringify(name)} does not exist, and this front end may not create it`;
+  return new EtcdStoreError('missing', `${problem}; check its name, the cluster and the keyspace, or restore it`);
 }
 
-function emptyHead(random: Random): Head {
+function incomplete({ name }: Layout): EtcdStoreError {
+  const problem = `the store ${JSON.stringify(name)} is incomplete, because its restore is running or was interrupted`;
+  const advice = 'wait for it, repeat `etcd-tikv snapshot restore`, or finish `tikv restore` with --resume';
+  return new EtcdStoreError('incomplete', `${problem}; ${advice}`);
+}
+
+/** Returns the head of a store without keys, with a new cluster ID. */
+export function emptyHead(random: Random): Head {
   return { clusterId: randomId(random), epoch: 0n, batch: 0, revision: 1, compactRevision: -1, keyCount: 0, bytes: 0 };
 }
 
@@ -134,22 +158,33 @@ async function loadLeases(reader: RowReader, layout: Layout): Promise<Map<bigint
 }
 
 /**
- * Returns whether TiKV still has the oldest uncompacted revision. It does not after the GC barrier has expired, or
- * after a restore, which gives all rows new timestamps.
+ * Returns whether TiKV still has every uncompacted revision. It does not after the GC barrier has expired, or after
+ * `tikv restore`: the timestamps in the log may then select another copy of the store, or none.
  */
-async function hasHistory({ tikv, layout, logger }: TakeoverDeps, reader: RowReader, head: Head): Promise<boolean> {
+async function hasHistory(deps: OpeningDeps, reader: RowReader, head: Head): Promise<boolean> {
   const oldest = Math.max(head.compactRevision, 1);
-  if (oldest === head.revision) return true;
+  if (oldest === head.revision || (await isReadable(deps, reader, oldest))) return true;
+  deps.logger.warn('TiKV no longer has the old revisions; compacting to the current one', { revision: head.revision });
+  return false;
+}
+
+/** A restore rewrites every row. So if the oldest log row is still the one that its batch wrote, all later ones are too. */
+async function isReadable({ keyHistory, layout, tikv }: OpeningDeps, reader: RowReader, oldest: number): Promise<boolean> {
+  const { log } = layout;
+  const [row] = await reader.scan({ start: log.keyOf(logName(oldest + 1, 0)), end: log.end }, { limit: 1 });
+  if (row === undefined) return false;
+  const { baseRevision, baseTs, changes } = decodeLogRow(row.value);
+  if (changes[0]!.main > oldest + 1) return false;
+  const { lock, versions } = await keyHistory(row.key);
+  // The row of a committed batch can still be a lock.
+  if (lock?.startTs !== baseTs && versions.find(({ kind }) => kind === 'put')?.startTs !== baseTs) return false;
   try {
-    const { baseTs, baseRevision } = await findBatch(reader, layout, oldest + 1);
     const snapshot = await tikv.snapshot({ timestamp: baseTs });
     snapshot.release();
     const stored = await snapshot.get(layout.head);
-    const then = stored && decodeHead(stored);
-    if (then?.clusterId === head.clusterId && then.revision === baseRevision) return true;
+    return stored !== undefined && decodeHead(stored).revision === baseRevision;
   } catch (error) {
-    if (![TxnAbortedByGcError, FutureTimestampError, LogGapError].some((kind) => error instanceof kind)) throw error;
+    if (error instanceof TxnAbortedByGcError || error instanceof FutureTimestampError) return false;
+    throw error;
   }
-  logger.warn('TiKV no longer has the old revisions; compacting to the current one', { revision: head.revision });
-  return false;
 }

@@ -6,7 +6,7 @@ import { tokenSecretName } from '../format/layout.js';
 export type SmallRows = ReadonlyMap<KeyString, Uint8Array>;
 
 /** The first byte of a row's name, by the column family that `EtcdStore` keeps it in. */
-const tags: Readonly<Record<string, string>> = { auth: 'a', alarm: 'l', meta: 'm' };
+export const tags: Readonly<Record<string, string>> = { auth: 'a', alarm: 'l', meta: 'm' };
 
 /** Users, roles, alarms, the downgrade target and the token secret. Every front end holds them in memory. */
 export class SmallTables {

@@ -19,7 +19,6 @@ interface Difference {
 
 const differences: readonly Difference[] = [
   notServed('hashes', /Maintenance\.Hash|maintenance\/hash|endpoint hashkv/),
-  notServed('snapshots', /Maintenance\.Snapshot|maintenance\/snapshot|snapshot save/),
   notServed('member changes', /member[ /]?(?:add|remove|update|promote)/i),
   {
     reason: 'the member list has only the connected front ends, and lacks the learner that etcd added',

@@ -1,10 +1,14 @@
-import { endOfLog, EtcdDatabase, isBbolt, readInBlocks } from '@tikv-client/etcd-server/internal';
-import type { DatabaseStatus } from '@tikv-client/etcd-server/internal';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { open, readdir, readFile } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import type { StoredPair } from '../store/store-snapshot.js';
+import { isBbolt } from './bbolt-file.js';
+import type { DatabaseStatus } from './database-status.js';
+import { EtcdDatabase } from './etcd-database.js';
+import { endOfLog } from './etcd-log.js';
+import { readInBlocks } from './read-in-blocks.js';
 
 /** What is wrong with a snapshot file. */
 class SnapshotFileError extends Error {
@@ -15,6 +19,8 @@ class SnapshotFileError extends Error {
 export interface SnapshotFile {
   /** As members send it to each other. */
   readonly chunks: () => AsyncIterable<Uint8Array>;
+  /** Its contents, as `EtcdDatabase.pairs` returns them. */
+  readonly pairs: () => AsyncIterable<readonly StoredPair[]>;
   readonly status: () => Promise<DatabaseStatus>;
   /** Of the raft log that the data comes from, where the file tells. */
   readonly term?: bigint | undefined;
@@ -60,7 +66,8 @@ export async function openSnapshotFile(
     }
     const { term } = database;
     return {
-      chunks: () => chunksOf(path),
+      chunks: () => readDatabase(path, (opened) => opened.chunks()),
+      pairs: () => readDatabase(path, (opened) => opened.pairs()),
       status: () => statusOf(path),
       term: term === 0n ? undefined : term,
     };
@@ -77,10 +84,10 @@ async function checkDigest(file: FileHandle, path: string, size: number): Promis
   throw new SnapshotFileError('the snapshot is incomplete or corrupt: its checksum does not match');
 }
 
-async function* chunksOf(path: string): AsyncGenerator<Uint8Array> {
+async function* readDatabase<Part>(path: string, read: (database: EtcdDatabase) => AsyncIterable<Part>): AsyncGenerator<Part> {
   const file = await open(path);
   try {
-    yield* (await databaseIn(file)).chunks();
+    yield* read(await databaseIn(file));
   } finally {
     await file.close();
   }

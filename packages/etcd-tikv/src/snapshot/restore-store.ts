@@ -1,0 +1,180 @@
+import type { Random } from '@tikv-client/runtime';
+import { WriteConflictError } from 'tikv-client';
+import type { Transaction } from 'tikv-client';
+import { encodeHead, encodeOwner } from '../format/head.js';
+import type { Head } from '../format/head.js';
+import type { Layout } from '../format/layout.js';
+import { withTransaction } from '../read/tikv-access.js';
+import type { RowReader, TikvAccess } from '../read/tikv-access.js';
+import { secretBytes } from '../sequencer/apply-batch.js';
+import { emptyHead } from '../sequencer/takeover.js';
+import { ExternalSort } from './external-sort.js';
+import { RestoredRows } from './restored-rows.js';
+import type { SnapshotPairs, TikvRow } from './restored-rows.js';
+import type { ScratchFile } from './scratch-file.js';
+
+/** The resources of `restoreStore`. */
+export interface RestoreDeps {
+  readonly tikv: TikvAccess;
+  readonly layout: Layout;
+  readonly random: Random;
+  readonly openScratchFile: () => Promise<ScratchFile>;
+}
+
+/** How far a restore has come. */
+export interface RestoreProgress {
+  /** `clear` deletes the rows of an interrupted restore. */
+  readonly step: 'read' | 'check' | 'clear' | 'write';
+  readonly count: number;
+  readonly total?: number;
+}
+
+/** The options of `restoreStore`. */
+export interface RestoreOptions {
+  /** The limit of the front ends that will serve the store. */
+  readonly maxCommandBytes: number;
+  /** The amount to add to the revision. @default 0 */
+  readonly bump?: number | undefined;
+  /** @default a random one */
+  readonly clusterId?: bigint | undefined;
+  readonly onProgress?: ((progress: RestoreProgress) => void) | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** What a restore has written. */
+export interface Restored extends Pick<RestoredRows, 'alarmCount' | 'leaseCount' | 'orphanCount'> {
+  readonly head: Head;
+}
+
+const maxTransaction = { rows: 4096, bytes: 2 * 1024 * 1024 };
+
+/**
+ * Loads a snapshot into a new store, compacted at its revision. The prefix must be empty, or hold an unfinished restore,
+ * which is discarded. The owner row is written last, and no front end serves a store without it.
+ */
+export async function restoreStore(deps: RestoreDeps, pairs: SnapshotPairs, options: RestoreOptions): Promise<Restored> {
+  const { layout, random, tikv } = deps;
+  const { bump = 0, onProgress, signal } = options;
+  const progress = (step: RestoreProgress['step'], total?: number) => (count: number) => {
+    signal?.throwIfAborted();
+    onProgress?.({ step, count, ...(total !== undefined && { total }) });
+  };
+  // Reading a large snapshot takes minutes, so a wrong target is reported first.
+  await withTransaction(tikv, (_, reader) => checkTarget(reader, layout));
+  const records = new ExternalSort(deps.openScratchFile);
+  try {
+    const contents = new RestoredRows(pairs, layout, records);
+    await contents.load(progress('read'));
+    await contents.check(options.maxCommandBytes, progress('check'));
+    const { alarmCount, bytes, keyCount, leaseCount, orphanCount } = contents;
+    const revision = contents.revision + bump;
+    // Half of the safe integers are left for later writes.
+    if (revision > 2 ** 52) throw new RangeError(`the revision ${revision} is too large: the limit is 2^52`);
+    const empty = emptyHead(random);
+    const clusterId = options.clusterId ?? empty.clusterId;
+    const head = { ...empty, clusterId, revision, compactRevision: revision > 1 ? revision : -1, keyCount, bytes };
+
+    const run = await RestoreRun.claim(deps, head, signal);
+    await run.clear(progress('clear'));
+    await run.putAll(contents.rows(progress('write', keyCount)));
+    await run.putAll(contents.logRows(revision));
+    await run.write((txn) => {
+      txn.delete(layout.restoreMarker);
+      txn.put(layout.owner, encodeOwner({ memberId: 0n, peerUrl: '', secret: new Uint8Array(0) }));
+      txn.put(layout.lastRow, random.bytes(secretBytes));
+    });
+    return { head, alarmCount, leaseCount, orphanCount };
+  } catch (error) {
+    throw error instanceof WriteConflictError ? overtaken(layout, error) : error;
+  } finally {
+    await records.close();
+  }
+}
+
+/** The writes of one restore. Each transaction reads and rewrites the marker, so a later restore fences this one. */
+class RestoreRun {
+  readonly #deps: RestoreDeps;
+  readonly #id: Buffer;
+  readonly #signal: AbortSignal | undefined;
+
+  private constructor(deps: RestoreDeps, id: Buffer, signal: AbortSignal | undefined) {
+    this.#deps = deps;
+    this.#id = id;
+    this.#signal = signal;
+  }
+
+  /** Writes the marker and the head. A front end that creates the store at the same time conflicts on the head. */
+  static claim(deps: RestoreDeps, head: Head, signal: AbortSignal | undefined): Promise<RestoreRun> {
+    const { layout, random, tikv } = deps;
+    return withTransaction(tikv, async (txn, reader) => {
+      await checkTarget(reader, layout);
+      const id = Buffer.from(random.bytes(16));
+      txn.put(layout.head, encodeHead(head));
+      txn.put(layout.restoreMarker, id);
+      await txn.commit();
+      return new RestoreRun(deps, id, signal);
+    });
+  }
+
+  /** Deletes the rows of an earlier run. `deleteRange` would be faster, but cannot be fenced. */
+  async clear(onProgress: (count: number) => void): Promise<void> {
+    const { all, leases } = this.#deps.layout;
+    let start = leases.keyOf('');
+    for (let count = 0; ;) {
+      const deleted = await this.write(async (txn, reader) => {
+        const rows = await reader.scan({ start, end: all.end }, { keyOnly: true, limit: maxTransaction.rows });
+        for (const { key } of rows) txn.delete(key);
+        return rows;
+      });
+      if (deleted.length === 0) return;
+      start = deleted.at(-1)!.key;
+      onProgress((count += deleted.length));
+    }
+  }
+
+  async putAll(pages: AsyncIterable<readonly TikvRow[]>): Promise<void> {
+    let pending: TikvRow[] = [];
+    let bytes = 0;
+    const flush = async (): Promise<void> => {
+      await this.write((txn) => {
+        for (const [key, value] of pending) txn.put(key, value);
+      });
+      pending = [];
+      bytes = 0;
+    };
+    for await (const rows of pages) {
+      for (const row of rows) {
+        const size = row[0].length + row[1].length;
+        if (pending.length === maxTransaction.rows || (bytes > 0 && bytes + size > maxTransaction.bytes)) await flush();
+        pending.push(row);
+        bytes += size;
+      }
+    }
+    if (pending.length > 0) await flush();
+  }
+
+  /** Commits what `fill` adds to a transaction, unless another restore has started. */
+  write<Result>(fill: (txn: Transaction, reader: RowReader) => Result | Promise<Result>): Promise<Result> {
+    const { layout, tikv } = this.#deps;
+    return withTransaction(tikv, async (txn, reader) => {
+      this.#signal?.throwIfAborted();
+      const marker = await reader.get(layout.restoreMarker);
+      if (marker === undefined || !this.#id.equals(marker)) throw overtaken(layout);
+      txn.put(layout.restoreMarker, this.#id);
+      const result = await fill(txn, reader);
+      await txn.commit();
+      return result;
+    });
+  }
+}
+
+async function checkTarget(reader: RowReader, { name, prefix, restoreMarker }: Layout): Promise<void> {
+  if ((await reader.get(restoreMarker)) !== undefined) return;
+  if ((await reader.scan({ prefix }, { keyOnly: true, limit: 1 })).length === 0) return;
+  const advice = `choose another name, or stop its front ends and run \`tikv delete --prefix ${prefix}\``;
+  throw new Error(`the store ${JSON.stringify(name)} already has data; ${advice}`);
+}
+
+function overtaken({ name }: Layout, cause?: unknown): Error {
+  return new Error(`another restore or program has changed the store ${JSON.stringify(name)}`, { cause });
+}

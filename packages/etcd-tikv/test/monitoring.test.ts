@@ -1,0 +1,41 @@
+import { Registry } from 'prom-client';
+import { expect, test } from 'vitest';
+import { World } from './world.js';
+
+const valueOf = async (metrics: Registry, name: string): Promise<number> =>
+  (await metrics.getSingleMetric(name)!.get()).values[0]!.value;
+
+test.each([
+  [undefined, Infinity],
+  [2 ** 30, 2 ** 30],
+])("etcd's alerts on space and leaders are quiet with a quota of %s", (quotaBytes, reported) =>
+  World.run(async (world) => {
+    const metrics = new Registry();
+    await world.start('a', { services: { quotaBytes } }, { metrics });
+    const size = await valueOf(metrics, 'etcd_mvcc_db_total_size_in_bytes');
+    expect(await valueOf(metrics, 'etcd_server_quota_backend_bytes')).toBe(reported);
+    expect(size).toBeGreaterThan(0);
+    expect(await valueOf(metrics, 'etcd_mvcc_db_total_size_in_use_in_bytes')).toBe(size);
+    expect(await valueOf(metrics, 'etcd_server_has_leader')).toBe(1);
+  }),
+);
+
+test('a new connection to the same sequencer is not a leader change', () =>
+  World.run(async (world) => {
+    const metrics = new Registry();
+    const [a, b] = [await world.start('a'), await world.start('b', {}, { metrics })];
+    const changes = (): Promise<number> => valueOf(metrics, 'etcd_server_leader_changes_seen_total');
+    const { policy } = world;
+    let hasReset = false;
+    world.policy = (from, to, size) => {
+      if (hasReset || from !== 'a:2380' || to !== 'b') return policy(from, to, size);
+      hasReset = true;
+      return 'reset';
+    };
+    await world.until(() => hasReset);
+    await b.put('k', 'v');
+    expect(await changes()).toBe(1);
+    await a.frontEnd.close();
+    await b.put('k', 'v');
+    expect(await changes()).toBe(2);
+  }));

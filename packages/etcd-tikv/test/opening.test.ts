@@ -1,0 +1,55 @@
+import { kvMethods } from '@tikv-client/etcd-proto';
+import { silentLogger } from '@tikv-client/runtime';
+import type { TikvClient } from 'tikv-client';
+import { expect, test } from 'vitest';
+import { Layout } from '../src/format/layout.js';
+import { readOwnership, takeOver } from '../src/sequencer/takeover.js';
+import { text, World } from './world.js';
+
+/** Replaces the rows of one store with those of another, as a dump and its restore do. */
+function copyRows(tikv: TikvClient, from: string, to: string): Promise<unknown> {
+  return tikv.runTransaction(async (txn) => {
+    for (const { key } of await txn.scan({ prefix: `etcd/${to}/` })) txn.delete(key);
+    for (const { key, value } of await txn.scan({ prefix: `etcd/${from}/` })) {
+      txn.put(Buffer.from(text(key)!.replace(from, to), 'latin1'), value);
+    }
+  });
+}
+
+test('creating a store is logged once, and mustExist never creates one', () =>
+  World.run(async (world) => {
+    const tikv = await world.tikv();
+    await expect(world.open('a', { mustExist: true })).rejects.toMatchObject({ code: 'missing' });
+    // The check at the start is skipped while a region is unavailable, so the takeover makes it too.
+    const base = { tikv: tikv.txn, layout: new Layout('default', 4096), random: world.random, logger: silentLogger };
+    const deps = { ...base, mustExist: true, keyHistory: (key: Uint8Array) => tikv.txn.history(key) };
+    await expect(takeOver(deps, undefined, { memberId: 1n, peerUrl: '' })).rejects.toMatchObject({ code: 'missing' });
+    expect(await (await tikv.snapshot()).scan({})).toEqual([]);
+
+    const lines: string[] = [];
+    const logger = { ...silentLogger, info: (line: string) => void lines.push(line) };
+    await (await world.start('a', {}, { logger })).frontEnd.close();
+    await (await world.start('b', { mustExist: true }, { logger })).frontEnd.close();
+    expect(lines.filter((line) => line.includes('created'))).toHaveLength(1);
+
+    // The head of another store, which happens to have the same batch number.
+    const other = { ...(await readOwnership(base))!.head, clusterId: 1n };
+    expect(await takeOver(deps, other, { memberId: 1n, peerUrl: '' })).toBeUndefined();
+  }));
+
+test('a store that was moved away and back does not read its old revisions from the copy that stayed', () =>
+  World.run(async (world) => {
+    const tikv = await world.tikv();
+    const home = await world.start('a', { store: 'home' });
+    await home.put('k', '2');
+    await home.call(kvMethods.Compact, { revision: 2n });
+    await home.frontEnd.close();
+    await copyRows(tikv, 'home', 'away');
+    const away = await world.start('b', { store: 'away' });
+    for (const value of ['3', '4']) await away.put('k', value);
+    await away.frontEnd.close();
+    await copyRows(tikv, 'away', 'home');
+    const back = await world.start('c', { store: 'home' });
+    await expect(back.get('k', 3n)).rejects.toThrow('compacted');
+    expect(await back.get('k', 4n)).toBe('4');
+  }));
