@@ -61,7 +61,7 @@ test.each([
   ['restore file', '--pd is required'],
   ['restore --pd 127.0.0.1:1', 'expected one FILE, got 0'],
   ['restore file --pd 127.0.0.1:1 --data-dir=x', 'not defined: -data-dir'],
-  ['restore file --pd 127.0.0.1:1 --store a/b', '--store must be'],
+  ['restore file --pd 127.0.0.1:1 --store a/b', '--store: must be'],
   ['restore file --pd 127.0.0.1:1 --bump-revision 5', 'must be used together'],
   ['restore file --pd 127.0.0.1:1 --bump-revision -5', 'must be an integer'],
   ['restore file --pd 127.0.0.1:1 --cluster-id cdf818194e3a8c32', 'hexadecimal after 0x'],

@@ -71,7 +71,13 @@ export {
   orderOf,
   scanLimit,
 } from './store/mvcc/range-read.js';
-export { encodeRecord, encodeTombstone, readRecordFields, readRecordHead, readRecordValue } from './store/mvcc/record.js';
+export {
+  encodeRecord,
+  encodeTombstone,
+  readRecordFields,
+  readRecordHead,
+  readRecordValue,
+} from './store/mvcc/record.js';
 export { decodeRange, finishRange, recordsOf, selectKeys } from './store/mvcc/stored-range.js';
 export type { StoredRange } from './store/mvcc/stored-range.js';
 

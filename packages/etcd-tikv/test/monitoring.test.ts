@@ -26,13 +26,13 @@ test('a new connection to the same sequencer is not a leader change', () =>
     const [a, b] = [await world.start('a'), await world.start('b', {}, { metrics })];
     const changes = (): Promise<number> => valueOf(metrics, 'etcd_server_leader_changes_seen_total');
     const { policy } = world;
-    let hasReset = false;
+    let hasDropped = false;
     world.policy = (from, to, size) => {
-      if (hasReset || from !== 'a:2380' || to !== 'b') return policy(from, to, size);
-      hasReset = true;
-      return 'reset';
+      if (hasDropped || from !== 'a:2380' || to !== 'b') return policy(from, to, size);
+      hasDropped = true;
+      return 'drop-connection';
     };
-    await world.until(() => hasReset);
+    await world.until(() => hasDropped);
     await b.put('k', 'v');
     expect(await changes()).toBe(1);
     await a.frontEnd.close();

@@ -1,6 +1,13 @@
 import { createHash } from 'node:crypto';
 import { authMethods, kvMethods, leaseMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
-import { encodeLease, encodeRecord, encodeStatus, leaseKey, revisionKey, statusKey } from '@tikv-client/etcd-server/internal';
+import {
+  encodeLease,
+  encodeRecord,
+  encodeStatus,
+  leaseKey,
+  revisionKey,
+  statusKey,
+} from '@tikv-client/etcd-server/internal';
 import type { StoredPair } from '@tikv-client/etcd-server/internal';
 import { StatusCode } from '@tikv-client/transport';
 import type { TikvClient } from 'tikv-client';
@@ -158,30 +165,32 @@ test('a restore leaves an existing store alone', () =>
   }));
 
 // The transactions check the target, claim it, clear it, write the keys, write the log, and finish.
-test.each([3, 4, 5, 6])('a restore that stops before transaction %i is not served, and a later one replaces it', (stop) =>
-  World.run(async (world) => {
-    const { txn } = await world.tikv();
-    let count = 0;
-    const interrupted: TikvAccess = {
-      snapshot: (options) => txn.snapshot(options),
-      async begin(options) {
-        if (++count === stop) {
-          await expect(world.open('early', { store: 'copy' })).rejects.toMatchObject({ code: 'incomplete' });
-          await restore(world, txn, snapshotOf(['second', 'v']));
-        }
-        return txn.begin(options);
-      },
-    };
-    const first = restore(world, interrupted, snapshotOf(['first/1', 'v', 1n], ['first/2', 'v']));
-    await expect(first).rejects.toThrow('another restore');
-    const a = await world.start('a', { store: 'copy' });
-    const watch = await a.watch({ ...everything, startRevision: 2n });
-    await a.put('third', 'v');
-    await world.until(() => watch.events.length >= 2);
-    expect(watch.events.map(({ kv }) => text(kv?.key))).toEqual(['second', 'third']);
-    expect(await keysOf(a)).toEqual(['second', 'third']);
-    expect((await a.call(leaseMethods.LeaseTimeToLive, { ID: 1n, keys: true })).keys).toEqual([]);
-  }),
+test.each([3, 4, 5, 6])(
+  'a restore that stops before transaction %i is not served, and a later one replaces it',
+  (stop) =>
+    World.run(async (world) => {
+      const { txn } = await world.tikv();
+      let count = 0;
+      const interrupted: TikvAccess = {
+        snapshot: (options) => txn.snapshot(options),
+        async begin(options) {
+          if (++count === stop) {
+            await expect(world.open('early', { store: 'copy' })).rejects.toMatchObject({ code: 'incomplete' });
+            await restore(world, txn, snapshotOf(['second', 'v']));
+          }
+          return txn.begin(options);
+        },
+      };
+      const first = restore(world, interrupted, snapshotOf(['first/1', 'v', 1n], ['first/2', 'v']));
+      await expect(first).rejects.toThrow('another restore');
+      const a = await world.start('a', { store: 'copy' });
+      const watch = await a.watch({ ...everything, startRevision: 2n });
+      await a.put('third', 'v');
+      await world.until(() => watch.events.length >= 2);
+      expect(watch.events.map(({ kv }) => text(kv?.key))).toEqual(['second', 'third']);
+      expect(await keysOf(a)).toEqual(['second', 'third']);
+      expect((await a.call(leaseMethods.LeaseTimeToLive, { ID: 1n, keys: true })).keys).toEqual([]);
+    }),
 );
 
 test('a front end that is cut off from the sequencer saves the latest state', () =>
@@ -202,12 +211,12 @@ test('saves hold back garbage collection, are limited in number, and release eve
     for (const stream of streams) stream.send({});
     await world.until(() => streams[4]!.ended);
     expect(streams[4]!.ended?.code).toBe(StatusCode.RESOURCE_EXHAUSTED);
-    world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
+    const fault = world.cluster.addFault({ method: 'KvScan', on: 'request', action: 'drop' });
     heal();
     await world.until(async () => (await holdsOf(tikv)) === 4);
     await world.until(() => streams.every(({ ended }) => ended));
     expect([streams[0]!.ended?.message, await holdsOf(tikv)]).toEqual(['etcdserver: request timed out', 0]);
-    world.cluster.clearFaults();
+    fault.remove();
     await save(world, a);
   }));
 

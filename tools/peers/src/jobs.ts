@@ -136,7 +136,7 @@ export const jobs: readonly Job[] = [
   },
   {
     name: 'etcd-migrate-tikv',
-    about: 'from etcd to etcd-tikv and back, with etcd-raft migrate',
+    about: 'from etcd to etcd-tikv and back, by migrate and by snapshots',
     lane: 'etcd',
     run: runMigrationThroughTikv,
   },

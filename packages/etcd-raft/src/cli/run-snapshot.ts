@@ -1,6 +1,12 @@
 import { authMethods, etcdserverpb, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { EtcdStore } from '@tikv-client/etcd-server';
-import { bumpRevision, clientTlsFlags, openSnapshotFile, UsageError, withFlagNames } from '@tikv-client/etcd-server/internal';
+import {
+  bumpRevision,
+  clientTlsFlags,
+  openSnapshotFile,
+  UsageError,
+  withFlagNames,
+} from '@tikv-client/etcd-server/internal';
 import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 import { restoreMember } from '@tikv-client/raft-node/internal';
 import { createSystemDisk, silentLogger, systemClock, systemRandom } from '@tikv-client/runtime';

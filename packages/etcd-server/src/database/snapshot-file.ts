@@ -84,7 +84,10 @@ async function checkDigest(file: FileHandle, path: string, size: number): Promis
   throw new SnapshotFileError('the snapshot is incomplete or corrupt: its checksum does not match');
 }
 
-async function* readDatabase<Part>(path: string, read: (database: EtcdDatabase) => AsyncIterable<Part>): AsyncGenerator<Part> {
+async function* readDatabase<Part>(
+  path: string,
+  read: (database: EtcdDatabase) => AsyncIterable<Part>,
+): AsyncGenerator<Part> {
   const file = await open(path);
   try {
     yield* read(await databaseIn(file));

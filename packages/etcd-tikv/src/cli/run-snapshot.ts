@@ -65,7 +65,11 @@ async function restore(config: RestoreConfig, io: CommandProcess, signal: AbortS
   }
 }
 
-function report({ alarmCount, head, leaseCount, orphanCount }: Restored, config: RestoreConfig, io: CommandProcess): void {
+function report(
+  { alarmCount, head, leaseCount, orphanCount }: Restored,
+  config: RestoreConfig,
+  io: CommandProcess,
+): void {
   if (orphanCount > 0) {
     io.writeError(`Warning: keys whose lease is not in the snapshot were restored without one: ${orphanCount}\n`);
   }

@@ -169,7 +169,11 @@ async function hasHistory(deps: OpeningDeps, reader: RowReader, head: Head): Pro
 }
 
 /** A restore rewrites every row. So if the oldest log row is still the one that its batch wrote, all later ones are too. */
-async function isReadable({ keyHistory, layout, tikv }: OpeningDeps, reader: RowReader, oldest: number): Promise<boolean> {
+async function isReadable(
+  { keyHistory, layout, tikv }: OpeningDeps,
+  reader: RowReader,
+  oldest: number,
+): Promise<boolean> {
   const { log } = layout;
   const [row] = await reader.scan({ start: log.keyOf(logName(oldest + 1, 0)), end: log.end }, { limit: 1 });
   if (row === undefined) return false;

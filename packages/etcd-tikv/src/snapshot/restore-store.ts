@@ -52,7 +52,11 @@ const maxTransaction = { rows: 4096, bytes: 2 * 1024 * 1024 };
  * Loads a snapshot into a new store, compacted at its revision. The prefix must be empty, or hold an unfinished restore,
  * which is discarded. The owner row is written last, and no front end serves a store without it.
  */
-export async function restoreStore(deps: RestoreDeps, pairs: SnapshotPairs, options: RestoreOptions): Promise<Restored> {
+export async function restoreStore(
+  deps: RestoreDeps,
+  pairs: SnapshotPairs,
+  options: RestoreOptions,
+): Promise<Restored> {
   const { layout, random, tikv } = deps;
   const { bump = 0, onProgress, signal } = options;
   const progress = (step: RestoreProgress['step'], total?: number) => (count: number) => {

@@ -125,7 +125,8 @@ export class RestoredRows {
       });
       onProgress((count += rows.length));
     }
-    for (const lease of this.#leases.values()) yield [[layout.leases.keyOf(leaseName(lease.id)), encodeLeaseRow(lease)]];
+    for (const lease of this.#leases.values())
+      yield [[layout.leases.keyOf(leaseName(lease.id)), encodeLeaseRow(lease)]];
     yield this.#small;
   }
 

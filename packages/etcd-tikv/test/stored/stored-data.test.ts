@@ -69,7 +69,14 @@ test('a store is neither served nor changed until its restore has written the la
   World.run(async (world) => {
     const tikv = await world.tikv();
     const stored = async () => (await (await tikv.snapshot()).scan({})).map(({ value }) => text(value));
-    const deps = { tikv: tikv.txn, layout: new Layout('default', 4096), random: world.random, logger: silentLogger, mustExist: false, keyHistory: (key: Uint8Array) => tikv.txn.history(key) };
+    const deps = {
+      tikv: tikv.txn,
+      layout: new Layout('default', 4096),
+      random: world.random,
+      logger: silentLogger,
+      mustExist: false,
+      keyHistory: (key: Uint8Array) => tikv.txn.history(key),
+    };
     const incomplete = { code: 'incomplete', message: expect.stringContaining('--resume') };
     for (const [at, [name, value]] of rows.entries()) {
       if (at > 0) {

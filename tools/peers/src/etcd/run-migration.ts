@@ -48,15 +48,66 @@ export function runMigration(): Promise<PeerResult> {
   });
 }
 
-/** The same round trip through a front end of `etcd-tikv` that is not the sequencer. Then the source gets a key that TiKV cannot store. */
+/** The same round trip through a front end of `etcd-tikv` that is not the sequencer, and another through snapshots. */
 export function runMigrationThroughTikv(): Promise<PeerResult> {
   const { etcdctl } = buildEtcd();
-  return migrateThrough(frontEndProgram(), 2, async ({ old, ours }) => {
+  return migrateThrough(frontEndProgram(), 2, async (migrated) => {
+    const { old, ours } = migrated;
+    const throughSnapshots = await moveThroughSnapshots(migrated);
     await run(etcdctl, ['put', 'long/'.padEnd(8_000, 'k'), 'value', '--endpoints', old]);
     const { code, told } = await runMigrate(['--from', old, '--to', ours]);
     const isNamed = /key "long\/k+"\.\.\. .*a key has 8000 bytes/.test(told);
-    return [verdictOf('a key that is too long is named', code === 1 && isNamed ? undefined : told)];
+    return [
+      ...throughSnapshots,
+      verdictOf('a key that is too long is named', code === 1 && isNamed ? undefined : told),
+    ];
   });
+}
+
+/** A front end takes the first etcd's place with its snapshot, and then etcd comes back with the front end's. */
+async function moveThroughSnapshots({ source, old, folder }: Migrated): Promise<Verdict[]> {
+  const { etcd, etcdctl, etcdutl } = buildEtcd();
+  const ctl = async (...args: string[]): Promise<string> => (await run(etcdctl, [...args, '--endpoints', old])).stdout;
+  const [ofEtcd, ofFrontEnd] = [join(folder, 'etcd.db'), join(folder, 'front-end.db')];
+  const program = frontEndProgram();
+  const storage = await program.startStorage!();
+  try {
+    const before = answersOf(etcdctl, old, ofEachMember);
+    const clusterId = /"ClusterID" : (\d+)/.exec(await ctl('endpoint', 'status', '-w', 'fields'))![1]!;
+    await ctl('snapshot', 'save', ofEtcd);
+    let etcdFlags: EtcdFlags = {};
+    await source.replace(program, source.endpoints[0]!, async ([flags]) => {
+      etcdFlags = flags!;
+      const [node, ...main] = program.command;
+      await run(node, [
+        ...main,
+        'snapshot',
+        'restore',
+        ofEtcd,
+        `--pd=${storage.flags['pd']}`,
+        `--cluster-id=${clusterId}`,
+      ]);
+      return [{ ...flags, ...storage.flags, 'initial-cluster-state': 'existing' }];
+    });
+    const movedIn = firstDifference(before, answersOf(etcdctl, old, ofEachMember));
+    // The last revision is a deletion, which no live key records.
+    await ctl('put', 'deleted', 'value');
+    await ctl('del', 'deleted');
+    const after = answersOf(etcdctl, old, ofEachMember);
+    await ctl('snapshot', 'save', ofFrontEnd);
+    await source.replace({ name: 'etcd', command: [etcd] }, source.endpoints[0]!, () =>
+      restoreWithEtcdutl(etcdutl, ofFrontEnd, etcdFlags),
+    );
+    return [
+      verdictOf('etcd-tikv has it from a snapshot of etcd', movedIn),
+      verdictOf(
+        'etcd has it from a snapshot of etcd-tikv',
+        firstDifference(after, answersOf(etcdctl, old, ofEachMember)),
+      ),
+    ];
+  } finally {
+    await storage.stop();
+  }
 }
 
 interface Migrated {
@@ -141,6 +192,8 @@ async function runMigrate(
 const ofEachPlace = /^"(?:ClusterID|MemberID|Revision|RaftTerm|CreateRevision|ModRevision|Version|TTL)"/;
 /** The same where ids and revisions have been taken over. A lease begins its time anew. */
 const withRevisions = /^"(?:RaftTerm|TTL)"/;
+/** The same where the member is a new one. */
+const ofEachMember = /^"(?:MemberID|RaftTerm|TTL)"/;
 
 function answersOf(etcdctl: string, endpoint: string, own = ofEachPlace): string {
   const hash = own === withRevisions ? [['endpoint', 'hashkv']] : [];
