@@ -185,7 +185,8 @@ class Assigner {
     // The remark at the end of a line describes the line's last statement.
     const previous = this.candidates.at(-1);
     if (result !== undefined && previous?.until === line && previous.session === session) previous.reported.pop();
-    if (remarked === undefined && this.#section !== 'expected' && mayBeResult(remark, sql)) this.unread.push(until);
+    if (remarked === undefined && isSession(session) && this.#section !== 'expected' && mayBeResult(remark, sql))
+      this.unread.push(until);
     const candidate: Assigner['candidates'][number] = {
       line,
       until,

@@ -131,7 +131,7 @@ class LineReader {
       this.#scan(text.replace(/^->\s*/, ''), line);
       return 1;
     }
-    if (text.startsWith('/*') && !text.includes('*/')) return this.#skipComment(at);
+    if (found.type !== 'sql' && text.startsWith('/*') && !text.includes('*/')) return this.#skipComment(at);
     // A comment or an empty line can be in the middle of a statement.
     if (found.type !== 'comment' && found.type !== 'remark' && found.type !== 'blank') this.#close();
     this.#take(found, at);

@@ -90,7 +90,10 @@ export function startsVersioned(text: string): boolean {
 
 /** The start of a text's first statement, with quoted text masked, comments removed and white space collapsed. */
 function outlineOf(text: string): { readonly outline: string; readonly isTerminated: boolean } {
-  const [code] = splitComment(text.slice(0, 2000).replaceAll(commentMarks, ' '));
+  const head = text.slice(0, 2000);
+  // A line can hold many statements, and those after the first need not be examined.
+  const first = /^[^'"`/;]*;/.exec(head)?.[0] ?? head;
+  const [code] = splitComment(first.replaceAll(commentMarks, ' '));
   const masked = hideQuoted(code);
   const end = masked.search(/;|\\g/i);
   const outline = (end < 0 ? masked : masked.slice(0, end)).replaceAll(/\s+/g, ' ').replace(/^[( ]+/, '');

@@ -59,6 +59,8 @@ BEGIN -- it's doubled
 END
 */;;
 DELIMITER ;
+/*!50001 CREATE VIEW w AS SELECT
+ NULL AS a */;
 /*!50001 CREATE ALGORITHM=UNDEFINED */
 /*!50001 VIEW v AS select 1 AS a */;
 /* t1 */ /*!40101 SET NAMES utf8mb4 */;`;
@@ -70,6 +72,7 @@ DELIMITER ;
     'setup: INSERT INTO t1 VALUES (1), (2)',
     'setup: UNLOCK TABLES',
     'setup: /*!50003 CREATE*/ /*!50017 DEFINER=root@localhost*/ /*!50003 TRIGGER g BEFORE INSERT ON t1 FOR EACH ROW BEGIN SET NEW.a = NEW.a * 2; END */',
+    'setup: /*!50001 CREATE VIEW w AS SELECT NULL AS a */',
     'setup: /*!50001 CREATE ALGORITHM=UNDEFINED */ /*!50001 VIEW v AS select 1 AS a */',
     't1: /*!40101 SET NAMES utf8mb4 */',
   ]);
