@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { systemClock } from '@tikv-client/runtime';
 import type { Clock, TikvClient } from 'tikv-client';
 import { describe, expect, test } from 'vitest';
@@ -220,6 +220,18 @@ describe('dump', () => {
     const failed = { code: 1, stderr: expect.stringContaining('another process is writing') };
     expect(await tikv(['dump', file, '--resume'], { deps })).toMatchObject(failed);
     expect((await tikv(['restore', file, '--check'])).code).toBe(0);
+  });
+
+  test.each(['removed', 'replaced'])('it fails if its file is %s', async (fate) => {
+    const { client, tikv } = await setUp();
+    const file = scratchFile();
+    await fill(client, 'k/', 3);
+    const deps = afterRequest('KvScan', 1, () => {
+      rmSync(file);
+      if (fate === 'replaced') writeFileSync(file, 'other');
+    });
+    const failed = { code: 1, stdout: '', stderr: expect.stringContaining('removed or replaced during the dump') };
+    expect(await tikv(['dump', file], { deps })).toMatchObject(failed);
   });
 
   test('a closed pipe is a failure, and a future timestamp creates no file', async () => {

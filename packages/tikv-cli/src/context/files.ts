@@ -15,8 +15,8 @@ export interface CommandFile {
   truncate(length: number): Promise<void>;
   /** Sets the permission bits. */
   chmod(mode: number): Promise<void>;
-  /** Returns the size in bytes and the permission bits. */
-  stat(): Promise<{ readonly size: number; readonly mode: number }>;
+  /** Returns the size in bytes, the permission bits and, where files have one, the inode number. */
+  stat(): Promise<{ readonly size: number; readonly mode: number; readonly ino?: number }>;
   /** Makes what was written durable. */
   sync(): Promise<void>;
   /** Closes the file. */
@@ -26,7 +26,15 @@ export interface CommandFile {
 /** The part of `node:fs/promises` that the command uses for dump files. Errors have Node's `code`, such as `ENOENT`. */
 export interface CommandFiles {
   /** Describes a path, following symbolic links. */
-  stat(path: string): Promise<{ readonly size: number; isFile(): boolean; isDirectory(): boolean; isFIFO(): boolean }>;
+  stat(
+    path: string,
+  ): Promise<{
+    readonly size: number;
+    readonly ino?: number;
+    isFile(): boolean;
+    isDirectory(): boolean;
+    isFIFO(): boolean;
+  }>;
   /** Opens a file. A directory is opened with `r` to sync it, and `EISDIR` skips that. */
   open(path: string, flags: 'r' | 'r+' | 'wx', mode?: number): Promise<CommandFile>;
 }

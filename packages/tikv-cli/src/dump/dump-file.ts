@@ -32,9 +32,7 @@ const ownerOnly = 0o600;
  * @throws CommandError if the file is not a dump that this version can continue
  */
 export async function findResumePoint(access: FileAccess, path: string): Promise<ResumePoint | undefined> {
-  const stats = await access.files.stat(path).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOENT') throw error;
-  });
+  const stats = await statIfPresent(access.files, path);
   if (stats === undefined) return undefined;
   if (!stats.isFile()) throw new CommandError('usage', `cannot resume ${path}: it is not a regular file`);
   let point: ResumePoint = { position: startOfDump, offset: 0, discardedBytes: stats.size };
@@ -89,10 +87,27 @@ export async function openDumpFile(
     async sync() {
       await file.sync();
       await assertSize(offset);
+      // Writes to an open file succeed even after its name has been removed or given to another file.
+      const named = await statIfPresent(files, path);
+      if (named === undefined || named.ino !== (await file.stat()).ino) {
+        throw new CommandError('failed', `${path} was removed or replaced during the dump`);
+      }
       await syncDirectory(files, dirname(path));
     },
     close: () => file.close(),
   };
+}
+
+async function statIfPresent(
+  files: CommandFiles,
+  path: string,
+): Promise<Awaited<ReturnType<CommandFiles['stat']>> | undefined> {
+  try {
+    return await files.stat(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
 }
 
 async function create(files: CommandFiles, path: string): Promise<CommandFile> {
