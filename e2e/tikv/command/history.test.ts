@@ -131,3 +131,14 @@ test.each(['8.5', 'main'] as const)('holds lists and removes holds on %s', (vers
     expect(await client.admin.holds()).toEqual([]);
   }),
 );
+
+test('an interrupted gc, and the next one, report the safe point that it has announced', () =>
+  onSimulatedTime({ version: '8.5' }, async ({ clock, tikv }) => {
+    const interruption = new AbortController();
+    const first = tikv('gc --keep 1s --force', { signal: interruption.signal });
+    await clock.sleep(10_000);
+    interruption.abort();
+    expect(await first).toMatchObject({ code: 130, stderr: expect.stringContaining('already have been announced') });
+    const next = await tikv('gc --keep 1h --grace 0s');
+    expect(next).toMatchObject({ code: 0, stderr: expect.stringContaining('another collection has announced') });
+  }));

@@ -1,4 +1,5 @@
 import { logicalBits } from '@tikv-client/codec';
+import { TxnAbortedByGcError } from 'tikv-client';
 import { CommandError } from '../command-error.js';
 import type { Context } from '../context/context.js';
 import { escapeMessage } from '../format/escape.js';
@@ -38,12 +39,23 @@ export async function gc(context: Context, flags: GcFlags): Promise<void> {
   if (target <= 0n) throw new CommandError('usage', '--keep reaches back before 1970');
   const wait = flags.grace === 0 ? '' : `, after ${formatDuration(flags.grace)} for readers to learn the safe point`;
   print.note(`Resolving locks older than ${formatTimestamp(target)}${wait}`);
-  const result = await client.admin.collectGarbage(target, { ...options, graceMs: flags.grace });
+  const result = await client.admin
+    .collectGarbage(target, { ...options, graceMs: flags.grace })
+    .catch((error: unknown) => {
+      const announced = `a safe point of up to ${formatTimestamp(target)} may already have been announced`;
+      print.warn(`${announced}. That cannot be undone, and reads before it fail`);
+      throw error;
+    });
   const { safePoint, locks, regions, blockedBy } = result;
+  // The collection has succeeded, so a failure of this check does not fail the command.
+  await client.admin.checkHistory(safePoint > 0n ? safePoint : 1n, call).catch((error: unknown) => {
+    if (!(error instanceof TxnAbortedByGcError)) return;
+    print.warn(`another collection has announced ${formatTimestamp(error.safePoint)}, so reads before that fail`);
+  });
   await print.result(
     () =>
       `The GC safe point is ${formatTimestamp(safePoint)}. Resolved ${formatCount(locks, 'lock')} in ${formatCount(regions, 'region')}` +
-      (blockedBy === undefined ? '' : `\nHeld back by ${escapeMessage(blockedBy)}`),
+      (blockedBy === undefined ? '' : `\nHeld back by ${escapeMessage(blockedBy)}. Run tikv holds to list the holds`),
     () => ({ target, safePoint, regions, locks, blockedBy }),
   );
 }

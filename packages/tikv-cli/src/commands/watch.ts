@@ -88,7 +88,8 @@ function warningsTo(print: Printer): Logger {
     const cause = fields?.['error'];
     // This error ends the command, which then explains it in terms of its flags.
     if (cause instanceof TooLargeError) return;
-    print.warn(cause instanceof Error ? `${message}: ${cause.message}` : message);
+    const details = cause instanceof Error ? [cause.message] : [fields?.['address'], fields?.['reason']];
+    print.warn([message, ...details.filter((detail) => typeof detail === 'string')].join(': '));
   };
   return { ...silentLogger, warn, error: warn };
 }

@@ -30,8 +30,8 @@ export async function checkKindForWrite(client: TikvClient, kind: 'raw' | 'txn',
   if (client.apiVersion !== 'v1' || !(await holdsOnlyOtherKind(client, kind, call))) return;
   const [found, advice] =
     kind === 'raw'
-      ? ['transactional', 'Write only transactional keys to it, without --raw']
-      : ['raw', 'Write only raw keys to it, with --raw'];
+      ? ['transactional', 'Write raw keys to another cluster, such as one with API v2']
+      : ['raw', 'Write only raw keys to it, or use another cluster'];
   throw new CommandError(
     'unsafe',
     `this API v1 cluster holds ${found} keys, and mixing raw and transactional keys corrupts both. ${advice}, or add --force to write anyway`,
