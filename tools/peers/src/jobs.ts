@@ -11,6 +11,7 @@ import { runFlags } from './etcd/run-flags.js';
 import { runKubernetes, runKubernetesOnTikv } from './etcd/kubernetes/run-kubernetes.js';
 import { runKills } from './etcd/run-kills.js';
 import { runLarge } from './etcd/run-large.js';
+import { runLargeSnapshot } from './etcd/run-large-snapshot.js';
 import { runMigration, runMigrationThroughTikv } from './etcd/run-migration.js';
 import { runCoreDns } from './etcd/programs/coredns.js';
 import { runPatroni } from './etcd/programs/patroni/run-patroni.js';
@@ -140,6 +141,7 @@ export const jobs: readonly Job[] = [
     lane: 'etcd',
     run: runMigrationThroughTikv,
   },
+  { name: 'etcd-tikv-snapshot', about: 'a million keys saved and restored', long: true, run: runLargeSnapshot },
   { name: 'etcd-client', about: 'its own tests, on etcd, etcd-raft and etcd-tikv', long: true, run: runEtcdClient },
   { name: 'etcd-suite', about: "etcd's client tests", long: true, run: () => runEtcdSuite('common') },
   { name: 'etcd-suite-e2e', about: "etcd's end-to-end tests", long: true, run: () => runEtcdSuite('e2e') },

@@ -56,6 +56,11 @@ export class FrontEndProcess {
     return memory;
   }
 
+  /** Shuts it down, so that the next front end takes over at once. */
+  stop(): Promise<void> {
+    return end(this.#child, 'SIGTERM');
+  }
+
   kill(): Promise<void> {
     return end(this.#child, 'SIGKILL');
   }

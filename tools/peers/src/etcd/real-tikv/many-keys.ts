@@ -16,13 +16,14 @@ const gets = 2000;
 const singleWrites = 100;
 const prefix = 'large/';
 /** The first page of a list counts all keys, which takes an unoptimised TiKV minutes. */
-const timeoutMs = 1_800_000;
+export const timeoutMs = 1_800_000;
 /** The job measures memory, so a slow TiKV must cause no takeover, timeout or compaction. */
-const patientFlags = ['--election-timeout=30000', '--auto-compaction-retention=0'];
+export const patientFlags = ['--election-timeout=30000', '--auto-compaction-retention=0'];
 
 const keyOf = (index: number): string => prefix + String(index).padStart(7, '0');
 const valueOf = (index: number): string => String(index).padEnd(100, '.');
-const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
+/** Formats a size. */
+export const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
 
 /** Fills a store through one front end. At each size it reads everything back and measures the front end's memory. */
 export async function serveManyKeys(binaries: string): Promise<Outcome> {
@@ -74,7 +75,8 @@ export async function serveManyKeys(binaries: string): Promise<Outcome> {
   return { verdicts: [...verdicts, cluster.finalVerdict()], notes };
 }
 
-async function write(etcd: EtcdClient, from: number, to: number): Promise<void> {
+/** Writes the keys with the indexes from `from` up to `to`. */
+export async function write(etcd: EtcdClient, from: number, to: number): Promise<void> {
   await inParallel((to - from) / keysPerTxn, async (turn) => {
     const indexes = Array.from({ length: keysPerTxn }, (_, at) => from + turn * keysPerTxn + at);
     await etcd.txn({ success: indexes.map((index) => operation.put(keyOf(index), valueOf(index))) });
@@ -82,7 +84,7 @@ async function write(etcd: EtcdClient, from: number, to: number): Promise<void> 
 }
 
 /** Lists as Kubernetes does: all pages at one revision, each with the exact count of the remaining keys. */
-async function list(etcd: EtcdClient, size: number): Promise<void> {
+export async function list(etcd: EtcdClient, size: number): Promise<void> {
   let revision: bigint | undefined;
   for (let next = 0; next < size; next += keysPerPage) {
     const start = next === 0 ? prefix : `${keyOf(next - 1)}\0`;
