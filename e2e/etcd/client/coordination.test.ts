@@ -59,6 +59,17 @@ describe('tryLock', () => {
 
 describe('an etcd3-compatible lock', () => {
   test(
+    'names the key of etcd3 when it times out, and the prefix to use for an election',
+    inTime(async () => {
+      const old = await other.leases.grantExpiring(60);
+      await other.put('busy', '', { lease: old.id });
+      const options = { etcd3Compatible: true, timeoutMs: 3_000 };
+      await expect(client.lock('busy', options)).rejects.toThrow('an etcd3 client holds the key busy');
+      await expect(client.campaign('busy', 'me', options)).rejects.toThrow("'election/NAME'");
+    }),
+  );
+
+  test(
     'waits for the key of etcd3, then holds both that key and the queue',
     inTime(async () => {
       const old = await other.leases.grant(30);
@@ -126,7 +137,7 @@ describe('a lease', () => {
       const granted = await client.leases.grant(5);
       await client.put('handed-over', '', { lease: granted.id });
       granted.release();
-      await granted.revoke();
+      await granted[Symbol.asyncDispose]();
       expect(granted.lost.aborted).toBe(true);
       const adopted = await other.leases.adopt(granted.id);
       expect(await other.leases.adopt(granted.id)).toBe(adopted);
@@ -139,6 +150,17 @@ describe('a lease', () => {
       expect([(await client.get('handed-over'))?.lease, adopted.lost.aborted]).toEqual([granted.id, false]);
       await adopted.revoke();
       expect(await client.get('handed-over')).toBeUndefined();
+    }),
+  );
+
+  test(
+    'can still be revoked after its release',
+    inTime(async () => {
+      const lease = await client.leases.grant(60);
+      await client.put('released', '', { lease: lease.id });
+      lease.release();
+      await lease.revoke();
+      expect(await client.get('released')).toBeUndefined();
     }),
   );
 

@@ -27,7 +27,7 @@ export interface Lease extends AsyncDisposable {
   revoke(options?: CallOptions): Promise<void>;
   /**
    * Stops renewing the lease without revoking it, and aborts `lost`. Its keys stay until the TTL expires, unless a client adopts or
-   * renews it. Afterwards `revoke` does nothing.
+   * renews it. Afterwards `await using` leaves it alone, but `revoke` still revokes it.
    */
   release(): void;
 }
@@ -61,6 +61,7 @@ export class KeptLease implements Lease {
   /** Nobody renews it any more. */
   #over = false;
   #ended = false;
+  #isReleased = false;
 
   constructor({ id, ttlSeconds, grantedAt, clusterId }: Grant, deps: LeaseDeps) {
     this.id = id;
@@ -100,8 +101,8 @@ export class KeptLease implements Lease {
   }
 
   release(): void {
-    this.lose('it was released');
-    this.#ended = true;
+    this.#isReleased = true;
+    this.lose('it was released', { mayLive: true });
   }
 
   /** Nobody may rely on it any more. With `mayLive` the server may have it still. */
@@ -113,6 +114,7 @@ export class KeptLease implements Lease {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#isReleased) return;
     // That a lost one is gone is not worth waiting for, and its loss has been told.
     if (this.lost.aborted) void this.revoke().catch(() => undefined);
     else await this.revoke();

@@ -106,7 +106,7 @@ export async function takeEtcd3Key(
   { key, createRevision }: Claim,
   lease: bigint,
   signal: AbortSignal,
-  onWait: () => void,
+  onWait: (reason: string) => void,
 ): Promise<void> {
   const txn = {
     compare: [compare.createRevision(key, '=', createRevision), compare.absent(etcd3Key)],
@@ -121,7 +121,7 @@ export async function takeEtcd3Key(
     // An earlier attempt, whose response was lost, may have succeeded.
     if (holder.lease === lease) return;
     checkEtcd3Leased(holder);
-    onWait();
+    onWait(`an etcd3 client holds the key ${holder.keyText}`);
     await waitForDeletion(deps, etcd3Key, response.revision, signal);
   }
 }

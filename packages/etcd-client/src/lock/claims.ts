@@ -38,7 +38,7 @@ interface Attempt {
   readonly lease: bigint;
   readonly signal: AbortSignal;
   /** Call it when another client has to be waited for. */
-  readonly onWait: () => void;
+  readonly onWait: (reason?: string) => void;
 }
 
 /** Locks and elections: lines of keys, each under a lease of its own. */
@@ -71,6 +71,10 @@ export class Claims {
   }
 
   async campaign(name: Bytes, value: Bytes, options?: ClaimOptions): Promise<Leadership> {
+    if ((options as LockOptions | undefined)?.etcd3Compatible !== undefined) {
+      const advice = "omitted: to share etcd3's election NAME, campaign in 'election/NAME'";
+      throw new InvalidArgumentError('options.etcd3Compatible', advice);
+    }
     checkCallOptions(options, ['ttlSeconds']);
     const prefix = prefixOf(name);
     const bytes = toBytes(value, 'value');
@@ -115,8 +119,8 @@ export class Claims {
   ): Promise<Claimed | undefined> {
     const { ttlSeconds = defaultTtlSeconds, signal, timeoutMs } = options ?? {};
     let why = 'no member has responded';
-    const onWait = (): void => {
-      why = 'other clients are ahead in the queue';
+    const onWait = (reason = 'other clients are ahead in the queue'): void => {
+      why = reason;
     };
     const late = (): Error => new DeadlineExceededError({ what: `${what}: ${why}` });
     const enter = (asked: AbortSignal): Promise<Claimed | undefined> =>
