@@ -1,15 +1,15 @@
 import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { summary } from '../runner/peer-result.js';
 import type { PeerResult, Verdict } from '../runner/peer-result.js';
-import { buildEtcd } from '../runner/toolchains.js';
+import { buildEtcd, peersFolder } from '../runner/toolchains.js';
 import { runVitest } from '../runner/vitest.js';
 import type { EtcdProgram } from './etcd-servers.js';
 import { comparesFrontEnds, frontEndProgram, ourProgram } from './our-program.js';
 
+/** Its subfolder `embedded` is left out: those tests decide about single packets, or use what only the embedded cluster can do. */
 const tests = 'e2e/etcd/client';
-/** They decide about single packets, or use what only the embedded cluster can do. */
-const embeddedOnly = `${tests}/embedded/**`;
 /** The tests wait for leases and elections much more than they work. */
 const workers = 3;
 
@@ -21,7 +21,9 @@ export async function runEtcdClient(): Promise<PeerResult> {
   const other = process.env['ETCD_BIN'];
   const etcd = other === undefined ? buildEtcd().etcd : join(other, 'etcd');
   const version = /etcd Version: (\S+)/.exec(execFileSync(etcd, ['--version'], { encoding: 'utf8' }))?.[1] ?? '-';
-  const args = [tests, `--exclude=${embeddedOnly}`, `--maxWorkers=${workers}`];
+  // Vitest's projects ignore `--exclude`, so the files are named.
+  const files = readdirSync(join(peersFolder, '../..', tests)).filter((name) => name.endsWith('.test.ts'));
+  const args = [...files.map((name) => `${tests}/${name}`), `--maxWorkers=${workers}`];
   // Their own limits are for a simulated clock; here members are processes that have to start.
   args.push('--testTimeout=180000', '--hookTimeout=180000');
   const verdicts: Verdict[] = [];
