@@ -44,6 +44,7 @@ class Comparison {
   readonly #oldReport: ts.SourceFile;
   readonly #removed = new Set<string>();
   readonly #seen = new Map<ts.Type, Set<ts.Type>>();
+  readonly #walked = new Map<ts.Type, Set<ts.Type>>();
   readonly #queue: { path: string; before: ts.Type; after: ts.Type; depth: number }[] = [];
   #depth = 0;
 
@@ -119,7 +120,7 @@ class Comparison {
 
   #constraintOf(type: ts.Type): ts.Type {
     const isGeneric = type.flags & (ts.TypeFlags.TypeParameter | ts.TypeFlags.Intersection);
-    return isGeneric ? (this.#checker.getBaseConstraintOfType(type) ?? type) : type;
+    return isGeneric ? (this.#checker.getBaseConstraintOfType(type) ?? type.getDefault() ?? type) : type;
   }
 
   /** The union member that corresponds to `type`: equal discriminants count most, then shared names. */
@@ -144,8 +145,7 @@ class Comparison {
 
   #compareObjects(path: string, before: ts.Type, after: ts.Type): void {
     const checker = this.#checker;
-    // Promise, Array and types of other packages: only their type arguments can differ.
-    if (isReference(before) && isReference(after) && before.target === after.target) {
+    if (isReference(before) && isReference(after) && this.#differOnlyInArguments(before.target, after.target)) {
       const newArguments = checker.getTypeArguments(after);
       for (const [index, type] of checker.getTypeArguments(before).entries()) {
         if (newArguments[index] !== undefined) this.#enqueue(path, type, newArguments[index]);
@@ -167,6 +167,17 @@ class Comparison {
     if (oldValues !== undefined && newValues !== undefined) this.#enqueue(`${path}[]`, oldValues, newValues);
     this.#compareSignatures(`${path}()`, before.getCallSignatures(), after.getCallSignatures());
     this.#compareSignatures(`${path}.constructor()`, publicConstructors(before), publicConstructors(after));
+  }
+
+  /**
+   * True for Promise, Array and types of other packages, and for generic types whose members have been compared in another
+   * instantiation. Walking every instantiation takes exponential time.
+   */
+  #differOnlyInArguments(before: ts.Type, after: ts.Type): boolean {
+    const walked = this.#walked.get(before) ?? new Set();
+    if (before === after || walked.has(after)) return true;
+    this.#walked.set(before, walked.add(after));
+    return false;
   }
 
   #isOwn({ declarations }: ts.Symbol): boolean {
