@@ -59,7 +59,12 @@ export class PdApi {
   async tryTransferLeader(regionId: number, storeId: number): Promise<boolean> {
     const { leader } = (await this.#call(`region/id/${regionId}`)) as PdRegion;
     if (leader?.store_id === storeId) return true;
-    await this.#call('operators', { name: 'transfer-leader', region_id: regionId, to_store_id: storeId });
+    await this.#call('operators', { name: 'transfer-leader', region_id: regionId, to_store_id: storeId }).catch(
+      (error: unknown) => {
+        // PD refuses a store that has just restarted or resumed, until its next heartbeats.
+        if (!String(error).includes('target leader is not allowed')) throw error;
+      },
+    );
     return false;
   }
 
