@@ -1,11 +1,10 @@
 import { createEtcdClient } from '@tikv-client/etcd-client';
 import type { EtcdClient, EtcdClientOptions } from '@tikv-client/etcd-client';
-import { systemClock } from '@tikv-client/runtime';
+import { systemClock, systemRandom } from '@tikv-client/runtime';
 import { createTcpProxy } from '@tikv-client/simulator';
 import type { TcpProxy } from '@tikv-client/simulator';
 import { createGrpcTransport } from '@tikv-client/transport';
 import type { Transport } from '@tikv-client/transport';
-import { randomUUID } from 'node:crypto';
 import { MemberProcesses } from '../kill/member-processes.js';
 import type { Cut, EtcdSetup, EtcdUnderTest } from './etcd-under-test.js';
 
@@ -32,7 +31,10 @@ export class EtcdProcesses implements EtcdUnderTest {
   static async start(command: readonly string[], { members, withUsers }: EtcdSetup): Promise<EtcdProcesses> {
     // Front ends of `etcd-tikv` share one TiKV cluster, in which each test needs its own store.
     const isFrontEnd = command.some((word) => word.startsWith('--pd='));
-    const flags = { ...(withUsers && { 'bcrypt-cost': '4' }), ...(isFrontEnd && { store: randomUUID() }) };
+    const flags = {
+      ...(withUsers && { 'bcrypt-cost': '4' }),
+      ...(isFrontEnd && { store: `test-${systemRandom.below(2 ** 32)}` }),
+    };
     const processes = await MemberProcesses.start(command, members, flags);
     const { endpoints } = processes;
     const link = async (target: string): Promise<[string, TcpProxy]> => [target, await createTcpProxy({ target })];

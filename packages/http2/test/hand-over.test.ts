@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { systemClock } from '@tikv-client/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createHttp2Listener, createHttp2Transport, handOver } from '../src/index.js';
@@ -7,7 +6,7 @@ test.each([
   ['is sent without a copy', true],
   ['is copied unless it was handed over', false],
 ])('a large response %s', async (_title, isHandedOver) => {
-  const response = randomBytes(1_000_003).subarray(3);
+  const response = Buffer.alloc(1_000_003, 'a pattern of 29 varying bytes').subarray(3);
   const server = await createHttp2Listener().listen(
     { unary: { '/a.Service/Call': () => (isHandedOver ? handOver(response) : response) } },
     { address: '127.0.0.1:0' },

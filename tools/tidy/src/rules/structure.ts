@@ -29,7 +29,7 @@ function checkReadme(repository: Repository, member: Member): Problem[] {
 function nameProblem(path: string): string | undefined {
   const names = path.split('/');
   const file = names.pop() ?? '';
-  const stem = file.replace(/(\.test|\.config|\.d)?\.[^.]+$/, '');
+  const stem = file.replace(/(\.soak\.test|\.test|\.config|\.d)?\.[^.]+$/, '');
   const vague = [...names, stem].find((name) => vagueNames.test(name));
   if (isSource(path) && vague !== undefined) return `"${vague}" is too vague: name it for what is inside`;
   if (!isSource(path)) return undefined;
