@@ -112,3 +112,19 @@ test('a follower whose apply hangs stores no snapshots, and is offered one a sec
   await caughtUp(follower);
   await cluster.close();
 });
+
+test('a burst that is applied over several iterations rejects no proposals, unless apply hangs', async () => {
+  const { cluster, leader } = await start({});
+  const propose = () => leader.node!.propose(Buffer.alloc(60, 'x'));
+  const writers = Array.from({ length: 12_000 }, () => propose().then(propose));
+  const results = await cluster.run(Promise.allSettled(writers));
+  expect(results.filter(({ status }) => status === 'rejected').length).toBe(0);
+
+  const resume = hang(leader);
+  const waiting = Promise.all(Array.from({ length: 5_001 }, propose));
+  await cluster.clock.advance(500);
+  await expect(propose()).rejects.toMatchObject({ code: 'too-many-requests' });
+  resume();
+  await cluster.run(waiting);
+  await cluster.close();
+});

@@ -273,8 +273,9 @@ export class RaftNode<Result> implements Replicator<Result> {
     if (bytes > maxProposalBytes) {
       throw new ReplicationError('too-large', `the proposal has ${bytes} bytes, and the limit is ${maxProposalBytes}`);
     }
-    const { committed, applied, proposals } = this.#driver;
-    if (committed - applied > maxUnappliedEntries || proposals.bytes > maxPendingBytes) {
+    const { committed, applied, applier, proposals } = this.#driver;
+    const isBehind = committed - applied > maxUnappliedEntries && !applier.isPacing;
+    if (isBehind || proposals.bytes > maxPendingBytes) {
       throw new ReplicationError('too-many-requests', 'too many proposals are waiting to be applied; retry later');
     }
   }

@@ -42,6 +42,8 @@ export class Applier {
   #membership: Membership;
   readonly #queue: Message[] = [];
   #bytesSinceYield = 0;
+  /** Pauses that are in progress, or that ended in this iteration of the event loop. */
+  #pauses = 0;
   /** The state machine's asynchronous call in progress, or a pause for the event loop. */
   #running: Promise<void> | undefined;
   #idleActions: (() => void)[] = [];
@@ -62,6 +64,11 @@ export class Applier {
 
   get membership(): Membership {
     return this.#membership;
+  }
+
+  /** Whether committed entries may be waiting only because the applier yields, and not for the state machine or the disk. */
+  get isPacing(): boolean {
+    return this.#pauses > 0;
   }
 
   /** Takes a `MsgStorageApply`. */
@@ -111,7 +118,7 @@ export class Applier {
   #run(): void {
     try {
       while (this.#queue.length > 0) {
-        const applied = this.#bytesSinceYield >= bytesPerIteration ? this.#yield() : this.#apply(this.#queue.shift()!);
+        const applied = this.#bytesSinceYield >= bytesPerIteration ? this.#pause() : this.#apply(this.#queue.shift()!);
         if (applied === undefined) continue;
         this.#running = applied.then(
           () => {
@@ -128,6 +135,13 @@ export class Applier {
     } catch (error) {
       this.#fail(error);
     }
+  }
+
+  /** The pause counts for one more iteration, in which the callers of the entries after it continue. */
+  async #pause(): Promise<void> {
+    this.#pauses += 1;
+    await this.#yield();
+    this.#deps.clock.nextTurn(() => void (this.#pauses -= 1));
   }
 
   #yield(): Promise<void> {
