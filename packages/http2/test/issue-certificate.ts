@@ -42,6 +42,7 @@ export const extensions = {
   keyUsage: (usage: keyof typeof keyUsageBits) => extension('551d0f', der(3, keyUsageBits[usage]), true),
   extendedKeyUsage: (usage: keyof typeof usageIds) => extension('551d25', sequence(der(6, usageIds[usage]))),
   host: (name: string) => extension('551d11', sequence(der(0x82, Buffer.from(name)))),
+  address: (hex: string) => extension('551d11', sequence(der(0x87, hex))),
   permittedDomain: (name: string) => extension('551d1e', sequence(der(0xa0, sequence(der(0x82, Buffer.from(name)))))),
   excludedDomain: (name: string) => extension('551d1e', sequence(der(0xa1, sequence(der(0x82, Buffer.from(name)))))),
   malformed: (id: string) => extension(id, der(5)),

@@ -88,12 +88,15 @@ describe('server names', () => {
     issuer,
   ];
   const common = (name: string, issuer = root) => [issue(name, { issuer, extensions: [] }), issuer];
+  const linkLocal = issue('leaf', { issuer: root, extensions: [extensions.address(`fe80${'0'.repeat(27)}1`)] });
   const dial = async (serverName: string, chain: readonly Issued[], ca = root.cert) =>
     call(await listen({ cert: chain.map(({ cert }) => cert).join(''), key: chain[0]!.key }), { ca, serverName });
 
   test.each<[string, string, Issued[]]>([
     ['a wildcard above one label', 'etcd-0.etcd', named('*.etcd')],
     ['another case and a final dot', 'DB.corp.test.', named('db.CORP.test')],
+    ['a partial wildcard that is given as the server name', 'd*.corp.test', named('d*.corp.test')],
+    ['an IPv6 address with a zone', 'fe80::1%eth0', [linkLocal]],
     ['a common name without constraints', 'pd0', common('pd0')],
     ['a permitted common name', 'db.corp.test', common('*.corp.test', permitting('corp.test'))],
     [
@@ -111,6 +114,7 @@ describe('server names', () => {
     ['a bare wildcard', 'etcd', named('*')],
     ['a partial wildcard', 'db.corp.test', named('d*.corp.test')],
     ['the common name beside a DNS name', 'leaf', named('other')],
+    ['another IPv6 address with a zone', 'fe80::2%eth0', [linkLocal]],
     ['an address in the common name', '127.0.0.1', common('127.0.0.1')],
   ])('rejects %s', async (_title, host, chain) => {
     expect(await dial(host, chain)).toMatch(/does not match certificate's altnames/);

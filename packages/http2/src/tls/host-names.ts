@@ -6,7 +6,8 @@ import { isIP } from 'node:net';
  * and `*` matches exactly one label if it is the whole first label. The common name does not count.
  */
 export function isValidForHost(certificate: X509Certificate, host: string): boolean {
-  if (isIP(host) !== 0) return certificate.checkIP(host) !== undefined;
+  // `checkIP` throws for an IPv6 address with a zone, which no certificate can list.
+  if (isIP(host) !== 0) return certificate.checkIP(host.replace(/%.*/, '')) !== undefined;
   return dnsNames(certificate).some((name) => matchesHost(name, host));
 }
 
