@@ -29,7 +29,9 @@ describe('whom a port takes', () => {
   test.each<[readonly string[], readonly string[], boolean]>([
     [[], [], true],
     [[], ['etcd-0.etcd'], true],
-    [[], ['.example'], false],
+    [[], ['.example'], true],
+    [[], ['.m1.example'], false],
+    [[], ['.ample'], false],
     [['m2', 'm1'], [], true],
     [['m1.example'], [], false],
     [[], ['m1.example'], true],

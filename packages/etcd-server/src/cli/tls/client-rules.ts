@@ -28,7 +28,13 @@ export function notAllowedError(certificate: X509Certificate, { names, hosts }: 
 
 export function isAllowed(certificate: X509Certificate, { names, hosts }: ClientRules): boolean {
   if (names.length > 0) return names.includes(commonName(certificate.toLegacyObject()));
-  return hosts.length === 0 || hosts.some((host) => isValidForHost(certificate, host));
+  return hosts.length === 0 || hosts.some((host) => hasAllowedHost(certificate, host));
+}
+
+/** A leading dot allows every subdomain. etcd has no such rule, but deployments rely on it. */
+function hasAllowedHost(certificate: X509Certificate, host: string): boolean {
+  if (!host.startsWith('.')) return isValidForHost(certificate, host);
+  return certificate.checkHost(host, { subject: 'never' }) !== undefined;
 }
 
 /** Rejects for a certificate that names hosts or addresses, none of which `address` is. */
