@@ -1,21 +1,6 @@
 import { authMethods, leaseMethods } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
-import { bytes, isPd, World } from './world.js';
-import type { Node } from './world.js';
-
-/** Renews a lease every third of its TTL, on a new stream after a failure, as clients do. Returns what stops it. */
-function keepAlive(world: World, node: Node, ID: bigint, ttlMs: number): () => void {
-  const state = { isStopped: false };
-  void (async () => {
-    let stream = node.open(leaseMethods.LeaseKeepAlive);
-    while (!state.isStopped) {
-      if (stream.ended !== undefined) stream = node.open(leaseMethods.LeaseKeepAlive);
-      stream.send({ ID });
-      await world.clock.sleep(ttlMs / 3);
-    }
-  })();
-  return () => (state.isStopped = true);
-}
+import { bytes, isPd, keepAlive, World } from './world.js';
 
 const isTikv = (address: string): boolean => /^(pd|store)/.test(address);
 

@@ -1,6 +1,6 @@
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import type { EmbeddedCluster, EmbeddedClusterOptions } from '@tikv-client/embedded-tikv';
-import { kvMethods, watchMethods } from '@tikv-client/etcd-proto';
+import { kvMethods, leaseMethods, watchMethods } from '@tikv-client/etcd-proto';
 import type { etcdserverpb as rpc, mvccpb } from '@tikv-client/etcd-proto';
 import type { Passwords } from '@tikv-client/etcd-server';
 import { SeededRandom, SimulatedClock } from '@tikv-client/runtime';
@@ -119,10 +119,12 @@ async function until(clock: SimulatedClock, isMet: () => unknown, limitMs = 120_
 /** A front end, and a client of it. */
 export class Node extends Caller {
   readonly frontEnd: EtcdFrontEnd;
+  readonly name: string;
 
   constructor(world: World, name: string, frontEnd: EtcdFrontEnd) {
     super(world.clock, world.network.open(`${name}:2379`));
     this.frontEnd = frontEnd;
+    this.name = name;
   }
 
   get isSequencer(): boolean {
@@ -216,4 +218,18 @@ export class World {
   until(isMet: () => unknown, limitMs?: number): Promise<void> {
     return until(this.clock, isMet, limitMs);
   }
+}
+
+/** Renews a lease every third of its TTL, on a new stream after a failure, as clients do. Returns what stops it. */
+export function keepAlive(world: World, node: Node, ID: bigint, ttlMs: number): () => void {
+  const state = { isStopped: false };
+  void (async () => {
+    let stream = node.open(leaseMethods.LeaseKeepAlive);
+    while (!state.isStopped) {
+      if (stream.ended !== undefined) stream = node.open(leaseMethods.LeaseKeepAlive);
+      stream.send({ ID });
+      await world.clock.sleep(ttlMs / 3);
+    }
+  })();
+  return () => (state.isStopped = true);
 }

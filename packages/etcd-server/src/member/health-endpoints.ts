@@ -6,7 +6,7 @@ import type { HealthMetrics } from './health-metrics.js';
 
 export interface HealthEndpointsDeps {
   readonly metrics: Pick<HealthMetrics, 'recordHealth' | 'recordCheck'>;
-  readonly backend: Pick<Backend, 'linearize' | 'status' | 'store'>;
+  readonly backend: Pick<Backend, 'checkWrites' | 'linearize' | 'status' | 'store'>;
   /** False until the member has joined its cluster. */
   readonly isReady: () => boolean;
 }
@@ -24,7 +24,11 @@ export function healthEndpoints(deps: HealthEndpointsDeps): HttpHandler {
   const serializableRead: Check = () => {
     if (!isReady()) throw new Error('the member has not joined its cluster yet');
   };
-  const linearizableRead: Check = (signal) => backend.linearize({ signal });
+  const linearizableRead: Check = async (signal) => {
+    await backend.linearize({ signal });
+    // In etcd this check needs a quorum, so operators take it to mean that writes work too.
+    backend.checkWrites?.();
+  };
   const liveChecks: Checks = { serializable_read: serializableRead };
   const readyChecks: Checks = {
     data_corruption: () => {

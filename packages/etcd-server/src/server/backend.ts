@@ -26,6 +26,8 @@ export interface Backend extends Partial<Capabilities> {
   propose(command: Uint8Array, call?: ReplicatorCall): Promise<StoreResult>;
   /** Resolves when `store` shows every write that was acknowledged anywhere before the call. */
   linearize(call?: ReadCall): Promise<void>;
+  /** Throws if writes are known to fail although `linearize` may succeed. The member is then not ready. */
+  checkWrites?(): void;
 
   /** Calls `listener` after each change of the leader or the term. Returns a function that removes the listener. */
   onLeaderChange(listener: (leader: bigint | undefined, term: bigint) => void): () => void;

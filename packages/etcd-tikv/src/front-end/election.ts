@@ -4,15 +4,20 @@ import type { ServerStream, ServerStreamHandlers, Transport } from '@tikv-client
 import { FutureTimestampError } from 'tikv-client';
 import type { Head, Owner } from '../format/head.js';
 import { EtcdStoreError } from '../format/store-error.js';
+import { complain } from '../peers/complaints.js';
 import { Followers, notSequencer } from '../peers/followers.js';
+import { MajorityCheck } from '../peers/majority-check.js';
 import { SequencerLink } from '../peers/sequencer-link.js';
+import type { LeaseTime } from '../sequencer/lease-time.js';
 import { Sequencer } from '../sequencer/sequencer.js';
 import type { SequencerDeps } from '../sequencer/sequencer.js';
 import { readOwnership, release, takeOver } from '../sequencer/takeover.js';
 import type { OpeningDeps, Ownership } from '../sequencer/takeover.js';
+import { Candidacy } from './candidacy.js';
 
 export interface ElectionDeps extends Omit<SequencerDeps, 'onStop' | 'publish'>, OpeningDeps {
   readonly transport: Transport;
+  readonly leaseTime: LeaseTime;
 }
 
 /** What an election reports to. */
@@ -25,8 +30,9 @@ export interface ElectionListener {
 }
 
 /**
- * Keeps a front end connected to the sequencer, and makes it the sequencer if the store's head stops moving. It only
- * decides who does the work: TiKV's conflict detection keeps the store safe whatever it decides.
+ * Keeps a front end connected to the sequencer, and makes it the sequencer if the store's head stops moving or the
+ * sequencer names it as its heir. It only decides who does the work: TiKV's conflict detection keeps the store safe
+ * whatever it decides.
  */
 export class Election {
   /** The members, as the latest sequencer listed them. */
@@ -34,18 +40,23 @@ export class Election {
   readonly #deps: ElectionDeps;
   readonly #listener: ElectionListener;
   readonly #closing = new AbortController();
+  readonly #candidacy: Candidacy;
   #sequencer: Sequencer | undefined;
+  #majority: MajorityCheck | undefined;
   #followers: Followers | undefined;
   #link: SequencerLink | undefined;
   /** The latest batch number that was seen, and since when. */
   #seen = { batch: -1, at: 0 };
   /** Settles when the latest takeover has ended, and has been undone if the front end is leaving. */
   #takeover: Promise<void> | undefined;
+  /** The epoch whose sequencer cannot be reached, and when to complain about that next. */
+  #cutOff: { readonly epoch: bigint; complainAt: number } | undefined;
   #isLeaving = false;
 
   constructor(deps: ElectionDeps, listener: ElectionListener) {
     this.#deps = deps;
     this.#listener = listener;
+    this.#candidacy = new Candidacy(deps.timing);
   }
 
   start(self: Member): void {
@@ -112,13 +123,34 @@ export class Election {
     if (found === undefined) return this.#lead(self, undefined);
     const { head, owner } = found;
     this.#saw(head);
-    const isStalled = clock.monotonic() - this.#seen.at >= timing.stallMs;
-    if (owner.memberId === 0n || owner.memberId === self.id || isStalled) return this.#lead(self, head);
-    return owner.peerUrl === '' ? timing.retryMs : this.#follow(self, owner);
+    const standsBack = this.members.length > 1 && this.#candidacy.standsBack(clock.monotonic());
+    const isStalled = clock.monotonic() - this.#seen.at >= (standsBack ? 2 : 1) * timing.stallMs;
+    const isOwn = owner.memberId === self.id;
+    const isHandedOver = owner.peerUrl === '';
+    if (owner.memberId === 0n || isStalled || (isOwn && (isHandedOver || !standsBack))) return this.#lead(self, head);
+    if (isOwn || isHandedOver) return timing.retryMs;
+    this.#complainIfDue(self, head.epoch);
+    return this.#follow(self, owner, head.epoch);
+  }
+
+  /** Reports through TiKV that the sequencer has been out of reach for `stallMs`, and repeats that while it lasts. */
+  #complainIfDue({ id: memberId }: Member, epoch: bigint): void {
+    const { clock, logger, timing } = this.#deps;
+    const now = clock.monotonic();
+    if (this.#cutOff?.epoch !== epoch) this.#cutOff = { epoch, complainAt: now + timing.stallMs };
+    const cutOff = this.#cutOff;
+    if (now < cutOff.complainAt) return;
+    cutOff.complainAt = Infinity;
+    void complain(this.#deps, { memberId, epoch, isCandidate: !this.#candidacy.standsBack(now) })
+      .catch((error: unknown) => {
+        if (this.#closing.signal.aborted) return;
+        logger.warn('failed to report that the sequencer cannot be reached', { error: String(error) });
+      })
+      .then(() => (cutOff.complainAt = now + timing.heartbeatMs));
   }
 
   async #lead(self: Member, seen: Head | undefined): Promise<number> {
-    const { logger, timing } = this.#deps;
+    const { clock, leaseTime, logger, timing } = this.#deps;
     const taking = takeOver(this.#deps, seen, { memberId: self.id, peerUrl: self.peerUrls[0]! });
     this.#takeover = taking
       .then(async (taken) => {
@@ -131,10 +163,16 @@ export class Election {
     const sequencer: Sequencer = new Sequencer(
       {
         ...this.#deps,
+        leaseTime: {
+          confirmed: () => {
+            if (this.#majority?.isInDoubt !== true) leaseTime.confirmed();
+          },
+        },
         publish: (update) => followers.publish(update),
         onStop: () => {
           followers.close(this.#isLeaving);
-          this.#sequencer = this.#followers = undefined;
+          this.#majority?.close();
+          this.#sequencer = this.#followers = this.#majority = undefined;
           this.#listener.routeChanged(undefined);
         },
       },
@@ -154,17 +192,24 @@ export class Election {
     this.#sequencer = sequencer;
     this.#followers = followers;
     const { epoch, revision } = term.position;
+    const onOutnumbered = (heir: bigint): void => {
+      logger.warn('handing over, because most front ends cannot reach this one', { heir: heir.toString(16) });
+      this.#candidacy.outnumbered(clock.monotonic());
+      void sequencer.handOver(heir);
+    };
+    this.#majority = new MajorityCheck({ ...this.#deps, followers, onOutnumbered }, epoch);
     logger.info('became the sequencer', { epoch: Number(epoch), revision });
     this.#listener.routeChanged(sequencer);
     await sequencer.ended;
+    if (sequencer.isExhausted) this.#candidacy.failed(clock.monotonic());
     // A sequencer that could not work gives the others time to take over.
     return sequencer.hasFailed ? timing.heartbeatMs : 0;
   }
 
-  async #follow(self: Member, owner: Owner): Promise<number> {
-    const { logger, store, timing } = this.#deps;
+  async #follow(self: Member, owner: Owner, epoch: bigint): Promise<number> {
+    const { clock, logger, store, timing } = this.#deps;
     const fields = { sequencer: owner.memberId.toString(16), url: owner.peerUrl };
-    let hasOpened = false;
+    let openedAt: number | undefined;
     const link = new SequencerLink(
       {
         ...this.#deps,
@@ -175,7 +220,7 @@ export class Election {
         },
         onMembers: (members) => (this.members = members),
         onOpen: (opened) => {
-          hasOpened = true;
+          openedAt = clock.monotonic();
           logger.info('following the sequencer', fields);
           this.#listener.routeChanged(opened);
         },
@@ -186,7 +231,10 @@ export class Election {
     await link.ended;
     this.#link = undefined;
     if (link.problem !== undefined) logger.warn('cannot reach the sequencer', { ...fields, error: link.problem });
-    if (!hasOpened) return timing.retryMs;
+    if (openedAt === undefined) return timing.retryMs;
+    const heardAt = clock.monotonic() - link.silentMs;
+    this.#candidacy.followed(heardAt - openedAt);
+    this.#cutOff = { epoch, complainAt: heardAt + timing.stallMs };
     this.#listener.routeChanged(undefined);
     return 0;
   }

@@ -116,6 +116,10 @@ export class TikvBackend implements Backend {
     return call.promise;
   }
 
+  checkWrites(): void {
+    if (this.#route?.isFailing === true) throw new Error('the sequencer cannot commit writes to TiKV');
+  }
+
   onLeaderChange(listener: (leader: bigint | undefined, term: bigint) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);

@@ -23,6 +23,8 @@ const maxBacklogBytes = 64 * 1024 * 1024;
 /** The sequencer's end of the stream to one other front end. */
 export class FollowerSession {
   readonly member: Member;
+  /** The number of checks since the last message. Undefined for a follower of a release that sends no `alive` frames. */
+  silentChecks: number | undefined;
   readonly #deps: FollowerSessionDeps;
   readonly #stream: ServerStream;
   /** The bytes that were queued since the stream became full, or `undefined` while it is not. */
@@ -45,11 +47,17 @@ export class FollowerSession {
   send(message: Uint8Array): void {
     if (this.#isClosed) return;
     if (this.#backlog !== undefined && (this.#backlog += message.length) > maxBacklogBytes) {
-      this.closed();
-      this.#stream.end({ code: StatusCode.RESOURCE_EXHAUSTED, message: 'this front end reads too slowly' });
+      this.abort(StatusCode.RESOURCE_EXHAUSTED, 'this front end reads too slowly');
     } else if (!this.#stream.send(message)) {
       this.#backlog ??= 0;
     }
+  }
+
+  /** Ends the stream without the responses that are still open. */
+  abort(code: StatusCode, message: string): void {
+    if (this.#isClosed) return;
+    this.closed();
+    this.#stream.end({ code, message });
   }
 
   drained(): void {
@@ -63,12 +71,14 @@ export class FollowerSession {
   /** Ends the stream once the open commands have their responses. The status OK means that no other one was started. */
   finish(): void {
     this.#isFinishing = true;
+    this.silentChecks = undefined;
     if (this.#openCommands > 0 || this.#isClosed) return;
     this.closed();
     this.#stream.end();
   }
 
   receive({ kind, id, timeoutMs, payload }: Frame): void {
+    if (kind === frameKinds.alive || this.silentChecks !== undefined) this.silentChecks = 0;
     if (this.#isFinishing || this.#isClosed) return;
     const { onLeaseRequest, sequencer } = this.#deps;
     if (kind === frameKinds.propose) {

@@ -25,6 +25,9 @@ export interface FollowersDeps extends FollowerSessionDeps {
 /** The changes of a larger batch are not sent. Followers with watchers read them from TiKV. */
 const maxSentBatchCost = 4 * 1024 * 1024;
 
+/** A follower sends a message between any two checks. It counts as unheard after this many checks without one. */
+const unheardChecks = 3;
+
 /** The front ends that follow one sequencer. They and the sequencer are the members of the cluster. */
 export class Followers {
   readonly #deps: FollowersDeps;
@@ -45,6 +48,17 @@ export class Followers {
     return [...this.#sessions].some(({ member }) => member.id === id);
   }
 
+  /** Returns the IDs of the other members, by whether the sequencer has just heard from them. */
+  contacts(): { readonly heard: readonly bigint[]; readonly unheard: readonly bigint[] } {
+    const heard = new Set<bigint>();
+    const all = new Set(this.#absent.keys());
+    for (const { member, silentChecks = 0 } of this.#sessions) {
+      all.add(member.id);
+      if (silentChecks < unheardChecks) heard.add(member.id);
+    }
+    return { heard: [...heard], unheard: [...all].filter((id) => !heard.has(id)) };
+  }
+
   /** Serves a stream from another front end. */
   serve(stream: ServerStream): ServerStreamHandlers {
     let session: FollowerSession | undefined;
@@ -63,9 +77,7 @@ export class Followers {
       },
       onClose: () => {
         session?.closed();
-        if (session === undefined || !this.#sessions.delete(session)) return;
-        if (!hasLeft) this.#markAbsent(session.member);
-        this.#membersChanged();
+        if (session !== undefined) this.#remove(session, hasLeft);
       },
     };
   }
@@ -103,6 +115,22 @@ export class Followers {
     return session;
   }
 
+  #remove(session: FollowerSession, hasLeft: boolean): void {
+    if (!this.#sessions.delete(session)) return;
+    if (!hasLeft) this.#markAbsent(session.member);
+    this.#membersChanged();
+  }
+
+  /** A follower that still receives pings would otherwise never notice that its own messages are lost. */
+  #dropSilent(): void {
+    const { probeMs, stallMs } = this.#deps.timing;
+    for (const session of this.#sessions) {
+      if (session.silentChecks === undefined || (session.silentChecks += 1) * probeMs <= stallMs) continue;
+      session.abort(StatusCode.UNAVAILABLE, 'the sequencer receives nothing from this front end');
+      this.#remove(session, false);
+    }
+  }
+
   #markAbsent(member: Member): void {
     this.#absent.set(member.id, { member, until: this.#deps.clock.monotonic() + this.#deps.timing.absentMs });
   }
@@ -127,10 +155,11 @@ export class Followers {
   }
 
   #scheduleTick(): Timer {
-    const { clock, timing } = this.#deps;
+    const { clock, sequencer, timing } = this.#deps;
     return clock.setTimer(timing.probeMs, () => {
       this.#timer = this.#scheduleTick();
-      this.#broadcast(encodeFrame(frameKinds.ping));
+      this.#dropSilent();
+      this.#broadcast(encodeFrame(frameKinds.ping, Uint8Array.of(Number(sequencer.isFailing))));
       const { size } = this.#absent;
       for (const [id, { until }] of this.#absent) if (until <= clock.monotonic()) this.#absent.delete(id);
       if (this.#absent.size < size) this.#membersChanged();

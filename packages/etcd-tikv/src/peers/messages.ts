@@ -23,9 +23,11 @@ export const frameKinds = {
   propose: 2,
   confirm: 3,
   leaseRequest: 4,
+  alive: 5,
   // From the sequencer.
   update: 16,
   members: 17,
+  /** Its payload is the byte 1 while the sequencer's writes are failing. */
   ping: 18,
   response: 19,
   error: 20,

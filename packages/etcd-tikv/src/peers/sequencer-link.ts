@@ -51,6 +51,7 @@ export class SequencerLink implements Route {
   readonly ended: Promise<void>;
   /** Why the link ended, unless the sequencer or this front end stopped in an orderly way. */
   problem: string | undefined;
+  isFailing = false;
   readonly #deps: SequencerLinkDeps;
   readonly #channel: Channel;
   readonly #stream: ClientStream;
@@ -58,6 +59,7 @@ export class SequencerLink implements Route {
   readonly #confirmations = new SharedRounds(async () => void (await this.#call(frameKinds.confirm)));
   #state: 'connecting' | 'open' | 'ended' = 'connecting';
   #onEnded!: () => void;
+  #isLeaving = false;
   #nextId = 0;
   #pendingBytes = 0;
   /** The number of checks since the last message. Counting them ignores the time in which this process was paused. */
@@ -80,6 +82,7 @@ export class SequencerLink implements Route {
       },
     );
     this.#stream.send(encodeFrame(frameKinds.hello, encodeHello({ member: deps.self, secret })));
+    this.#sendAlive();
   }
 
   get isOpen(): boolean {
@@ -115,6 +118,7 @@ export class SequencerLink implements Route {
 
   /** Asks the sequencer to remove this front end from the member list and to end the stream. */
   leave(): void {
+    this.#isLeaving = true;
     this.#stream.end();
   }
 
@@ -140,6 +144,10 @@ export class SequencerLink implements Route {
     this.#stream.send(encodeFrame(kind, payload, this.#nextId, timeoutMs));
   }
 
+  #sendAlive(): void {
+    if (!this.#isLeaving) this.#stream.send(encodeFrame(frameKinds.alive));
+  }
+
   #receive(bytes: Uint8Array): void {
     if (this.#state === 'ended') return;
     this.#silentChecks = 0;
@@ -153,6 +161,8 @@ export class SequencerLink implements Route {
   #handle({ kind, id, payload }: Frame): void {
     if (kind === frameKinds.members) {
       this.#deps.onMembers(decodeMembers(payload));
+    } else if (kind === frameKinds.ping) {
+      this.isFailing = payload[0] === 1;
     } else if (kind === frameKinds.update) {
       if (!this.#deps.adopt(decodeUpdate(payload))) return this.#end('the sequencer has been replaced', false);
       if (this.#state !== 'connecting') return;
@@ -172,8 +182,9 @@ export class SequencerLink implements Route {
     const { clock, timing } = this.#deps;
     return clock.setTimer(timing.probeMs, () => {
       this.#silentChecks += 1;
-      if (this.silentMs > timing.stallMs) this.#end('the sequencer does not respond', false);
-      else this.#timer = this.#scheduleCheck();
+      if (this.silentMs > timing.stallMs) return this.#end('the sequencer does not respond', false);
+      this.#timer = this.#scheduleCheck();
+      this.#sendAlive();
     });
   }
 

@@ -21,7 +21,7 @@ export class LeaseTime {
     return Math.min(this.#clock.monotonic(), this.#runsUntil) - this.#lostMs;
   }
 
-  /** Records that TiKV has just confirmed this front end as the sequencer. */
+  /** Records that TiKV has just confirmed this front end as the sequencer, and that renewals can reach it. */
   confirmed(): void {
     const now = this.#clock.monotonic();
     this.#lostMs += Math.max(0, now - this.#runsUntil);

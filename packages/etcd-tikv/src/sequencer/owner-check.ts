@@ -13,7 +13,7 @@ export interface OwnerCheckDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly timing: Timing;
-  readonly leaseTime: LeaseTime;
+  readonly leaseTime: Pick<LeaseTime, 'confirmed'>;
 }
 
 /** A read at this timestamp returns the latest committed value, without a request to PD. */

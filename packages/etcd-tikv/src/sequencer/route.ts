@@ -6,6 +6,8 @@ export interface Route {
   readonly sequencerId: bigint;
   /** False once the route has ended. It then takes no more calls. */
   readonly isOpen: boolean;
+  /** Whether the sequencer is failing to commit the writes that it receives. */
+  readonly isFailing: boolean;
   /** Resolves when the route has ended. */
   readonly ended: Promise<void>;
   submit(proposal: Proposal): void;

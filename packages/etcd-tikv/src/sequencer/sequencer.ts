@@ -8,6 +8,7 @@ import { EtcdStoreError } from '../format/store-error.js';
 import { OverLimitError } from '../read/budget.js';
 import type { TikvStore } from '../store/tikv-store.js';
 import type { Update } from '../store/update.js';
+import { BatchFailures } from './batch-failures.js';
 import { HistoryKeeper } from './history-keeper.js';
 import type { LeaseTime } from './lease-time.js';
 import { OwnerCheck } from './owner-check.js';
@@ -18,6 +19,7 @@ import { FencedError, runBatch } from './run-batch.js';
 import type { BatchAttempt, FinishedBatch, RunBatchDeps } from './run-batch.js';
 import { release } from './takeover.js';
 import type { Term } from './takeover.js';
+import { hasEffect } from './write-batch.js';
 
 /** Receives a sequencer's measurements. */
 export interface SequencerMeter {
@@ -30,7 +32,7 @@ export interface SequencerMeter {
 export interface SequencerDeps extends RunBatchDeps {
   readonly store: TikvStore;
   readonly admin: Pick<AdminClient, 'protectHistory'>;
-  readonly leaseTime: LeaseTime;
+  readonly leaseTime: Pick<LeaseTime, 'confirmed'>;
   /** How long revisions are kept, in milliseconds, if compaction is periodic. */
   readonly retentionMs: number | undefined;
   readonly meter: SequencerMeter;
@@ -49,6 +51,7 @@ export class Sequencer implements Route {
   readonly #deps: SequencerDeps;
   readonly #epoch: bigint;
   readonly #queue = new ProposalQueue();
+  readonly #failures: BatchFailures;
   readonly #ownership: OwnerCheck;
   readonly #history: HistoryKeeper;
   readonly #stopping = new AbortController();
@@ -59,7 +62,8 @@ export class Sequencer implements Route {
   #running: { readonly batch: readonly Queued[]; readonly attempt: BatchAttempt } | undefined;
   #isHandingOver = false;
   #committedAt: number;
-  #failingSince: number | undefined;
+  /** The start of the running batch, if its commit has got no response. */
+  #undeterminedSince: number | undefined;
 
   /** Moves the store to the term's position and starts serving. */
   constructor(deps: SequencerDeps, { position, owner, tables, leases }: Term) {
@@ -69,6 +73,7 @@ export class Sequencer implements Route {
     this.#epoch = position.epoch;
     this.ended = new Promise((resolve) => (this.#onEnded = resolve));
     this.#committedAt = clock.monotonic();
+    this.#failures = new BatchFailures(deps.timing);
     store.leases = leases;
     store.adopt({ position, tables });
     this.#ownership = new OwnerCheck(deps, owner, this.#stopping.signal, (problem) => this.stop(problem));
@@ -87,6 +92,15 @@ export class Sequencer implements Route {
 
   get isOpen(): boolean {
     return !this.#stopping.signal.aborted;
+  }
+
+  get isFailing(): boolean {
+    return this.#failures.isFailing(this.#deps.clock.monotonic());
+  }
+
+  /** Whether its batches have failed for so long that it steps down. */
+  get isExhausted(): boolean {
+    return this.#failures.isExhausted;
   }
 
   submit(proposal: Proposal): void {
@@ -144,7 +158,7 @@ export class Sequencer implements Route {
   }
 
   async #runNext(): Promise<void> {
-    const { clock, meter } = this.#deps;
+    const { clock, meter, store } = this.#deps;
     const startedAt = clock.monotonic();
     const batch = this.#queue.take(startedAt);
     for (const { proposal } of batch) proposal.started();
@@ -153,18 +167,18 @@ export class Sequencer implements Route {
       isHeartbeat: this.#isHeartbeatDue(),
       signal: this.#stopping.signal,
       costs: batch.map(() => 0),
-      onUndetermined: () => (this.#failingSince ??= clock.monotonic()),
+      onUndetermined: () => (this.#undeterminedSince = startedAt),
       mayCommit: false,
     };
     this.#running = { batch, attempt };
     const outcome = await runBatch(this.#deps, attempt).catch((error: unknown) => error as Error);
     // `stop` has answered the commands, and the next sequencer finds out whether they were committed.
     if (!this.isOpen) return;
-    this.#running = undefined;
-    if (outcome instanceof Error) return this.#recover(batch, attempt, outcome);
-    this.#failingSince = undefined;
+    this.#running = this.#undeterminedSince = undefined;
+    if (outcome instanceof Error) return this.#recover(batch, attempt, outcome, startedAt);
     if (outcome.commitTs !== undefined) {
       this.#committedAt = clock.monotonic();
+      this.#failures.committed(this.#committedAt, hasEffect(outcome, store.position));
       if (batch.length > 0) meter.batchCommitted(batch.length, this.#committedAt - startedAt);
       this.#publish(outcome, outcome.commitTs);
     }
@@ -191,7 +205,7 @@ export class Sequencer implements Route {
   }
 
   /** Handles a batch that is known not to be committed. */
-  async #recover(batch: readonly Queued[], { costs }: BatchAttempt, error: Error): Promise<void> {
+  async #recover(batch: readonly Queued[], { costs }: BatchAttempt, error: Error, startedAt: number): Promise<void> {
     const { clock, logger, meter, timing } = this.#deps;
     if (error instanceof FencedError || error instanceof EtcdStoreError) {
       if (error instanceof FencedError && error.isOwnCommit) for (const { proposal } of batch) proposal.reject(lost());
@@ -207,7 +221,7 @@ export class Sequencer implements Route {
     meter.batchFailed();
     logger.warn('failed to commit a batch; retrying', { commands: batch.length, error: error.message });
     this.#queue.retry(batch);
-    this.#failingSince ??= clock.monotonic();
+    this.#failures.failed(startedAt, clock.monotonic(), batch.length > 0);
     await clock.sleep(timing.retryMs, this.#stopping.signal).catch(() => undefined);
   }
 
@@ -218,8 +232,11 @@ export class Sequencer implements Route {
   #scheduleProbe(): void {
     const { clock, timing } = this.#deps;
     this.#probe = clock.setTimer(timing.probeMs, () => {
+      if (this.#undeterminedSince !== undefined) {
+        this.#failures.failed(this.#undeterminedSince, clock.monotonic(), this.#running!.batch.length > 0);
+      }
       // Another front end may reach the stores that this one cannot.
-      if (clock.monotonic() - (this.#failingSince ?? Infinity) >= timing.failingMs) this.stop('batches keep failing');
+      if (this.isExhausted) this.stop('batches keep failing');
       else this.#ownership.probe();
       if (!this.isOpen) return;
       this.#scheduleProbe();

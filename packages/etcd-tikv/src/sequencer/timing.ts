@@ -14,6 +14,10 @@ export interface Timing {
   readonly requestMs: number;
   /** How long a front end that has disconnected stays in the member list. */
   readonly absentMs: number;
+  /** How long the complaint of a front end that is cut off from the sequencer counts without being renewed. */
+  readonly complaintMs: number;
+  /** How long a front end that had to give up the sequencer's role lets the others go first. */
+  readonly standBackMs: number;
 }
 
 export function timingOf(electionTimeoutMs: number): Timing {
@@ -25,5 +29,7 @@ export function timingOf(electionTimeoutMs: number): Timing {
     retryMs: Math.min(50, electionTimeoutMs / 4),
     requestMs: 5000 + 2 * electionTimeoutMs,
     absentMs: 30_000,
+    complaintMs: 9 * electionTimeoutMs,
+    standBackMs: 300_000,
   };
 }

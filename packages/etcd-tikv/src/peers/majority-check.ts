@@ -1,0 +1,77 @@
+import type { Clock, Logger } from '@tikv-client/runtime';
+import { collectComplaints } from './complaints.js';
+import type { Complaint, ComplaintDeps } from './complaints.js';
+import type { Followers } from './followers.js';
+
+/** What a `MajorityCheck` works with. */
+export interface MajorityCheckDeps extends ComplaintDeps {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly followers: Pick<Followers, 'contacts'>;
+  /** Called once, if more front ends are cut off from the sequencer than are on its side. */
+  readonly onOutnumbered: (heir: bigint) => void;
+}
+
+/** Compares the front ends that complain about a sequencer with those on its side, which includes itself. */
+export class MajorityCheck {
+  readonly #deps: MajorityCheckDeps;
+  readonly #closing = new AbortController();
+  #complaints: readonly Complaint[] = [];
+  /** The timestamp since which the complaints have been a majority. */
+  #outnumberedAt: bigint | undefined;
+
+  constructor(deps: MajorityCheckDeps, epoch: bigint) {
+    this.#deps = deps;
+    void this.#run(epoch);
+  }
+
+  /**
+   * Whether the sequencer may be about to be replaced by a majority that it does not hear. Lease holders on that side
+   * cannot renew until then.
+   */
+  get isInDoubt(): boolean {
+    if (this.#outnumberedAt !== undefined) return this.#complaints.some(({ isCandidate }) => isCandidate);
+    const { heard, unheard } = this.#deps.followers.contacts();
+    const missing = new Set([...unheard, ...this.#complaints.map(({ memberId }) => memberId)]);
+    for (const id of heard) missing.delete(id);
+    return missing.size > 1 + heard.length;
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  async #run(epoch: bigint): Promise<void> {
+    const { clock, logger, onOutnumbered, timing } = this.#deps;
+    const { signal } = this.#closing;
+    while (!signal.aborted) {
+      try {
+        await clock.sleep(timing.heartbeatMs, signal);
+        const { complaints, readTs } = await collectComplaints(this.#deps, epoch);
+        signal.throwIfAborted();
+        const heir = this.#findHeir(complaints, readTs);
+        if (heir !== undefined) return onOutnumbered(heir);
+      } catch (error) {
+        this.#complaints = [];
+        this.#outnumberedAt = undefined;
+        if (!signal.aborted) logger.warn('failed to look for front ends that are cut off', { error: String(error) });
+      }
+    }
+  }
+
+  /** A majority has to renew its complaints after it was first seen. Some may have reconnected or stopped since. */
+  #findHeir(complaints: readonly Complaint[], readTs: bigint): bigint | undefined {
+    this.#complaints = complaints;
+    const since = this.#isMajority(complaints) ? (this.#outnumberedAt ?? readTs) : undefined;
+    this.#outnumberedAt = since;
+    const renewed = complaints.filter(({ writtenAt }) => since !== undefined && writtenAt > since);
+    return this.#isMajority(renewed) ? renewed.find(({ isCandidate }) => isCandidate)?.memberId : undefined;
+  }
+
+  /** A complaint overrides a stream, which may work in only one direction. */
+  #isMajority(complaints: readonly Complaint[]): boolean {
+    const { heard } = this.#deps.followers.contacts();
+    const side = heard.filter((id) => !complaints.some(({ memberId }) => memberId === id));
+    return complaints.length > 1 + side.length;
+  }
+}
