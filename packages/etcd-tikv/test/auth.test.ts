@@ -1,6 +1,7 @@
 import { authMethods, kvMethods, leaseMethods } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
-import { bytes, under, World } from './world.js';
+import type { EtcdFrontEndDeps } from '../src/index.js';
+import { bytes, measureReads, under, World } from './world.js';
 import type { Node } from './world.js';
 
 async function login(node: Node, name: string, ...others: Node[]): Promise<void> {
@@ -10,8 +11,12 @@ async function login(node: Node, name: string, ...others: Node[]): Promise<void>
 }
 
 /** Returns a sequencer that is logged in as root, and a follower as a user who may use `app/`. */
-async function secured(world: World, authTokenTtlMs?: number): Promise<readonly [root: Node, app: Node]> {
-  const [a, b] = [await world.start('a'), await world.start('b', { services: { authTokenTtlMs } })];
+async function secured(
+  world: World,
+  authTokenTtlMs?: number,
+  deps?: EtcdFrontEndDeps,
+): Promise<readonly [root: Node, app: Node]> {
+  const [a, b] = [await world.start('a', {}, deps), await world.start('b', { services: { authTokenTtlMs } }, deps)];
   for (const name of ['root', 'app']) {
     await b.call(authMethods.UserAdd, { name, password: 'secret' });
     await b.call(authMethods.RoleAdd, { name });
@@ -89,6 +94,31 @@ test("a lease with another user's key cannot be used, renewed, listed or revoked
     renewals.send({ ID: 7n });
     await world.until(() => renewals.ended ?? renewals.responses[0]);
     expect(renewals.ended?.message).toContain('permission denied');
+  }));
+
+test("a user's put and renewal read only a few keys of a large lease, and still find another user's key", () =>
+  World.run(async (world) => {
+    const reads = measureReads();
+    const [a, b] = await secured(world, undefined, reads.deps);
+    await a.call(leaseMethods.LeaseGrant, { ID: 7n, TTL: 100n });
+    await a.fill('app/', 500, 'v', 7n);
+    const renew = async (): Promise<unknown> => {
+      const renewals = b.open(leaseMethods.LeaseKeepAlive);
+      renewals.send({ ID: 7n });
+      await world.until(() => renewals.ended ?? renewals.responses[0]);
+      return renewals.ended?.message ?? renewals.responses[0]!.TTL;
+    };
+    reads.rows = 0;
+    await b.put('app/new', 'v', 7n);
+    expect(await renew()).toBe(100n);
+    for (const key of ['other/1', 'other/2']) await a.put(key, 'v', 7n);
+    expect(await renew()).toContain('permission denied');
+    // These two share a batch.
+    const deleting = a.call(kvMethods.DeleteRange, { key: bytes('other/1') });
+    a.metadata = b.metadata;
+    await expect(a.put('app/newer', 'v', 7n)).rejects.toThrow('permission denied');
+    await deleting;
+    expect(reads.rows).toBeLessThan(100);
   }));
 
 test('a write without permission is rejected before its range is read', () =>

@@ -1,7 +1,6 @@
-import { kvMethods, watchMethods } from '@tikv-client/etcd-proto';
+import { kvMethods } from '@tikv-client/etcd-proto';
 import type { RpcInterceptor, TikvClient } from 'tikv-client';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { PositionReader } from '../src/read/position-reader.js';
+import { expect, test } from 'vitest';
 import { bytes, everything, text, under, World } from './world.js';
 
 const logRows = async (tikv: TikvClient): Promise<number> =>
@@ -32,26 +31,6 @@ test('garbage collection stops at the compact revision, and the log is trimmed t
     await world.until(() => watch.events.length >= 4);
     expect(watch.events.map(({ prevKv }) => text(prevKv?.value))).toEqual([undefined, '8', '9', '10']);
     expect(world.warnings).toEqual([]);
-  }));
-
-test('watchers that catch up together replay the log once for their previous values', () =>
-  World.run(async (world) => {
-    const a = await world.start('a');
-    const keys = Array.from({ length: 20 }, (_, at) => `k${at}`);
-    for (const value of ['old', 'new']) for (const key of keys) await a.put(key, `${value} ${key}`);
-    const b = await world.start('b');
-    const reads = vi.spyOn(PositionReader.prototype, 'changes');
-    onTestFinished(() => reads.mockRestore());
-    const stream = b.open(watchMethods.Watch);
-    for (const key of keys.toReversed()) {
-      const createRequest = { key: bytes(key), startRevision: 22n, prevKv: true };
-      stream.send({ requestUnion: { $case: 'createRequest', createRequest } });
-    }
-    const previous = () => stream.responses.flatMap(({ events }) => events.map(({ prevKv }) => text(prevKv?.value)));
-    await world.until(() => previous().length === keys.length);
-    expect(new Set(previous())).toEqual(new Set(keys.map((key) => `old ${key}`)));
-    // Each of at most two passes reads the events, a batch's start, and the changes for the previous values.
-    expect(reads.mock.calls.length).toBeLessThanOrEqual(6);
   }));
 
 test('by default, old revisions are compacted and their versions collected', () =>

@@ -11,7 +11,7 @@ import { createTikvClient } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 import { expect } from 'vitest';
 import { createEtcdFrontEnd } from '../src/index.js';
-import type { EtcdFrontEnd, EtcdFrontEndDeps, EtcdFrontEndOptions } from '../src/index.js';
+import type { EtcdFrontEnd, EtcdFrontEndDeps, EtcdFrontEndOptions, EtcdFrontEndSeams } from '../src/index.js';
 
 type Method<Request, Response> = Parameters<typeof callMethod<Request, Response>>[1];
 type PartialOf<Request> = Parameters<Method<Request, unknown>['request']['fromPartial']>[0];
@@ -232,4 +232,44 @@ export function keepAlive(world: World, node: Node, ID: bigint, ttlMs: number): 
     }
   })();
   return () => (state.isStopped = true);
+}
+
+/** What front ends have read from TiKV. */
+interface Reads {
+  rows: number;
+  bytes: number;
+  largestScanBytes: number;
+  /** Pass it to the front ends that are measured. */
+  readonly deps: EtcdFrontEndDeps;
+}
+
+/** Counts the rows and bytes of scans and batch gets. */
+export function measureReads(): Reads {
+  const count = (values: readonly (Uint8Array | undefined)[]): number => {
+    const size = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
+    reads.rows += values.length;
+    reads.bytes += size;
+    return size;
+  };
+  const tikv: NonNullable<EtcdFrontEndSeams['tikv']> = (client) => ({
+    begin: (options) => client.begin(options),
+    async snapshot(options) {
+      const snapshot = await client.snapshot(options);
+      const [scan, batchGet] = [snapshot.scan.bind(snapshot), snapshot.batchGet.bind(snapshot)];
+      return Object.assign(snapshot, {
+        async scan(...args: Parameters<typeof scan>) {
+          const pairs = await scan(...args);
+          reads.largestScanBytes = Math.max(reads.largestScanBytes, count(pairs.map(({ value }) => value)));
+          return pairs;
+        },
+        async batchGet(...args: Parameters<typeof batchGet>) {
+          const values = await batchGet(...args);
+          count(values);
+          return values;
+        },
+      });
+    },
+  });
+  const reads: Reads = { rows: 0, bytes: 0, largestScanBytes: 0, deps: { seams: { tikv } } };
+  return reads;
 }

@@ -84,7 +84,7 @@ export class LeaseService {
     const { store } = this.#member;
     const caller = store.state.auth.enabled ? await this.#restrictedCaller(call) : undefined;
     if (caller !== undefined) {
-      store.state.permission.writeKeys(caller, await (store.keysToRenew?.(id) ?? store.leaseKeys(id)));
+      store.state.permission.writeKeys(caller, await (store.keysToRenew?.(id, caller) ?? store.leaseKeys(id)));
     }
     return this.#keeper.renew(id, call);
   }

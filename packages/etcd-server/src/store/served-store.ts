@@ -3,7 +3,7 @@ import type { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { AlarmTable } from './alarm-table.js';
 import type { ApplyEvents } from './apply/command-handler.js';
 import type { StoredTxn } from './apply/stored-response.js';
-import type { AuthTable } from './auth/auth-table.js';
+import type { AuthTable, Caller } from './auth/auth-table.js';
 import type { PermissionCheck } from './auth/check-permission.js';
 import type { DowngradeTarget } from './downgrade-target.js';
 import type { KeyString } from './key-string.js';
@@ -80,8 +80,8 @@ export interface ServedStore {
   leaseIds(): Awaitable<readonly bigint[]>;
   /** Returns the keys that are attached to a lease, and none for an unknown lease. */
   leaseKeys(id: bigint): Awaitable<readonly KeyString[]>;
-  /** Returns the keys that a user must be allowed to write to renew a lease. @default `leaseKeys` */
-  keysToRenew?(id: bigint): Awaitable<readonly KeyString[]>;
+  /** Returns enough of a lease's keys to decide whether a caller may write them all. @default `leaseKeys` */
+  keysToRenew?(id: bigint, caller: Caller): Awaitable<readonly KeyString[]>;
 
   /** Resolves when all compactions so far have physically completed. */
   compacted(): Promise<void>;

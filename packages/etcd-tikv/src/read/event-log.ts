@@ -1,9 +1,10 @@
 import type { Change } from '@tikv-client/etcd-server/internal';
 import { logName } from '../format/layout.js';
-import type { Layout } from '../format/layout.js';
+import type { Layout, Table } from '../format/layout.js';
 import { decodeLogRow } from '../format/log-row.js';
 import type { BatchBase } from '../format/log-row.js';
 import { scanRows } from './scan-rows.js';
+import type { Row } from './scan-rows.js';
 import type { RowReader } from './tikv-access.js';
 
 /** An empty store is at revision 1, which has no changes. */
@@ -30,7 +31,7 @@ export async function readLog(
   const first = Math.max(from, firstChangedRevision);
   if (first > to) return;
   let last: Pick<Change, 'main' | 'sub'> | undefined;
-  for await (const rows of scanRows(reader, log, { start: logName(first, 0), firstPageRows: 8 })) {
+  for await (const rows of logRows(reader, log, first, to)) {
     for (const { value } of rows) {
       for (const change of decodeLogRow(value).changes) {
         const { main, sub } = change;
@@ -44,6 +45,13 @@ export async function readLog(
     }
   }
   if (last?.main !== to) throw missing((last?.main ?? first - 1) + 1);
+}
+
+/** Reads the rows that can hold these revisions. A row is named after its last change, so one may lie beyond them. */
+async function* logRows(reader: RowReader, log: Table, from: number, to: number): AsyncGenerator<Row[]> {
+  const end = logName(to + 1, 0);
+  yield* scanRows(reader, log, { start: logName(from, 0), end, firstPageRows: 8, hasLargeRows: true });
+  yield* scanRows(reader, log, { start: end, limit: 1 });
 }
 
 /** The error for a log that lacks changes which have not been compacted. */

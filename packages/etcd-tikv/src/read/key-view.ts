@@ -56,7 +56,7 @@ export class KeyView {
     // Each change can hide one stored row.
     const storedLimit = limit + changed.length;
     let scanned = 0;
-    const scan = { start, end, keyOnly, reverse, limit: storedLimit };
+    const scan = { start, end, keyOnly, reverse, limit: storedLimit, hasLargeRows: true };
     for await (const stored of scanRows(this.#reader, this.#layout.keys, scan)) {
       scanned += stored.length;
       const rows: Row[] = [];

@@ -7,6 +7,7 @@ import type { Budget } from './budget.js';
 import { findBatch, readLog } from './event-log.js';
 import { KeyView } from './key-view.js';
 import type { Span } from './key-view.js';
+import type { LogPages, PageBase } from './log-pages.js';
 import type { Page, RangeCounts } from './range-counts.js';
 import { readRange } from './read-range.js';
 import type { RecentBatches } from './recent-batches.js';
@@ -18,6 +19,7 @@ export interface ReadParts {
   readonly tikv: TikvAccess;
   readonly layout: Layout;
   readonly recent: RecentBatches;
+  readonly pages: LogPages;
   readonly counts: RangeCounts;
 }
 
@@ -81,11 +83,44 @@ export class PositionReader {
     await readLog(await this.rows(), layout, { from, to }, take);
   }
 
-  /**
-   * Returns the record that each key had in the revision before its change. All calls of one task share a read, so
-   * watchers that catch up together replay the log once.
-   */
+  /** Like `changes`, for watchers. They share what they read, and it leads to the previous records without a replay. */
+  async events(from: number, to: number, take: (change: Change) => boolean): Promise<void> {
+    const { pages, recent } = this.#parts;
+    if (from > to || recent.read(from, to, take)) return;
+    await pages.read(from, to, take, (...range) => this.changes(...range));
+  }
+
+  /** Returns the record that each key had in the revision before its change. That revision must not be compacted. */
   async previousRecords(changes: readonly Change[]): Promise<(Uint8Array | undefined)[]> {
+    const found = new Map<Change, Uint8Array | undefined>();
+    const unread = new Map<PageBase | undefined, Change[]>();
+    for (const change of changes) {
+      const origin = this.#parts.pages.originOf(change);
+      if (origin !== undefined && 'record' in origin) found.set(change, origin.deleted ? undefined : origin.record);
+      else if (unread.has(origin)) unread.get(origin)!.push(change);
+      else unread.set(origin, [change]);
+    }
+    const reads = Array.from(unread, async ([base, some]) => {
+      const keys = some.map(({ key }) => key);
+      const records = await (base === undefined ? this.#replayShared(some) : (await this.#viewOf(base)).getMany(keys));
+      for (const [at, change] of some.entries()) found.set(change, records[at]);
+    });
+    await Promise.all(reads);
+    return changes.map((change) => found.get(change));
+  }
+
+  /** A key is unchanged from a page's base to its first change, so the compact revision serves if the base is older. */
+  #viewOf(base: PageBase): Promise<KeyView> {
+    const revision = Math.max(base.revision, this.position.compactRevision);
+    if (base.opened?.revision !== revision) {
+      base.opened = { revision, view: this.viewAt(revision) };
+      base.opened.view.catch(() => (base.opened = undefined));
+    }
+    return base.opened.view;
+  }
+
+  /** For live changes whose previous records are not in memory. All calls of one task share a replay. */
+  async #replayShared(changes: readonly Change[]): Promise<(Uint8Array | undefined)[]> {
     this.#previous ??= { changes: [], read: Promise.resolve().then(() => this.#readRequested()) };
     for (const change of changes) this.#previous.changes.push(change);
     const found = await this.#previous.read;

@@ -19,17 +19,22 @@ export interface ScanOptions {
   readonly limit?: number | undefined;
   /** The number of rows to request first. */
   readonly firstPageRows?: number | undefined;
+  /** Whether a row can hold a client's value. @default false */
+  readonly hasLargeRows?: boolean | undefined;
   /** The time limit of each page, in milliseconds. @default the TiKV client's */
   readonly timeoutMs?: number | undefined;
 }
 
 /** TiKV limits a scan by rows and not by size, so each page is sized from the rows of the one before. */
 const pageBytes = 2 * 1024 * 1024;
-const maxPageRows = 4096;
+const maxSmallRows = 4096;
+/** Small values say nothing about those that follow, so only this limit bounds a page of values. */
+const maxLargeRows = 100;
 
 /** Reads the rows of a range page by page. No page is empty. */
 export async function* scanRows(reader: RowReader, table: Table, options: ScanOptions = {}): AsyncGenerator<Row[]> {
   const { reverse = false, keyOnly = false, timeoutMs } = options;
+  const maxPageRows = options.hasLargeRows === true && !keyOnly ? maxLargeRows : maxSmallRows;
   let { start = '', end, limit: left = Infinity, firstPageRows: pageRows = keyOnly ? 1024 : 32 } = options;
   while (left > 0 && (end === undefined || start < end)) {
     const range = { start: table.keyOf(start), end: end === undefined ? table.end : table.keyOf(end) };

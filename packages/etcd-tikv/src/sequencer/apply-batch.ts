@@ -7,7 +7,7 @@ import type { Layout } from '../format/layout.js';
 import type { LeaseRow } from '../format/lease-row.js';
 import { Budget, costPerTurn, OverLimitError } from '../read/budget.js';
 import type { RowReader } from '../read/tikv-access.js';
-import { loadKeys } from '../state/load-keys.js';
+import { loadKeys, loadUnwritableKeys } from '../state/load-keys.js';
 import { partialState } from '../state/partial-state.js';
 import { planBatch } from '../state/plan-batch.js';
 import { SmallTables } from '../state/small-tables.js';
@@ -52,7 +52,7 @@ export async function applyBatch(
   const before = history.position;
   const isExternal = ({ revision }: etcdserverpb.RangeRequest): boolean =>
     revision > 0n && revision < BigInt(before.revision);
-  const { footprints, mayChangeTables } = planBatch(commands, store.tables.auth, isExternal);
+  const { footprints, leaseChecks, mayChangeTables } = planBatch(commands, store.tables.auth, isExternal);
   const tables = mayChangeTables ? new SmallTables(store.tables.rows) : store.tables;
 
   const budget = new Budget('command', maxCommandBytes);
@@ -63,6 +63,7 @@ export async function applyBatch(
     costs[at] = (costs[at] ?? 0) + cost;
     budget.charge(cost);
   });
+  await loadUnwritableKeys(reader, layout, { auth: store.tables.auth, checks: leaseChecks }, keys);
   const leaseIds = new Set(footprints.flatMap((footprint) => footprint.leases));
   for (const { lease } of keys.values()) if (lease !== 0n) leaseIds.add(lease);
   // All writes wait for a range at an old revision, so the rows that it only passes over count too.

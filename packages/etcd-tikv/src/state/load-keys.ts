@@ -1,5 +1,5 @@
 import { readRecordFields } from '@tikv-client/etcd-server/internal';
-import type { Footprint, KeyString } from '@tikv-client/etcd-server/internal';
+import type { AuthTable, Footprint, KeyString } from '@tikv-client/etcd-server/internal';
 import type { Layout } from '../format/layout.js';
 import { decodeAttachment } from '../format/lease-row.js';
 import { rowCost } from '../read/budget.js';
@@ -7,6 +7,8 @@ import { KeyView } from '../read/key-view.js';
 import type { Span } from '../read/key-view.js';
 import { scanRows } from '../read/scan-rows.js';
 import type { RowReader } from '../read/tikv-access.js';
+import { unwritableKeys } from '../read/unwritable-keys.js';
+import type { LeaseCheck } from './plan-batch.js';
 
 /** A live key. */
 export interface LiveKey {
@@ -79,6 +81,26 @@ export async function loadKeys(
   }
   await runAll(reads);
   return loaded;
+}
+
+/**
+ * Adds to `loaded`, for each check, a key of the lease that the caller may not write, if there is one. It passes over
+ * keys that are loaded already, because an earlier command of the batch may detach those.
+ */
+export function loadUnwritableKeys(
+  reader: RowReader,
+  layout: Layout,
+  { auth, checks }: { readonly auth: AuthTable; readonly checks: readonly LeaseCheck[] },
+  loaded: Map<KeyString, LiveKey>,
+): Promise<void> {
+  const read = async ({ lease, caller }: LeaseCheck): Promise<void> => {
+    for await (const { name, value } of unwritableKeys(reader, layout.attachmentsOf(lease), { auth, caller })) {
+      if (loaded.get(name)?.record !== undefined) continue;
+      loaded.set(name, { record: undefined, bytes: decodeAttachment(value), lease });
+      return;
+    }
+  };
+  return runAll(checks.map((check) => () => read(check)));
 }
 
 /** Something to read, and the footprints that name it, once for each time that they do. */

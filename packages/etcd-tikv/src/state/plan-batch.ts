@@ -1,10 +1,18 @@
 import { Footprint, footprintOf, PermissionCheck, Refusal } from '@tikv-client/etcd-server/internal';
-import type { AuthTable, Command, IsExternal } from '@tikv-client/etcd-server/internal';
+import type { AuthTable, Caller, Command, IsExternal } from '@tikv-client/etcd-server/internal';
+
+/** A lease to which a user without the root role attaches a key. That needs write access to all its keys. */
+export interface LeaseCheck {
+  readonly lease: bigint;
+  readonly caller: Caller;
+}
 
 /** What a batch needs before it is applied. */
 export interface BatchPlan {
   /** One for each command. */
   readonly footprints: readonly Footprint[];
+  /** Without duplicates, and without the leases whose keys a footprint loads. */
+  readonly leaseChecks: readonly LeaseCheck[];
   /** Whether the batch must work on a copy of the small tables. */
   readonly mayChangeTables: boolean;
 }
@@ -14,17 +22,23 @@ export function planBatch(commands: readonly Command[], auth: AuthTable, isExter
   const declared = commands.map((command) => footprintOf(command, isExternal));
   const changing = commands.filter((_, at) => declared[at]!.changesTables);
   const mayChangeRoles = changing.some(({ caller }) => auth.isAdmin(caller));
+  const checks = new Map<string, LeaseCheck>();
   const footprints = commands.map((command, at) => {
     // Applying rejects it before it looks at any key. Loading would let any client stall writes, and learn a range's size.
     if (!mayChangeRoles && auth.enabled && isDenied(command, auth)) return new Footprint();
     const footprint = declared[at]!;
-    // A user without the root role needs write access to all keys of a lease.
-    if (mayChangeRoles || !auth.isAdmin(command.caller)) {
-      for (const { lease } of footprint.puts) if (lease !== 0n) footprint.leasesWithKeys.push(lease);
+    const { caller } = command;
+    for (const { lease } of footprint.puts) {
+      if (lease === 0n) continue;
+      // The permissions that will apply are not known yet.
+      if (mayChangeRoles) footprint.leasesWithKeys.push(lease);
+      else if (!auth.isAdmin(caller)) checks.set(`${lease} ${caller.user}`, { lease, caller });
     }
     return footprint;
   });
-  return { footprints, mayChangeTables: changing.length > 0 };
+  const loaded = new Set(footprints.flatMap(({ leasesWithKeys }) => leasesWithKeys));
+  const leaseChecks = [...checks.values()].filter(({ lease }) => !loaded.has(lease));
+  return { footprints, leaseChecks, mayChangeTables: changing.length > 0 };
 }
 
 /** Makes the permission checks that need no data. */

@@ -13,6 +13,7 @@ import {
   turnsOf,
 } from '@tikv-client/etcd-server/internal';
 import type {
+  Caller,
   Change,
   ChangeHistory,
   KeyString,
@@ -31,12 +32,14 @@ import type { Layout } from '../format/layout.js';
 import { decodeLeaseRow } from '../format/lease-row.js';
 import type { LeaseRow } from '../format/lease-row.js';
 import { Budget } from '../read/budget.js';
+import { LogPages } from '../read/log-pages.js';
 import { PositionReader } from '../read/position-reader.js';
 import type { ReadLimits, ReadParts } from '../read/position-reader.js';
 import { RangeCounts } from '../read/range-counts.js';
 import { RecentBatches } from '../read/recent-batches.js';
 import { scanRows } from '../read/scan-rows.js';
 import type { TikvAccess } from '../read/tikv-access.js';
+import { unwritableKeys } from '../read/unwritable-keys.js';
 import { loadKeys } from '../state/load-keys.js';
 import { partialState } from '../state/partial-state.js';
 import { SmallTables } from '../state/small-tables.js';
@@ -85,7 +88,13 @@ export class TikvStore implements ServedStore {
   constructor(deps: TikvStoreDeps) {
     const { auth, alarms, downgrade } = this.tables;
     this.#deps = deps;
-    this.#parts = { tikv: deps.tikv, layout: deps.layout, recent: new RecentBatches(), counts: new RangeCounts() };
+    this.#parts = {
+      tikv: deps.tikv,
+      layout: deps.layout,
+      recent: new RecentBatches(),
+      pages: new LogPages(),
+      counts: new RangeCounts(),
+    };
     this.#reader = new PositionReader(this.#parts, unknown);
     this.state = {
       keys: this.#revisions,
@@ -172,7 +181,7 @@ export class TikvStore implements ServedStore {
 
   history(): ChangeHistory {
     const reader = this.#reader;
-    return { read: (from, to, take) => reader.changes(from, to, take).catch(this.#readFailed), close: () => undefined };
+    return { read: (from, to, take) => reader.events(from, to, take).catch(this.#readFailed), close: () => undefined };
   }
 
   previousRecords(changes: readonly Change[]): (Uint8Array | undefined)[] | Promise<(Uint8Array | undefined)[]> {
@@ -204,12 +213,12 @@ export class TikvStore implements ServedStore {
   }
 
   leaseKeys(id: bigint): Promise<KeyString[]> {
-    return this.#leaseKeys(id, undefined).catch(this.#readFailed);
+    return this.#leaseKeys(id).catch(this.#readFailed);
   }
 
   /** While the keys cannot be read, any authenticated user may renew. Otherwise an outage would expire the lease. */
-  keysToRenew(id: bigint): Promise<KeyString[]> {
-    return this.#leaseKeys(id, this.#deps.renewalReadMs).catch((error: unknown) => {
+  keysToRenew(id: bigint, caller: Caller): Promise<KeyString[]> {
+    return this.#firstUnwritable(id, caller).catch((error: unknown) => {
       if (error instanceof TikvError || error instanceof Refusal) return [];
       throw error;
     });
@@ -243,15 +252,21 @@ export class TikvStore implements ServedStore {
     return runTxn({ store, write: store.begin(), budget, isAwaited: true, readElsewhere }, request);
   }
 
-  async #leaseKeys(id: bigint, timeoutMs: number | undefined): Promise<KeyString[]> {
-    const keys: KeyString[] = [];
-    const table = this.#deps.layout.attachmentsOf(id);
-    const { clock } = this.#deps;
+  async #firstUnwritable(id: bigint, caller: Caller): Promise<KeyString[]> {
+    const { clock, layout, renewalReadMs } = this.#deps;
     const opening = this.#reader.rows();
     // Opening a snapshot can need PD.
     const late = (): Error => new Refusal('timeout');
-    const reader = await waitWithin(opening, clock, { deadline: clock.monotonic() + (timeoutMs ?? Infinity) }, late);
-    for await (const rows of scanRows(reader, table, { keyOnly: true, timeoutMs })) {
+    const reader = await waitWithin(opening, clock, { deadline: clock.monotonic() + renewalReadMs }, late);
+    const access = { auth: this.tables.auth, caller };
+    for await (const { name } of unwritableKeys(reader, layout.attachmentsOf(id), access, renewalReadMs)) return [name];
+    return [];
+  }
+
+  async #leaseKeys(id: bigint): Promise<KeyString[]> {
+    const keys: KeyString[] = [];
+    const table = this.#deps.layout.attachmentsOf(id);
+    for await (const rows of scanRows(await this.#reader.rows(), table, { keyOnly: true })) {
       for (const { name } of rows) keys.push(name);
     }
     return keys;

@@ -1,6 +1,7 @@
 import { authpb } from '@tikv-client/etcd-proto';
 import type { WriteSink } from '../store-writes.js';
 import { keyToString } from '../key-string.js';
+import type { KeyString } from '../key-string.js';
 import { Refusal } from '../etcd-errors.js';
 import { Intervals } from './intervals.js';
 
@@ -128,6 +129,14 @@ export class AuthTable {
   /** @throws Refusal unless the caller may write the whole range */
   requireWrite(caller: Caller, key: Uint8Array, rangeEnd: Uint8Array): void {
     this.#require(caller, 'write', key, rangeEnd);
+  }
+
+  /** Returns the first key from `key` on for which `requireWrite` throws, or `undefined` if there is none. */
+  writableUntil(caller: Caller, key: KeyString): KeyString | undefined {
+    if (!this.#enabled) return undefined;
+    const user = this.#users.get(caller.user);
+    if (user === undefined || caller.authRevision < this.#revision) return key;
+    return user.roles.includes(root) ? undefined : this.#permissionsOf(user).write.firstGap(key);
   }
 
   clear(): void {

@@ -25,6 +25,19 @@ export class Intervals {
 
   /** Returns whether the union contains the whole interval. */
   covers({ start, end }: Interval): boolean {
+    const found = this.#lastFrom(start);
+    if (found === undefined) return false;
+    return found.end === undefined || (end !== undefined && end <= found.end);
+  }
+
+  /** Returns the first key from `key` on that the union does not contain, or `undefined` if it contains them all. */
+  firstGap(key: KeyString): KeyString | undefined {
+    const found = this.#lastFrom(key);
+    return found !== undefined && (found.end === undefined || key < found.end) ? found.end : key;
+  }
+
+  /** Returns the last interval that starts at or before a key. */
+  #lastFrom(start: KeyString): Interval | undefined {
     let low = 0;
     let high = this.#merged.length;
     while (low < high) {
@@ -32,8 +45,6 @@ export class Intervals {
       if (this.#merged[middle]!.start <= start) low = middle + 1;
       else high = middle;
     }
-    const found = this.#merged[low - 1];
-    if (found === undefined) return false;
-    return found.end === undefined || (end !== undefined && end <= found.end);
+    return this.#merged[low - 1];
   }
 }
