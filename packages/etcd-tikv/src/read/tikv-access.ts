@@ -16,13 +16,26 @@ export async function readAt(tikv: TikvAccess, timestamp: bigint, { cache = fals
   return snapshot;
 }
 
-/** Runs `work` with a new transaction and a snapshot at its start. It is rolled back unless `work` has committed it. */
+/** Opens a reader whose `get` returns the latest committed value, without a request to PD. */
+export async function readLatest(tikv: TikvAccess): Promise<Pick<RowReader, 'get'>> {
+  const snapshot = await tikv.snapshot({ timestamp: 2n ** 64n - 1n });
+  snapshot.release();
+  return snapshot;
+}
+
+/** Begins a transaction on a store. */
+export function beginTransaction(tikv: TikvAccess, { causalConsistency = false } = {}): Promise<Transaction> {
+  // After an async commit, the lock on the head would outlive the response, and the next batch would run into it.
+  return tikv.begin({ asyncCommit: false, causalConsistency });
+}
+
+/** Runs `work` with a transaction and a snapshot at its start. It is rolled back unless `work` has committed it. */
 export async function withTransaction<Result>(
   tikv: TikvAccess,
   work: (txn: Transaction, reader: RowReader) => Promise<Result>,
+  opened?: Transaction,
 ): Promise<Result> {
-  // After an async commit, the lock on the head would outlive the response, and the next batch would run into it.
-  const txn = await tikv.begin({ asyncCommit: false });
+  const txn = opened ?? (await beginTransaction(tikv));
   try {
     return await work(txn, await readAt(tikv, txn.startTs));
   } finally {

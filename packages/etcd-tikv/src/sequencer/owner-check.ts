@@ -2,6 +2,7 @@ import type { Clock, Logger } from '@tikv-client/runtime';
 import { decodeOwner } from '../format/head.js';
 import type { Owner } from '../format/head.js';
 import type { Layout } from '../format/layout.js';
+import { readLatest } from '../read/tikv-access.js';
 import type { TikvAccess } from '../read/tikv-access.js';
 import type { LeaseTime } from './lease-time.js';
 import { SharedRounds } from './shared-rounds.js';
@@ -15,9 +16,6 @@ export interface OwnerCheckDeps {
   readonly timing: Timing;
   readonly leaseTime: Pick<LeaseTime, 'confirmed'>;
 }
-
-/** A read at this timestamp returns the latest committed value, without a request to PD. */
-const latest = 2n ** 64n - 1n;
 
 /** Checks that a sequencer still owns its store, and can reach TiKV and PD. */
 export class OwnerCheck {
@@ -66,9 +64,7 @@ export class OwnerCheck {
     for (;;) {
       signal.throwIfAborted();
       try {
-        const snapshot = await tikv.snapshot({ timestamp: latest });
-        snapshot.release();
-        const stored = await snapshot.get(layout.owner, { timeoutMs: timing.stallMs });
+        const stored = await (await readLatest(tikv)).get(layout.owner, { timeoutMs: timing.stallMs });
         if (stored !== undefined && Buffer.compare(decodeOwner(stored).secret, this.#owner.secret) === 0) break;
         this.#stepDown(stored === undefined ? 'the store has been deleted' : 'another front end has taken over');
       } catch (error) {

@@ -4,10 +4,11 @@ import type { Clock, Logger } from '@tikv-client/runtime';
 import { FutureTimestampError, UndeterminedError } from 'tikv-client';
 import type { Transaction } from 'tikv-client';
 import { decodeHead } from '../format/head.js';
-import { withTransaction } from '../read/tikv-access.js';
-import type { TikvAccess } from '../read/tikv-access.js';
+import { readLatest, withTransaction } from '../read/tikv-access.js';
+import type { RowReader, TikvAccess } from '../read/tikv-access.js';
 import { applyBatch } from './apply-batch.js';
 import type { AppliedBatch, ApplyBatchDeps } from './apply-batch.js';
+import type { BatchTransactions } from './batch-transactions.js';
 import type { Timing } from './timing.js';
 import { hasEffect, writeBatch } from './write-batch.js';
 
@@ -59,32 +60,43 @@ export class FencedError extends Error {
  * Runs a batch as one TiKV transaction: load, apply, commit. If it rejects before the signal is aborted, the batch is
  * not committed and never will be.
  */
-export function runBatch(deps: RunBatchDeps, attempt: BatchAttempt): Promise<FinishedBatch> {
+export async function runBatch(
+  deps: RunBatchDeps,
+  transactions: BatchTransactions,
+  attempt: BatchAttempt,
+): Promise<FinishedBatch> {
   const { layout, store, tikv } = deps;
   const before = store.reader.position;
-  return withTransaction(tikv, async (txn, reader) => {
+  const { txn: opened, isEarly } = await transactions.take(before.readTs);
+  const checkHead = async (reader: Pick<RowReader, 'get'>): Promise<void> => {
+    const stored = await reader.get(layout.head);
+    const head = stored && decodeHead(stored);
+    if (head?.clusterId !== before.clusterId || head.epoch !== before.epoch || head.batch !== before.batch) {
+      throw new FencedError(head?.epoch === before.epoch && head.batch === before.batch + 1);
+    }
+  };
+  const run = async (txn: Transaction, reader: RowReader): Promise<FinishedBatch> => {
     attempt.signal.throwIfAborted();
     // The last commit can be ahead of PD, and this transaction would not see it.
     if (txn.startTs < before.readTs) throw new FutureTimestampError(before.readTs, txn.startTs);
-    const checkHead = async (): Promise<void> => {
-      const stored = await reader.get(layout.head);
-      const head = stored && decodeHead(stored);
-      if (head?.clusterId !== before.clusterId || head.epoch !== before.epoch || head.batch !== before.batch) {
-        throw new FencedError(head?.epoch === before.epoch && head.batch === before.batch + 1);
-      }
-    };
     // Both run to their end, so that rows which a newer sequencer wrote cannot be blamed on a command.
     const [fence, applying] = await Promise.allSettled([
-      checkHead(),
+      checkHead(reader),
       applyBatch(deps, reader, attempt.commands, attempt.costs),
     ]);
     if (fence.status === 'rejected') throw fence.reason;
     if (applying.status === 'rejected') throw applying.reason;
     const batch = applying.value;
     const { startTs } = txn;
-    if (!attempt.isHeartbeat && !hasEffect(batch, before)) return { ...batch, startTs, commitTs: undefined };
+    if (!attempt.isHeartbeat && !hasEffect(batch, before)) {
+      // A takeover between the start of the transaction and the arrival of the commands would show only in a commit.
+      if (isEarly) await checkHead(await readLatest(tikv));
+      return { ...batch, startTs, commitTs: undefined };
+    }
     await writeBatch(txn, layout, batch, before, new TurnBudget(deps.nextTurn));
     attempt.signal.throwIfAborted();
+    // A one-phase commit usually gets a timestamp below the one that PD issues in the meantime.
+    transactions.prepare(startTs);
     attempt.mayCommit = true;
     try {
       return { ...batch, startTs, commitTs: await commit(deps, txn, attempt) };
@@ -92,7 +104,15 @@ export function runBatch(deps: RunBatchDeps, attempt: BatchAttempt): Promise<Fin
       attempt.mayCommit = false;
       throw error;
     }
-  });
+  };
+  try {
+    const finished = await withTransaction(tikv, run, opened);
+    transactions.prepare(finished.commitTs ?? before.readTs);
+    return finished;
+  } catch (error) {
+    transactions.discard();
+    throw error;
+  }
 }
 
 /** Commits. After a lost response it waits for the outcome, because reading the head could pass a live lock. */

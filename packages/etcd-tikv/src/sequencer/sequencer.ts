@@ -9,6 +9,7 @@ import { OverLimitError } from '../read/budget.js';
 import type { TikvStore } from '../store/tikv-store.js';
 import type { Update } from '../store/update.js';
 import { BatchFailures } from './batch-failures.js';
+import { BatchTransactions } from './batch-transactions.js';
 import { HistoryKeeper } from './history-keeper.js';
 import type { LeaseTime } from './lease-time.js';
 import { OwnerCheck } from './owner-check.js';
@@ -52,6 +53,7 @@ export class Sequencer implements Route {
   readonly #epoch: bigint;
   readonly #queue = new ProposalQueue();
   readonly #failures: BatchFailures;
+  readonly #transactions: BatchTransactions;
   readonly #ownership: OwnerCheck;
   readonly #history: HistoryKeeper;
   readonly #stopping = new AbortController();
@@ -74,6 +76,7 @@ export class Sequencer implements Route {
     this.ended = new Promise((resolve) => (this.#onEnded = resolve));
     this.#committedAt = clock.monotonic();
     this.#failures = new BatchFailures(deps.timing);
+    this.#transactions = new BatchTransactions(deps.tikv, this.#stopping.signal);
     store.leases = leases;
     store.adopt({ position, tables });
     this.#ownership = new OwnerCheck(deps, owner, this.#stopping.signal, (problem) => this.stop(problem));
@@ -171,7 +174,7 @@ export class Sequencer implements Route {
       mayCommit: false,
     };
     this.#running = { batch, attempt };
-    const outcome = await runBatch(this.#deps, attempt).catch((error: unknown) => error as Error);
+    const outcome = await runBatch(this.#deps, this.#transactions, attempt).catch((error: unknown) => error as Error);
     // `stop` has answered the commands, and the next sequencer finds out whether they were committed.
     if (!this.isOpen) return;
     this.#running = this.#undeterminedSince = undefined;
