@@ -2,7 +2,7 @@ import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { MachineFaults, maxClockDrift } from '@tikv-client/simulator';
 import type { Scenario, World } from '@tikv-client/simulator';
 import { createTikvClient } from 'tikv-client';
-import { BrokenHistory, invariantOf } from '../broken-history.js';
+import { invariantOf } from '../broken-history.js';
 import { EtcdClient } from '../etcd/etcd-client.js';
 import { clientAddress } from '../etcd/etcd-operator.js';
 import { EtcdWorkload } from '../etcd/etcd-workload.js';
@@ -14,7 +14,9 @@ import type { FaultMix } from '../faults/plan-faults.js';
 import type { ScenarioOptions } from '../scenario-options.js';
 import { tikvScenario } from '../tikv-scenario.js';
 import type { StartCluster } from '../tikv-scenario.js';
+import { Access } from './access.js';
 import { BatchFaults } from './batch-faults.js';
+import { drillNames, Drills } from './drills.js';
 import { performFrontEndFault, planFrontEndFaults } from './front-end-faults.js';
 import { frontEndNames, FrontEnds } from './front-ends.js';
 import { HistoryWorkload } from './history-workload.js';
@@ -63,6 +65,9 @@ export const etcdTikvFaults: readonly string[] = [
   'cut-front-end',
   'move-leader',
   'compact',
+  ...drillNames,
+  'authentication',
+  'own-collector',
 ];
 
 /**
@@ -110,12 +115,14 @@ class EtcdTikvRun {
   readonly #batches: BatchFaults;
   readonly #frontEnds: FrontEnds;
   readonly #machines: MachineFaults;
+  readonly #access: Access;
 
   constructor(world: World, cluster: EmbeddedCluster, listener: DuplicatingListener, options: ScenarioOptions) {
     this.#world = world;
     this.#cluster = cluster;
     this.#listener = listener;
     this.#options = options;
+    this.#access = new Access(world, endpoints);
     this.#batches = new BatchFaults(world, cluster, options.totals);
     this.#frontEnds = new FrontEnds(world, cluster, this.#batches, options);
     this.#machines = new MachineFaults(world, frontEndNames, this.#frontEnds);
@@ -127,11 +134,26 @@ class EtcdTikvRun {
 
   async #work(): Promise<void> {
     const world = this.#world;
-    const { clock, network } = world;
+    const { clock } = world;
+    const access = this.#access;
     const { totals, onHistory } = this.#options;
-    const place = (name: string): ClientPlace => ({ name, transport: network.from(name), clock });
+    const place = (name: string): ClientPlace => ({ name, transport: access.transport(name), clock });
+    const connect = (): EtcdClient => new EtcdClient(access.transport('operator'), clock);
+    const drills = new Drills({
+      world,
+      cluster: this.#cluster,
+      frontEnds: this.#frontEnds,
+      batches: this.#batches,
+      totals,
+      connect,
+    });
     await this.#machines.startAll();
+    if (world.random.fork('access').below(2) === 0) {
+      await access.enable();
+      totals?.countFault('authentication');
+    }
     const lease = await KeptLease.grant(place('keeper'), endpoints);
+    await drills.run();
     const workload = new EtcdWorkload({
       endpoints,
       clock,
@@ -144,11 +166,19 @@ class EtcdTikvRun {
         totals?.count(answered ? 'answered' : 'failed');
       },
     });
-    const history = new HistoryWorkload({ world, endpoints, totals, watchedRevision: () => workload.watchedRevision });
+    const history = new HistoryWorkload({
+      world,
+      access,
+      endpoints,
+      totals,
+      watchedRevision: () => workload.watchedRevision,
+    });
     const watches = [workload.watch(place('w1')), workload.watch(place('w2'))];
-    await Promise.all([
-      this.#disturb().then(() => this.#awaitRecovery()),
-      history.run(clock.monotonic() + faultsWithinMs + longestFaultMs),
+    const untilMs = clock.monotonic() + faultsWithinMs + longestFaultMs;
+    const [permissions] = await Promise.all([
+      access.checkPermissions(untilMs, lease.id),
+      this.#disturb(connect).then(() => drills.awaitWrites(frontEndNames, recoveryMs, 'the faults')),
+      history.run(untilMs),
       ...Array.from({ length: sessions }, (_, at) => workload.session(place(`s${at}`), operationsPerSession, pauseMs)),
       ...Array.from({ length: holders }, (_, at) => workload.hold(place(`h${at}`))),
     ]);
@@ -165,6 +195,7 @@ class EtcdTikvRun {
         );
         return [
           kept,
+          permissions,
           ...history.check(truth),
           invariantOf('watches catch up', watchedRevision < last ? [`one is at ${watchedRevision} of ${last}`] : []),
           invariantOf(
@@ -180,7 +211,7 @@ class EtcdTikvRun {
     totals?.count('changes', changes);
   }
 
-  async #disturb(): Promise<void> {
+  async #disturb(connect: () => EtcdClient): Promise<void> {
     const [world, cluster] = [this.#world, this.#cluster];
     const { clock, links, random } = world;
     const { totals } = this.#options;
@@ -193,7 +224,14 @@ class EtcdTikvRun {
       methods,
     };
     const plan = { durationMs: faultsWithinMs, longestMs: longestFaultMs, mix: clusterFaults, limits };
-    const system = { world, frontEnds: this.#frontEnds, machines: this.#machines, batches: this.#batches, totals };
+    const system = {
+      world,
+      frontEnds: this.#frontEnds,
+      machines: this.#machines,
+      batches: this.#batches,
+      totals,
+      connect,
+    };
     await Promise.all([
       world.play(planFaults(random.fork('faults'), plan), async (fault) => {
         const refusal = await performFault(fault, { cluster, links, listener: this.#listener }, clock);
@@ -216,29 +254,5 @@ class EtcdTikvRun {
     await using client = await createTikvClient({ pd: this.#cluster.pdEndpoints, apiVersion: 'v1' }, deps);
     await client.admin.collectGarbage(await client.pd.getTimestamp());
     await client.admin.compact();
-  }
-
-  /** Resolves when every front end has taken a write. */
-  async #awaitRecovery(): Promise<void> {
-    const { clock, network } = this.#world;
-    const healedAt = clock.monotonic();
-    const client = new EtcdClient(network.from('operator'), clock);
-    let attempts = 0;
-    for (const endpoint of endpoints) {
-      const write = (): Promise<void> => client.put(endpoint, 'recovered', `recovered-${attempts++}`, 0n, 1000);
-      while (
-        !(await write().then(
-          () => true,
-          () => false,
-        ))
-      ) {
-        if (clock.monotonic() > healedAt + recoveryMs) {
-          throw new BrokenHistory(`${endpoint} takes no write ${recoveryMs} ms after the faults`);
-        }
-        await clock.sleep(200);
-      }
-    }
-    client.close();
-    this.#world.note(`recovered after ${(clock.monotonic() - healedAt).toFixed(0)} ms`);
   }
 }

@@ -1,3 +1,4 @@
+import { WriteConflictError } from 'tikv-client';
 import type { Transaction } from 'tikv-client';
 import { over } from '../over.js';
 import { isRow } from './store-keys.js';
@@ -8,6 +9,8 @@ export const frontEndBugs: Readonly<Record<string, (tikv: TikvAccess) => TikvAcc
   'missing-fence': missingFence,
   'published-before-commit': publishedBeforeCommit,
   'skipped-log-row': skippedLogRow,
+  'guessed-commit-timestamp': guessedCommitTimestamp,
+  'unconfirmed-empty-batch': unconfirmedEmptyBatch,
 };
 
 /** A batch reads the head that its own front end committed last, so it never sees another epoch. */
@@ -24,8 +27,12 @@ function missingFence(tikv: TikvAccess): TikvAccess {
         },
         async commit(limits) {
           if (head === undefined) return txn.commit(limits);
+          const before = ownHead;
           ownHead = undefined;
-          const result = await txn.commit(limits);
+          const result = await txn.commit(limits).catch((error: unknown) => {
+            if (error instanceof WriteConflictError) ownHead = before;
+            throw error;
+          });
           ownHead = head;
           return result;
         },
@@ -78,6 +85,36 @@ function skippedLogRow(tikv: TikvAccess): TikvAccess {
       return over(txn, {
         put(key, value) {
           if (!isRow(key, 'l') || ++rows % 10 !== 0) txn.put(key, value);
+        },
+      });
+    },
+  };
+}
+
+/** A commit with causal consistency is taken to have the lowest timestamp that TiKV could have given it. */
+function guessedCommitTimestamp(tikv: TikvAccess): TikvAccess {
+  return {
+    snapshot: (options) => tikv.snapshot(options),
+    async begin(options) {
+      const txn = await tikv.begin(options);
+      if (options?.causalConsistency !== true) return txn;
+      return over(txn, { commit: async (limits) => ({ ...(await txn.commit(limits)), commitTs: txn.startTs + 1n }) });
+    },
+  };
+}
+
+/** A batch without effect trusts the head that it has read in a transaction which was opened ahead. */
+function unconfirmedEmptyBatch(tikv: TikvAccess): TikvAccess {
+  let lastHead: Uint8Array | undefined;
+  return {
+    begin: (options) => tikv.begin(options),
+    async snapshot(options) {
+      const snapshot = await tikv.snapshot(options);
+      return over(snapshot, {
+        async get(key, limits) {
+          if (!isRow(key, 'H')) return snapshot.get(key, limits);
+          if (snapshot.timestamp !== 2n ** 64n - 1n) lastHead = await snapshot.get(key, limits);
+          return lastHead;
         },
       });
     },

@@ -2,7 +2,7 @@ import { maintenanceMethods } from '@tikv-client/etcd-proto';
 import type { Random } from '@tikv-client/runtime';
 import { randomSchedule } from '@tikv-client/simulator';
 import type { MachineFaults, Schedule, World } from '@tikv-client/simulator';
-import { EtcdClient } from '../etcd/etcd-client.js';
+import type { EtcdClient } from '../etcd/etcd-client.js';
 import { clientAddress } from '../etcd/etcd-operator.js';
 import type { Totals } from '../totals.js';
 import { batchSteps } from './batch-faults.js';
@@ -23,6 +23,8 @@ export interface FrontEndSystem {
   readonly machines: MachineFaults;
   readonly batches: BatchFaults;
   readonly totals: Totals | undefined;
+  /** Returns a new client, which the caller closes. */
+  readonly connect: () => EtcdClient;
 }
 
 const machineKinds = ['kill-front-end', 'close-front-end', 'pause-front-end', 'move-leader', 'race-takeovers'] as const;
@@ -89,12 +91,12 @@ export async function performFrontEndFault(fault: FrontEndFault, system: FrontEn
   await machines.perform({ kind: 'start', machine });
 }
 
-async function moveLeader(heir: string, { world, frontEnds, totals }: FrontEndSystem): Promise<void> {
+async function moveLeader(heir: string, { world, frontEnds, totals, connect }: FrontEndSystem): Promise<void> {
   const { sequencer } = frontEnds;
   const to = heir === sequencer ? frontEndNames.find((name) => name !== heir)! : heir;
   const targetID = frontEnds.memberIdOf(to);
   if (sequencer === undefined || targetID === undefined) return;
-  const client = new EtcdClient(world.network.from('operator'), world.clock);
+  const client = connect();
   try {
     await client.call(clientAddress(sequencer), maintenanceMethods.MoveLeader, { targetID }, 5000);
     totals?.countFault('move-leader');

@@ -17,6 +17,12 @@ export const frontEndNames = ['f1', 'f2', 'f3'] as const;
 
 const hourMs = 3_600_000;
 const restartMs = 300;
+/** It collects so soon that only the store's barrier protects the history. */
+const eagerCollector = { retentionMs: 10_000, intervalMs: 8000, graceMs: 1000 };
+const plainPasswords = {
+  hash: async (password: string) => `plain ${password}`,
+  matches: async (password: string, hash: string) => hash === `plain ${password}`,
+};
 
 /** The front ends of one store, each on a machine with a wrong clock. */
 export class FrontEnds implements MachineProgram {
@@ -27,6 +33,7 @@ export class FrontEnds implements MachineProgram {
   readonly #faults: BatchFaults;
   readonly #options: ScenarioOptions;
   readonly #running = new Map<string, { readonly frontEnd: EtcdFrontEnd; readonly process: PausableProcess }>();
+  readonly #hasCollector: boolean;
   #fail!: (error: Error) => void;
 
   constructor(world: World, cluster: EmbeddedCluster, faults: BatchFaults, options: ScenarioOptions) {
@@ -34,6 +41,7 @@ export class FrontEnds implements MachineProgram {
     this.#cluster = cluster;
     this.#faults = faults;
     this.#options = options;
+    this.#hasCollector = world.random.fork('own collector').below(2) === 0;
     this.failure = new Promise((_resolve, reject) => (this.#fail = reject));
   }
 
@@ -102,12 +110,18 @@ export class FrontEnds implements MachineProgram {
         name,
         clientAddresses: [clientAddress(name)],
         peerAddresses: [`${name}:2380`],
-        garbageCollector: false,
+        garbageCollector: this.#hasCollector && {
+          ...eagerCollector,
+          onCollected: () => totals?.countFault('own-collector'),
+        },
+        // A token's first use at a front end is measured against the clock of the one that issued it.
+        services: { authTokenTtlMs: 24 * hourMs },
       },
       {
         clock,
         random,
         logger,
+        passwords: plainPasswords,
         clients: network,
         peers: { transport: network, listener: network },
         tikv: {

@@ -6,11 +6,13 @@ import type { Change, Invariant } from '@tikv-client/workloads';
 import { invariantOf } from '../broken-history.js';
 import { bytesOf, compactedEnd, EtcdClient } from '../etcd/etcd-client.js';
 import type { Totals } from '../totals.js';
+import type { Access } from './access.js';
 import { checkRead, checkReplay, checkWrite, describeKey } from './check-history.js';
 import type { ManyWrite, OldRead, Replay } from './check-history.js';
 
 export interface HistoryWorkloadOptions {
   readonly world: World;
+  readonly access: Access;
   readonly endpoints: readonly string[];
   /** Returns the latest revision that may be compacted, because every lasting watch has seen it. */
   readonly watchedRevision: () => number;
@@ -45,9 +47,9 @@ export class HistoryWorkload {
       pauseMs: number,
       step: (client: EtcdClient, random: Random) => Promise<unknown>,
     ) => {
-      const { clock, network, random: root } = this.#options.world;
+      const { clock, random: root } = this.#options.world;
       const random: SeededRandom = root.fork(name);
-      const client = new EtcdClient(network.from(name), clock);
+      const client = new EtcdClient(this.#options.access.transport(name), clock);
       while (clock.monotonic() < untilMs) {
         await clock.sleep(random.below(pauseMs));
         await step(client, random);
@@ -71,8 +73,8 @@ export class HistoryWorkload {
 
   /** Reads the oldest and the latest revision through every front end. Call it after the faults: no read may fail. */
   async readEnds(): Promise<void> {
-    const { endpoints, world } = this.#options;
-    const client = new EtcdClient(world.network.from('auditor'), world.clock);
+    const { access, endpoints, world } = this.#options;
+    const client = new EtcdClient(access.transport('auditor'), world.clock);
     for (const endpoint of endpoints) {
       for (const revision of [this.oldestRevision, 0]) {
         await this.#read(client, endpoint, { revision, limit: 0 }, false).catch((error: unknown) => {

@@ -12,12 +12,14 @@ const timeoutMs = 1000;
  * which no renewal succeeds for longer than its TTL.
  */
 export class KeptLease {
+  readonly id: bigint;
   readonly #place: ClientPlace;
   readonly #findings: string[] = [];
   readonly #renewing: Promise<unknown>;
   #isOver = false;
 
   private constructor(place: ClientPlace, endpoints: readonly string[], id: bigint) {
+    this.id = id;
     this.#place = place;
     this.#renewing = Promise.all(endpoints.map((endpoint) => this.#renew(endpoint, id)));
   }

@@ -31,6 +31,8 @@ describe('seeded simulation of etcd on TiKV', { timeout: blockTimeoutMs }, () =>
     ['missing-fence', 3],
     ['published-before-commit', 0],
     ['skipped-log-row', 0],
+    ['guessed-commit-timestamp', 0],
+    ['unconfirmed-empty-batch', 0],
   ])('%s is found', async (bug, seed) => {
     expect(await findBug('etcd-tikv', bug, seed)).toMatch(/violated|gives up|never tells/);
   });

@@ -1,0 +1,110 @@
+import type { EmbeddedCluster } from '@tikv-client/embedded-tikv';
+import { kvMethods } from '@tikv-client/etcd-proto';
+import type { World } from '@tikv-client/simulator';
+import { BrokenHistory } from '../broken-history.js';
+import { bytesOf } from '../etcd/etcd-client.js';
+import type { EtcdClient } from '../etcd/etcd-client.js';
+import { clientAddress } from '../etcd/etcd-operator.js';
+import type { Totals } from '../totals.js';
+import type { BatchFaults } from './batch-faults.js';
+import { frontEndNames } from './front-ends.js';
+import type { FrontEnds } from './front-ends.js';
+
+/** What drills act on. */
+export interface DrillSystem {
+  readonly world: World;
+  readonly cluster: EmbeddedCluster;
+  readonly frontEnds: FrontEnds;
+  readonly batches: BatchFaults;
+  readonly totals: Totals | undefined;
+  /** Returns a new client, which the caller closes. */
+  readonly connect: () => EtcdClient;
+}
+
+/** The names of the drills in the totals. */
+export const drillNames = ['replace-idle-sequencer', 'outnumber-sequencer', 'sequencer-loses-store'] as const;
+
+/** Faults that strike alone, so that the time in which the store has to recover from them is known. */
+export class Drills {
+  readonly #system: DrillSystem;
+  #writes = 0;
+
+  constructor(system: DrillSystem) {
+    this.#system = system;
+  }
+
+  /** Runs the first drill, and in most seeds one of the others. Call it while no other fault is active. */
+  async run(): Promise<void> {
+    const random = this.#system.world.random.fork('drills');
+    await this.awaitWrites(frontEndNames, 10_000, 'the start');
+    await this.#replaceIdleSequencer();
+    await this.awaitWrites(frontEndNames, 15_000, 'a pause of the sequencer');
+    const choice = random.below(3);
+    if (choice === 0) await this.#outnumberSequencer(random.below(3));
+    else if (choice === 1) await this.#loseStore(random.below(3));
+    await this.awaitWrites(frontEndNames, 15_000, 'a partition has healed');
+  }
+
+  /** Resolves when each of these front ends has taken a write. @throws BrokenHistory if that takes too long */
+  async awaitWrites(names: readonly string[], limitMs: number, event: string): Promise<void> {
+    const { clock } = this.#system.world;
+    const startedAt = clock.monotonic();
+    const client = this.#system.connect();
+    for (const name of names) {
+      const write = (): Promise<boolean> =>
+        client.put(clientAddress(name), 'recovered', `recovered-${this.#writes++}`, 0n, 1000).then(
+          () => true,
+          () => false,
+        );
+      while (!(await write())) {
+        if (clock.monotonic() > startedAt + limitMs) {
+          throw new BrokenHistory(`${name} takes no write ${limitMs} ms after ${event}`);
+        }
+        await clock.sleep(200);
+      }
+    }
+    client.close();
+    this.#system.world.note(`writes work ${(clock.monotonic() - startedAt).toFixed(0)} ms after ${event}`);
+  }
+
+  /** A deletion finds nothing in the transaction that the former sequencer has opened ahead, so it commits nothing. */
+  async #replaceIdleSequencer(): Promise<void> {
+    const { batches, connect, frontEnds, totals, world } = this.#system;
+    const former = frontEnds.sequencer!;
+    batches.pause({ step: 'publish', ms: 6000, lagMs: 300 });
+    await world.clock.sleep(5000);
+    const heir = frontEnds.sequencer ?? former;
+    if (heir === former) return;
+    const client = connect();
+    await client.put(clientAddress(heir), 'drill', 'drill', 0n, 5000);
+    const deleting = client.call(clientAddress(former), kvMethods.DeleteRange, { key: bytesOf('drill') }, 8000);
+    const response = await deleting.catch(() => undefined);
+    client.close();
+    if (response?.deleted === 0n) throw new BrokenHistory(`violated: ${former} misses a write of its successor`);
+    totals?.countFault('replace-idle-sequencer');
+  }
+
+  /** The holder of the kept lease is on the side of the majority. */
+  async #outnumberSequencer(direction: number): Promise<void> {
+    const { frontEnds, totals, world } = this.#system;
+    const sequencer = [frontEnds.sequencer!];
+    const others = frontEndNames.filter((name) => name !== sequencer[0]);
+    const majority = [...others, 'keeper'];
+    const [from, to] = direction === 1 ? [majority, sequencer] : [sequencer, majority];
+    const heal = world.links.partition({ from, to, oneWay: direction > 0 });
+    await this.awaitWrites(others, 15_000, `${from.join()} lost ${to.join()}`);
+    heal();
+    totals?.countFault('outnumber-sequencer');
+  }
+
+  async #loseStore(index: number): Promise<void> {
+    const { cluster, frontEnds, totals, world } = this.#system;
+    const sequencer = frontEnds.sequencer!;
+    const { address } = cluster.stores[index]!;
+    const heal = world.links.partition({ from: [sequencer], to: [address] });
+    const others = frontEndNames.filter((name) => name !== sequencer);
+    await this.awaitWrites(others, 50_000, `${sequencer} lost ${address}`);
+    heal();
+    totals?.countFault('sequencer-loses-store');
+  }
+}
