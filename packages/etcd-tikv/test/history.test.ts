@@ -101,7 +101,8 @@ test('a gap in the log ends a watch instead of being skipped', () =>
     const [a, tikv] = [await world.start('a'), await world.tikv()];
     for (const value of ['2', '3', '4']) await a.put('k', value);
     await tikv.runTransaction(async (txn) => txn.delete((await txn.scan({ prefix: 'etcd/default/l' }))[1]!.key));
-    await a.put('k', '5');
+    // The first of these uses a transaction that was opened before the deletion.
+    for (const value of ['5', '6']) await a.put('k', value);
     const watch = await (await world.start('b')).watch({ ...everything, startRevision: 2n });
     await world.until(() => watch.ended);
     expect([watch.events, watch.ended?.message]).toEqual([[], expect.stringContaining('has a gap at revision 3')]);
