@@ -71,10 +71,13 @@ export class Drills {
   async #replaceIdleSequencer(): Promise<void> {
     const { batches, connect, frontEnds, totals, world } = this.#system;
     const former = frontEnds.sequencer!;
-    batches.pause({ step: 'publish', ms: 6000, lagMs: 300 });
-    await world.clock.sleep(5000);
-    const heir = frontEnds.sequencer ?? former;
-    if (heir === former) return;
+    const pauseMs = 6000;
+    batches.pause({ step: 'publish', ms: pauseMs, lagMs: 300 });
+    for (let waitedMs = 0; frontEnds.sequencer === former; waitedMs += 100) {
+      if (waitedMs > 2 * pauseMs) throw new BrokenHistory(`${former} is not replaced during a pause`);
+      await world.clock.sleep(100);
+    }
+    const heir = frontEnds.sequencer!;
     const client = connect();
     await client.put(clientAddress(heir), 'drill', 'drill', 0n, 5000);
     const deleting = client.call(clientAddress(former), kvMethods.DeleteRange, { key: bytesOf('drill') }, 8000);
