@@ -95,7 +95,7 @@ export async function saveStore(
  */
 async function addRecords(records: ExternalSort, { layout }: SaveDeps, scan: Scan, head: Head): Promise<void> {
   const logged = new Set<KeyString>();
-  for await (const rows of scan(layout.log, { start: logName(head.revision, 0) })) {
+  for await (const rows of scan(layout.log, { start: logName(head.revision, 0), hasLargeRows: true })) {
     const changes = rows
       .flatMap(({ value }) => decodeLogRow(value).changes)
       .filter(({ key, main }) => main === head.revision && key !== '');
@@ -103,7 +103,7 @@ async function addRecords(records: ExternalSort, { layout }: SaveDeps, scan: Sca
     await records.add(changes.map(({ main, record }) => ({ name: logName(main, 0), value: record })));
   }
   let keyCount = 0;
-  for await (const rows of scan(layout.keys)) {
+  for await (const rows of scan(layout.keys, { hasLargeRows: true })) {
     keyCount += rows.length;
     const older = rows.filter(({ name }) => !logged.has(name));
     await records.add(older.map(({ value }) => ({ name: logName(readRecordFields(value).modified, 0), value })));
