@@ -55,7 +55,7 @@ async function* logRows(reader: RowReader, log: Table, from: number, to: number)
 }
 
 /** The error for a log that lacks changes which have not been compacted. */
-export class LogGapError extends Error {
+class LogGapError extends Error {
   override readonly name = 'LogGapError';
 }
 
