@@ -71,9 +71,10 @@ export class Drills {
   async #replaceIdleSequencer(): Promise<void> {
     const { batches, connect, frontEnds, totals, world } = this.#system;
     const former = frontEnds.sequencer!;
-    const pauseMs = 6000;
+    // The others first see the unpublished batch as progress, so they take over after about 7 s.
+    const pauseMs = 9000;
     batches.pause({ step: 'publish', ms: pauseMs, lagMs: 300 });
-    for (let waitedMs = 0; frontEnds.sequencer === former; waitedMs += 100) {
+    for (let waitedMs = 0; (frontEnds.sequencer ?? former) === former; waitedMs += 100) {
       if (waitedMs > 2 * pauseMs) throw new BrokenHistory(`${former} is not replaced during a pause`);
       await world.clock.sleep(100);
     }
