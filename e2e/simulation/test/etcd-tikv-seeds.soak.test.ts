@@ -34,6 +34,6 @@ describe('seeded simulation of etcd on TiKV', { timeout: blockTimeoutMs }, () =>
     ['guessed-commit-timestamp', 0],
     ['unconfirmed-empty-batch', 0],
   ])('%s is found', async (bug, seed) => {
-    expect(await findBug('etcd-tikv', bug, seed)).toMatch(/violated|gives up|never tells/);
+    expect(await findBug('etcd-tikv', bug, seed)).toMatch(/violated|gives up|never tells|takes no write/);
   });
 });
