@@ -1,5 +1,6 @@
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { hintsAtSession, isShortName, saysItWaits, stepIn, trailingLabelIn } from './labels.js';
+import { checkCount } from './limits.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Note, Reported, Section, Statement, Token } from './model.js';
 import {
@@ -178,6 +179,7 @@ class Assigner {
     const key = written.toLowerCase();
     const session = key === 'setup' ? key : (this.#spellings.get(key) ?? written);
     this.#spellings.set(key, session);
+    checkCount('sessions', this.#spellings.size - Number(this.#spellings.has('setup')), line);
     const ownStep = statement.step ?? stepIn(statement.remark);
     if (ownStep !== undefined) this.#step = undefined;
     const remarked = saysItWaits(remark) ? ({ type: 'waits' } as const) : resultIn(remark);

@@ -1,3 +1,4 @@
+import { checkCount } from './limits.js';
 import type { SourceLine } from './model.js';
 
 export interface Block {
@@ -14,7 +15,10 @@ const opening = /^(?:(`{3,}|~{3,})\s*([\w+-]*)[^`]*|\{(code|noformat)(?::(\w+))?
 
 /** Splits a paste into fenced blocks, Markdown tables and the text between them. */
 export function splitBlocks(paste: string): Block[] {
-  const lines = paste.split(/\r?\n/).map((text, at) => ({ line: at + 1, text }));
+  const texts = paste.split(/\r?\n/);
+  const count = texts.length - (texts.at(-1) === '' ? 1 : 0);
+  checkCount('lines', count, count);
+  const lines = texts.map((text, at) => ({ line: at + 1, text }));
   const outside = lines.some(({ text }) => opening.test(text.trim())) ? 'prose' : 'plain';
   const blocks: Block[] = [];
   const lastClose = lines.findLastIndex(({ text }) => text.includes('-->'));

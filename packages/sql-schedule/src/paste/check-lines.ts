@@ -54,7 +54,16 @@ export function checkLines(steps: readonly Step[], tokens: readonly Token[], all
     if (line > span.until) continue;
     if (token.type === 'heading' && line >= span.line) {
       if ((token.mayBeComment === true && !allowsAnyWord) || hasMisspeltLabel(token.session))
-        throw notALabel(line, token.session);
+        throw notALabel(line, token.text ?? token.session);
+      const next = tokens[at + 1];
+      // An empty label may stand for steps that are listed elsewhere.
+      const isAboveLabel = next?.type === 'heading' && next.text !== undefined && next.mayBeComment !== true;
+      const isEmpty = isAboveLabel && next.session.toLowerCase() !== token.session.toLowerCase();
+      if (isEmpty && token.text !== undefined && line > span.line && names.isIn(token.text))
+        throw new ScheduleSyntaxError(
+          line,
+          `"${shortened(token.text)}" has no statement; write the session's SQL below it, or put "${remarkMarker}" in front of it`,
+        );
     } else if (token.type === 'statement') {
       if (introduction !== undefined && line < span.line && mayBeLabelOf(token.sql, introduction.text))
         throw notALabel(introduction.line, introduction.text);

@@ -108,12 +108,16 @@ export function rejectSecondScenario(steps: readonly Candidate[]): void {
   const above = new Set<string>();
   const inTransaction = new Set<string>();
   const created = new Map<string, number>();
+  const setupTables = new Set<string>();
   for (const [at, step] of steps.entries()) {
     const { line, session, sql, reported, isNamed } = step;
     if (isStep(step)) above.add(session);
     if (opensTransaction(sql)) inTransaction.add(session);
     else if (endsTransaction(sql)) inTransaction.delete(session);
-    const isBetweenTests = above.size > 1 && inTransaction.size === 0 && at < lastSwitch;
+    if (!isStep(step)) setupTables.add(createdTable(sql) ?? '');
+    // Many reports leave their transactions open.
+    const isReset = inTransaction.has(session) && setupTables.has(createdTable(sql) ?? '');
+    const isBetweenTests = above.size > 1 && (inTransaction.size === 0 || isReset) && at < lastSwitch;
     if (/^(?:drop|rename|use|alter\b.*\brename)\b/i.test(sql)) created.clear();
     const table = /\bif\s+not\s+exists\b/i.test(sql) || sql.includes(' => ') ? undefined : createdTable(sql);
     if (table !== undefined && created.has(table) && !reported.some(({ type }) => type === 'error'))

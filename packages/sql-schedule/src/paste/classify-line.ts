@@ -43,13 +43,13 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
   if (isStatement({ ...prefix, rest })) return { type: 'sql', ...prefix, rest };
   const isComment = /^(?:--|#|\/\/|\/\*.*\*\/$)/.test(text);
   if (prefix.label !== undefined && /^(?:--\s|#)/.test(rest))
-    return { type: 'heading', session: prefix.label, step: prefix.step };
+    return { type: 'heading', session: prefix.label, step: prefix.step, extra: 'remark' };
   if (prefix.label !== undefined && rest !== '' && !isComment && !isProse)
     return { type: saysItWaits(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
   const heading = headingIn(text, isComment);
   // `/* session 2, then come back */` would be a label in front of a statement, but is not one on its own.
   if (prefix.label !== undefined && rest === '' && (!isComment || /^\/\* *\w+ *\*\/$/.test(text)))
-    return { type: 'heading', session: prefix.label, step: prefix.step };
+    return { type: 'heading', session: prefix.label, step: prefix.step, extra: heading?.extra };
   if (heading !== undefined) return { type: 'heading', ...heading };
   const section = sectionIn(text, isProse);
   if (section !== undefined) return { type: 'section', section };

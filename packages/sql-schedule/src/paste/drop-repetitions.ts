@@ -1,6 +1,7 @@
 // Reports often show their statements twice: once as steps, and again with output.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { describeReported } from './compare-output.js';
+import { checkCount } from './limits.js';
 import { isResult, isSession } from './model.js';
 import type { Candidate, Ignored, Step } from './model.js';
 import { createdTable, endsTransaction, fingerprint, isPlainRead, isVersionQuery } from './sql-shape.js';
@@ -40,6 +41,7 @@ export function dropRepetitions(candidates: readonly Candidate[]): Unique {
     }
   };
   let firstSession = -1;
+  let excerpts = 0;
   for (let at = 0; at < all.length;) {
     const next = all[at] as Candidate;
     const whole = firstSession < 0 ? undefined : wholeRepetition(kept, firstSession, all, at);
@@ -50,6 +52,7 @@ export function dropRepetitions(candidates: readonly Candidate[]): Unique {
       ignore(next, 'a query for the version');
       at++;
     } else if (firstSession >= 0 && hasSteps && isResult(next.section)) {
+      checkCount('blocks of SQL among its results', ++excerpts, next.line);
       let end = at;
       while (all[end]?.block === next.block) end++;
       const excerpt = all.slice(at, end);

@@ -126,6 +126,9 @@ const unnamedSession =
 const outcome =
   /\b(?:and|then|so|but|not|is|was|gets|got|should|will|would|still|while|after|before|until|when|once|blocks|blocked|unblock\w*|waits?|waiting|hangs|resume\w*|return\w*|sees?|fails|holds|has)\b/i;
 
+/** In "Read the row inserted in session 2", the session is not the place of the block below. */
+const placeOfSomethingElse = / (?:\w+ed|taken|written|made|held|set|done|left|away)$/i;
+
 /** A line without its comment marker, Markdown emphasis, rules and list marker. */
 export function undecorated(text: string): { readonly step: number | undefined; readonly rest: string } {
   const bare = text.replaceAll(/\*\*|__|`/g, '').replace(/^[\s#/*=>~-]+/, '');
@@ -139,6 +142,8 @@ export interface Heading {
   readonly step: number | undefined;
   /** Whether the line could also be an ordinary comment, as `-- session alice` and `-- connection lost` could. */
   readonly mayBeComment?: boolean;
+  /** Set if the line has further words, which are not read: a remark, or the rest of a caption. */
+  readonly extra?: 'remark' | 'caption' | undefined;
 }
 
 /** The session that a line names for the statements below it, if the whole line is a label. */
@@ -148,7 +153,8 @@ export function headingIn(text: string, isComment: boolean): Heading | undefined
   const { rest } = marker;
   const step = marker.step ?? stepIn(rest);
   const [, name, aside = ''] = wholeLabel.exec(rest) ?? [];
-  if (name !== undefined) return anyMention.test(aside) ? undefined : { session: sessionName(name), step };
+  const extra = /^(?:step\W*\d+)?$/i.test(aside) ? undefined : 'remark';
+  if (name !== undefined) return anyMention.test(aside) ? undefined : { session: sessionName(name), step, extra };
   const [, kind, word] = namedByWord.exec(rest) ?? [];
   if (word === undefined || notNames.test(word) || !(isComment || rest.endsWith(':'))) return undefined;
   return { session: sessionName(`${kind}${word}`), step, mayBeComment: !rest.endsWith(':') };
@@ -162,7 +168,8 @@ export function captionIn(text: string): Heading | undefined {
   const [name, words = ''] = [subject ?? location, predicate ?? action];
   if (name === undefined || anyMention.test(words) || outcome.test(words) || unnamedSession.test(words))
     return undefined;
-  return { session: sessionName(name), step: step ?? stepIn(rest) };
+  if (action !== undefined && placeOfSomethingElse.test(action)) return undefined;
+  return { session: sessionName(name), step: step ?? stepIn(rest), extra: 'caption' };
 }
 
 /** A word and a colon alone on a line, such as `alice:`, or a word alone in a block comment. */

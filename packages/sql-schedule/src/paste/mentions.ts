@@ -8,7 +8,7 @@ const nouns = ['session', 'client', 'connection', 'terminal', 'window', 'thread'
 /** Ordinary words that are close to one of the nouns. */
 const otherWords = /^(?:version|section|lesson|mission|collection|correction|tax|coin|cons?|threat|spread)$/;
 const numbered = new RegExp(
-  String.raw`(?<![\w.])(?:${noun}s?(?:[ _#-]*\d|[ _-](?:two|three|four|one(?! \w+(?<!s)\b))\b)|${ordinalName})`,
+  String.raw`(?<![\w.])(?:${noun}s?(?:(?: no\.?| number)?[ _#-]*\d| ["'(]\w["')]|[ _-](?:two|three|four|one(?! \w+(?<!s)\b))\b)|(?:session|client)[b-f]\b|(?:2nd|3rd|second|third) ${noun}\b|switch(?:ing)? ${noun}s?\b|${ordinalName})`,
   'i',
 );
 /** In "this transaction a row", the letter is not a name. */
@@ -86,7 +86,7 @@ export class SessionNames {
       );
     if (this.#names.has(name)) return true;
     const stem = /^([a-z_]+)\d+$/.exec(name)?.[1] ?? '';
-    return !this.#tables.has(name) && (this.#stems.has(stem) || /^[TS]\d\d?$/.test(word));
+    return !this.#tables.has(name) && (this.#stems.has(stem) || /^(?:[TSs]|con)\d\d?$/.test(word));
   }
 
   /** `T 2` and `alcie`, alone on a line. */

@@ -55,6 +55,8 @@ export type Token = { readonly line: number } & (
       readonly session: string;
       readonly step?: number | undefined;
       readonly mayBeComment?: boolean;
+      /** The whole line, unless the heading is a command or a table's column. */
+      readonly text?: string;
     }
   | { readonly type: 'step'; readonly step: number }
   | { readonly type: 'section'; readonly section: Section }

@@ -7,6 +7,7 @@ import type { LineClass } from './classify-line.js';
 import { deadlockLogAt } from './deadlock-log.js';
 import { captionIn, isSessionName, saysItWaits, splitPrefix } from './labels.js';
 import type { Prefix } from './labels.js';
+import { checkCount } from './limits.js';
 import { mentionsAnySession, remarkMarker } from './mentions.js';
 import type { SourceLine, Token } from './model.js';
 import { directiveIn } from './mysqltest.js';
@@ -69,6 +70,8 @@ class LineReader {
   /** The index of the line that may be the caption of a code block, or -1. */
   readonly #captionAt: number;
   #hasStatement = false;
+  /** Counted here too, because one line can hold enough of them to exhaust the heap. */
+  #statements = 0;
   #delimiter = ';';
   /** The statement that has no delimiter yet. */
   #open: Open | undefined;
@@ -99,6 +102,7 @@ class LineReader {
       this.#scan((this.#raw[at]?.text ?? '').replace(/^\s+['"`]> ?/, ''), line);
       return 1;
     }
+    if (this.#open === undefined && text === this.#delimiter) return 1;
     // The rows of a long INSERT need no classification.
     if (text.startsWith('(') && this.#open !== undefined && this.#lines[at - 1]?.text.endsWith('),') === true) {
       this.#scan(text, line);
@@ -210,7 +214,9 @@ class LineReader {
         this.#delimiter = found.delimiter;
         return;
       case 'heading':
-        this.#tokens.push({ ...found, line });
+        if (found.extra === 'remark') this.#ignore(at, 1, 'a remark in a label', true);
+        if (found.extra === 'caption') this.#ignore(at, 1, `read only as the label ${found.session}`);
+        this.#tokens.push({ ...found, line, text });
         return;
       case 'step':
         this.#tokens.push({ ...found, line });
@@ -287,6 +293,7 @@ class LineReader {
       rest = added.isEnded ? added.rest.replace(/^[;\s]+/, '') : added.rest;
       if (!added.isEnded) break;
       ended.push(open);
+      checkCount('statements', ++this.#statements, line);
       const next = splitPrefix(rest);
       const isStatement = startsSql(next.rest) && (hasTerminator(next.rest) || !/^[(A-Z][a-z]/.test(next.rest));
       if (!isStatement && /^\w[^#]*;$/.test(rest) && !rest.includes('--'))

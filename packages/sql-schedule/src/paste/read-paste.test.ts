@@ -365,7 +365,8 @@ describe('layouts', () => {
       ),
     ).toEqual([
       '1 setup: create procedure p() begin select 1; end',
-      '5 setup: do 1; do 2',
+      '5 setup: do 1',
+      '5 setup: do 2',
       String.raw`7 s1: select 'a;\nb'`,
     ]);
   });

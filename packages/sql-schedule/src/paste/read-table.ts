@@ -44,7 +44,9 @@ export function readTable({ lines }: Block): Token[] {
   const { line } = header;
   const has = (type: Column['type']): boolean => columns.some((column) => column.type === type);
   if (!has('session') && !has('sql'))
-    return [{ type: 'ignored', line, until: lines.at(-1)?.line ?? line, reason: 'a table without SQL' }];
+    return [
+      { type: 'ignored', line, until: lines.at(-1)?.line ?? line, reason: 'a table without SQL', mayBeResult: true },
+    ];
   const names = columns.flatMap((column) => (column.type === 'session' ? [column.name.toLowerCase()] : []));
   const isComparison = names.some((name) => /^(?:mysql|mariadb|tidb)[\dv]*$/.test(name));
   if (names.includes('') || new Set(names).size < names.length || isComparison || has('sql') !== has('names'))

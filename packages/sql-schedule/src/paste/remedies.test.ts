@@ -57,11 +57,33 @@ const unusedLines: readonly Row[] = [
   [`~~~ / a> do 1; / ~~~ / ~~~ / ${mark}session 2 goes on / ~~~ / ~~~ / a> do 2; / ~~~`, 5, '"-- remark:"', one],
   [`| a | note | / |-|-| / | do 1 | | / | | ${mark}session 2 commits | / | do 2 | |`, 4, '"-- remark:"', one],
   ['-- session 1 / do 1; / «/* sesion 2 */ →-- session 2 / »do 2;', 3, 'a label such as', both],
+  [
+    '-- session 1 / do 1; / -- session 2 (commits)«→ / do 2;» / -- session 1 / do 3;',
+    3,
+    'has no statement',
+    `${both} / session1: do 3`,
+  ],
+  [`-- session 1 / do 1; / ${mark}-- session 3 / -- session 2 / do 2;`, 3, '"-- remark:"', both],
+  [
+    `Session 1: / ~~~ / do 1; / ~~~ / ${mark}Read the row inserted in session 2: / ~~~ / do 2; / ~~~`,
+    5,
+    '"-- remark:"',
+    'Session1: do 1 / Session1: do 2',
+  ],
+  ...['now s2', 'to con2', 'sessionB commits', 'Session No. 2', "to session 'B'", '2nd txn', 'switch sessions'].map(
+    (words): Row => [`-- session 1 / do 1; / «-- ${words}→-- session 2» / do 2;`, 3, 'a label such as', both],
+  ),
   ['session1> do 1; / «sesion2→session2»> do 2;', 2, 'correct its spelling', both],
   ['do 1; -- session 1 / do 2; -- «sesion→session» 2', 2, 'correct its spelling', both],
 ];
 
 const scenarios: readonly Row[] = [
+  [
+    `${table}; / a> begin; / b> begin;« / drop table t; / ${table}; / a> begin; / b> begin;→»`,
+    5,
+    'one scenario per file',
+    `setup: ${table} / a: begin / b: begin`,
+  ],
   ['a> do 1;« / -- Scenario 2 / a> do 2;→»', 2, 'one scenario per file', 'a: do 1'],
   [`a> do 1; / ${mark}-- case 2 / a> do 2;`, 2, 'if the steps go on', one],
   [`${table}; / a> do 1;« / ${table}; / a> do 2;→»`, 3, 'one scenario per file', `setup: ${table} / a: do 1`],
@@ -166,3 +188,15 @@ test.each([...unusedLines, ...scenarios, ...sessions, ...order, ...statements, .
     expect(read(paste.replaceAll(change, '$2'))).toBe(reading);
   },
 );
+
+test('the words of a label that are not read are listed', () => {
+  const paste = '-- session 1 (step 1) / do 1; / -- session 2 (step 2) / do 2;';
+  const unused = (text: string): unknown => readScheduleFile(text.replaceAll(' / ', '\n')).paste?.unused;
+  expect(unused(paste)).toEqual([]);
+  expect(unused('a> do 1; / -- session 2 (after the commit) / do 2;')).toEqual([
+    { line: 2, until: 2, reason: 'a remark in a label: -- session 2 (after the commit)' },
+  ]);
+  expect(unused('a> do 1; / Session 2 commits: / ~~~ / do 2; / ~~~')).toEqual([
+    { line: 2, until: 2, reason: 'read only as the label Session2: Session 2 commits:' },
+  ]);
+});

@@ -28,6 +28,25 @@ test.each(programs)('%j is one statement, with and without DELIMITER', (program)
     expect(read(text, '-- session 1', text, 'do 1;')).toEqual([`setup: ${sql}`, `session1: ${sql}`, 'session1: do 1']);
 });
 
+test('statements that share a delimiter are split as the server splits them', () => {
+  const program = 'CREATE PROCEDURE p() BEGIN DO 1; END';
+  expect(read('DELIMITER $$', 'DROP PROCEDURE p;', `${program}$$`, 'a> DO 1; DO 2; $$', 'DO 3;', '$$')).toEqual([
+    'setup: DROP PROCEDURE p',
+    `setup: ${program}`,
+    'a: DO 1',
+    'a: DO 2',
+    'a: DO 3',
+  ]);
+});
+
+test.each([
+  ['200000 lines', `${'\n'.repeat(200_000)}do 2;`],
+  ['1000 sessions', Array.from({ length: 1000 }, (_, at) => `u${at}> do 2;`).join('\n')],
+  ['200 blocks', `## Actual\n${'~~~\na> do 1;\n~~~\n'.repeat(201)}`],
+])('a report with more than %s is rejected', (limit, rest) => {
+  expect(() => read('a> do 1;', rest)).toThrow(`at most ${limit}`);
+});
+
 test('a table called event is not a stored program', () => {
   expect(read('create table event (begin int);', 'a> do 1;')).toEqual([
     'setup: create table event (begin int)',

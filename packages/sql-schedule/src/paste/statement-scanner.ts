@@ -7,6 +7,11 @@ import { startsVersioned } from './sql-shape.js';
 /** How much of a statement's start and end is examined for each line. Examining all of it would take quadratic time. */
 const headLength = 1000;
 const tailLength = 100;
+/** A statement that cannot contain another one. */
+const plainStatement =
+  /^\s*(?:(?:drop|use|set|select|insert|replace|update|delete|call|do|commit|rollback|start|(?:create|alter)\s+table)\b(?!\s*:)|begin\s*$)/i;
+
+type Program = 'none' | 'open' | 'flat';
 
 /** Collects one statement from one or more lines, following quotes, comments, parentheses and stored programs. */
 export class StatementScanner {
@@ -18,6 +23,8 @@ export class StatementScanner {
   #piece = '';
   #head = '';
   #tail = '';
+  /** Caches `#program` until the head grows. */
+  #knownProgram: Program | undefined;
   /** What closes the open quote or comment. */
   #closer = '';
   #parentheses = 0;
@@ -46,14 +53,20 @@ export class StatementScanner {
   /** Whether a parenthesis or a block is open, or a stored program still lacks its body. */
   get isNested(): boolean {
     if (this.#parentheses > 0 || this.#blocks > 0) return true;
-    const body = this.#earlier === '' ? programBodyIn(this.#head) : undefined;
-    return body !== undefined && (body.length === 0 || blocksOpenedBy(body) > 0);
+    return this.#earlier === '' && this.#program === 'open';
   }
 
   /** Whether only the delimiter ends the statement, because its lines can look like statements themselves. */
   get needsDelimiter(): boolean {
-    const head = this.#head.trimStart();
-    return this.#delimiter !== ';' || startsVersioned(head) || programBodyIn(head) !== undefined;
+    return this.#delimiter !== ';' || startsVersioned(this.#head.trimStart()) || this.#program !== 'none';
+  }
+
+  /** Whether the head starts a stored program, and whether it lacks its body or opens a block. */
+  get #program(): Program {
+    if (this.#knownProgram !== undefined) return this.#knownProgram;
+    const body = programBodyIn(this.#head);
+    if (body === undefined) return (this.#knownProgram = 'none');
+    return (this.#knownProgram = body.length === 0 || blocksOpenedBy(body) > 0 ? 'open' : 'flat');
   }
 
   /** Adds a line. `rest` is the text after the delimiter if `isEnded`, and otherwise the line's comment. */
@@ -78,6 +91,14 @@ export class StatementScanner {
         from = at;
         this.#blocks = this.#openBlocks();
         if (this.#delimiter === ';' && this.#blocks === 0) return stop(true, 1);
+        // Under another delimiter the client sends several statements at once, and the server splits them.
+        if (this.#earlier === '' && plainStatement.test(this.#head)) {
+          const rest = text.slice(at + 1).trimStart();
+          return stop(
+            true,
+            rest.startsWith(this.#delimiter) ? text.length - rest.length - at + this.#delimiter.length : 1,
+          );
+        }
         this.#append(';');
         this.#earlier += this.#piece;
         this.#piece = '';
@@ -120,6 +141,7 @@ export class StatementScanner {
     this.#piece += text;
     const room = headLength - this.#head.length;
     this.#head += text.slice(0, room);
+    if (room > 0) this.#knownProgram = undefined;
     if (text.length > room) this.#tail = (this.#tail + text.slice(room)).slice(-tailLength);
   }
 

@@ -1,6 +1,7 @@
 import { splitBlocks } from './blocks.js';
 import type { Block } from './blocks.js';
 import { reasonToSkip } from './classify-block.js';
+import { checkCount } from './limits.js';
 import { remarkMarker } from './mentions.js';
 import type { Token } from './model.js';
 import { isDirective } from './mysqltest.js';
@@ -12,7 +13,12 @@ import { changesConnection, opensTransaction } from './sql-shape.js';
 export function tokenize(paste: string): Token[] {
   const blocks = splitBlocks(paste);
   const isMysqltest = blocks.some(({ lines }) => lines.some(({ text }) => isDirective(withPlainSpaces(text).trim())));
-  const tokens = blocks.flatMap((block, at) => readBlock(block, isMysqltest, blocks[at + 1]?.kind === 'fenced'));
+  let statements = 0;
+  const tokens = blocks.flatMap((block, at) => {
+    const read = readBlock(block, isMysqltest, blocks[at + 1]?.kind === 'fenced');
+    for (const { type, line } of read) if (type === 'statement') checkCount('statements', ++statements, line);
+    return read;
+  });
   return isMysqltest ? withDefaultConnection(tokens) : tokens;
 }
 
@@ -26,7 +32,7 @@ function readBlock(block: Block, isMysqltest: boolean, isAboveCode: boolean): To
   const reason = reasonToSkip({ ...block, lines: lines.map((one) => ({ ...one, text: withPlainSpaces(one.text) })) });
   if (reason !== undefined)
     return [
-      { type: 'ignored', line, until, reason, mayBeResult: /log|error|without SQL/.test(reason) },
+      { type: 'ignored', line, until, reason, mayBeResult: reason !== 'version information' },
       ...(reason === 'a block without SQL' ? skippedText(block) : []),
     ];
   return [

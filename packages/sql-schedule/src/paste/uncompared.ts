@@ -4,11 +4,12 @@ import type { Section, Span, Step, Token } from './model.js';
 
 const resultWords =
   /\b(?:return|give|gave|get|got|show|see|saw|read|print|result|output|error|fail|succe|block|wait|hang|stuck|deadlock|time(?:d |s )?out|empty|null\b|(?:is|are|was|were|has|be|now) -?\d)|=/i;
-const wish = /^(?!.*\b(?:but|instead|actual))(?=.*\b(?:should|expect))/i;
+/** One clause about what should happen. A second one, as in "expected 10, got 11", may say what did. */
+const wish = /^(?!.*(?:[,;(]|[.!] |\b(?:but|and|yet|not|instead|actual\w*|got|however)\b))(?=.*\b(?:should|expect))/i;
 
 /**
  * The lines of prose, comments, skipped blocks and setup output that may state a result. The text is not understood, so
- * this errs on the side of including a line.
+ * from the first step on any line counts. In the description above the steps, a line needs a word such as "returns".
  */
 export function possibleResults(steps: readonly Step[], tokens: readonly Token[], span: Span): number[] {
   // The row counts of the setup describe the starting point, and not the behaviour.
@@ -26,8 +27,8 @@ export function possibleResults(steps: readonly Step[], tokens: readonly Token[]
     if (token.type !== 'text' || token.kind === 'skipped' || token.kind === 'shell') continue;
     const text = token.text.slice(0, 1000);
     // A line that ends in a colon introduces the result below it.
-    const isClaim = (section === 'actual' || resultWords.test(text)) && !text.endsWith(':') && !wish.test(text);
-    if (isInScope ? isClaim : /\berror \d{4}/i.test(text)) lines.push(line);
+    const isClaim = (isInScope || resultWords.test(text)) && !text.endsWith(':') && !wish.test(text);
+    if (isClaim || /\berror \d{4}/i.test(text)) lines.push(line);
   }
   return lines;
 }

@@ -10,7 +10,7 @@ export interface Columns {
 }
 
 /** The layout of a file is detected in this many bytes at its start. */
-export const sampleBytes = 64 * 2 ** 10;
+const sampleBytes = 64 * 2 ** 10;
 
 /** The same bytes, with a first chunk that holds at least `sampleBytes` of them, or all. */
 export async function* withSampleFirst(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {

@@ -1,0 +1,10 @@
+// The limits of a paste besides its size in bytes. They bound the memory for its lines, and the searches among its steps.
+import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
+
+const limits = { lines: 200_000, statements: 125_000, sessions: 1000, 'blocks of SQL among its results': 200 };
+
+/** Throws ScheduleSyntaxError at `line` if `count` exceeds a limit. */
+export function checkCount(what: keyof typeof limits, count: number, line: number): void {
+  if (count > limits[what])
+    throw new ScheduleSyntaxError(line, `a report can have at most ${limits[what]} ${what}; shorten this one`);
+}
