@@ -26,9 +26,7 @@ export interface CommandFile {
 /** The part of `node:fs/promises` that the command uses for dump files. Errors have Node's `code`, such as `ENOENT`. */
 export interface CommandFiles {
   /** Describes a path, following symbolic links. */
-  stat(
-    path: string,
-  ): Promise<{
+  stat(path: string): Promise<{
     readonly size: number;
     readonly ino?: number;
     isFile(): boolean;
