@@ -105,8 +105,9 @@ export class MemberProcesses {
     return new Promise((resolve, reject) => {
       let log = '';
       child.stderr.on('data', (chunk: Buffer) => {
-        log = (log + chunk.toString()).slice(-2_000);
+        log += chunk.toString();
         if (log.includes('ready to serve client requests')) resolve();
+        log = log.slice(-2_000);
       });
       child.once('exit', (code, signal) => {
         if (signal !== 'SIGKILL') reject(new Error(`a member ended with ${code ?? signal}: ${log}`));
