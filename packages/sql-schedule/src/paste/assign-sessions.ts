@@ -30,7 +30,8 @@ export function assignSessions(tokens: readonly Token[]): Assigned {
   return assigner;
 }
 
-const howToName = 'name its session, as in /* t1 */ BEGIN; or with -- session 1 above it';
+const howToName =
+  'name its session as the rest of the report does, as in /* t1 */ BEGIN; or with -- session 1 above it';
 /** "The final state is:", "Finally, check the table". A further word, such as "expected" or a product, may change the meaning. */
 const finalResult =
   /^\W*(?:(?:the|check) )*(?:final(?:ly)?|afterwards|(?:in|at) the end)(?:[ ,]+(?:check|the|result|state|table|rows|data|is|are|has))*\W*$/i;

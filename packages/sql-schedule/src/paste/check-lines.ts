@@ -16,7 +16,7 @@ const saysWhomItBlocks = /^-- this (?:un)?blocks \w+(?: \w)?$/;
 export function notALabel(line: number, text: string): ScheduleSyntaxError {
   return new ScheduleSyntaxError(
     line,
-    `"${shortened(text)}" names a session or resembles a label, but is not a label or a step; write a step as its SQL below a label such as "-- session 2", in the place where it runs, or put "${remarkMarker}" in front of a remark`,
+    `"${shortened(text)}" names a session or resembles a label, but is not a label or a step; correct a misspelt label, write a step as its SQL below a label such as "-- session 2" (with the report's own name for that session) in the place where it runs, or put "${remarkMarker}" in front of a remark`,
   );
 }
 

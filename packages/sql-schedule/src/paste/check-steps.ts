@@ -20,6 +20,7 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
   if (sessions.length === 0) return [];
   rejectOpenTransaction(setup);
   rejectAliases(sessions);
+  rejectMistypedNames(sessions);
   rejectUnmetPrerequisite(sessions);
   rejectStepsInProse(steps, tokens);
   // With an invariant, the user can search for the order with --interleavings.
@@ -78,13 +79,32 @@ function rejectOpenTransaction(setup: readonly Step[]): void {
     );
 }
 
+/** Beside `t1`, the names `tl` and `1t` are typing errors. */
+function rejectMistypedNames(steps: readonly Step[]): void {
+  const names = new Map(steps.map(({ session }) => [session.toLowerCase(), session]));
+  for (const { line, session } of steps) {
+    const meant = [session.replace(/[lI]$/, '1'), session.replace(/^(\d+)(\D+)$/, '$2$1')]
+      .filter((name) => name !== session)
+      .map((name) => names.get(name.toLowerCase()))
+      .find((name) => name !== undefined);
+    if (meant !== undefined)
+      throw new ScheduleSyntaxError(
+        line,
+        `"${session}" resembles ${meant}; correct its spelling, or use an unrelated name`,
+      );
+  }
+}
+
 /** `s1` and `session1` may be one session or two. */
 function rejectAliases(steps: readonly Step[]): void {
   const seen = new Map<string, Step>();
   for (const one of steps) {
     const key = one.session
       .toLowerCase()
-      .replace(/^(?:s|sess|session)_?(?=\d+$)|^(?:session|client|connection|terminal|trans?|transaction)(?=[a-z]$)/, '')
+      .replace(
+        /^(?:s|sess|session|terminal|window)_?(?=\d+$)|^(?:session|client|connection|terminal|trans?|transaction)(?=[a-z]$)/,
+        '',
+      )
       .replace(/^(?:t|tx|txn|trx|trans?|transaction)_?(?=\d+$)/, 't')
       .replace(/^(?:c|con|conn|connection)_?(?=\d+$)/, 'c');
     const first = seen.get(key) ?? one;

@@ -82,3 +82,12 @@ test("output under a label is the result of that session's last statement", () =
     [],
   ]);
 });
+
+test('an error above reap is the result of the statement that was sent', () => {
+  const paste = '--connection a\nsend do 1;\n--connection b\ndo 2;\n--connection a\n--error 1062\nreap;\ndo 3;';
+  expect(readPaste(paste).steps.map(({ reported }) => reported)).toEqual([
+    [{ type: 'error', code: 1062, line: 6 }],
+    [],
+    [],
+  ]);
+});

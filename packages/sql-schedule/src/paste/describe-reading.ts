@@ -23,6 +23,7 @@ export function describeReading(schedule: Schedule, reading: Reading | undefined
     ...part('Order', order),
     ...part('Checks', [...schedule.always, ...schedule.finally, ...schedule.exactlyOne].map(describe)),
     ...part('Ignored', reading?.ignored.map(({ line, until, reason }) => at(line, reason, until)) ?? []),
+    ...(reading === undefined ? [] : describeUnused(reading)),
     ...part('Warnings', reading?.warnings.map(({ line, text }) => at(line, text)) ?? []),
   ];
 }

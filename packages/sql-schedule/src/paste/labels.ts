@@ -180,7 +180,7 @@ export function wordHeadingIn(text: string): string | undefined {
 
 /** Whether a text speaks of a session without naming it: "in another terminal". */
 export function hintsAtSession(text: string): boolean {
-  return unnamedSession.test(text);
+  return unnamedSession.test(text) || /\b(?:switch(?:ing)? back|back (?:in|to) the first)\b/i.test(text);
 }
 
 const trailingName = new RegExp(

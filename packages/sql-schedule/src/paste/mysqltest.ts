@@ -10,7 +10,7 @@ export type Directive =
   | { readonly type: 'sql'; readonly sql: string }
   | { readonly type: 'error'; readonly code: number }
   | { readonly type: 'delimiter'; readonly delimiter: string }
-  | { readonly type: 'ignored'; readonly reason: string; readonly mayBeResult?: boolean };
+  | { readonly type: 'ignored'; readonly reason: string; readonly mayBeResult?: boolean; readonly isReap?: boolean };
 
 const errorCodes: Readonly<Record<string, number>> = {
   ER_CHECKREAD: 1020,
@@ -75,7 +75,7 @@ export function directiveIn(text: string, line: number): Directive | undefined {
   if (command === 'delimiter')
     return { type: 'delimiter', delimiter: argument.replace(/(?<=.)(?:\||\/\/|\$\$)$/, '') || ';' };
   if (command === 'reap')
-    return { type: 'ignored', reason: 'mysqltest: the harness collects results when they arrive' };
+    return { type: 'ignored', reason: 'mysqltest: the harness collects results when they arrive', isReap: true };
   if (/^(?:real_)?sleep$/.test(command) || (command === 'let' && argument.startsWith('$wait_')))
     return { type: 'ignored', reason: 'mysqltest: the harness detects waits itself' };
   if (formatting.test(command)) return { type: 'ignored', reason: 'mysqltest: affects only the output' };

@@ -166,6 +166,8 @@ class LineReader {
     else if (directive.type === 'sql') {
       if (directive.sql !== '') this.#begin(splitPrefix(directive.sql), line);
     } else {
+      // An error above `reap` belongs to the statement that the connection has sent.
+      if (directive.isReap === true) this.#emitAnnounced();
       // Without dashes, a command goes on until its semicolon.
       const last = text.startsWith('--') ? at : findFrom(this.#lines, at, (next) => next.includes(';'));
       const length = last === this.#lines.length ? 1 : last - at + 1;
@@ -354,6 +356,10 @@ class LineReader {
       step,
       remark: hasAside ? aside : remark,
     });
+    this.#emitAnnounced();
+  }
+
+  #emitAnnounced(): void {
     if (this.#announced !== undefined) this.#tokens.push(this.#announced);
     this.#announced = undefined;
   }

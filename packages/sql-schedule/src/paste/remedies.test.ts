@@ -109,6 +109,10 @@ const scenarios: readonly Row[] = [
 ];
 
 const sessions: readonly Row[] = [
+  ['T1> do 1; / «Tl→T1»> do 2;', 2, 'correct its spelling', 'T1: do 1 / T1: do 2'],
+  ['/* t2 */ do 1; / /* «2t→t2» */ do 2;', 2, 'correct its spelling', 't2: do 1 / t2: do 2'],
+  ['terminal1> do 1; / «session1→terminal1»> do 2;', 2, 'one name per session', 'terminal1: do 1 / terminal1: do 2'],
+  ['-- session 1 / do 1; / -- switch back / «→-- session 2 / »do 2;', 4, 'name its session', both],
   ['do 1; -- session 1 / «→-- session 2 / »do 2;', 2, 'name its session', both],
   ['-- session 1 / do 1; / -- in another terminal / «→/* session2 */ »do 2;', 4, 'name its session', both],
   ['«→-- session 1 / »mysql> do 1; / «→-- session 2 / »mysql> do 2;', 1, 'write -- session 1 above', both],

@@ -119,6 +119,8 @@ test('the sandbox names the line of the paste, before any server is contacted', 
 test('a run lists the lines between the steps that it did not use', async () => {
   await using server = await startImportServer();
   write('unused.md', report(2).replace('-- session 2', '-- restart the proxy here\n-- session 2'));
+  const dry = await call('run @unused.md --dry-run');
+  expect(dry.lines.at(-1)).toBe('  line 8       a comment: -- restart the proxy here');
   const { code, lines } = await call('run @unused.md --write-answers', { TIDB_URL: server.url });
   expect([code, lines.join('\n')]).toEqual([
     0,
