@@ -22,6 +22,7 @@ export type { DiskStep, MemoryDiskOptions } from './simulated/memory-disk.js';
 export { SeededRandom } from './simulated/seeded-random.js';
 export { SimulatedClock, SimulationStalledError } from './simulated/simulated-clock.js';
 export type { RunOptions, SimulatedClockOptions } from './simulated/simulated-clock.js';
+export { keepExitCodeAfterHangup } from './system/hung-up-terminal.js';
 export { systemClock } from './system/system-clock.js';
 export { createSystemDisk } from './system/system-disk.js';
 export type { SystemDiskOptions } from './system/system-disk.js';

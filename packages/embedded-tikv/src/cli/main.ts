@@ -1,10 +1,12 @@
 #!/usr/bin/env node
 import { createRequire } from 'node:module';
+import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { runCluster } from './run-cluster.js';
 
 /** The process ends as soon as its ports are closed; after this long without that. */
 const stopMs = 10_000;
 
+keepExitCodeAfterHangup();
 let isStopping = false;
 const stopped = new Promise<void>((resolve) => {
   const stop = (): void => {

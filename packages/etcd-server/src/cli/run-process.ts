@@ -1,3 +1,4 @@
+import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { notifySystemd } from './notify-systemd.js';
 import { writeFreely } from './write-freely.js';
 import type { CommandProcess } from './command-process.js';
@@ -7,6 +8,7 @@ const stopMs = 8_000;
 
 /** Runs a command as this process, and exits with the code that it resolves with. */
 export function runProcess(command: (io: CommandProcess) => Promise<number>): void {
+  keepExitCodeAfterHangup();
   let signalled: NodeJS.Signals | undefined;
   const stopped = new Promise<'signal'>((resolve) => {
     const stop = (signal: NodeJS.Signals): void => {

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // The `tikv-harness` program. It connects `runHarness` to the process: arguments, streams, signals and the exit code.
 import { createRequire } from 'node:module';
+import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { messageOf } from '../config/error-text.js';
 import { forTerminal } from '../report/printable.js';
 import { watchStrayErrors } from './execute/stray-errors.js';
@@ -18,6 +19,7 @@ let isRunning = false;
 let hasStrayError = false;
 let isOutputClosed = false;
 
+keepExitCodeAfterHangup();
 watchStrayErrors((error) => {
   if (!hasStrayError) fail(error);
   hasStrayError = true;

@@ -2,10 +2,12 @@
 // The `tikv` program: the process's streams and signals around `runTikvCommand`.
 import { fstatSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { exitCodes } from '../command-error.js';
 import type { CommandOutput } from '../context/io.js';
 import { runTikvCommand } from './run.js';
 
+keepExitCodeAfterHangup();
 const interruption = new AbortController();
 for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   // The first signal lets the command report its state and release its locks. The second one does not wait for that.

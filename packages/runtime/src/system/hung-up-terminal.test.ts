@@ -1,0 +1,24 @@
+import { spawnSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+
+// Node cannot open a pseudo-terminal. This closes one once the program has printed, and then ends the program's input.
+const hangUp = `
+import os, pty, subprocess, sys
+master, terminal = pty.openpty()
+child = subprocess.Popen(sys.argv[1:], stdin=subprocess.PIPE, stdout=terminal, stderr=terminal)
+os.close(terminal)
+os.read(master, 1)
+os.close(master)
+child.stdin.close()
+print(child.wait())`;
+
+test.skipIf(process.platform === 'win32')('a program keeps its exit code after its terminal has hung up', () => {
+  const program = `
+    import { keepExitCodeAfterHangup } from '${new URL('hung-up-terminal.ts', import.meta.url).href}';
+    keepExitCodeAfterHangup();
+    process.exitCode = 3;
+    process.stdout.write('x');
+    process.stdin.resume();`;
+  const node = [process.execPath, '--import', 'tsx', '--input-type=module', '-e', program];
+  expect(spawnSync('python3', ['-c', hangUp, ...node], { encoding: 'utf8' }).stdout).toBe('3\n');
+});
