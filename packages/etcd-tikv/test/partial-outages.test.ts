@@ -36,7 +36,7 @@ describe('a sequencer that loses one store', () => {
     await admin.splitRegions(['etcd/default/kx', 'etcd/default/ky'], { scatter: false });
     const [first, second] = world.cluster.stores;
     for (const [at, { id }] of (await admin.regions()).entries()) {
-      await world.cluster.transferLeader(id, (at === 1 ? second : first)!.id);
+      world.cluster.transferLeader(id, (at === 1 ? second : first)!.id);
     }
     return second!.address;
   }
