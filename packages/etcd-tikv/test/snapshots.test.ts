@@ -4,6 +4,7 @@ import {
   encodeLease,
   encodeRecord,
   encodeStatus,
+  EtcdDatabase,
   leaseKey,
   revisionKey,
   statusKey,
@@ -12,7 +13,6 @@ import type { StoredPair } from '@tikv-client/etcd-server/internal';
 import { StatusCode } from '@tikv-client/transport';
 import type { TikvClient } from 'tikv-client';
 import { expect, test } from 'vitest';
-import { EtcdDatabase } from '../../etcd-server/src/database/etcd-database.js';
 import { Layout } from '../src/format/layout.js';
 import type { TikvAccess } from '../src/read/tikv-access.js';
 import { restoreStore } from '../src/snapshot/restore-store.js';

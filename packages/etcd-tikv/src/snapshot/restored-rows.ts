@@ -193,6 +193,8 @@ export class RestoredRows {
 
 /** Returns the start of a key, in printable ASCII. */
 function quote(key: KeyString): string {
-  const start = key.slice(0, 80).replaceAll(/[^ -~]/g, (byte) => `\\x${Buffer.from(byte, 'latin1').toString('hex')}`);
+  const start = key
+    .substring(0, 80)
+    .replaceAll(/[^ -~]/g, (byte) => `\\x${Buffer.from(byte, 'latin1').toString('hex')}`);
   return `"${start}"${key.length > 80 ? '...' : ''}`;
 }

@@ -12,7 +12,8 @@ os.close(master)
 child.stdin.close()
 print(child.wait())`;
 
-test.skipIf(process.platform === 'win32')('a program keeps its exit code after its terminal has hung up', () => {
+test('a program keeps its exit code after its terminal has hung up', (context) => {
+  context.skip(spawnSync('python3', ['-c', 'import pty']).status !== 0, 'needs Python with pseudo-terminals');
   const program = `
     import { keepExitCodeAfterHangup } from '${new URL('hung-up-terminal.ts', import.meta.url).href}';
     keepExitCodeAfterHangup();
