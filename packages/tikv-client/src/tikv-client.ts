@@ -1,6 +1,6 @@
 import { defaultKeyspaceName, keyspacePrefixLength } from '@tikv-client/codec';
 import type { KeyMode } from '@tikv-client/codec';
-import { ClosedError, ConfigError, InvalidArgumentError } from '@tikv-client/errors';
+import { ClosedError, ConfigError, DeadlineExceededError, InvalidArgumentError } from '@tikv-client/errors';
 import { createPdClient } from '@tikv-client/pd-client';
 import type { Keyspace, PdClient } from '@tikv-client/pd-client';
 import type { RawClient } from '@tikv-client/rawkv';
@@ -464,8 +464,15 @@ export async function createTikvClient(
     let running: ApiVersion | undefined;
     let { interceptors } = deps;
     if (versionCheckTimeoutMs > 0 && (http !== undefined || resolved.apiVersion === undefined)) {
-      const stores = await pd.getAllStores({ deadline, signal });
-      const limits = { deadline: Math.min(deadline, clock.monotonic() + versionCheckTimeoutMs), signal };
+      const checkLimits = (): { deadline: number; signal: typeof signal } => ({
+        deadline: Math.min(deadline, clock.monotonic() + versionCheckTimeoutMs),
+        signal,
+      });
+      // With a custom transport, a client connects even if PD's leader is unreachable. The guard then checks the version.
+      const stores = await (http === undefined
+        ? pd.getAllStores(checkLimits()).catch(noStoresIfLate)
+        : pd.getAllStores({ deadline, signal }));
+      const limits = checkLimits();
       // Half of the time is kept for the gRPC ports, in case a firewall drops the packets to the status ports.
       const httpMs = Math.max(0, limits.deadline - clock.monotonic()) / 2;
       if (http !== undefined) {
@@ -488,6 +495,11 @@ export async function createTikvClient(
     pd.close();
     throw error;
   }
+}
+
+function noStoresIfLate(error: unknown): [] {
+  if (error instanceof DeadlineExceededError) return [];
+  throw error;
 }
 
 function connectionOptions({
