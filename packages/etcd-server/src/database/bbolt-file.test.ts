@@ -7,7 +7,7 @@ import type { ReadAt } from './bbolt-file.js';
 
 let database: Buffer;
 beforeAll(async () => {
-  const packed = new URL('../../../test/cli/etcd-snapshot/etcd-3.7.1.db.gz', import.meta.url);
+  const packed = new URL('../../test/snapshots/etcd-3.7.1.db.gz', import.meta.url);
   database = gunzipSync(await readFile(packed));
 });
 

@@ -6,7 +6,7 @@ import { EtcdStore } from '../store/etcd-store.js';
 import { EtcdDatabase } from './etcd-database.js';
 
 test('a database with other bytes in it is restored and hashed, or refused in words', async () => {
-  const packed = new URL('../../../test/cli/etcd-snapshot/etcd-3.7.1.db.gz', import.meta.url);
+  const packed = new URL('../../test/snapshots/etcd-3.7.1.db.gz', import.meta.url);
   const database = gunzipSync(await readFile(packed));
   const random = new SeededRandom(5);
   const refusals = new Set<string>();

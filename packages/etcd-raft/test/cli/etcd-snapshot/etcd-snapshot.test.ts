@@ -21,7 +21,9 @@ const digestBytes = 32;
 let saved: Buffer;
 let folder: string;
 beforeEach(async () => {
-  saved = gunzipSync(await readFile(new URL('etcd-3.7.1.db.gz', import.meta.url)));
+  saved = gunzipSync(
+    await readFile(new URL('../../../../etcd-server/test/snapshots/etcd-3.7.1.db.gz', import.meta.url)),
+  );
   folder = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
 });
 afterEach(() => rm(folder, { recursive: true }));
