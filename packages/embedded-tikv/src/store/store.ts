@@ -354,6 +354,8 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     // Followers make their own children when they learn that the split is committed; better before these ask for votes.
     if (leads) parent.replica.beat();
     for (const state of children) {
+      // A store that was down applies the split late, possibly after a merge has ended the child.
+      if (this.#absorbed.has(state.region.id)) continue;
       const known = this.#peers.get(state.region.id);
       if (known === undefined) this.#addPeer(state, true);
       else known.initialize(state);
