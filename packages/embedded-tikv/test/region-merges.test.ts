@@ -102,3 +102,18 @@ test('two neighbours that are to become a part of each other do not wait for eac
   expect(second).toMatchObject({ reason: { message: `cannot merge: region ${right} is part of another merge` } });
   expect(cluster.regions().map(({ id }) => id)).toEqual([right]);
 });
+
+test('a store that missed both the split and the merge of a region does not revive it', async () => {
+  const { cluster, run, clock } = await start({ regions: 1, electionTimeoutMs: 500 });
+  for (const key of ['g', 'p']) await run(cluster.splitRegion(key));
+  await run(cluster.stopStore(3n));
+  await clock.advance(2000);
+  await run(cluster.splitRegion('k'));
+  const [left, middle] = cluster.regions();
+  if (left === undefined || middle === undefined) throw new Error('no regions');
+  await run(cluster.mergeRegions(middle.id, left.id));
+  await run(cluster.startStore(3n));
+  await clock.advance(3000);
+  const { stores } = cluster.debugSnapshot() as unknown as { stores: { peers: { region: string }[] }[] };
+  for (const { peers } of stores) expect(peers.map(({ region }) => region)).not.toContain(String(middle.id));
+});
