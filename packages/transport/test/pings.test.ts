@@ -41,18 +41,28 @@ const nothing = { onMessage() {}, onEnd() {} };
 const implementations: readonly GrpcImplementation[] = ['grpc-js', 'http2'];
 
 test.each(implementations)('%s pings a connection while calls run, and never without one', async (implementation) => {
-  const { address, pings } = await countingServer();
+  const { address, open, pings } = await countingServer();
   const transport = createGrpcTransport({ implementation });
   const options = { keepaliveTimeMs: 100, keepaliveTimeoutMs: 5000 };
   const [idle, busy] = [transport.open(address, options), transport.open(address, options)];
   onTestFinished(() => [idle, busy].forEach((channel) => channel.close()));
   expect((await callUnary(idle, '/x/Call', new Uint8Array(0), within(systemClock, 5000))).failure).toBeUndefined();
-  busy.stream('/x/Open', { deadline: Infinity }, nothing);
-  while ((pings[1] ?? 0) < 1) await systemClock.sleep(10);
+  let ended: unknown;
+  busy.stream('/x/Open', { deadline: Infinity }, { ...nothing, onEnd: (status) => void (ended = status) });
+  // A connection attempt that was repeated leaves an extra session, so the busy one is the last and not always the second.
+  const pinged = async (count: number): Promise<void> => {
+    const isReached = (): boolean => open.length > 0 && (pings.at(-1) ?? 0) >= count;
+    while (!isReached()) {
+      expect(ended).toBeUndefined();
+      await systemClock.sleep(10);
+    }
+  };
+  await pinged(1);
   // The one call may have lasted long enough for a ping.
-  const before = pings[0];
-  while ((pings[1] ?? 0) < 5) await systemClock.sleep(10);
-  expect(pings[0]).toBe(before);
+  const before = pings.slice(0, -1);
+  expect(before).not.toEqual([]);
+  await pinged(5);
+  expect(pings.slice(0, -1)).toEqual(before);
 });
 
 test.each(implementations)(
