@@ -43,14 +43,28 @@ export class EtcdNamespace {
     this.#claims = new Claims(this.#deps);
   }
 
-  /** Returns the namespace of the keys that begin with `prefix`. It shares the client's connections, and needs no closing. */
+  /**
+   * Returns the namespace of the keys that begin with `prefix`. It shares the client's connections, and needs no
+   * closing.
+   * @example
+   * ```ts
+   * const app = etcd.namespace('app/');
+   * await app.put('mode', 'live'); // Writes the key app/mode.
+   * ```
+   */
   namespace(prefix: Bytes): EtcdNamespace {
     return new EtcdNamespace(this.#deps, this.#keys.prefix.nested(toBytes(prefix, 'prefix')));
   }
 
   /**
-   * Returns a typed view of the keys under a prefix: `etcd.prefix('users/', json<User>())`. Its keys are text, or tuples with
+   * Returns a typed view of the keys under a prefix. Its keys are text, or tuples with
    * `{ key: tuple('string', 'integer'), value: json<Order>() }`.
+   * @example
+   * ```ts
+   * const users = etcd.prefix('users/', json<{ name: string }>());
+   * await users.put('ada', { name: 'Ada' });
+   * console.log((await users.get('ada'))?.name); // Ada
+   * ```
    */
   prefix<K extends TupleKey, V = Uint8Array>(prefix: Bytes | TuplePrefix, layout: TupleLayout<K, V>): EtcdPrefix<V, K>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): EtcdPrefix<V>;
@@ -58,27 +72,61 @@ export class EtcdNamespace {
     return new EtcdPrefix(this.#keys, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
   }
 
-  /** Reads one key. Returns `undefined` if it does not exist. */
+  /**
+   * Reads one key. Returns `undefined` if it does not exist.
+   * @example
+   * ```ts
+   * const kv = await etcd.get('greeting');
+   * if (kv !== undefined) console.log(kv.text, kv.modRevision);
+   * ```
+   */
   async get(key: Bytes, options?: ReadOptions): Promise<KeyValue | undefined> {
     return (await this.#keys.range(toBytes(key, 'key'), options)).kvs[0];
   }
 
-  /** Reads a range of keys in one request. */
+  /**
+   * Reads a range of keys in one request.
+   * @example
+   * ```ts
+   * const { kvs, count } = await etcd.range({ prefix: 'users/' }, { limit: 10 });
+   * console.log(`${kvs.length} of ${count} keys`);
+   * ```
+   */
   range(range: KeyOrRange, options?: RangeOptions & CallOptions): Promise<RangeResult> {
     return this.#keys.range(range, options);
   }
 
-  /** Iterates over a range of any size, page by page, at a single revision. */
+  /**
+   * Iterates over a range of any size, page by page, at a single revision.
+   * @example
+   * ```ts
+   * for await (const kv of etcd.scan({ prefix: 'users/' })) console.log(kv.keyText, kv.text);
+   * ```
+   */
   scan(range: KeyOrRange, options?: ScanOptions): AsyncIterableIterator<KeyValue> {
     return this.#keys.scan(range, options);
   }
 
-  /** Writes a key. */
+  /**
+   * Writes a key.
+   * @example
+   * ```ts
+   * const { revision, previous } = await etcd.put('greeting', 'hello', { previous: true });
+   * console.log(revision, previous?.text);
+   * ```
+   */
   put(key: Bytes, value: Bytes, options?: PutOptions & CallOptions): Promise<PutResult> {
     return this.#keys.put(key, value, options);
   }
 
-  /** Deletes a key or a range. */
+  /**
+   * Deletes a key or a range.
+   * @example
+   * ```ts
+   * await etcd.delete('greeting');
+   * const { deleted } = await etcd.delete({ prefix: 'sessions/' });
+   * ```
+   */
   delete(range: KeyOrRange, options?: DeleteOptions & CallOptions): Promise<DeleteResult> {
     return this.#keys.delete(range, options);
   }
@@ -153,8 +201,13 @@ export class EtcdNamespace {
   }
 
   /**
-   * Acquires a lock if nobody holds it or waits for it, and otherwise resolves to `undefined` without waiting. An outage is an error,
-   * never `undefined`. Keys work as for `lock`.
+   * Acquires a lock if no client holds it or waits for it, and otherwise resolves to `undefined` without waiting. An
+   * outage is an error, never `undefined`. Keys work as for `lock`.
+   * @example
+   * ```ts
+   * await using lock = await etcd.tryLock('jobs/nightly');
+   * if (lock === undefined) console.log('another process is running the job');
+   * ```
    */
   tryLock(name: Bytes, options?: LockOptions): Promise<Lock | undefined> {
     return this.#claims.tryLock(name, options);
@@ -163,19 +216,35 @@ export class EtcdNamespace {
   /**
    * Campaigns in an election, and resolves when this client is the leader. Other clients see `value`. Timeouts and keys
    * work as for `lock`.
+   * @example
+   * ```ts
+   * const leadership = await etcd.campaign('scheduler', 'node-1');
+   * leadership.lost.addEventListener('abort', () => console.log('no longer the leader'));
+   * await leadership.resign();
+   * ```
    */
   campaign(name: Bytes, value: Bytes, options?: ClaimOptions): Promise<Leadership> {
     return this.#claims.campaign(name, value, options);
   }
 
-  /** Returns the key and proclaimed value of an election's leader, or `undefined` if there is none. */
+  /**
+   * Returns the key and proclaimed value of an election's leader, or `undefined` if there is none.
+   * @example
+   * ```ts
+   * console.log((await etcd.leader('scheduler'))?.text ?? 'no leader');
+   * ```
+   */
   leader(name: Bytes, options?: CallOptions): Promise<KeyValue | undefined> {
     return this.#claims.leader(name, options);
   }
 
   /**
-   * Yields what `leader` returns, first the current result and then each new one. A slow consumer skips to the latest leader. It
-   * continues across outages, until the loop is left or `signal` aborts.
+   * Yields what `leader` returns, first the current result and then each new one. A slow consumer skips to the latest
+   * leader. It continues across outages, until the loop is left or `signal` aborts.
+   * @example
+   * ```ts
+   * for await (const leader of etcd.observeLeader('scheduler')) console.log(leader?.text ?? 'no leader');
+   * ```
    */
   observeLeader(name: Bytes, options?: CallOptions): AsyncIterableIterator<KeyValue | undefined> {
     return this.#claims.observeLeader(name, options);

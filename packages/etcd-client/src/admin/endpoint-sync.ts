@@ -17,7 +17,7 @@ export function syncEndpoints({ members, endpoints, clock, logger, closing }: Sy
   const sync = async (): Promise<void> => {
     try {
       const urls = (await members.list()).flatMap(({ isLearner, clientUrls }) => (isLearner ? [] : clientUrls));
-      // A socket file is on the member's machine.
+      // A Unix socket is reachable only on the member's own machine.
       endpoints.learnMembers(urls.flatMap((url) => (url.startsWith('unix') ? [] : (addressOf(url) ?? []))));
     } catch (error) {
       if (!closing.aborted) logger.warn('cannot sync the endpoints', { why: String(error) });

@@ -67,7 +67,7 @@ export class Members {
   }
 }
 
-/** Ids of members use all 64 bits. */
+/** Validates a member ID, which is an unsigned 64-bit integer. */
 export function checkInt64Like(id: unknown): bigint {
   if (typeof id === 'bigint' && id > 0n && id < 1n << 64n) return id;
   return checkInt64(id, 'id', 1n);

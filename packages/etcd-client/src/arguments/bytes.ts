@@ -5,7 +5,7 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 /** A key or value. A string is encoded as UTF-8, and is rejected if it has a lone surrogate. */
 export type Bytes = Uint8Array | string;
 
-/** A copy of the bytes of an argument; `field` names it in the error. */
+/** Returns a copy of an argument's bytes. `field` names the argument in the error. */
 export function toBytes(value: unknown, field: string): Uint8Array {
   if (typeof value === 'string') {
     if (!isWellFormed(value)) throw new InvalidArgumentError(field, 'well-formed Unicode', 'a lone surrogate');

@@ -1,9 +1,11 @@
 import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 
-/** What other clients have as an option of `get`. */
+/** The hint for `prefix`, which other clients accept as an option of `get`. */
 const prefixIsRange = "range, scan, watch and delete take { prefix: 'a/' } in place of the key";
 
-/** Refuses what is no options object, and names that the call does not know: a misspelt option would be passed over in silence. */
+/**
+ * Rejects a value that is not an object, and unknown option names, so that a misspelt option is not silently ignored.
+ */
 export function checkOptions(options: unknown, names: readonly string[], field = 'options'): void {
   if (options === undefined) return;
   if (!isRecord(options)) {
@@ -16,7 +18,7 @@ export function checkOptions(options: unknown, names: readonly string[], field =
   }
 }
 
-/** A 64-bit number that etcd keeps as int64; 0 stands for "none" in its messages. */
+/** Validates a value that etcd stores as an int64. In etcd's messages, 0 means "none". */
 export function checkInt64(value: unknown, field: string, from = 0n): bigint {
   if (typeof value !== 'bigint' || value < from || value >= 1n << 63n) {
     throw InvalidArgumentError.of(field, `a bigint from ${from} to 2^63 - 1`, value);
@@ -24,7 +26,7 @@ export function checkInt64(value: unknown, field: string, from = 0n): bigint {
   return value;
 }
 
-/** The options of a call together with those of the RPC below it. */
+/** Like `checkOptions`, but also accepts the options that every call has. */
 export function checkCallOptions(options: unknown, names: readonly string[]): void {
   checkOptions(options, [...names, 'signal', 'timeoutMs']);
 }

@@ -18,7 +18,7 @@ export type KeyOrRange =
 /** A range as etcd's requests carry it. */
 export interface WireRange {
   readonly key: Uint8Array;
-  /** Empty: one key; a single zero byte: everything from `key` on. */
+  /** Empty selects one key. A single zero byte selects all keys from `key` on. */
   readonly rangeEnd: Uint8Array;
 }
 
@@ -34,7 +34,7 @@ export function toRange(range: unknown, field: string): WireRange {
   if ('prefix' in range && names === 'prefix') {
     const key = toBytes(range.prefix, `${field}.prefix`);
     const end = prefixNext(key);
-    // No key is empty, so the least one is a zero byte.
+    // Keys cannot be empty, so the smallest key is a zero byte.
     return { key: key.length === 0 ? zero.slice() : key, rangeEnd: end.length === 0 ? zero.slice() : end };
   }
   if ('start' in range && (names === 'start' || names === 'end,start')) {

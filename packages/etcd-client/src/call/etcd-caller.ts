@@ -24,7 +24,7 @@ export interface CallerDeps {
   readonly settings: EtcdClientSettings;
 }
 
-/** Pauses between rounds over all members. */
+/** The backoff between rounds, each of which tries all members. */
 const betweenRounds: BackoffKind = {
   name: 'etcd',
   baseMs: 50,
@@ -34,14 +34,16 @@ const betweenRounds: BackoffKind = {
   label: 'etcd',
 };
 
-/** A server that takes no token however new it is refuses for another reason. */
+/** If a server rejects this many fresh tokens, the token is not the cause. */
 const maxRenewals = 3;
 
-/** Makes unary calls to whichever member answers, until one does or the caller's deadline has passed. */
+/** Makes unary calls, trying the members in turn until one responds or the caller's deadline passes. */
 export class EtcdCaller {
   readonly #deps: CallerDeps;
   readonly #closing = new AbortController();
-  /** Not listeners of `#closing`: adding or removing one of those takes time in proportion to their number. */
+  /**
+   * The calls in flight. They are not listeners of `#closing`, because adding or removing a listener takes linear time.
+   */
   readonly #running = new Set<AbortController>();
   readonly #probed = new Set<Channel>();
   readonly tokens: Tokens;
@@ -57,7 +59,7 @@ export class EtcdCaller {
     return this.#closing.signal;
   }
 
-  /** Runs `work` under the limits of one user call; `close` ends it too. `defaultTimeoutMs` is the client's unless given. */
+  /** Runs `work` with the deadline and signal of one user call. `close` aborts it too. */
   async within<T>(
     options: CallOptions | undefined,
     work: (limits: CallLimits) => Promise<T>,
@@ -71,7 +73,7 @@ export class EtcdCaller {
     }
   }
 
-  /** The limits of a user call, for one that is no promise: `release` them when it is over. */
+  /** Returns the deadline and signal of a user call that is not a promise. Call `release` when the call completes. */
   begin(
     options: CallOptions | undefined,
     defaultTimeoutMs: number,
@@ -92,7 +94,7 @@ export class EtcdCaller {
     return { limits: { deadline, signal: call.signal }, release };
   }
 
-  /** One call under its own limits. */
+  /** Makes one RPC with its own deadline and signal. */
   call<Req, Res>(
     method: Method<Req, Res>,
     fields: DeepPartial<Req>,
@@ -103,8 +105,8 @@ export class EtcdCaller {
   }
 
   /**
-   * One call as part of another. Throws `EtcdError` (the server refuses), `UndeterminedError` (a write was sent and not answered),
-   * `DeadlineExceededError` or the signal's reason.
+   * Makes one RPC within the limits of an enclosing call. Throws `EtcdError` if the server rejects it,
+   * `UndeterminedError` if a write was sent but got no response, `DeadlineExceededError`, or the signal's reason.
    */
   async callWithin<Req, Res>(
     method: Method<Req, Res>,
@@ -138,7 +140,7 @@ export class EtcdCaller {
       if (round.length === 0) round = manner.endpoint === undefined ? endpoints.inOrder() : [manner.endpoint];
       const endpoint = round.shift() as string;
       const token = this.tokens.current;
-      // A short call too has to reach the next member when this one hangs.
+      // Even a call with a short timeout must have time left for the next member if this one hangs.
       const leftMs = limits.deadline - clock.monotonic();
       const longestMs = round.length === 0 ? leftMs : leftMs / 2;
       const outcome = await attempts.ask(endpoint, {
@@ -146,7 +148,7 @@ export class EtcdCaller {
         answerMs: Math.min(patience.answerMs, longestMs),
       });
       if ('response' in outcome) {
-        // Somebody else has answered where they did not.
+        // Another member responded, so the members that timed out early were in fact slow.
         for (const one of hasty) if (one !== endpoint) endpoints.noteUnable(one);
         return outcome;
       }
@@ -156,7 +158,7 @@ export class EtcdCaller {
         throw new UndeterminedError(operation, { cause: reason });
       }
       if (reason.kind === 'unimplemented' && round.length > 0) {
-        // Something else than a member answers there, or an older one.
+        // The endpoint is not an etcd member, or runs an older version.
         endpoints.noteUnable(endpoint);
         continue;
       }
@@ -173,7 +175,7 @@ export class EtcdCaller {
       if (round.length > 0) continue;
       patience = { connectMs: patience.connectMs * 2, answerMs: patience.answerMs * 2 };
       await backoffer.backoff(betweenRounds, reason).catch(async (error: unknown) => {
-        // No time is left for another round, but an attempt that is still running may be answered.
+        // No time is left for another round, but an attempt in flight may still get a response.
         await attempts.allEnded();
         throw error;
       });
@@ -181,8 +183,9 @@ export class EtcdCaller {
   }
 
   /**
-   * Reads a server stream from the current member, for work that the caller can also finish in another way. It ends without an error
-   * if the call fails, or if no message is passed on for `attemptTimeoutMs`. That also frees the stream of a reader that has gone away.
+   * Reads a server stream from the current member, for work that the caller has a fallback for. It returns without an
+   * error if the call fails, or if no message is yielded for `attemptTimeoutMs`. The timeout also frees the stream of
+   * an abandoned iterator.
    */
   async *tryStream<Req, Res>(
     method: Method<Req, Res>,
@@ -217,24 +220,32 @@ export class EtcdCaller {
     }
   }
 
-  /** What streams carry: the token, and the wish to hear when the member has lost the leader. */
+  /**
+   * Returns the request metadata: the token and, unless `leaderless`, `hasleader`, which makes a member without a
+   * leader fail the call.
+   */
   metadata(leaderless = false): Metadata {
     return leaderless ? this.tokens.metadata() : [['hasleader', 'true'], ...this.tokens.metadata()];
   }
 
-  /** What a status that is not OK means to this client. */
+  /** Classifies a status that is not OK. */
   judge(status: Status, endpoint: string): Verdict {
     return judgeStatus(status, endpoint, this.tokens.canRenew);
   }
 
-  /** The next calls go to others first. Only a member that did not answer for itself gets a new connection. */
+  /**
+   * Makes later calls prefer other members. The connection is replaced only if the error did not come from etcd itself.
+   */
   noteFailure(endpoint: string, { reason }: Verdict, channel?: Channel): void {
     const { endpoints } = this.#deps;
     if (reason.text.startsWith('etcdserver: ')) endpoints.noteUnable(endpoint);
     else endpoints.noteFailure(endpoint, channel);
   }
 
-  /** Sends a cheap request whose response is ignored. If it times out in silence, the transport pings and replaces the connection. */
+  /**
+   * Sends a cheap request and ignores its response. If it times out on a silent connection, the transport pings and
+   * replaces the connection.
+   */
   probe(channel: Channel): void {
     if (this.#probed.has(channel)) return;
     this.#probed.add(channel);
@@ -255,7 +266,10 @@ export class EtcdCaller {
     return waitWithin(this.tokens.renew(stale), clock, limits, tooLate);
   }
 
-  /** Undefined where authentication is off. Asks on its own account: many calls may wait for it. */
+  /**
+   * Fetches a token, or `undefined` if authentication is disabled. It has its own deadline, because many calls may wait
+   * for it.
+   */
   async #authenticate(name: string, password: string): Promise<string | undefined> {
     const { clock, settings, endpoints, random } = this.#deps;
     const { user: _user, password: _password, ...anonymous } = settings;
@@ -271,7 +285,7 @@ export class EtcdCaller {
   }
 }
 
-/** A reason that becomes the caller's error shows where the call was made. */
+/** Recreates an error with a stack trace, so that the caller sees where the call was made. */
 function traced({ kind, text, endpoint, compactRevision }: EtcdError): EtcdError {
   return new EtcdError({ kind, message: text, endpoint, compactRevision });
 }

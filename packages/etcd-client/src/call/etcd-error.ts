@@ -74,7 +74,10 @@ export class EtcdError extends TikvError {
   }
 }
 
-/** etcd's texts without `etcdserver: ` (etcd: `api/v3rpc/rpctypes/error.go`). What is not here is `other`. */
+/**
+ * etcd's error messages without `etcdserver: ` (etcd: `api/v3rpc/rpctypes/error.go`). Any other message has the kind
+ * `other`.
+ */
 const kinds: ReadonlyArray<readonly [text: string, kind: EtcdErrorKind]> = [
   ['mvcc: required revision has been compacted', 'compacted'],
   ['mvcc: required revision is a future revision', 'futureRevision'],
@@ -101,7 +104,7 @@ const kinds: ReadonlyArray<readonly [text: string, kind: EtcdErrorKind]> = [
   ['too many requests', 'tooManyRequests'],
 ];
 
-/** The kind of a text that a server sent. */
+/** Returns the error kind for a server's error message. */
 export function kindOfText(text: string): EtcdErrorKind {
   return kinds.find(([known]) => text.includes(known))?.[1] ?? 'other';
 }

@@ -1,4 +1,7 @@
-/** Calls a user's listener. What it throws becomes an uncaught exception, and does not unwind the client's own code. */
+/**
+ * Calls a user's listener. An error that it throws becomes an uncaught exception instead of unwinding the client's
+ * code.
+ */
 export function notify<Args extends unknown[]>(listener: (...args: Args) => void, ...args: Args): void {
   try {
     listener(...args);

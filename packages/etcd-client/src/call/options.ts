@@ -68,19 +68,19 @@ const numbers = {
 } as const;
 const known = new Set([...Object.keys(numbers), 'endpoints', 'user', 'password', 'token', 'tls', 'channel']);
 
-/** What the second argument of `createEtcdClient` has. */
+/** The field names of `EtcdClientDeps`. */
 export const depNames = { transport: true, clock: true, random: true, logger: true } as const;
 
 /**
- * For how long a member may be silent before it is given up with all that waits there, in milliseconds: etcd refuses pings that come more
- * often than every 5 s.
+ * The default keepalive, which determines when a silent connection and its calls fail. etcd rejects pings that are less
+ * than 5 s apart.
  */
 const keepalive = { keepaliveTimeMs: 6_000, keepaliveTimeoutMs: 2_000 } as const;
 
-/** How long a connection to one member is waited for before the next one is tried; twice as long in each further round. Milliseconds. */
+/** The milliseconds to wait for a connection to one member before trying the next. It doubles in each round. */
 export const connectPatienceMs = 300;
 
-/** Fills in the defaults and normalises the endpoints. Throws `ConfigError` that names the field. */
+/** Applies the defaults and normalises the endpoints. Throws a `ConfigError` that names the invalid field. */
 export function resolveEtcdClientOptions(options: EtcdClientOptions): EtcdClientSettings {
   if (typeof options !== 'object' || options === null) {
     throw new ConfigError('options', `must be an object with endpoints, got ${describeValue(options)}`);

@@ -32,7 +32,7 @@ export function firstResponse(
   return () => call.cancel();
 }
 
-/** The messages that may wait for their reader before the server is slowed down, in bytes. */
+/** The bytes of unread messages at which backpressure is applied. */
 const bufferBytes = 2 * 2 ** 20;
 
 /** Yields the messages of a server stream with backpressure, and passes its final status to `onEnd`, which may throw. */

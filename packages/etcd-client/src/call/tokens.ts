@@ -1,20 +1,26 @@
 import type { Metadata } from '@tikv-client/http2';
 
-/** The token of a client with a user: fetched when first needed and when a server no longer takes it, once for all who wait. */
+/**
+ * The client's auth token. It is fetched on first use and whenever a server rejects it. Concurrent callers share one
+ * fetch.
+ */
 export class Tokens {
   readonly #fetch: (() => Promise<string | undefined>) | undefined;
   #token: string | undefined;
-  /** The cluster has said that it needs none. */
+  /** Whether the cluster has reported that authentication is disabled. */
   #needless = false;
   #fetching: Promise<void> | undefined;
 
-  /** `fetch` resolves to undefined where authentication is off. Left out: the client has no user, and at most a `preset` token. */
+  /**
+   * `fetch` resolves to `undefined` if authentication is disabled. Without `fetch`, the client has no user and at most
+   * a `preset` token.
+   */
   constructor(fetch: (() => Promise<string | undefined>) | undefined, preset: string | undefined) {
     this.#fetch = fetch;
     this.#token = preset;
   }
 
-  /** What a call carries; compare it to find out whether there is a newer one. */
+  /** The token that calls send now. Pass it to `renew` if it is rejected. */
   get current(): string | undefined {
     return this.#token;
   }
@@ -23,17 +29,17 @@ export class Tokens {
     return this.#token === undefined ? [] : [['token', this.#token]];
   }
 
-  /** There is a token to be had before the first call. */
+  /** Whether a token must be fetched before the first call. */
   get missing(): boolean {
     return this.#fetch !== undefined && this.#token === undefined && !this.#needless;
   }
 
-  /** The client has a user to get a token for. */
+  /** Whether the client has credentials with which to fetch a token. */
   get canRenew(): boolean {
     return this.#fetch !== undefined;
   }
 
-  /** Fetches a token unless there is another one than `stale` by now. */
+  /** Fetches a token, unless `stale` has already been replaced. */
   async renew(stale: string | undefined): Promise<void> {
     const fetch = this.#fetch;
     if (fetch === undefined || (this.#token !== undefined && this.#token !== stale)) return;

@@ -3,29 +3,33 @@ import type { Status } from '@tikv-client/http2';
 import { EtcdError, kindOfText } from './etcd-error.js';
 
 /**
- * What a failed attempt means. `refuse`: it was not carried out, and no repetition helps. `again`: it was not carried out, so any member
- * may be asked again. `unknown`: it may have been carried out. `fault`: that too, and a repetition would end alike. `authenticate`: it
- * was not carried out, for want of a good token.
+ * The classification of a failed attempt.
+ *
+ * - `refuse`: it was not executed, and a retry would not help.
+ * - `again`: it was not executed, and can be retried on any member.
+ * - `unknown`: it may have been executed.
+ * - `fault`: it may have been executed, and a retry would fail in the same way.
+ * - `authenticate`: it was not executed, because it lacked a valid token.
  */
 export interface Verdict {
   readonly kind: 'refuse' | 'again' | 'unknown' | 'fault' | 'authenticate';
   readonly reason: EtcdError;
-  /** With `authenticate`: the token was good until somebody changed users or roles, which can happen to the next one too. */
+  /** With `authenticate`: a change of users or roles invalidated the token, which can happen to the next token too. */
   readonly isOvertaken?: boolean;
   /** With `again`: the member is a learner, so only another member can serve the request. */
   readonly isLearner?: boolean;
 }
 
-/** Refusals for the moment, given before anything is proposed to the cluster. */
+/** Transient errors that etcd returns before it proposes anything to Raft. */
 const notNow = ['no leader', 'not capable', 'too many requests', 'raft proposal dropped'];
-/** The second is heard by clients that came before authentication was switched on. */
+/** Clients that connected before authentication was enabled get the second of these errors. */
 const badToken = ['invalid auth token', 'user name is empty'];
-/** Somebody has changed users or roles meanwhile. */
+/** Users or roles have changed since the request was authorised. */
 const oldRights = 'revision of auth store is old';
-/** Words of gRPC for Go, for a request that no service got to see. */
+/** grpc-go's error for a request that it rejected before any service saw it. */
 const requestTooLong = 'grpc: received message larger than max';
 
-/** Judges a status that is not OK. `hasUser`: this client can get itself a token. */
+/** Classifies a status that is not OK. `hasUser` is whether this client can fetch a token. */
 export function judgeStatus(status: Status, endpoint: string, hasUser: boolean): Verdict {
   const { code, message, unsent } = status;
   const text = message.startsWith('etcdserver: ') ? message : describeStatus(status);
@@ -36,7 +40,7 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
   if (badToken.some((words) => message.includes(words))) {
     return { kind: hasUser ? 'authenticate' : 'refuse', reason: reason('other') };
   }
-  // Who is known by a certificate has no token to renew.
+  // A client that authenticates with a certificate has no token to renew.
   if (message.includes(oldRights)) {
     return { kind: hasUser ? 'authenticate' : 'again', reason: reason('other'), isOvertaken: true };
   }
@@ -47,7 +51,7 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
   if (unsent === true) return { kind: 'again', reason: reason('unavailable') };
   switch (code) {
     case StatusCode.UNAVAILABLE:
-      // A change of members that is refused for now is the caller's to repeat.
+      // The caller decides whether to retry a membership change that is temporarily rejected.
       if (message.includes('unhealthy cluster')) return { kind: 'refuse', reason: reason('unhealthyCluster') };
       return { kind: 'unknown', reason: reason('unavailable') };
     case StatusCode.DEADLINE_EXCEEDED:
@@ -68,7 +72,10 @@ export function judgeStatus(status: Status, endpoint: string, hasUser: boolean):
   }
 }
 
-/** What etcd refuses it says in its own words. Others tell of an answer that is too long for this client, or of a member that breaks. */
+/**
+ * etcd's own error messages mean that the request was rejected. Any other message means that the response is too large
+ * for this client, or that the member is failing.
+ */
 function refusalOrFault(message: string): 'refuse' | 'fault' {
   return message.startsWith('etcdserver: ') || kindOfText(message) !== 'other' ? 'refuse' : 'fault';
 }

@@ -79,7 +79,7 @@ export class EtcdKeys {
     return deleteResult(response);
   }
 
-  /** `repeatable`: the transaction is made so that carrying it out twice is the same as once. */
+  /** Set `repeatable` if the transaction is idempotent, so that it can be retried when no response arrives. */
   async txn<const Success extends readonly Operation[] = [], const Failure extends readonly Operation[] = []>(
     txn: Txn<Success, Failure>,
     options?: CallOptions,

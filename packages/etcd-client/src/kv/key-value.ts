@@ -18,7 +18,7 @@ export class KeyValue {
   readonly lease: bigint;
 
   constructor(kv: mvccpb.KeyValue) {
-    // Out of the message, which holds the other keys too.
+    // Copy the bytes, so that they do not retain the whole response.
     this.key = copyBytes(kv.key);
     this.value = copyBytes(kv.value);
     this.createRevision = kv.createRevision;

@@ -17,7 +17,7 @@ export function deleteResult(answer: etcdserverpb.DeleteRangeResponse, revision 
   return jsonReady({ revision, deleted: answer.deleted, previous });
 }
 
-/** The store's revision when it answered. */
+/** Returns the store's revision at the time of a response. */
 export function revisionOf({ header }: { readonly header: etcdserverpb.ResponseHeader | undefined }): bigint {
   return header?.revision ?? 0n;
 }

@@ -9,7 +9,7 @@ export type ReadPage = (request: Request) => Promise<Page>;
 /** Yields the beginning of an ascending range in order: all of it, part of it, or nothing. */
 export type StreamPages = (request: Request) => AsyncIterable<Page>;
 
-/** Keys of the first page of a scan; later pages have as many as make about a megabyte. */
+/** The number of keys in a scan's first page. Later pages grow to about `pageBytes`. */
 const firstPage = 100;
 const pageBytes = 2 ** 20;
 const longestPage = 10_000;
@@ -68,7 +68,10 @@ export async function* scanPages(
   }
 }
 
-/** Another cluster has other data at the same revision. An ID of 0 is unknown. */
+/**
+ * Throws if a page comes from a different cluster, which has different data at the same revision. An ID of 0 is
+ * unknown.
+ */
 function sameCluster(expected: bigint, { header }: Page): bigint {
   const found = header?.clusterId ?? 0n;
   if (expected === 0n || found === 0n || found === expected) return expected === 0n ? found : expected;

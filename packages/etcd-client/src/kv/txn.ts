@@ -113,7 +113,7 @@ export function txnResult<Success extends Operations, Failure extends Operations
   return jsonReady({ succeeded, revision, results }) as unknown as TxnResult<Success, Failure>;
 }
 
-/** What `compare` and `operation` made; anything else is refused by its place. */
+/** Checks that each item was built by `compare` or `operation`. The error names the index of an invalid item. */
 function listOf<T extends { readonly wire: unknown }>(list: unknown, field: string): readonly T[] {
   if (list === undefined) return [];
   if (!Array.isArray(list)) throw InvalidArgumentError.of(`txn.${field}`, 'an array', list);

@@ -10,32 +10,35 @@ export interface KeepAliveDeps {
   readonly clock: Clock;
 }
 
-/** Told the seconds that a lease has again, counted from when the renewal was sent; 0: it is gone. */
+/**
+ * Receives a lease's new TTL in seconds, counted from when the renewal was sent. A TTL of 0 means that the lease is
+ * gone.
+ */
 type OnRenewed = (ttlSeconds: number, sentAt: number, clusterId: bigint | undefined) => void;
 
 interface OpenStream {
   readonly endpoint: string;
   readonly token: string | undefined;
   readonly call: ClientStream;
-  /** When the last answer came. */
+  /** When the last response arrived. */
   heardAt: number;
 }
 
 interface Renewed {
   readonly onRenewed: OnRenewed;
   sentAt: number;
-  /** When it was last seen that the stream gives answers, though none to this one yet. */
+  /** When the stream was last seen responding to other leases while this renewal was pending. */
   checkedAt: number;
-  /** It should have been renewed again by now, and waits for the answer to the last time. */
+  /** Whether the next renewal is due but the previous one is still pending. */
   isOverdue: boolean;
-  /** Where the last request went; undefined once it is answered. */
+  /** The stream of the pending renewal, or `undefined` if none is pending. */
   askedOn: OpenStream | undefined;
 }
 
-/** Pause before a renewal whose stream has ended is sent again. */
+/** The delay before a renewal is resent after its stream has closed. */
 const retryMs = 100;
 
-/** Renewals of all leases of a client, on one stream to whichever member takes them. */
+/** Renews all leases of a client over one stream to any available member. */
 export class KeepAlive {
   readonly #deps: KeepAliveDeps;
   readonly #leases = new Map<bigint, Renewed>();
@@ -50,13 +53,14 @@ export class KeepAlive {
   }
 
   /**
-   * Asks for another term. When the last request is unanswered and nobody else got an answer since, another member is asked: where others
-   * did, this one's is still to come, as there may be ten thousand before it.
+   * Sends a renewal. If the previous one is still pending and the stream has been silent since, switches to another
+   * member. If the stream has responded to other leases, keeps waiting, because thousands of renewals may be queued
+   * ahead.
    */
   renew(id: bigint): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
-    // A stream that was left or has ended says nothing of the one that others use by now.
+    // A renewal that is pending on an old stream is no reason to leave the current stream.
     if (lease.askedOn !== undefined && lease.askedOn === this.#stream) {
       if (this.#stream.heardAt > lease.checkedAt) {
         lease.checkedAt = this.#deps.clock.monotonic();
@@ -68,7 +72,7 @@ export class KeepAlive {
     const stream = (this.#stream ??= this.#open());
     lease.askedOn = stream;
     lease.sentAt = this.#deps.clock.monotonic();
-    // One that is sent between two terms, as soon as an answer came, is too young to be missed at the next one.
+    // An overdue renewal is sent between two ticks, so it is too recent to count as timed out at the next tick.
     lease.checkedAt = lease.isOverdue ? -Infinity : lease.sentAt;
     lease.isOverdue = false;
     stream.call.send(leaseMethods.LeaseKeepAlive.request.encode({ ID: id }));
@@ -111,7 +115,7 @@ export class KeepAlive {
         this.#stream = undefined;
         const verdict = caller.judge(status, endpoint);
         if (verdict.kind !== 'authenticate') caller.noteFailure(endpoint, verdict);
-        // Without a new token the next renewal meets the same, and the leases run out.
+        // Without a new token the next renewal would fail in the same way, and the leases would expire.
         else void caller.tokens.renew(stream.token).catch(() => {});
         this.#deps.clock.setTimer(retryMs, () => this.#renewWaiting());
       },
@@ -120,7 +124,7 @@ export class KeepAlive {
     return stream;
   }
 
-  /** What the end of a stream has left without an answer. */
+  /** Resends the renewals that were pending on a closed stream. */
   #renewWaiting(): void {
     for (const [id, lease] of this.#leases) {
       if (lease.askedOn !== undefined && lease.askedOn !== this.#stream) this.renew(id);

@@ -48,7 +48,7 @@ export interface Grant {
   readonly clusterId: bigint | undefined;
 }
 
-/** Renewals are sent so many times in each time to live. */
+/** The number of renewals per TTL. */
 const renewalsPerTerm = 3;
 
 export class KeptLease implements Lease {
@@ -58,7 +58,7 @@ export class KeptLease implements Lease {
   readonly #lost = new AbortController();
   #renewal: Timer | undefined;
   #end: Timer | undefined;
-  /** Nobody renews it any more. */
+  /** Whether the renewals have stopped. */
   #over = false;
   #ended = false;
   #isReleased = false;
@@ -83,7 +83,8 @@ export class KeptLease implements Lease {
 
   revoke(options?: CallOptions): Promise<void> {
     const ending = this.#revoke(options);
-    // Who is on the way out and does not wait (`lease.revoke(); etcd.close()`) must not die of it: `lost` tells the failure too.
+    // A caller that does not await this at shutdown (`lease.revoke(); etcd.close()`) must not get an unhandled
+    // rejection. `lost` reports the failure too.
     ending.catch(() => undefined);
     return ending;
   }
@@ -105,7 +106,7 @@ export class KeptLease implements Lease {
     this.lose('it was released', { mayLive: true });
   }
 
-  /** Nobody may rely on it any more. With `mayLive` the server may have it still. */
+  /** Stops the renewals and aborts `lost`. `mayLive` means that the lease may still exist on the server. */
   lose(why: string, { mayLive = false } = {}): void {
     if (this.#over) return;
     this.#finish();
@@ -115,7 +116,7 @@ export class KeptLease implements Lease {
 
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isReleased) return;
-    // That a lost one is gone is not worth waiting for, and its loss has been told.
+    // Do not wait to revoke a lost lease. The loss has already been reported.
     if (this.lost.aborted) void this.revoke().catch(() => undefined);
     else await this.revoke();
   }

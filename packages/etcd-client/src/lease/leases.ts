@@ -117,6 +117,11 @@ export class Leases {
 
   /**
    * Grants a lease that is not renewed, for keys that should expire after `ttlSeconds`. `revoke(id)` ends it earlier.
+   * @example
+   * ```ts
+   * const { id } = await etcd.leases.grantExpiring(60);
+   * await etcd.put('sessions/42', 'ada', { lease: id });
+   * ```
    */
   async grantExpiring(ttlSeconds: number, options: GrantOptions = {}): Promise<ExpiringLease> {
     const { answer } = await this.#grant(ttlSeconds, options);
@@ -136,7 +141,8 @@ export class Leases {
     const onAnswered = (startedAt: number): void => {
       grantedAt = startedAt;
     };
-    // A grant that got no answer leaves a lease that expires by itself; with an id of its own it would be refused the second time.
+    // A grant whose response was lost only leaves a lease that expires unused. With a caller's ID, a retry would be
+    // rejected.
     const manner = { operation: 'lease grant', repeatable: id === 0n, onAnswered };
     const answer = await this.#caller.call(
       leaseMethods.LeaseGrant,

@@ -12,16 +12,16 @@ export interface ClaimDeps {
   readonly watches: Watches;
 }
 
-/** A place in a line of those that want the same thing; whoever came first has it. */
+/** A position in the queue for a lock or election. The oldest claim is the holder. */
 export interface Claim {
   readonly key: Uint8Array;
-  /** Revision at which the key came to be. It only grows from holder to holder. */
+  /** The revision at which the key was created. It increases from each holder to the next. */
   readonly createRevision: bigint;
 }
 
 /**
- * Gets in line with a key that dies with `lease`. The keys and their order are those of etcd's own recipes (etcd:
- * `client/v3/concurrency`), so both may wait in one line.
+ * Joins the queue with a key attached to `lease`. The keys and their order match etcd's own recipes (etcd:
+ * `client/v3/concurrency`), so both kinds of client can share a queue.
  */
 export async function enterLine(
   { keys }: ClaimDeps,
@@ -35,18 +35,22 @@ export async function enterLine(
     success: [operation.put(key, value, { lease })],
     failure: [operation.range(key)],
   } as const;
-  // Asked a second time it finds the key of the first, so it can be repeated when no answer comes.
+  // A retry finds the key that the first attempt wrote, so the transaction is idempotent.
   const answer = await keys.txn(txn, untilAborted(signal), true);
   if (answer.succeeded) return { key, createRevision: answer.revision };
   return { key, createRevision: answer.results[0].kvs[0]?.createRevision ?? answer.revision };
 }
 
-/** So many claims right before one's own are looked at for keys that never leave. With values, as newer etcds leave the lease out without them. */
+/**
+ * The number of preceding claims that are checked for a missing lease. They are read with their values, because newer
+ * versions of etcd omit the lease from keys-only reads.
+ */
 const lookedAt = 16;
 
 /**
- * Resolves when nobody is before this claim any more; `onWait` is called when somebody is. Rejects with `EtcdError` of kind `lockLost`
- * when the claim itself is gone, and of kind `keyWithoutLease` when a key is before it that nobody waits with.
+ * Resolves when this claim is first in the queue, and calls `onWait` whenever it has to wait. Rejects with an
+ * `EtcdError` of kind `lockLost` if the claim is gone, or of kind `keyWithoutLease` if a key without a lease precedes
+ * it.
  */
 export async function waitForTurn(
   deps: ClaimDeps,
@@ -64,14 +68,14 @@ export async function waitForTurn(
     if (last === undefined) break;
     for (const kv of kvs) checkLeased(kv, prefix);
     onWait();
-    // The one right before is enough to watch: others leave without waking everybody.
+    // Watch only the immediate predecessor, so that a deletion does not wake every waiter.
     await waitForDeletion(deps, last.key, revision, signal);
   }
   const own = await keys.range(key, limits);
   if (own.kvs[0]?.createRevision !== createRevision) throw claimLost();
 }
 
-/** Takes the first place of an empty line, and `etcd3Key` if given, in one transaction. Undefined if either is taken. */
+/** Joins an empty queue and takes `etcd3Key`, if given, in one transaction. Returns `undefined` if either is taken. */
 export async function enterEmptyLine(
   { keys }: ClaimDeps,
   prefix: Uint8Array,
@@ -99,7 +103,10 @@ export async function enterEmptyLine(
   return undefined;
 }
 
-/** Takes the key with which `etcd3` locks, for the first claim in line. `etcd3` has no queue, so its callers may overtake the claim. */
+/**
+ * Takes the lock key of `etcd3` for the first claim in the queue. `etcd3` has no queue, so its callers may overtake the
+ * claim.
+ */
 export async function takeEtcd3Key(
   deps: ClaimDeps,
   etcd3Key: Uint8Array,
@@ -137,7 +144,7 @@ async function waitForDeletion(
   try {
     await watch.next();
   } catch (error) {
-    // The wait was longer than the history that is kept; the next read shows who is before.
+    // The revision was compacted during the wait. The next read finds the current predecessor.
     if (!(error instanceof EtcdError) || error.kind !== 'compacted') throw error;
   } finally {
     watch.close();
@@ -160,8 +167,9 @@ function checkEtcd3Leased({ keyText, lease }: KeyValue): void {
 }
 
 /**
- * Every claim has a lease, those of etcd's recipes too. They wait behind a key without one until somebody deletes it, so passing it by
- * would make two lines of one; and it may be the holder's, overwritten by hand.
+ * Throws if a key in the queue has no lease. Every real claim has one, including those of etcd's recipes. Skipping the
+ * key would be unsafe: etcd's recipes wait behind it until it is deleted, so the queue would split in two. It may also
+ * be the holder's key, overwritten by hand.
  */
 export function checkLeased({ keyText, lease }: KeyValue, prefix: Uint8Array): void {
   if (lease !== 0n) return;
@@ -172,7 +180,10 @@ export function checkLeased({ keyText, lease }: KeyValue, prefix: Uint8Array): v
   });
 }
 
-/** Who waits in line waits over outages too: the claim's lease and the caller's own limits end it, both by the signal. */
+/**
+ * A waiter keeps waiting through outages. Only the signal stops it, when the lease is lost or the caller's limits are
+ * reached.
+ */
 function untilAborted(signal: AbortSignal): { readonly signal: AbortSignal; readonly timeoutMs: number } {
   return { signal, timeoutMs: Infinity };
 }

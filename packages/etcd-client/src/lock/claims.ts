@@ -32,16 +32,16 @@ interface Claimed {
   readonly release: (options?: CallOptions) => Promise<void>;
 }
 
-/** One try to become the holder. */
+/** One attempt to become the holder. */
 interface Attempt {
   readonly key: Uint8Array;
   readonly lease: bigint;
   readonly signal: AbortSignal;
-  /** Call it when another client has to be waited for. */
+  /** Called when the attempt has to wait for another client. */
   readonly onWait: (reason?: string) => void;
 }
 
-/** Locks and elections: lines of keys, each under a lease of its own. */
+/** Locks and elections. Each is a queue of keys, and each key has a dedicated lease. */
 export class Claims {
   readonly #deps: ClaimsDeps;
 
@@ -90,7 +90,7 @@ export class Claims {
     return { ...held, proclaim, resign: release, [Symbol.asyncDispose]: () => lease[Symbol.asyncDispose]() };
   }
 
-  /** The leader's key and value; undefined while nobody leads. */
+  /** Returns the leader's key and value, or `undefined` if there is no leader. */
   async leader(name: Bytes, options?: CallOptions): Promise<KeyValue | undefined> {
     const first = { limit: 1, sortBy: 'createRevision' } as const;
     const prefix = prefixOf(name);
@@ -125,7 +125,7 @@ export class Claims {
     const late = (): Error => new DeadlineExceededError({ what: `${what}: ${why}` });
     const enter = (asked: AbortSignal): Promise<Claimed | undefined> =>
       this.#enter(prefix, ttlSeconds, asked, (attempt) => acquire({ ...attempt, onWait }));
-    // Who waits in line waits as long as it takes, unless told otherwise.
+    // `lock` and `campaign` wait indefinitely by default.
     const defaultTimeoutMs = what === 'tryLock' ? undefined : Infinity;
     const { caller, clock } = this.#deps;
     return caller.within({ signal, timeoutMs }, (limits) => runWithin(enter, clock, limits, late), defaultTimeoutMs);
@@ -148,14 +148,14 @@ export class Claims {
       return { key, held: this.#heldBy(claim, lease), lease, release: (limits) => lease.revoke(limits) };
     } finally {
       forget();
-      // Out of the line, so that nobody waits for a claim that nobody wants. What fails here ends with the lease.
+      // Leave the queue, so that an abandoned claim blocks no other client. If this fails, the lease expires.
       if (claim === undefined) void lease.revoke().catch(() => {});
     }
   }
 
   #heldBy({ key, createRevision }: Claim, { lost }: Lease): HeldFields {
     const held = this.#deps.keys.prefix.bind(compare.createRevision(key, '=', createRevision));
-    // The caller may do with its copy what it likes.
+    // A copy, because the caller owns the bytes.
     return { key: copyBytes(key), token: createRevision, held, lost };
   }
 }
@@ -164,7 +164,7 @@ function lockOf({ held, release, lease }: Claimed): Lock {
   return { ...held, unlock: release, [Symbol.asyncDispose]: () => lease[Symbol.asyncDispose]() };
 }
 
-/** Checks a lock's options, and returns the key that `etcd3` would lock, if they ask for it. */
+/** Checks a lock's options. With `etcd3Compatible`, returns the key that `etcd3` would lock. */
 function etcd3KeyOf(name: Bytes, options: LockOptions | undefined): Uint8Array | undefined {
   checkCallOptions(options, ['ttlSeconds', 'etcd3Compatible']);
   const { etcd3Compatible = false } = options ?? {};
@@ -175,7 +175,7 @@ function etcd3KeyOf(name: Bytes, options: LockOptions | undefined): Uint8Array |
 
 function prefixOf(name: Bytes): Uint8Array {
   const bytes = toBytes(name, 'name');
-  // Without a name it would be a line of all keys that begin with a slash.
+  // With an empty name, the queue would consist of all keys that begin with a slash.
   if (bytes.length === 0) throw new InvalidArgumentError('name', 'at least 1 byte long');
   return concatBytes(bytes, Uint8Array.of(0x2f));
 }

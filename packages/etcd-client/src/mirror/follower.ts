@@ -38,7 +38,7 @@ interface Listing {
 const defaultMaxBytes = 64 * 2 ** 20;
 const firstPauseMs = 100;
 const maxOutagePauseMs = 2_000;
-/** A rejection, such as the size limit, lasts until somebody acts, and each retry can read `maxBytes`. */
+/** A rejection, such as the size limit, lasts until an operator intervenes, and each retry can read `maxBytes`. */
 const maxRejectionPauseMs = 30_000;
 const firstLoadAttempts = 3;
 
@@ -74,7 +74,7 @@ export async function openMirror<V>(
   return view;
 }
 
-/** Whether an error means that the cluster rejects the mirror, so that a retry helps only after somebody has acted. */
+/** Whether an error is a rejection of the mirror, so that a retry succeeds only after an operator has intervened. */
 export function isRejection(error: unknown): boolean {
   return error instanceof EtcdError && !isInterruption(error);
 }
@@ -85,8 +85,9 @@ function isInterruption(error: unknown): boolean {
 }
 
 /**
- * Watches a prefix and lists it. After any interruption it lists again instead of resuming the watch: a resumed watch does not
- * say when it has caught up, and cannot detect a restore that kept the cluster ID and has passed its revision.
+ * Watches a prefix and lists it. After any interruption it lists again instead of resuming the watch. A resumed watch
+ * does not report when it has caught up, and cannot detect a restore that kept the cluster ID and has passed its
+ * revision.
  */
 class Follower<V> {
   readonly #deps: MirrorDeps;

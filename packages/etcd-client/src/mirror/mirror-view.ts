@@ -92,7 +92,7 @@ export class MirrorView<V> implements Mirror<V> {
     this.#isCurrent = isCurrent;
     this.#error = error;
     for (const listener of Array.from(this.#statusListeners)) {
-      // A listener that closed the mirror has already told everybody a newer status.
+      // If a listener closed the mirror, all listeners have already received a newer status.
       if (this.#error !== error) return;
       notify(listener, isCurrent, error);
     }

@@ -19,8 +19,8 @@ const manner = { operation: 'watch', repeatable: true };
 const compactionNoticeMs = 1_000;
 
 /**
- * Tells a member that lags from a cluster that was restored from a backup, which gives the same revisions to other changes. All watches
- * that wait share one check, so that resuming many costs few reads.
+ * Distinguishes a lagging member from a cluster that was restored from a backup, which reuses revisions for other
+ * changes. All waiting watches share one check, so that resuming many watches costs few reads.
  */
 export class HistoryCheck {
   readonly #caller: EtcdCaller;
@@ -58,7 +58,10 @@ export class HistoryCheck {
     this.#isRunning = false;
   }
 
-  /** A restore with `--mark-compacted` asks clients to start again by compaction. The member reports that itself, so it takes precedence. */
+  /**
+   * Fails the watches that reached another cluster. A restore with `--mark-compacted` makes clients start again through
+   * a compaction error. The member reports that error itself, and it takes precedence.
+   */
   async #failForeign(key: Uint8Array, suspects: readonly Suspect[]): Promise<void> {
     if (suspects.length === 0) return;
     const revision = suspects.reduce((latest, { next }) => (next > latest ? next : latest), 0n);

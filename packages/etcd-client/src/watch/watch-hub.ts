@@ -20,19 +20,19 @@ export interface WatchHubDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly bufferBytes: number;
-  /** A member that has not begun to watch after so long is left for the next one; twice as long each time. */
+  /** The wait for a member to create a watch before trying the next member. It doubles after each failure. */
   readonly answerMs: number;
 }
 
-/** What is asked of the server, the place in the history aside. */
+/** The parameters of a watch, apart from its start revision. */
 export interface WatchSubject {
   /** The stored keys, which begin with `prefix`. */
   readonly range: WireRange;
   readonly prefix: KeyPrefix;
   readonly prevKv: boolean;
-  /** The reader wants to hear how far the watch is while nothing happens. */
+  /** Whether the consumer wants progress notifications. */
   readonly progress: boolean;
-  /** The cluster that the first revision belongs to; undefined or 0: whichever answers first. */
+  /** The cluster that the start revision belongs to. With `undefined` or 0, it is the first cluster that responds. */
   readonly clusterId: bigint | undefined;
   readonly filters: etcdserverpb.WatchCreateRequest_FilterType[];
   /** Called with the cause when an established watch is interrupted, and without one whenever a member begins to serve it. */
@@ -40,8 +40,12 @@ export interface WatchSubject {
 }
 
 /**
- * `idle`: not asked for on the stream (there is none, or the reader has enough to do). `asked`: waits to hear that it is created.
- * `live`: events come under `id`, and are dropped if they are those of another cluster (`isForeign`).
+ * The state of a watch on the stream.
+ *
+ * - `idle`: not requested, because there is no stream or the consumer's buffer is full.
+ * - `asked`: the create request has been sent and not yet acknowledged.
+ * - `live`: events arrive under `id`. They are dropped if they come from another cluster (`isForeign`).
+ * - `over`: closed or failed.
  */
 type Standing =
   | { readonly kind: 'idle' | 'asked' | 'over' }
@@ -59,30 +63,30 @@ interface OpenStream {
   readonly endpoint: string;
   readonly token: string | undefined;
   readonly call: ClientStream;
-  /** Created watches are answered in the order in which they were asked for. */
+  /** The pending create requests. The server acknowledges them in order. */
   readonly asked: Fifo<Watched>;
   readonly live: Map<bigint, Watched>;
-  /** Until the member is given up; undefined once it watches. */
+  /** The timer that abandons an unresponsive member. It is cancelled when a watch has been created. */
   patience: Timer | undefined;
 }
 
 export interface Opened {
   readonly watch: WatchQueue;
-  /** Ends it with a reason that its reader gets. */
+  /** Fails the watch with an error that its consumer receives. */
   readonly fail: (reason: unknown) => void;
 }
 
-/** What Go puts before the words of an error that it hands on as text. */
+/** The prefix that grpc-go adds when it formats a status as text. */
 const goStatus = /^rpc error: code = \w+ desc = /;
 
 const firstPauseMs = 50;
 const longestPauseMs = 1_000;
-/** Of the patience with a silent member. */
+/** How often the timeouts for an unresponsive member can double. */
 const maxDoublings = 6;
 
 /**
- * All watches of a client on one stream. When it breaks, the next member is asked to go on from where each watch stands; a watch
- * whose reader is slow is cancelled at the server and asked for again later, from the same place.
+ * Multiplexes all watches of a client on one stream. If the stream breaks, each watch resumes from its position on the
+ * next member. A watch with a slow consumer is cancelled on the server, and later recreated from the same position.
  */
 export class WatchHub {
   readonly #deps: WatchHubDeps;
@@ -93,7 +97,7 @@ export class WatchHub {
   /** A token is being fetched for the next stream. */
   #opening = false;
   #pauseMs = 0;
-  /** Streams in a row on which no watch was created. */
+  /** The number of consecutive streams on which no watch was created. */
   #failures = 0;
   #closed = false;
   #trouble: string | undefined;
@@ -103,12 +107,14 @@ export class WatchHub {
     this.#history = new HistoryCheck(deps.caller, deps.clock);
   }
 
-  /** Why the watches are interrupted at the moment; undefined while they are not. */
+  /** Why the watches are currently interrupted, or `undefined` if they are not. */
   get trouble(): string | undefined {
     return this.#trouble;
   }
 
-  /** `onCreated` is called once, when a member watches. `from` 0: from now on. */
+  /**
+   * Opens a watch. `onCreated` is called whenever a member has created it. A `from` of 0 selects only future changes.
+   */
   open(subject: WatchSubject, from: bigint, onCreated: () => void): Opened {
     const queue = new WatchQueue({
       onDrained: () => this.#ask(watched),
@@ -148,13 +154,14 @@ export class WatchHub {
       startRevision: watched.position.next,
       watchId: 0n,
       fragment: true,
-      // Always: a watch of quiet keys would otherwise stand at a revision that is compacted by the time it has to go on elsewhere.
+      // Always set. Otherwise a watch of idle keys would stay at a revision that is compacted by the time it has to
+      // resume.
       progressNotify: true,
     };
     this.#send(stream, { requestUnion: { $case: 'createRequest', createRequest } });
   }
 
-  /** Opens the one stream, unless that is under way. */
+  /** Schedules the opening of the stream, unless it is open or already being opened. */
   #connect(): void {
     if (this.#retry !== undefined || this.#opening || this.#stream !== undefined) return;
     this.#retry = this.#deps.clock.setTimer(this.#pauseMs, () => void this.#open());
@@ -186,7 +193,7 @@ export class WatchHub {
     for (const watched of this.#watched) if (watched.queue.bytes === 0) this.#ask(watched);
   }
 
-  /** The next member is asked when this one takes long to connect, or to answer. */
+  /** Starts the timer that switches to the next member if this one is slow to connect or respond. */
   #beginPatience(stream: OpenStream): void {
     const { clock, endpoints, answerMs } = this.#deps;
     if (endpoints.addresses.length < 2) return;
@@ -234,7 +241,7 @@ export class WatchHub {
     if (watched === undefined) return;
     if (watched.standing.kind === 'over') return this.#cancel(stream, answer.watchId);
     if (answer.canceled) return this.#refused(stream, watched, answer);
-    // Not with any answer: a member that takes no watch would be asked again and again without a pause.
+    // Reset the backoff only on success. Otherwise a member that rejects every watch would be retried in a tight loop.
     this.#pauseMs = 0;
     this.#failures = 0;
     this.#trouble = undefined;
@@ -272,7 +279,7 @@ export class WatchHub {
     this.#history.add({ key: watched.subject.range.key, next: watched.position.next, clusters, fail });
   }
 
-  /** The server has ended this one watch. */
+  /** Handles the server's cancellation of one watch. */
   #refused(stream: OpenStream, watched: Watched, answer: etcdserverpb.WatchResponse): void {
     watched.standing = { kind: 'idle' };
     const { compactRevision } = answer;
@@ -307,12 +314,12 @@ export class WatchHub {
       stream.live.delete(standing.id);
       this.#cancel(stream, standing.id);
     }
-    // The next one should not wait for the same silent member.
+    // The next watch should not wait for the same unresponsive member.
     if (stream !== undefined && standing.kind === 'asked') this.#deps.endpoints.noteUnable(stream.endpoint);
     if (this.#watched.size === 0) this.#rest();
   }
 
-  /** A stream without watches would keep the process and the member busy for nothing. */
+  /** Closes the stream. Without watches it would needlessly keep the process alive and occupy the member. */
   #rest(): void {
     this.#retry?.cancel();
     this.#retry = undefined;
@@ -349,13 +356,16 @@ export class WatchHub {
     );
   }
 
-  /** Who is refused a token is refused the next time too, so the readers get to know. What else went wrong may pass. */
+  /**
+   * Handles a failed token fetch. A rejection by etcd is permanent, so it fails the watches. Other errors may be
+   * transient.
+   */
   #withoutToken(error: unknown): void {
     if (error instanceof EtcdError) for (const watched of this.#watched) this.#fail(watched, error);
     this.#reopen(error instanceof Error ? error.message : String(error));
   }
 
-  /** Leaves a stream; every watch on it goes on elsewhere. */
+  /** Closes a stream, and resumes its watches on a new one. */
   #abandon(stream: OpenStream, why: string): void {
     if (stream !== this.#stream) return;
     this.#leave(stream);

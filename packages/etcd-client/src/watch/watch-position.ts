@@ -22,11 +22,11 @@ export interface WatchBatch {
 }
 
 /**
- * Where a watch stands in the history of its keys. Whatever stream of whichever member the answers come from, each revision is
- * handed on once, whole and in order.
+ * A watch's position in the history of its keys. It delivers each revision once, complete and in order, regardless of
+ * which stream or member the responses come from.
  */
 export class WatchPosition {
-  /** First revision that has not been handed on; 0 before a member has said where "now" is. */
+  /** The first undelivered revision, or 0 until a member has reported the current revision. */
   #next: bigint;
   #fragments: mvccpb.Event[] = [];
 
@@ -38,23 +38,23 @@ export class WatchPosition {
     return this.#next;
   }
 
-  /** A new stream begins at `next`; what the last one left half said is said again. */
+  /** Discards an incomplete revision, because a new stream starts at `next` and sends it again. */
   restart(): void {
     this.#fragments = [];
   }
 
-  /** The member watches now. `revision` is its newest at that moment. */
+  /** Records that a member has created the watch. `revision` is the member's current revision. */
   created(revision: bigint): void {
     if (this.#next === 0n) this.#next = revision + 1n;
   }
 
-  /** Undefined when there is nothing new in it, or nothing whole. */
+  /** Returns the new, complete revisions of a response, or `undefined` if there are none. */
   take(answer: etcdserverpb.WatchResponse): WatchBatch | undefined {
     if (answer.events.length === 0 && this.#fragments.length === 0) {
       return answer.fragment ? undefined : this.#advance(answer.header?.revision ?? 0n, []);
     }
     const events = [...this.#fragments, ...answer.events];
-    // A revision that reaches into the next fragment waits for it, and nothing before it does.
+    // Hold back only the last revision, which may continue in the next fragment.
     const whole = answer.fragment
       ? events.findIndex((event) => revisionOf(event) === revisionOf(events.at(-1)))
       : events.length;
@@ -64,7 +64,7 @@ export class WatchPosition {
   }
 
   #advance(revision: bigint, events: readonly mvccpb.Event[]): WatchBatch | undefined {
-    // A member that lags behind the last one may know less than has been told.
+    // A member that lags behind the previous one may report a revision that has already been delivered.
     if (revision < this.#next) return undefined;
     this.#next = revision + 1n;
     return jsonReady({ revision, events: events.map(eventOf) });

@@ -35,13 +35,13 @@ type Waiter = {
 };
 
 export interface WatchQueueEvents {
-  /** The reader has taken what was waiting. */
+  /** Called when the consumer has emptied the buffer. */
   onDrained(): void;
-  /** The reader wants no more. */
+  /** Called when the consumer closes the watch. */
   onClosed(): void;
 }
 
-/** What waits between a stream and the reader of one watch. */
+/** The buffer between the stream and the consumer of one watch. */
 export class WatchQueue implements Watch {
   #batches = new Fifo<WatchBatch>();
   readonly #waiters: Waiter[] = [];
@@ -52,7 +52,7 @@ export class WatchQueue implements Watch {
   #clusterId = 0n;
   #connected = false;
   #over: { readonly failure?: { readonly reason: unknown } } | undefined;
-  /** Called once, however it ends. */
+  /** Called once, when the watch is closed or fails. */
   onOver: (reason: unknown) => void = () => {};
 
   constructor(events: WatchQueueEvents) {
@@ -79,7 +79,7 @@ export class WatchQueue implements Watch {
     this.#connected = connected;
   }
 
-  /** A member watches from here on; only the first time counts. */
+  /** Sets the start position. Only the first call has an effect. */
   begin(position: bigint): void {
     if (this.#position !== 0n) return;
     this.#position = position;
@@ -91,7 +91,7 @@ export class WatchQueue implements Watch {
     if (this.#clusterId === 0n) this.#clusterId = clusterId;
   }
 
-  /** Memory of the batches that wait. */
+  /** The memory of the buffered batches. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -108,7 +108,7 @@ export class WatchQueue implements Watch {
     }
   }
 
-  /** What has arrived is still handed over, then the reader gets the reason. */
+  /** Fails the watch. The consumer receives the buffered batches first, and then the error. */
   fail(reason: unknown): void {
     if (this.#over !== undefined) return;
     this.#over = { failure: { reason } };

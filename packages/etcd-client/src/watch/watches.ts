@@ -52,8 +52,8 @@ export class Watches {
   }
 
   /**
-   * Resolves once a member watches. `timeoutMs` bounds that; `signal` ends the watch at any time. Unless the watch `resumes`, an outage
-   * fails it.
+   * Resolves once a member has created the watch. `timeoutMs` limits only that wait, and `signal` ends the watch at any
+   * time. If `resumes` is false, an outage fails the watch.
    */
   async open(range: KeyOrRange, options: WatchOptions = {}, { resumes = true } = {}): Promise<Watch> {
     checkCallOptions(options, ['from', 'clusterId', 'previous', 'only', 'progress', 'onConnectionChange']);
@@ -96,12 +96,12 @@ export class Watches {
       const ready = new Promise<void>((resolve, reject) => {
         onCreated = resolve;
         watch.onOver = (reason) => {
-          // Nothing stays behind on a signal that lives longer than the watch.
+          // Do not leak the listener on a signal that outlives the watch.
           signal?.removeEventListener('abort', onAbort);
           reject(reason);
         };
       });
-      // From the start: between the last step of the wait and its end nobody else listens.
+      // Listen from the start, so that an abort between the watch's creation and the end of the wait is not missed.
       if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });
       const late = (): Error => {
         const why = this.#hub.trouble;
