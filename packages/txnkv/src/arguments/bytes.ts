@@ -7,15 +7,15 @@ const latin1Slice = Buffer.prototype.latin1Slice;
 /** A key or value: bytes, or a string that is encoded as UTF-8. A string with a lone surrogate is rejected. */
 export type Bytes = Uint8Array | string;
 
-/** A copy of the bytes of an argument, which the caller may change as soon as the call has begun; `field` names it in the error. */
+/** Copies an argument's bytes, so that the caller may change them once the call has begun. Errors name `field`. */
 export function toBytes(value: unknown, field: string): Uint8Array {
-  // Out of Node's pool: several times cheaper than an array of its own.
+  // Allocated from Node's pool, which is several times cheaper than a separate array.
   if (types.isUint8Array(value)) return Buffer.from(value);
   if (typeof value === 'string') {
     if (!isWellFormed(value)) throw new InvalidArgumentError(field, 'well-formed Unicode', 'a lone surrogate');
     return Buffer.from(value, 'utf8');
   }
-  // Of what is no object only the type: it may be a secret.
+  // For a primitive, report only the type: the value may be a secret.
   if (typeof value === 'object') throw InvalidArgumentError.of(field, 'a Uint8Array or a string', value);
   throw new InvalidArgumentError(field, 'a Uint8Array or a string', typeof value);
 }
@@ -32,24 +32,24 @@ function isKey(value: unknown, maxBytes: number): value is Uint8Array {
   return types.isUint8Array(value) && value.length > 0 && value.length <= maxBytes;
 }
 
-/** As `toKey`, in memory of its own, and no part of Node's pool: for keys that errors and locks show. */
+/** Like `toKey`, but copies outside Node's buffer pool. Use it for keys that errors and locks expose. */
 export function toOwnKey(value: unknown, field: string, maxBytes: number): Uint8Array {
   return copyOf(isKey(value, maxBytes) ? value : toKey(value, field, maxBytes));
 }
 
-/** A list of keys. */
+/** Validates and copies a list of keys. */
 export function toKeys(keys: unknown, field: string, maxBytes: number): Uint8Array[] {
   if (!Array.isArray(keys)) throw new InvalidArgumentError(field, 'an array', typeof keys);
   const list: Uint8Array[] = [];
   let length = 0;
   for (let i = 0; i < keys.length; i += 1) {
     const key: unknown = keys[i];
-    // A name is made only for the error that it stands in.
+    // Build the field name only when it may be needed for an error.
     const bytes = isKey(key, maxBytes) ? key : toKey(key, `${field}[${i}]`, maxBytes);
     list.push(bytes);
     length += bytes.length;
   }
-  // Copies in one array cost half of what a copy for each does.
+  // One shared array costs half as much as a separate copy of each key.
   const copies = new Uint8Array(length);
   let end = 0;
   for (let i = 0; i < list.length; i += 1) {
@@ -60,12 +60,12 @@ export function toKeys(keys: unknown, field: string, maxBytes: number): Uint8Arr
   return list;
 }
 
-/** A copy in memory of its own, for the caller to keep, change or transfer: answers are views into frames that others read too. */
+/** Copies bytes for the caller to keep, change or transfer. Responses are views into frames that other calls share. */
 export function copyOf(bytes: Uint8Array): Uint8Array {
   return copyBytes(bytes);
 }
 
-/** Bytes as text with a char for each: for keys of maps, and for what is kept. */
+/** Converts bytes to a Latin-1 string, for map keys and cached data. */
 export function textOf(bytes: Uint8Array, start = 0, end = bytes.length): string {
   return latin1Slice.call(bytes, start, end);
 }

@@ -3,7 +3,7 @@ import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 export const callOptionNames: ReadonlySet<string> = new Set(['signal', 'timeoutMs']);
 export const scanOptionNames: ReadonlySet<string> = new Set([...callOptionNames, 'keyOnly', 'limit']);
 
-/** Refuses options where a call takes none: a time to live would be passed over without a word. */
+/** Rejects options on a call that takes none. Otherwise a TTL, for example, would be silently ignored. */
 export function rejectOptions(given: unknown): void {
   if (!isRecord(given)) return;
   for (const name of Object.keys(given)) {
@@ -11,7 +11,7 @@ export function rejectOptions(given: unknown): void {
   }
 }
 
-/** Refuses what is no options object, and names that the method does not know. */
+/** Rejects options that are not an object, and unknown option names. */
 export function checkOptions(options: unknown, names: ReadonlySet<string>): void {
   if (options === undefined) return;
   if (!isRecord(options)) throw InvalidArgumentError.of('options', `an object with ${[...names].join(', ')}`, options);

@@ -7,28 +7,28 @@ export interface KeyBounds {
   readonly end: Uint8Array;
 }
 
-/** Whether a range holds no key at all. */
+/** Whether a range contains no keys. */
 export function isEmptyBounds({ start, end }: KeyBounds): boolean {
   return end.length > 0 && compareBytes(start, end) >= 0;
 }
 
-/** The nearer of two ends; empty means no end. */
+/** The lower of two end keys. An empty one is unbounded. */
 export function earlierEnd(a: Uint8Array, b: Uint8Array): Uint8Array {
   return compareEndKeys(a, b) <= 0 ? a : b;
 }
 
-/** The later of two starts. */
+/** The higher of two start keys. */
 export function laterStart(a: Uint8Array, b: Uint8Array): Uint8Array {
   return compareBytes(a, b) >= 0 ? a : b;
 }
 
-/** Where a walk goes on after a region; undefined when the range ends with it. */
+/** The key at which a scan continues after a region, or `undefined` if the range ends in that region. */
 export function afterRegion(end: Uint8Array, region: { readonly endKey: Uint8Array }): Uint8Array | undefined {
   if (region.endKey.length === 0) return undefined;
   return compareEndKeys(region.endKey, end) >= 0 ? undefined : region.endKey;
 }
 
-/** Where a descending walk goes on below a region: its start is the next upper bound. */
+/** The upper bound at which a reverse scan continues after a region, or `undefined` if the range starts in it. */
 export function belowRegion(start: Uint8Array, region: { readonly startKey: Uint8Array }): Uint8Array | undefined {
   if (region.startKey.length === 0) return undefined;
   return compareBytes(region.startKey, start) <= 0 ? undefined : region.startKey;

@@ -1,10 +1,10 @@
 import type { CallOptions, Clock, Logger, Timer } from '@tikv-client/runtime';
 import type { TransactionCore } from '../state/transaction-core.js';
 
-/** Transactions that live longer are watched by the garbage collector, ms. */
+/** Transactions that stay open this long are registered for leak detection. */
 const youngMs = 1000;
 
-/** What can roll a transaction back that nobody holds any more. */
+/** Rolls back a transaction that has become unreachable. */
 interface Owner {
   abandon(): void;
 }
@@ -19,25 +19,26 @@ interface Watched {
   readonly owner: Owner;
 }
 
-/** A transaction that has begun a moment ago. */
+/** A transaction that began recently, and is still strongly referenced. */
 interface Young {
   readonly transaction: Held;
   readonly owner: Owner;
 }
 
 /**
- * The transactions that have begun and not ended. One that is garbage-collected before its end is rolled back, with a warning.
+ * Tracks open transactions. One that is garbage-collected while open is rolled back, with a warning.
  *
- * What a `FinalizationRegistry` watches is dear for V8: it survives until the next full collection, ended or not, with all that
- * belongs to it. Most transactions end within milliseconds, so they are held here at first, and registered only when they live on.
+ * A `FinalizationRegistry` is expensive in V8: a registered object, and all that it references, survives until the next
+ * full collection even after the transaction has finished. Most transactions finish within milliseconds, so they are
+ * strongly referenced at first, and registered only if they stay open.
  */
 export class OpenTransactions {
   readonly #clock: Clock;
   readonly #logger: Logger;
-  /** Undefined: nobody wants them to be watched. */
+  /** `undefined` if leak detection is off. */
   readonly #registry: FinalizationRegistry<Watched> | undefined;
   readonly #young = new Map<TransactionCore, Young>();
-  /** Those that live on, while somebody holds them. */
+  /** Weak references to the registered transactions. */
   readonly #old = new Map<TransactionCore, WeakRef<Held>>();
   #growingUp: Timer | undefined;
   #count = 0;
@@ -68,7 +69,10 @@ export class OpenTransactions {
     this.#registry?.unregister(core);
   }
 
-  /** Rolls back, by `start`, all that are open: nobody is to wait for their locks, and their next call hears why. */
+  /**
+   * Rolls back all open transactions through `start`, so that their locks block no other transaction. Their next call
+   * throws `ClosedError`.
+   */
   close(start: (rollback: (signal: AbortSignal) => Promise<void>) => void): void {
     this.growUp();
     for (const [core, held] of this.#old) {
@@ -79,7 +83,7 @@ export class OpenTransactions {
     }
   }
 
-  /** Holds none any more: from now on all are watched. */
+  /** Registers all recent transactions for leak detection, and drops the strong references to them. */
   growUp(): void {
     this.#growingUp?.cancel();
     this.#growingUp = undefined;

@@ -110,7 +110,7 @@ export interface ResolvedTxnClientOptions extends TxnSettings {
 
 const defaults: ResolvedTxnClientOptions = Object.freeze({
   ...defaultTxnSettings,
-  // 909 whole groups of eight bytes become 8,190 encoded; four are kept for a keyspace.
+  // 909 groups of eight bytes take 8,190 bytes when encoded. Four bytes are reserved for a keyspace prefix.
   maxKeyBytes: 7275,
   maxEntryBytes: 6 * 1024 * 1024,
   maxBackgroundTasks: 10_000,

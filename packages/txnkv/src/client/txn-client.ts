@@ -110,9 +110,9 @@ export interface TxnClientDeps {
   readonly feeds?: FeedSource | undefined;
 }
 
-/** What goes from region to region takes minutes in a large cluster. */
+/** Default timeout of calls that visit every region, which takes minutes in a large cluster. */
 const everyRegionMs = 3_600_000;
-/** How long the heartbeat of a pipelined transaction goes on at least, ms. */
+/** A pipelined transaction keeps sending heartbeats for at least this long. */
 const longestPipelinedMs = 24 * 3_600_000;
 
 /** The transactional API, available as `client.txn`. It begins transactions, opens snapshots and inspects locks. */
@@ -167,7 +167,7 @@ export class TxnClient {
       checkOptions(options, beginOptionNames);
       const settings = resolveTransactionOptions(options);
       const startTs = options?.startTs === undefined ? undefined : checkTimestamp('startTs', options.startTs);
-      // Snapshots read the newest values at it; nothing could be committed after it.
+      // For snapshots, this value means "the latest version". No commit timestamp could exceed it.
       if (startTs === maxTs) throw new InvalidArgumentError('startTs', 'a timestamp', String(startTs));
       return this.#begin(settings, startTs, this.#limits(options));
     } catch (error) {
@@ -218,7 +218,7 @@ export class TxnClient {
     const { priority, resourceGroup, resourceGroupTag, interceptors, context } = options ?? {};
     const requests = { priority, resourceGroup, resourceGroupTag, interceptors, context };
     const own = withRequestSettings(this.#components, requests);
-    // It may take hours (client-go: a day).
+    // A pipelined transaction may take hours (client-go allows a day).
     const maxTxnAgeMs = Math.max(own.settings.maxTxnAgeMs, longestPipelinedMs);
     const retryCause = new RetryCause(own.clock);
     const components = { ...own, settings: { ...own.settings, maxTxnAgeMs }, broadcast: this.#broadcast, retryCause };
@@ -257,8 +257,10 @@ export class TxnClient {
    * range**: it would crash the store.
    *
    * @example
+   * ```ts
    * const feed = await client.txn.watch({ prefix: 'jobs/' }, { after: snapshot.timestamp });
    * for await (const { changes, timestamp } of feed) await apply(changes, timestamp);
+   * ```
    */
   async watch(range: TxnRange, options?: WatchOptions): Promise<ChangeFeed> {
     this.#assertOpen();
@@ -273,7 +275,9 @@ export class TxnClient {
    * `InvalidArgumentError` for the position of another cluster, keyspace or range.
    *
    * @example
+   * ```ts
    * await client.txn.follow({ prefix: 'jobs/', codec: json<Job>() }, { after: await load(), clear, apply, save });
+   * ```
    */
   follow<V, K extends string | TupleKey = string>(
     range: FollowedPrefix<V, K>,
@@ -443,7 +447,7 @@ export class TxnClient {
     if (wantsFairLocks && (await this.#stores.allowsFairLocks?.(limits)) === false) {
       components = { ...components, settings: { ...components.settings, fairLocking: false } };
     }
-    // Whoever closes the client rolls back those that have begun.
+    // `close` rolls back only the transactions that have already begun.
     this.#assertOpen();
     const buffer = new MemBuffer(components.settings);
     const policy = {
@@ -465,7 +469,7 @@ export class TxnClient {
     return transaction;
   }
 
-  /** The components of the client, for a transaction whose obstacles somebody wants to hear of. */
+  /** The client's components, set up to record each retry's cause in `retryCause` if there is one. */
   #noting(retryCause: RetryCause | undefined): CommitComponents {
     const shared = this.#components;
     if (retryCause === undefined) return shared;

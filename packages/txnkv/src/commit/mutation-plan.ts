@@ -38,7 +38,7 @@ export function opOf(entry: Pick<MemEntry, 'value' | 'flags'>, pessimistic: bool
   const absent = has(keyFlags.presumeNotExists);
   if (value !== tombstone) return absent ? Op.Insert : Op.Put;
   if (absent && !pessimistic) return Op.CheckNotExists;
-  // What was inserted and deleted again leaves nothing to delete.
+  // A key that was inserted and deleted again needs no delete.
   if (absent || has(keyFlags.newlyInserted)) return ofLock;
   return Op.Del;
 }

@@ -9,7 +9,7 @@ import { resolveLocks } from './resolve-locks.js';
 export interface GcCallOptions {
   /** Absolute, on the clock's monotonic scale, in milliseconds. */
   readonly deadline?: number | undefined;
-  /** Ends the call with its reason. */
+  /** Cancels the call, which rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -54,15 +54,16 @@ export interface CollectedGarbage extends ResolvedLocks {
 }
 
 const nothing = new Uint8Array(0);
-/** The regions of a large cluster take minutes; a placement driver that is silent is told of sooner. */
+/** Timeout of each PD call. The whole collection may take minutes, but an unresponsive PD should be reported sooner. */
 const askMs = 30_000;
 
 /**
- * Makes versions older than `target` collectable: nobody may read below it any more, the locks below it are resolved, and then
- * the stores are told. The safe point that comes out is lower than `target` when somebody still reads there. In a keyspace all
- * of that is the keyspace's own; one that shares the cluster's safe point is refused with `ConfigError`: transactions of other
- * keyspaces, whose locks nobody would have resolved, would lose their data. A keyspace's safe point frees no space by itself: see
- * `CollectedGarbage.clusterSafePoint`.
+ * Makes versions older than `target` collectable. It forbids reads below `target`, resolves the locks below it, and
+ * then advances the GC safe point. The resulting safe point is lower than `target` if a reader still holds it back.
+ *
+ * In a keyspace, all steps apply to that keyspace only. A keyspace that shares the cluster's safe point is rejected
+ * with `ConfigError`, because the locks of other keyspaces would stay unresolved and their transactions would lose
+ * data. A keyspace's safe point frees no space by itself: see `CollectedGarbage.clusterSafePoint`.
  */
 export async function collectGarbage(
   components: ReadComponents,
@@ -75,12 +76,12 @@ export async function collectGarbage(
     const deadline = Math.min(limits.deadline, deadlineAfter(components.clock, askMs));
     return { deadline, signal: limits.signal };
   };
-  // The placement driver takes any time, and no safe point ever goes back: nothing could be read until then.
+  // PD accepts any timestamp, and a safe point never decreases. A future one would block all reads until then.
   const now = await components.timestamps.notAhead(target, asking());
   if (now < target) throw new FutureTimestampError(target, now);
   if (keyspace !== undefined) await demandOwnGc(control, keyspace, asking());
   const { newTxnSafePoint } = await control.advanceTxnSafePoint(target, keyspace?.id, asking());
-  // A transaction may begin at the safe point itself, and read there: only those from before it are over.
+  // A transaction may still begin and read at the safe point itself. Only earlier ones are finished.
   const lastEnded = newTxnSafePoint > 0n ? newTxnSafePoint - 1n : 0n;
   const resolved = await resolveLocks(components, { start: nothing, end: nothing }, lastEnded, limits);
   if (keyspace === undefined) {
@@ -103,7 +104,7 @@ async function hasOwnGc(control: GcControl, keyspaceId: number, limits: CallLimi
   try {
     return (await control.getGcState(keyspaceId, limits))?.isKeyspaceLevelGc === true;
   } catch (error) {
-    // A placement driver from before GC states knows the cluster's safe point only.
+    // A PD that predates GC states has only the cluster's safe point.
     if (error instanceof PdError && error.kind === 'unimplemented') return false;
     throw error;
   }

@@ -8,13 +8,13 @@ import type { ReadComponents } from '../snapshot/components.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
 import { afterRegion, earlierEnd, isEmptyBounds } from '../arguments/key-bounds.js';
 
-/** A store may take long over a region. */
+/** Deleting a region's data can be slow. */
 const attemptTimeoutMs = 30_000;
 
 /**
- * Deletes all versions of all keys of the range at once, without regard to transactions and snapshots: for data that nobody
- * reads any more. Region by region in ascending order; resolves to the number of regions. `notifyOnly` lets stores prepare for
- * it and deletes nothing.
+ * Deletes all versions of all keys in the range, bypassing transactions and snapshots. Use it only for data that is no
+ * longer read. It visits the regions in ascending order and resolves to their number. With `notifyOnly`, stores prepare
+ * for the deletion but delete nothing.
  */
 export async function deleteRange(
   components: ReadComponents,

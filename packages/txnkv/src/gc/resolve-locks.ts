@@ -12,7 +12,7 @@ import { scanRegionLocks, scanTimeoutMs } from './scan-locks.js';
 import type { KeyBounds } from '../arguments/key-bounds.js';
 import { afterRegion, isEmptyBounds } from '../arguments/key-bounds.js';
 
-/** Locks of one request (client-go: GCScanLockLimit). */
+/** Locks per scan request (client-go: GCScanLockLimit). */
 const scanLimit = 1024;
 
 /** Counts of the regions scanned and the locks resolved. */
@@ -54,12 +54,12 @@ export async function resolveLocks(
           if (response.error !== undefined) throw keyErrorOf(response.error, settings.redactKeys);
         },
       );
-      // The region is another one by now: what it holds is looked at again.
+      // The region has changed, so scan it again.
       if (outcome === regroup) continue;
     }
     locks += found.locks.length;
     const last = found.locks.length >= scanLimit ? found.locks.at(-1) : undefined;
-    // Of those who share the last key some may be left.
+    // If the last key has a shared lock, the page may have omitted some of its holders.
     if (last !== undefined) cursor = found.isLastShared ? last.key : nextKey(last.key);
     else {
       regions += 1;

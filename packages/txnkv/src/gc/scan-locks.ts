@@ -19,28 +19,31 @@ import { scanLockRequest } from '../request/scan-lock.js';
 import { singleLocks } from '../request/single-locks.js';
 import type { TxnRequester } from '../request/txn-requester.js';
 
-/** Passing over a region may take long. */
+/** Timeout of one attempt. Scanning a whole region can be slow. */
 export const scanTimeoutMs = 30_000;
 
 type Region = NonNullable<ReturnType<TxnRequester['cache']['tryLocate']>>;
 
-/** What one request has found. */
+/** The result of one lock scan request. */
 export interface FoundLocks {
-  /** Each as a single transaction holds it, in the order of keys. */
+  /** The locks in key order, with one entry for each holder of a shared lock. */
   readonly locks: readonly kvrpcpb.LockInfo[];
-  /** Others may hold the last key too. */
+  /** Whether the last key has a shared lock, which may have more holders. */
   readonly isLastShared: boolean;
   readonly region: Region;
 }
 
 export interface WantedLocks {
-  /** Of transactions that began at it or before. It must have come: a store commits nothing below a time that it was asked about. */
+  /**
+   * Selects transactions that began at or before it. PD must have issued it, because the scan raises the store's
+   * `max_ts`.
+   */
   readonly maxTs: bigint;
-  /** Stores count each transaction that shares a key, and leave out those beyond. */
+  /** Maximum number of locks. Each holder of a shared lock counts as one. */
   readonly limit: number;
 }
 
-/** Locks from a key on to the end of its region or of the range. */
+/** Scans the locks from `start` to the end of its region or of the range. */
 export async function scanRegionLocks(
   { requester, settings }: Pick<RequestComponents, 'requester' | 'settings'>,
   { start, end }: KeyBounds,
@@ -60,7 +63,7 @@ export async function scanRegionLocks(
     );
     if (!(found instanceof Error)) return found;
     if (!(found instanceof KeyLockedError)) throw found;
-    // A commit that is being written hides the rest: its locks are there, or gone, in a moment.
+    // An in-memory lock of a write in progress blocks the scan. It will be stored or gone in a moment.
     await context.backoffer().backoff(backoffKinds.txnLockFast, found);
   }
 }

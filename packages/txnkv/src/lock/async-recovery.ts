@@ -3,9 +3,9 @@ import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { FinalStatus } from './txn-status.js';
 
 /**
- * What the secondaries of an async-commit transaction say about it, gathered from the answers of several regions. With all locks
- * there it is committed, at the largest timestamp that any of them demands; a missing lock means that its fate is sealed
- * already, and the store tells which.
+ * Determines the outcome of an async-commit transaction from its secondary locks, which may span several regions. If
+ * all locks exist, it is committed at their highest `min_commit_ts`. If one is missing, the outcome is already decided,
+ * and the store reports it.
  */
 export class AsyncRecovery {
   readonly #startTs: bigint;
@@ -20,18 +20,18 @@ export class AsyncRecovery {
     this.#commitTs = primaryMinCommitTs;
   }
 
-  /** A lock among them is no async-commit lock: the transaction went back to two phases, and the primary decides. */
+  /** Whether a lock is not an async-commit lock. The transaction then fell back to 2PC, and its primary key decides. */
   get fellBack(): boolean {
     return this.#fellBack;
   }
 
-  /** Takes in the answer for `asked` keys. Throws `ServerError` when answers contradict each other. */
+  /** Adds the response to a request for `requested` keys. Throws `ServerError` if responses contradict each other. */
   add(answer: Pick<kvrpcpb.CheckSecondaryLocksResponse, 'locks' | 'commitTs'>, asked: number): void {
     if (answer.locks.length < asked) this.#addMissing(answer.commitTs);
     else for (const lock of answer.locks) this.#addLock(lock);
   }
 
-  /** Call it once all answers are in and none fell back. */
+  /** The outcome. It is valid once all responses are added, unless `fellBack` is set. */
   get status(): FinalStatus {
     return this.#commitTs > 0n ? { kind: 'committed', commitTs: this.#commitTs } : { kind: 'rolledBack' };
   }

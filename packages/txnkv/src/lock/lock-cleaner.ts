@@ -14,14 +14,16 @@ import { maxTs } from './status-query.js';
 
 type Region = BatchContext['region'];
 
-/** Keys of one request, so that one command of a store stays short. */
+/** Limits per request, which keep each store command short. */
 const resolveKeys = 256;
 const resolveBytes = 64 * 1024;
 
 /** Regions that were cleaned up for a transaction during one call. */
 export type CleanRegions = Map<bigint, Set<Region>>;
 
-/** Removes locks of transactions whose fate is known. Clean-up of one thing is done once, however many ask for it. */
+/**
+ * Removes the locks of transactions whose outcome is known. Concurrent calls for the same clean-up share one request.
+ */
 export class LockCleaner {
   readonly #components: LockComponents;
   readonly #underWay = new Map<string, Promise<Region>>();
@@ -61,7 +63,7 @@ export class LockCleaner {
     });
   }
 
-  /** Commits or rolls back whatever a transaction locked in the region of `key`. */
+  /** Commits or rolls back all locks of a transaction in the region of `key`. */
   async resolveRegion(
     startTs: bigint,
     status: FinalStatus,
@@ -103,7 +105,7 @@ export class LockCleaner {
   async #sendPessimisticRollback(lock: kvrpcpb.LockInfo, keys: Uint8Array[], context: ResolveContext): Promise<Region> {
     return this.#components.requester.send(
       commands.KVPessimisticRollback,
-      // A newer lock is none that was asked about.
+      // Keep any lock that the transaction took after the one that was checked.
       () =>
         pessimisticRollbackRequest(lock.lockVersion, lock.lockForUpdateTs === 0n ? maxTs : lock.lockForUpdateTs, keys),
       { ...context, key: lock.key, operation: 'rollback of a pessimistic lock' },
@@ -131,7 +133,10 @@ export class LockCleaner {
     regions.add(await (name === undefined ? work() : this.#once(name, context, work)));
   }
 
-  /** Whoever comes second waits for the first, within its own time; when that fails (its time may have been short) the next one does the work. */
+  /**
+   * Runs `work` unless another call is already doing so. In that case it waits, within its own deadline, and takes over
+   * if that call fails, for example because its deadline was shorter.
+   */
   async #once(name: string, context: ResolveContext, work: () => Promise<Region>): Promise<Region> {
     const { clock, retryCause } = this.#components;
     const late = (): Error => new DeadlineExceededError({ what: 'lock clean-up', attempts: retryCause?.attempts });

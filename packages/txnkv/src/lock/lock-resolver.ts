@@ -25,9 +25,9 @@ import { StatusQuery, maxTs } from './status-query.js';
 import type { FinalStatus, TxnStatus } from './txn-status.js';
 import { isFinal } from './txn-status.js';
 
-/** Clean-up in the background takes at most this long. */
+/** Timeout of a background clean-up. */
 const backgroundMs = 40_000;
-/** Keys of one question about secondaries. */
+/** Limits per `KvCheckSecondaryLocks` request. */
 const secondariesKeys = 256;
 const secondariesBytes = 64 * 1024;
 
@@ -45,7 +45,7 @@ interface LiteKeys {
   readonly keys: Uint8Array[];
 }
 
-/** What one call has found out and has to do. */
+/** The state of one call: the statuses found so far, and the pending clean-up. */
 interface Resolution {
   readonly caller: Caller;
   readonly context: ResolveContext;
@@ -97,7 +97,7 @@ export class LockResolver {
     options: ResolveForWriteOptions,
   ): Promise<WriteResolution> {
     const pessimisticRegion = options.pessimisticRegionResolve === true;
-    // The caller's own request may name a region: the primaries of these locks are elsewhere.
+    // Drop the region that the caller's options may name: the primary keys of these locks can be in other regions.
     const { deadline, signal, backoffer } = options;
     const context = { deadline, signal, backoffer };
     const { ttlMs } = await this.#resolve(locks, this.#caller(callerStartTs, { pessimisticRegion }), context);
@@ -134,7 +134,7 @@ export class LockResolver {
     const fates = new Map<bigint, FinalStatus>();
     for (const lock of locks.flatMap(singleLocks)) {
       const { lockVersion: startTs, primaryLock: primary } = lock;
-      // The primary of a pessimistic lock may not be the transaction's own, so it says nothing about the other locks.
+      // A pessimistic lock may name an outdated primary key, so that key's status does not apply to the other locks.
       if (isPessimistic(lock.lockType)) await this.#cleaner.rollbackPessimistic(lock, context);
       else if (!fates.has(startTs)) {
         const known = this.#cache.get(startTs);
@@ -209,7 +209,7 @@ export class LockResolver {
     if (status.kind === 'asyncCommit') {
       const recovery = await this.#recover(lock.lockVersion, status.primaryLock, context);
       if (recovery === undefined) {
-        // It went back to two phases, so the primary decides.
+        // The transaction fell back to 2PC, so its primary key decides.
         ({ status, cached } = await this.#query.ofLock(lock, caller.startTs, true, context));
       } else {
         status = recovery.status;
@@ -263,7 +263,7 @@ export class LockResolver {
         await this.#cleaner.rollbackPessimisticRegion(lock, run.clean, run.context);
         return;
       case 'resolveKey': {
-        // Asking for the status of an expired primary has rolled it back; a committed one is no lock any more.
+        // The status check has already rolled back an expired primary lock, and a committed primary has no lock left.
         if (!isFinal(status) || (primary && !cached)) return;
         const keys = run.lite.get(lock.lockVersion);
         if (keys === undefined) run.lite.set(lock.lockVersion, { status, keys: [lock.key] });
@@ -278,7 +278,9 @@ export class LockResolver {
     }
   }
 
-  /** Reads do not wait for clean-up, unless there is too much of it; then its failures are not theirs. */
+  /**
+   * Runs a clean-up. For reads it runs in the background, or inline at the task limit, and a failure is only logged.
+   */
   async #cleanUp(run: Resolution, work: (context: ResolveContext) => Promise<void>): Promise<void> {
     if (!run.caller.read) {
       await work(run.context);
@@ -300,7 +302,7 @@ export class LockResolver {
     return { deadline, signal, backoffer: () => (backoffer ??= new Backoffer(backoffBudgets.asyncResolve, deps)) };
   }
 
-  /** Asks until the transaction's fate, or its life, is certain. */
+  /** Checks a transaction's status, recovering an expired async commit from its secondary locks. */
   async #decide(
     about: {
       readonly primary: Uint8Array;
@@ -324,7 +326,10 @@ export class LockResolver {
     return status === 'notFound' ? { kind: 'undecided' } : status;
   }
 
-  /** Decides an async-commit transaction by its secondaries; undefined when it went back to two phases. */
+  /**
+   * Determines an async-commit transaction's outcome from its secondary locks. Returns `undefined` if it fell back to
+   * 2PC.
+   */
   async #recover(
     startTs: bigint,
     primaryLock: kvrpcpb.LockInfo,
@@ -362,7 +367,7 @@ export class LockResolver {
   }
 }
 
-/** Without what else a caller's object may hold, above all the region that its own request goes to. */
+/** Drops all other fields of the caller's options, in particular the region of its own request. */
 function contextOf({ deadline, signal, backoffer }: ResolveContext): ResolveContext {
   return { deadline, signal, backoffer };
 }

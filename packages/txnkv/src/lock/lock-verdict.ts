@@ -1,12 +1,12 @@
 import { kvrpcpb } from '@tikv-client/kvproto';
 import type { TxnStatus } from './txn-status.js';
 
-/** What the verdict wants to know about a lock. */
+/** The properties of a lock that the verdict depends on. */
 export interface LockFacts {
   readonly pessimistic: boolean;
   /** The lock is its transaction's primary. */
   readonly primary: boolean;
-  /** Keys of the transaction in the region, as its prewrite told. */
+  /** Number of the transaction's keys in the region, as declared by its prewrite. */
   readonly txnSize: bigint;
 }
 
@@ -14,18 +14,21 @@ export interface Caller {
   /** Timestamp of the read; 0n for pessimistic locking. */
   readonly startTs: bigint;
   readonly read: boolean;
-  /** Clean up only the keys met. */
+  /** Cleans up only the keys encountered. */
   readonly lite: boolean;
   /** Transactions below this size are cleaned up key by key. */
   readonly liteThreshold: number;
-  /** Pessimistic locks of a transaction that is known to be over go in the whole region. */
+  /** Removes a dead transaction's pessimistic locks in the whole region. */
   readonly pessimisticRegion: boolean;
 }
 
 export interface LockVerdict {
-  /** What the caller may do: read past the lock, read what it committed, wait for it, or try again once it is cleaned up. */
+  /**
+   * What the caller does: `ignore` the lock, `access` its committed value, `wait` for it, or `retry` after the
+   * clean-up.
+   */
   readonly caller: 'ignore' | 'access' | 'wait' | 'retry';
-  /** What has to be done about the lock. */
+  /** The clean-up that the lock needs. */
   readonly cleanup:
     | 'none'
     | 'checkSecondaries'
@@ -35,7 +38,7 @@ export interface LockVerdict {
     | 'resolveRegion';
 }
 
-/** What follows from the fate of the transaction that holds a lock (client-go: resolveLocks). */
+/** Decides how to handle a lock, given the status of its transaction (client-go: resolveLocks). */
 export function lockVerdict(status: TxnStatus, lock: LockFacts, caller: Caller): LockVerdict {
   if (status.kind === 'asyncCommit') return { caller: 'retry', cleanup: 'checkSecondaries' };
   return { caller: callerVerdict(status, caller), cleanup: cleanupVerdict(status, lock, caller) };
@@ -58,11 +61,11 @@ function callerVerdict(status: Exclude<TxnStatus, { kind: 'asyncCommit' }>, call
 function cleanupVerdict(status: TxnStatus, lock: LockFacts, caller: Caller): LockVerdict['cleanup'] {
   if (status.kind === 'alive') return 'none';
   if (lock.pessimistic) {
-    // A lock whose primary is no lock, or is another transaction's business, may be left over from a call that failed, while the
-    // transaction lives on with another primary: then only this lock goes.
+    // If the named primary key has no lock, or is not the primary, this lock may be left over from a failed call. The
+    // transaction may still be running with another primary key, so only this lock is removed.
     const dead = status.kind !== 'undecided' || status.expired === true;
     if (caller.pessimisticRegion && dead) return 'rollbackPessimisticRegion';
-    // Asking for the status of a pessimistic primary has rolled it back.
+    // The status check has already rolled back a pessimistic primary lock.
     const gone = lock.primary && status.kind === 'undecided' && status.primaryMismatch !== true;
     return gone ? 'none' : 'rollbackPessimisticKey';
   }
@@ -70,7 +73,7 @@ function cleanupVerdict(status: TxnStatus, lock: LockFacts, caller: Caller): Loc
   return caller.lite || lock.txnSize < BigInt(caller.liteThreshold) ? 'resolveKey' : 'resolveRegion';
 }
 
-/** Whether a lock type is one of pessimistic locking. */
+/** Whether a lock type is pessimistic. */
 export function isPessimistic(type: kvrpcpb.Op): boolean {
   return type === kvrpcpb.Op.PessimisticLock || type === kvrpcpb.Op.SharedPessimisticLock;
 }

@@ -9,7 +9,7 @@ import type {
   WriteResolution,
 } from './resolve-context.js';
 
-/** A lock resolver that somebody observes. */
+/** A lock resolver that reports its work to metrics and tracing. */
 export class ObservedLockResolver extends LockResolver {
   readonly #observe: ObserveWork;
 

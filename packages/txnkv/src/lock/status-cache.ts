@@ -1,7 +1,7 @@
 import { ServerError } from '@tikv-client/errors';
 import type { FinalStatus } from './txn-status.js';
 
-/** Fates of transactions, by start timestamp. The oldest goes when there are more than allowed. */
+/** Caches the outcomes of transactions by start timestamp. At the limit, it evicts the oldest entry. */
 export class StatusCache {
   readonly #limit: number;
   readonly #fates = new Map<bigint, FinalStatus>();
@@ -18,7 +18,7 @@ export class StatusCache {
     return this.#fates.get(startTs);
   }
 
-  /** Throws `ServerError` when the transaction is known to have ended otherwise: data is at risk then. */
+  /** Caches an outcome. Throws `ServerError` if it contradicts the cached one, because data is then at risk. */
   save(startTs: bigint, status: FinalStatus): void {
     const known = this.#fates.get(startTs);
     if (known !== undefined) {

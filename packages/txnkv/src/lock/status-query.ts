@@ -16,23 +16,25 @@ import { isFinal, txnStatusOf } from './txn-status.js';
 /** Larger than every timestamp. */
 export const maxTs = 2n ** 64n - 1n;
 
-/** A question, and what its answer is good for. */
+/** A status check, and whether its result may be cached. */
 interface Question extends StatusQuestion {
-  /** No lock names the primary, so the answer is no truth for those who meet the locks of the transaction. */
+  /** The primary key did not come from a lock and may be wrong, so the result must not be used to resolve locks. */
   readonly unproven?: boolean | undefined;
 }
 
-/** A status, and whether it was known without asking. */
+/** A status, and whether it came from the cache. */
 export interface KnownStatus {
   readonly status: TxnStatus;
   readonly cached: boolean;
 }
 
-/** Asks stores for the fate of transactions, and remembers final ones. */
+/** Queries stores for the status of transactions, and caches final statuses. */
 export class StatusQuery {
   readonly #components: LockComponents;
   readonly #cache: StatusCache;
-  /** Primaries whose pessimistic locks had expired and were removed, by the start of their transactions. They leave no record. */
+  /**
+   * Primary keys whose pessimistic locks expired and were removed, by start timestamp. Stores keep no record of that.
+   */
   readonly #abandoned = new Map<bigint, Uint8Array>();
 
   constructor(components: LockComponents, cache: StatusCache) {
@@ -41,8 +43,9 @@ export class StatusQuery {
   }
 
   /**
-   * One question, one answer; `notFound` when there is neither lock nor record and nothing was to be done about it. A primary that
-   * lives only by a timestamp that is too old to tell is asked after once more, with a new one.
+   * Checks a transaction's status. Returns `notFound` if the primary key has neither a lock nor a record and
+   * `rollbackIfNotExist` is off. If the lock may look live only because the cached timestamp is old, it checks again
+   * with a new one.
    */
   async ask(question: Question, context: ResolveContext): Promise<TxnStatus | 'notFound'> {
     const status = await this.#askOnce(question, context);
@@ -78,7 +81,10 @@ export class StatusQuery {
       : status;
   }
 
-  /** Once its primary has been removed for its age, a transaction is as dead for whoever meets its other locks later. */
+  /**
+   * Remembers that a primary lock expired and was removed, so that the transaction also counts as dead at its other
+   * locks.
+   */
   #asAbandoned(status: TxnStatus & { readonly kind: 'undecided' }, { startTs, primary }: Question): TxnStatus {
     if (status.expired === true) {
       this.#abandoned.set(startTs, copyBytes(primary));
@@ -93,8 +99,8 @@ export class StatusQuery {
   }
 
   /**
-   * The status of the transaction that holds `lock`. While neither its primary nor a record of it is there, and the lock is not
-   * old, the primary may be on its way: then it is asked for again.
+   * Gets the status of the transaction that holds `lock`. If the primary key has neither a lock nor a record and `lock`
+   * has not expired, the primary's prewrite may still be in flight, so the check is retried.
    */
   async ofLock(
     lock: kvrpcpb.LockInfo,
@@ -109,7 +115,7 @@ export class StatusQuery {
     const pessimistic = isPessimistic(lock.lockType);
     let rollbackIfNotExist = false;
     for (;;) {
-      // A store that demands unconditional resolution reports a lock without time to live.
+      // A store reports a TTL of 0 for a lock that must be resolved unconditionally.
       const currentTs = lockTtl === 0n ? maxTs : await timestamps.forExpiry(startTs, lockTtl, context);
       const question = { startTs, primary, callerStartTs, currentTs, rollbackIfNotExist, forceSyncCommit, pessimistic };
       const status = await this.ask(question, context);

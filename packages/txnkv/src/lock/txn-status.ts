@@ -35,13 +35,13 @@ const finalActions: ReadonlySet<kvrpcpb.Action> = new Set([
   kvrpcpb.Action.TTLExpireRollback,
 ]);
 
-/** The status in the answer to CheckTxnStatus. */
+/** Converts a CheckTxnStatus response to a status. */
 export function txnStatusOf(
   response: Pick<kvrpcpb.CheckTxnStatusResponse, 'lockTtl' | 'commitVersion' | 'action' | 'lockInfo'>,
   facts: {
-    /** The lock was told to give up async commit. */
+    /** Whether the request made the transaction fall back from async commit to 2PC. */
     readonly forceSyncCommit: boolean;
-    /** Whether the primary lock's time to live is over. */
+    /** Whether a primary lock with this TTL has expired. */
     readonly expired: (ttlMs: bigint) => boolean;
   },
 ): TxnStatus {
@@ -64,7 +64,7 @@ export function isFinal(status: TxnStatus): status is FinalStatus {
   return status.kind === 'committed' || status.kind === 'rolledBack';
 }
 
-/** When it was committed; 0n: it was rolled back, as requests to resolve locks put it. */
+/** The commit timestamp for a ResolveLock request, where 0n means rolled back. */
 export function commitTsOf(status: FinalStatus): bigint {
   return status.kind === 'committed' ? status.commitTs : 0n;
 }

@@ -4,8 +4,8 @@ import type { CallLimits, Clock } from '@tikv-client/runtime';
 import type { RetryCause } from '../request/retry-cause.js';
 
 /**
- * Waits for work of our own that is under way, however it ends, but no longer than the call may take: then the error names `what`
- * was waited for, and its last retry cause.
+ * Waits until `work` has succeeded or failed, within the call's deadline. On timeout, the error names `what` and the
+ * last retry cause.
  */
 export async function until(
   work: Promise<void> | undefined,

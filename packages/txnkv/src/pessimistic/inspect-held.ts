@@ -40,7 +40,7 @@ export async function inspectHeld(
   return inspected;
 }
 
-/** What a successful lock request shows about its key. */
+/** The key's existence and value, as far as a successful lock request reveals them. */
 export function learnt(
   { mustBeAbsent }: LockTarget,
   finding: LockFinding | undefined,

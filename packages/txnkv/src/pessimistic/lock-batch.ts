@@ -14,13 +14,13 @@ import type { TransactionCore } from '../state/transaction-core.js';
 import type { LockSettings } from './lock-options.js';
 import { storeWaitMs } from './lock-options.js';
 
-/** A lock whose holder changed less than this ago is alive; no use in asking after it (client-go: skip resolving). */
+/** A lock that changed hands within this time is live, so its status is not checked (client-go: skip resolving). */
 const freshLockMs = 300;
 const atOnceMs = 5;
-/** With less time left there is no use in asking again: the answer would come too late to tell of the lock. */
+/** With less time left, a retry would time out before it could report the blocking lock. */
 const leastRestMs = 5;
 
-/** Locks keys of one region, waiting for locks of others as long as wished. */
+/** Locks keys of one region, waiting for other transactions' locks as `lockSettings.wait` allows. */
 export async function lockBatch(
   components: ReadComponents,
   core: TransactionCore,
@@ -38,7 +38,7 @@ export async function lockBatch(
     const answer = await requester
       .sendToRegion(
         commands.KvPessimisticLock,
-        // Made for each attempt: both the life of the lock and the wait for it count from now.
+        // Built for each attempt, so that the lock's TTL and the wait count from now.
         () => {
           const now = clock.monotonic();
           const waitMs = storeWaitMs(lockSettings.wait, now, deadline - now, holderTtlMs);
@@ -59,7 +59,7 @@ export async function lockBatch(
     }
     const met = answer as kvrpcpb.LockInfo;
     const locks = singleLocks(met);
-    // What the error tells: one of those who share the key is as good as another.
+    // The lock that errors report. Any holder of a shared lock will do.
     const lock = locks[0] ?? met;
     let ttlMs = freshLockMs;
     holderTtlMs = undefined;
@@ -69,7 +69,7 @@ export async function lockBatch(
         ...target,
         pessimisticRegionResolve: true,
       }));
-      // Where one lock of a dead transaction was there may be more: 0 makes the store tell of them at once.
+      // A dead transaction may have left more locks. A TTL of 0 makes the store report them without waiting.
       holderTtlMs = ttlMs;
     }
     if (ttlMs <= 0) continue;
@@ -79,19 +79,19 @@ export async function lockBatch(
     target.signal?.throwIfAborted();
     obstacle = keyLockedError(lock, settings.redactKeys);
     retryCause?.note(backoffKinds.txnLockFast.name, obstacle);
-    // The store has waited on our behalf; here only the call's time is left to watch.
+    // The store has already waited for the lock, so only the call's deadline is left to check.
     if (deadline - now < leastRestMs) {
       const waited = keyLockedError(lock, settings.redactKeys, 'waitTimeout');
       throw naming(waited, target.backoffer().deadlineError('lock keys'), clock.now());
     }
-    // A store that answers at once and does not wait must not make us spin.
+    // Avoid a busy loop if the store responds without waiting.
     if (now - askedAt < atOnceMs) {
       await target.backoffer().backoffWithMax(backoffKinds.txnLockFast, ttlMs, obstacle);
     }
   }
 }
 
-/** A deadline that passes during the wait for a known lock names that lock. */
+/** Adds the blocking lock, if known, to a `DeadlineExceededError`. */
 function naming(obstacle: Error | undefined, error: unknown, time: number): unknown {
   if (obstacle === undefined || !(error instanceof DeadlineExceededError)) return error;
   const attempts = [...error.attempts, { kind: backoffKinds.txnLockFast.name, reason: obstacle, time }];

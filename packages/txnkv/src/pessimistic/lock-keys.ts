@@ -13,7 +13,10 @@ import type { LockSettings } from './lock-options.js';
 const nothing = new Uint8Array(0);
 const unknown: LockFinding = Object.freeze({ exists: undefined, value: undefined });
 
-/** Locks ascending keys wherever they are; findings in their order. `primaryFirst`: the first of them is to be the primary. */
+/**
+ * Locks ascending keys in any regions, and returns the results in that order. With `primaryFirst`, the first is the
+ * primary.
+ */
 export async function lockKeys(
   components: ReadComponents,
   core: TransactionCore,
@@ -23,7 +26,8 @@ export async function lockKeys(
   limits: CallLimits,
 ): Promise<LockFinding[]> {
   const found = Array.from<LockFinding>({ length: targets.length });
-  // While the other keys are waited for: the transaction's own heart may still beat for another primary, and begins for this one after.
+  // Keeps the new primary lock alive while waiting for the other keys. The transaction's own heartbeat may still serve
+  // another primary key, and switches only after this call.
   const heartbeat = primaryFirst && targets.length > 1 ? new Heartbeat(components, core) : undefined;
   const run = async (indexes: readonly number[]): Promise<void> =>
     sendKeyBatches(components, {
@@ -44,7 +48,7 @@ export async function lockKeys(
       },
     });
   const all = Array.from(targets.keys());
-  // The other locks name the primary: it has to be there before them, or they would look abandoned.
+  // The other locks name the primary key, so its lock must exist first. Otherwise they would look abandoned.
   const split = primaryFirst && targets.length > 1 && !inOneRequest(components, targets);
   try {
     if (split) await run(all.slice(0, 1));

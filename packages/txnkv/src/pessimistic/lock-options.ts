@@ -79,7 +79,7 @@ export function resolveLockSettings(options: LockKeysOptions | undefined, nowMs:
   // Stores lock shared keys whether or not they exist.
   if (shared && lockOnlyIfExists) throw new InvalidArgumentError('options.shared', 'used without lockOnlyIfExists');
   return {
-    // A store that is to lock existing keys only tells by the values which they were.
+    // With `lockOnlyIfExists`, only the returned values show which keys the store locked.
     returnValues: flag('returnValues') || lockOnlyIfExists,
     checkExistence: flag('checkExistence'),
     lockOnlyIfExists,
@@ -88,18 +88,23 @@ export function resolveLockSettings(options: LockKeysOptions | undefined, nowMs:
   };
 }
 
-/** A store waits no longer than this, so that silence still indicates a failure. The request is then sent again. */
+/** Maximum wait in a store, after which the request is sent again. It keeps a missing response distinct from a wait. */
 export const longestStoreWaitMs = 2000;
 
-/** Up to this much time left, an attempt may use up all of it; of more, half (see `attemptTimeout` of the requester). */
+/**
+ * With at most this much time left, an attempt may use all of it, and otherwise half (see the requester's
+ * `attemptTimeout`).
+ */
 const undividedMs = 1000;
-/** For the answer to come back before the call's time is up. */
+/** Time reserved for the response to arrive before the deadline. */
 const answerMs = 50;
 
 /**
- * `wait_timeout` of a request: -1 does not wait, 0 would be the store's default. Nobody tells a store when a lock expires, so it is
- * not left waiting beyond `ttlMs`, what the lock in the way has left to live. Nor beyond what `restMs`, the time left of the
- * call, leaves for one attempt: then it answers and says who holds the lock, where silence would look like a failure.
+ * Computes a request's `wait_timeout`. -1 means no wait, and 0 would select the store's default.
+ *
+ * A store is not notified when a lock expires, so the wait is capped at `ttlMs`, the blocking lock's remaining TTL. It
+ * is also capped at one attempt's share of `restMs`, the call's remaining time. The store then reports the lock's
+ * holder before the attempt times out.
  */
 export function storeWaitMs(wait: LockWait, nowMs: number, restMs: number, ttlMs = Infinity): bigint {
   if (wait.kind === 'noWait') return -1n;

@@ -9,17 +9,17 @@ import type { TransactionCore } from '../state/transaction-core.js';
 import type { TransactionState } from '../state/transaction-state.js';
 import { longestStoreWaitMs } from './lock-options.js';
 
-/** Locks that one transaction gives back in the background, one group after the other. */
+/** Releases one transaction's locks in the background, one group at a time. */
 export class LockReleases {
   readonly #components: ReadComponents;
   readonly #core: TransactionCore;
   #last: Promise<void> | undefined;
   /**
-   * Keys that a store may still wait for on behalf of calls that gave up waiting: as soon as they are free it locks them, for nobody, and
-   * others wait as long as the transaction lives.
+   * Keys for which an abandoned lock request may still be queued in a store. The store locks such a key as soon as it
+   * is free, and that orphaned lock would block other transactions until this one finishes.
    */
   readonly #awaited = new Map<string, Awaited>();
-  /** Releases those of the keys that the transaction does not hold. */
+  /** Releases those of the given keys that the transaction does not hold. */
   readonly #releaseUnheld: (keys: readonly Uint8Array[]) => void;
   #isWatching = false;
 
@@ -29,12 +29,12 @@ export class LockReleases {
     this.#releaseUnheld = releaseUnheld;
   }
 
-  /** A call asks for locks: resolves when all releases that were started are over, however they ended. */
+  /** Call it before locking keys. Resolves once all releases that were started have succeeded or failed. */
   async before(targets: readonly LockTarget[], limits: CallLimits): Promise<void> {
     if (this.#awaited.size > 0) {
       for (const { key } of targets) {
         const awaited = this.#awaited.get(textOf(key));
-        // What it gets is not to be released as a leftover.
+        // Do not mistake this call's lock for an orphaned one.
         if (awaited !== undefined) awaited.askedUntilMs = limits.deadline + longestStoreWaitMs;
       }
     }
@@ -49,7 +49,7 @@ export class LockReleases {
     return this.#awaited.size;
   }
 
-  /** The transaction ends: releases its locks, and sees to it that no more come. */
+  /** Releases the locks of a finished transaction, and makes its queued lock requests fail. */
   async finish(held: readonly Uint8Array[], limits: CallLimits): Promise<void> {
     await this.#over(limits);
     const refused = Array.from(this.#awaited.values(), async ({ key }) =>
@@ -61,16 +61,16 @@ export class LockReleases {
   }
 
   /**
-   * Releases the locks of `keys` that were taken at `forUpdateTs` or before. `unheard`: they were asked for, and no store has said what
-   * became of that.
+   * Releases the locks on `keys` that were taken at or before `forUpdateTs`. `outcomeUnknown` means that their lock
+   * request got no response.
    */
   start(keys: readonly Uint8Array[], forUpdateTs: bigint, unheard = false): void {
     const { clock, settings, timestamps, background } = this.#components;
-    // Only who waits for a single key, in turn, is given its lock; others are told to ask again.
+    // A store hands a lock only to a fair request for a single key. Other waiters are woken to retry.
     if (unheard && settings.fairLocking && keys.length === 1) for (const key of keys) this.#await(key);
     const release = async (signal: AbortSignal): Promise<void> => {
       const limits = { deadline: clock.monotonic() + settings.managedLockTtlMs, signal };
-      // A fair lock may have been taken above the time that it was asked for at.
+      // A fair lock may have been taken above the requested timestamp.
       const latest = settings.fairLocking ? await timestamps.fresh(limits) : forUpdateTs;
       await releasePessimisticLocks(this.#components, this.#core, keys.toSorted(compareBytes), latest, limits);
     };
@@ -84,7 +84,7 @@ export class LockReleases {
           resolve();
         }
       });
-      // Left to expire: nobody keeps them alive once the transaction is over.
+      // The locks are left to expire, as no heartbeat renews them once the transaction has finished.
       if (!started) resolve();
     });
   }
@@ -95,7 +95,7 @@ export class LockReleases {
     if (!this.#isWatching) void this.#watch();
   }
 
-  /** Releases what stores have locked after all, once they do not wait any more. */
+  /** Once the queued requests have timed out in the stores, releases any locks that they acquired. */
   async #watch(): Promise<void> {
     const { clock, background } = this.#components;
     this.#isWatching = true;
@@ -111,7 +111,7 @@ export class LockReleases {
         this.#releaseUnheld(due.map(([, { key }]) => key));
       }
     } catch {
-      // The client is closed: they are left to expire.
+      // The client is closed, so the locks are left to expire.
     } finally {
       this.#isWatching = false;
     }
@@ -120,11 +120,11 @@ export class LockReleases {
 
 interface Awaited {
   readonly key: Uint8Array;
-  /** Until then a store may lock it for the call that gave up, on the monotonic scale. */
+  /** Until this monotonic time, a store may still lock the key for the abandoned request. */
   readonly untilMs: number;
-  /** Until then a later call may still be asking for it. */
+  /** Until this monotonic time, a later call may still be requesting the lock. */
   askedUntilMs: number;
 }
 
-/** No call asks for locks any more. */
+/** States in which the transaction requests no more locks. */
 const ended: ReadonlySet<TransactionState> = new Set(['committed', 'rolledBack', 'undetermined']);

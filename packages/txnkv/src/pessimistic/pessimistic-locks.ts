@@ -19,7 +19,7 @@ import { StatementLocks } from './statement-locks.js';
 const nothing = new Uint8Array(0);
 const unknown: LockFinding = Object.freeze({ exists: undefined, value: undefined });
 
-/** A timestamp after that of a conflict. */
+/** Gets a timestamp above that of a conflict. */
 type NewTimestamp = (after: bigint) => Promise<bigint>;
 
 /** The pessimistic locks of one transaction. */
@@ -29,14 +29,14 @@ export class PessimisticLocks {
   readonly #heartbeat: Heartbeat;
   readonly #held = new Map<string, Held>();
   readonly #refused = new Set<string>();
-  /** Keys that were to be absent and are not. */
+  /** Keys that had to be absent, but exist. */
   readonly #existing = new Set<string>();
   /** A delayed copy of a fair request can replace a lost lock despite a conflict, so the prewrite checks these locks' timestamps. */
   readonly #requestedFairly = new Set<string>();
   readonly #releases: LockReleases;
-  /** Locks at the timestamp at hand may just be on their way out. */
+  /** Set after a release has started, which could also remove new locks taken at the current `for_update_ts`. */
   #needsNewTs = false;
-  /** Of the statement under way, if it is one that may run again. */
+  /** The locks of the open retryable statement, if there is one. */
   #statement: StatementLocks | undefined;
 
   constructor(components: ReadComponents, core: TransactionCore, heartbeat: Heartbeat) {
@@ -120,14 +120,14 @@ export class PessimisticLocks {
       this.#needsNewTs = false;
     }
     const newTs = async (after: bigint): Promise<bigint> => {
-      // What conflicts may be ahead of the placement driver's time.
+      // The conflicting commit's timestamp may be ahead of PD's.
       const wait = { untilTs: after, timeoutMs: limits.deadline - this.#components.clock.monotonic() };
       return timestampWaitedFor(this.#components, wait, limits);
     };
     return this.#lockSorted(targets, lockSettings, limits, forUpdateTs, newTs);
   }
 
-  /** Shares the keys, but for those that the transaction has for itself already. */
+  /** Takes shared locks on the keys, except on those that the transaction holds exclusively. */
   async #lockShared(
     targets: readonly LockTarget[],
     lockSettings: LockSettings,
@@ -159,8 +159,8 @@ export class PessimisticLocks {
   }
 
   /**
-   * What is asked about the keys is read under the locks: of a request for shared locks that comes twice, as any may, a store
-   * answers that they are absent.
+   * Takes shared locks, and then reads the keys with a separate request. If a request for shared locks arrives twice,
+   * as any retried request may, the store reports the keys as absent.
    */
   async #share(targets: readonly LockTarget[], lockSettings: LockSettings, limits: CallLimits): Promise<LockFinding[]> {
     const taken = targets.filter(({ key }) => !this.holds(key));
@@ -192,7 +192,7 @@ export class PessimisticLocks {
     }
   }
 
-  /** Locks the keys only if they have not changed since the transaction began; `WriteConflictError` if one has. */
+  /** Locks the keys, or throws `WriteConflictError` if one has changed since the transaction began. */
   async lockUnchanged(
     targets: readonly LockTarget[],
     lockSettings: LockSettings,
@@ -232,7 +232,7 @@ export class PessimisticLocks {
     if (statement === undefined) return;
     const left = statement.repeat(this.#held);
     this.#forget(statement.spare.keys());
-    // Another key may come first now; the lock of the old primary is kept alive until then.
+    // The next run may choose another primary key. Until then, the heartbeat keeps the old primary lock alive.
     if (statement.primary !== undefined) this.#core.primary = undefined;
     this.#releaseLater(left);
   }
@@ -264,7 +264,7 @@ export class PessimisticLocks {
     }
   }
 
-  /** The lock of the run before, taken over by this one: of another primary it would have to be written anew. */
+  /** Reuses a lock of the statement's previous run. A lock that names another primary key must be taken again. */
   #takeOver(target: LockTarget, lockSettings: LockSettings): Held | undefined {
     const statement = this.#statement;
     const name = textOf(target.key);
@@ -289,7 +289,7 @@ export class PessimisticLocks {
     await this.#releases.before(targets, limits);
   }
 
-  /** Findings in the order of `targets`, which may repeat keys. */
+  /** Locks the keys in key order, and returns the results in the order of `targets`, which may repeat keys. */
   async #lockSorted(
     targets: readonly LockTarget[],
     lockSettings: LockSettings,
@@ -310,7 +310,7 @@ export class PessimisticLocks {
     if (unread.size > 0) await this.#inspect(inKeyOrder(unread), lockSettings, limits, findings);
     const missing = inKeyOrder(wanted);
     let forUpdateTs = firstTs;
-    // Which key can be the primary shows only when one has been found to exist.
+    // Only an existing key is locked and can be the primary, so try one key at a time until there is one.
     while (missing.length > 1 && lockSettings.lockOnlyIfExists && this.#core.primary === undefined) {
       forUpdateTs = await this.#lockAnew(missing.splice(0, 1), lockSettings, limits, forUpdateTs, newTs, findings);
     }
@@ -335,7 +335,7 @@ export class PessimisticLocks {
     }
   }
 
-  /** Whether what is known about a held key answers the call. */
+  /** Whether the cached state of a held key is enough for the call. */
   #suffices(held: Held, target: LockTarget, lockSettings: LockSettings): boolean {
     if (target.mustBeAbsent && held.exists === true) {
       throw new KeyExistsError({ key: target.key }, { redact: this.#components.settings.redactKeys });
@@ -357,10 +357,10 @@ export class PessimisticLocks {
     const primary = core.primary ?? chosen ?? nothing;
     core.primary = primary;
     const isSwitch = chosen !== undefined && (this.#statement?.spare.size ?? 0) > 0;
-    // Stores write the new primary into locks that are asked for at a later time than before.
+    // A store rewrites a lock's primary key only if the request has a higher `for_update_ts`.
     let forUpdateTs = isSwitch ? await this.#components.timestamps.fresh(limits) : firstTs;
     const isFirstLock = this.#held.size === 0 && !isSwitch && targets.length === 1;
-    // What must not have changed is refused when it has.
+    // A fair lock succeeds despite a conflict, so it cannot be used where the key must be unchanged.
     const isFair =
       this.#components.settings.fairLocking && newTs !== undefined && targets.length === 1 && !lockSettings.shared;
     if (isFair) for (const { key } of targets) this.#requestedFairly.add(textOf(key));
@@ -436,7 +436,9 @@ export class PessimisticLocks {
     else buffer.setFlags(key, locked);
   }
 
-  /** Gives back whatever a failed call may have locked. `forUpdateTs` is undefined if none of its requests reached a store. */
+  /**
+   * Releases any locks that a failed call may have taken. `forUpdateTs` is `undefined` if no request reached a store.
+   */
   #refuse(
     targets: readonly LockTarget[],
     forUpdateTs: bigint | undefined,
@@ -448,12 +450,12 @@ export class PessimisticLocks {
     const certain = error instanceof WriteConflictError || error instanceof KeyExistsError;
     if (error instanceof KeyExistsError) this.#existing.add(textOf(error.key));
     else for (const key of keys) this.#refused.add(textOf(key));
-    // A store locks all keys of a request or none; a single one that it refused for certain is not locked.
+    // A store locks all keys of a request or none, so a single key that it definitely rejected is not locked.
     if (forUpdateTs === undefined || keys.length === 0 || (certain && targets.length === 1)) return;
     this.#releaseLater(keys, forUpdateTs, !(error instanceof KeyError));
   }
 
-  /** Gives locks back in the background, those taken at `forUpdateTs` or before; the next call of the transaction waits for that. */
+  /** Releases, in the background, the locks taken at or before `forUpdateTs`. The next lock call waits for that. */
   #releaseLater(keys: readonly Uint8Array[], forUpdateTs = this.#core.forUpdateTs, unheard = false): void {
     if (keys.length === 0) return;
     this.#needsNewTs = true;

@@ -1,39 +1,39 @@
 import type { LockFinding } from '../request/pessimistic-lock.js';
 
-/** A key that is held, and what is known about it. */
+/** A locked key and its known state. */
 export interface Held extends LockFinding {
   readonly key: Uint8Array;
-  /** The one that the lock names in its store. */
+  /** The primary key that the stored lock names. */
   readonly primary: Uint8Array;
-  /** `value` is the newest one. */
+  /** Whether `value` is known to be the latest value. */
   readonly valueKnown: boolean;
-  /** Others may have the lock too. */
+  /** Whether other transactions may hold the lock too. */
   readonly shared: boolean;
-  /** The timestamp of the lock in its store. */
+  /** The timestamp of the stored lock. */
   readonly forUpdateTs: bigint;
-  /** On the monotonic scale, ms. */
+  /** When the lock was taken, in monotonic milliseconds. */
   readonly lockedAt: number;
 }
 
-/** A lock this old may have been lost unseen: it is asked for again (client-go: 20 s). */
+/** A lock this old may have been lost unnoticed, so it is requested again (client-go: 20 s). */
 const reusableMs = 20_000;
 
-/** Locks of a statement that may run several times: what a run does not ask for again goes when the next one begins, or the last ends. */
+/** The locks of a retryable statement. A lock that a run does not request again is released when that run finishes. */
 export class StatementLocks {
-  /** Names of what the present run has locked. */
+  /** Keys, as text, that the current run has locked. */
   readonly taken = new Set<string>();
-  /** What the run before had locked, and this one has not asked for. */
+  /** Locks of the previous run that the current run has not requested. */
   readonly spare = new Map<string, Held>();
-  /** The statement has chosen the transaction's primary, in this run or the one before. */
+  /** The transaction's primary key, if this statement chose it in the current or previous run. */
   primary: Uint8Array | undefined;
 
-  /** The lock of the run before, if it is as good as a new one. */
+  /** Returns the previous run's lock on a key, if it is recent enough to reuse. */
   reuse(name: string, now: number): Held | undefined {
     const held = this.spare.get(name);
     return held === undefined || now - held.lockedAt >= reusableMs ? undefined : held;
   }
 
-  /** The run is over and another one begins: hands out what nobody has asked for twice. */
+  /** Starts another run. Returns the keys to release: those that the finished run did not request again. */
   repeat(held: ReadonlyMap<string, Held>): Uint8Array[] {
     const left = Array.from(this.spare.values(), ({ key }) => key);
     this.spare.clear();

@@ -13,10 +13,10 @@ import type { TransactionCore } from '../state/transaction-core.js';
 
 const nothing = new Uint8Array(0);
 const retryContext = Object.freeze({ isRetryRequest: true });
-/** Locks that a heartbeat keeps alive by their primary live so long at least, ms (client-go). */
+/** Minimum TTL of flushed locks (as in client-go). Heartbeats extend only that of the primary lock. */
 const minTtlMs = 20_000;
 
-/** Writes what belongs to one generation of a pipelined transaction, in the order of keys. */
+/** Writes one generation of a pipelined transaction's mutations, which must be in key order. */
 export async function flushMutations(
   components: ReadComponents,
   core: TransactionCore,
@@ -32,7 +32,7 @@ export async function flushMutations(
     for (let context: typeof retryContext | undefined; ; context = retryContext) {
       const locks = await requester.sendToRegion(
         commands.KvFlush,
-        // Made for each attempt: a lock lives from when it is written.
+        // Built for each attempt, so that the TTL counts from when the lock is written.
         () =>
           flushRequest(core, primaryKey, {
             mutations: part,

@@ -32,7 +32,7 @@ export interface FlushSettings {
 
 const mib = 1024 * 1024;
 
-/** client-go's, but for the last bytes: it lets 128 MiB gather. */
+/** client-go's defaults, except for `maxBufferedBytes`, where it allows 128 MiB. */
 const defaults: FlushSettings = Object.freeze({
   flushKeys: 10_000,
   flushBytes: 16 * mib,

@@ -104,7 +104,7 @@ export class PipelinedTransaction {
     this.#writes.assertActive();
     const wanted = toKeys(keys, 'keys', this.#components.settings.maxKeyBytes);
     const limits = this.#limits(options);
-    // Before anything is waited for: what is here now may be flushed by then.
+    // Read the buffer before any `await`, because it may be flushed meanwhile.
     const own = new Map<string, Uint8Array>();
     const away: Uint8Array[] = [];
     for (const key of wanted) {

@@ -36,20 +36,23 @@ export interface PipelinedComponents extends ReadComponents {
   readonly broadcast: BroadcastStatus | undefined;
 }
 
-/** A flush may take so long, ms; so may the clean-up of a large transaction, region by region. */
+/** Timeouts of a flush, of resolving all flushed locks, and of a status broadcast. */
 const flushMs = 120_000;
 const resolveMs = 600_000;
 const broadcastMs = 5000;
 
-/** What the buffer keeps beside the bytes of an entry, as measured. */
+/** Measured memory overhead of one buffer entry. */
 const entryBytes = 300;
 
-/** Whoever awaits writes that have room never lets go of the event loop: after so many it gets a turn, for flushes and heartbeats. */
+/**
+ * Yield to the event loop after this many writes. A loop of awaited writes would otherwise starve flushes and
+ * heartbeats.
+ */
 const writesPerTurn = 256;
 
 const ready: Promise<void> = Promise.resolve();
 
-/** Small entries take several times their own bytes. */
+/** Estimates a buffer's memory. Small entries take several times their own size. */
 function memoryOf({ count, size }: MemBuffer): number {
   return size + count * entryBytes;
 }
@@ -187,7 +190,7 @@ export class PipelinedWrites {
     const { primary, startTs } = core;
     if (core.state.kind === 'undetermined' && primary !== undefined) {
       const outcome = await getOutcome(this.#components, { primary, startTs }, limits);
-      // Somebody else may have asked meanwhile.
+      // A concurrent call may have recorded the outcome already.
       if (core.state.kind === 'undetermined') {
         core.moveTo(outcome);
         if (outcome.kind === 'rolledBack') this.#cleanUp();
@@ -205,7 +208,7 @@ export class PipelinedWrites {
     if (this.core.state.kind === 'active') this.#giveUp();
   }
 
-  /** Others have ended it: what is still to be written would be for nothing. */
+  /** Handles the loss of the primary lock, after which further writes are pointless. */
   #lost(error: Error): void {
     if (this.core.state.kind !== 'active') return;
     this.#failure ??= { error };
@@ -221,7 +224,7 @@ export class PipelinedWrites {
   }
 
   #newBuffer(): MemBuffer {
-    // What all of them hold has no bound; what is here has `maxBufferedBytes`.
+    // The transaction's total size is unlimited. `maxBufferedBytes` limits the buffer.
     return new MemBuffer({ ...this.#components.settings, maxTxnBytes: Infinity });
   }
 
@@ -258,7 +261,7 @@ export class PipelinedWrites {
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  /** Waits until no flush is under way, and throws what the last one failed with. */
+  /** Waits until no flush is in flight, and throws the error of a failed one. */
   async #flushed(limits: CallLimits): Promise<void> {
     const { clock, retryCause } = this.#components;
     while (this.#flush !== undefined) await until(this.#flush, 'a flush of the transaction', clock, limits, retryCause);
@@ -275,7 +278,7 @@ export class PipelinedWrites {
     this.#flush = this.#write(buffer, this.#generation)
       .catch((error: unknown) => {
         this.#failure ??= { error };
-        // While it commits, the commit hears of it.
+        // During a commit, `commit` reports the failure instead.
         if (this.core.state.kind === 'active') this.#giveUp();
       })
       .then(() => {
@@ -304,7 +307,7 @@ export class PipelinedWrites {
     let rest = mutations;
     const chosen = core.primary === undefined ? mutations[plan.primary] : undefined;
     if (chosen !== undefined) {
-      // Before all others: who meets another lock asks for this one.
+      // Write the primary lock first, because a client that encounters another lock checks it.
       core.primary = chosen.key;
       await flushMutations(this.#components, core, [chosen], generation, limits);
       const large: LargeTransaction = {
@@ -327,7 +330,7 @@ export class PipelinedWrites {
   #cleanUp(): void {
     this.#end.abort(this.core.refusal);
     this.#inBackground('rollback of flushed keys', async (signal) => {
-      // A flush under way could leave locks behind those that are taken back.
+      // A flush in flight could write locks after they have been rolled back.
       await this.#flush;
       const { primary } = this.core;
       if (primary === undefined) return;
@@ -337,7 +340,7 @@ export class PipelinedWrites {
     });
   }
 
-  /** Tells the stores, and then ends the locks region by region. */
+  /** Broadcasts the outcome, and then resolves the locks region by region. */
   async #settle(commitTs: bigint, signal: AbortSignal): Promise<void> {
     const range = this.flushed.locked.bounds;
     if (range === undefined) return;
@@ -346,11 +349,11 @@ export class PipelinedWrites {
     await resolveFlushed(this.#components, this.core.startTs, commitTs, range, limits);
     // That pass finds only existing locks. Rollback records make the stores reject a flush that arrives after it.
     await rollbackKeys(this.#components, this.core, this.#unconfirmed.splice(0), limits);
-    // Until then stores keep in mind what became of it.
+    // Stores cache the outcome until they receive this.
     await this.#tell({ state: 'completed', commitTs }, signal);
   }
 
-  /** Never rejects: a store that has not heard asks when it has to. */
+  /** Broadcasts the status. It never rejects, because readers can still check the primary key. */
   async #tell(news: Partial<LargeTransactionStatus>, signal: AbortSignal): Promise<void> {
     const { broadcast, clock, logger } = this.#components;
     const { startTs } = this.core;

@@ -8,14 +8,14 @@ import { lazyBackoffer } from '../request/new-backoffer.js';
 import type { RequestComponents } from '../request/components.js';
 import { resolveLockRequest } from '../request/resolve-lock.js';
 
-/** Passing over a region may take long. */
+/** Resolving a whole region can be slow. */
 const attemptTimeoutMs = 30_000;
-/** Regions that are passed over at the same time (client-go). */
+/** Regions resolved in parallel (as in client-go). */
 const atOnce = 8;
 
 /**
- * Commits or rolls back (0n) all locks of a transaction in the regions of a range. Of those that fail the first is told, after the
- * others.
+ * Commits all locks of a transaction in a range, or rolls them back if `commitTs` is 0n. After a failure it waits for
+ * the requests in flight, and then throws the first error.
  */
 export async function resolveFlushed(
   components: RequestComponents,
@@ -27,7 +27,7 @@ export async function resolveFlushed(
   const { requester, settings } = components;
   const { pipelinedCommitRange, pipelinedRollbackRange } = backoffBudgets;
   const budget = commitTs === 0n ? pipelinedRollbackRange : pipelinedCommitRange;
-  /** Where to go on after the region that the key is in now. */
+  /** Resolves the region that now contains the key, and returns the key at which to continue. */
   const resolveAt = async (key: Uint8Array): Promise<Uint8Array | undefined> =>
     requester.send(
       commands.KvResolveLock,
@@ -45,7 +45,7 @@ export async function resolveFlushed(
         return afterRegion(range.end, region);
       },
     );
-  /** What was one region may have become several. */
+  /** Resolves a cached region's range, which may have split into several regions. */
   const resolveUpTo = async (start: Uint8Array, end: Uint8Array | undefined): Promise<void> => {
     let at: Uint8Array | undefined = start;
     while (at !== undefined && (end === undefined || Buffer.compare(at, end) < 0)) at = await resolveAt(at);

@@ -1,6 +1,9 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
-/** KvBatchRollback: locks of both kinds go, and a record keeps the transaction from writing the keys ever after. */
+/**
+ * KvBatchRollback: removes locks of both kinds, and writes records that reject the transaction's later writes to the
+ * keys.
+ */
 export function batchRollbackRequest(startTs: bigint, keys: Uint8Array[]): kvrpcpb.BatchRollbackRequest {
   return { context: undefined, startVersion: startTs, keys, isTxnFile: false };
 }

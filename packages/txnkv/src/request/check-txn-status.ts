@@ -1,22 +1,22 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
-/** What is asked about a transaction. */
+/** The parameters of a transaction status check. */
 export interface StatusQuestion {
   readonly startTs: bigint;
   readonly primary: Uint8Array;
-  /** A live transaction will commit above it; 0n: does not matter. */
+  /** A live transaction's commit is pushed above this timestamp. 0n pushes nothing. */
   readonly callerStartTs: bigint;
-  /** The time that the primary's age is judged by; `maxTs`: it is over, whatever its time to live. */
+  /** The timestamp against which the primary lock's TTL is checked. `maxTs` expires it regardless of its TTL. */
   readonly currentTs: bigint;
-  /** Without lock and record the transaction is rolled back. */
+  /** Rolls the transaction back if the primary key has neither a lock nor a record. */
   readonly rollbackIfNotExist: boolean;
-  /** An async-commit lock goes back to two phases. */
+  /** Treats an async-commit lock as a 2PC lock. */
   readonly forceSyncCommit: boolean;
-  /** It is a pessimistic lock that led to the question. */
+  /** Whether a pessimistic lock caused the check. */
   readonly pessimistic: boolean;
 }
 
-/** KvCheckTxnStatus: the fate of a transaction, and its end if its primary lock has expired. */
+/** KvCheckTxnStatus: returns a transaction's status, and rolls it back if its primary lock has expired. */
 export function checkTxnStatusRequest(question: StatusQuestion): kvrpcpb.CheckTxnStatusRequest {
   const { primary, startTs, callerStartTs, currentTs, rollbackIfNotExist, forceSyncCommit, pessimistic } = question;
   return {

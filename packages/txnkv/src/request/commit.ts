@@ -3,7 +3,7 @@ import type { TransactionCore } from '../state/transaction-core.js';
 
 const nothing = new Uint8Array(0);
 
-/** KvCommit: turns locks of a transaction into records. */
+/** KvCommit: turns a transaction's locks into commit records. */
 export function commitRequest(
   { startTs, primary = nothing }: TransactionCore,
   keys: Uint8Array[],

@@ -1,7 +1,7 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 import type { TransactionCore } from '../state/transaction-core.js';
 
-/** KvFlush: a prewrite that may come again for the same keys; what a later generation says of a key counts. */
+/** KvFlush: a prewrite that can be repeated for the same keys. The latest generation wins. */
 export function flushRequest(
   { startTs, assertionLevel }: TransactionCore,
   primaryKey: Uint8Array,

@@ -7,7 +7,7 @@ import type { RequestComponents } from './components.js';
 
 type Region = Parameters<RegionRequester['sendToRegion']>[2]['region'];
 
-/** Where one batch goes, and what its requests share. */
+/** The region of one batch, and the limits that its requests share. */
 export interface BatchTarget extends CallLimits {
   readonly region: Region;
   readonly backoffer: () => Backoffer;
@@ -26,7 +26,7 @@ export interface KeyBatchJob {
   readonly independent?: boolean | undefined;
   /** Responses hold a value for each key: a batch whose response is too large is split. @default false */
   readonly readsValues?: boolean | undefined;
-  /** Sends one batch; `regroup` makes its keys be located again. */
+  /** Sends one batch. If it resolves to `regroup`, its keys are grouped by region again. */
   readonly send: (indexes: readonly number[], target: BatchTarget) => Promise<unknown>;
 }
 

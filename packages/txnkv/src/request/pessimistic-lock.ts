@@ -33,12 +33,14 @@ export interface LockQuestion {
   readonly shared: boolean;
 }
 
-/** What the requests of one attempt to lock keys share. */
+/** The fields shared by all requests of one attempt to lock keys. */
 export interface LockAttempt<Wish extends LockQuestion = LockQuestion> {
   readonly primary: Uint8Array;
   readonly forUpdateTs: bigint;
   readonly isFirstLock: boolean;
-  /** A store that has waited for the key hands the lock over, also when the key has changed meanwhile. For a single key. */
+  /**
+   * Whether the store hands the lock over after a wait, even if the key has changed meanwhile. Only for a single key.
+   */
   readonly isFair: boolean;
   readonly lockSettings: Wish;
   /** Called when a store has processed one of the requests, or may have. */
@@ -76,7 +78,7 @@ export function pessimisticLockRequest(
   };
 }
 
-/** What is known about the keys now, or the lock of somebody else that is in the way; throws for anything else that is. */
+/** Returns the result for each key, or another transaction's blocking lock. Throws for any other key error. */
 export function readPessimisticLocks(
   { errors: [error], values, notFounds, results }: kvrpcpb.PessimisticLockResponse,
   targets: readonly LockTarget[],
@@ -93,7 +95,7 @@ export function readPessimisticLocks(
   return targets.map((_, index): LockFinding => {
     const absent = notFounds[index];
     if (!lockSettings.returnValues) return { exists: absent === undefined ? undefined : !absent, value: undefined };
-    // An old store tells an absent key by the empty value alone.
+    // Old stores report an absent key only by an empty value.
     const value = values[index];
     const exists = absent === undefined ? (value?.length ?? 0) > 0 : !absent;
     return { exists, value: exists && value !== undefined ? new Uint8Array(value) : undefined };
@@ -103,7 +105,7 @@ export function readPessimisticLocks(
 function fairFinding(result: kvrpcpb.PessimisticLockKeyResult, lockSettings: LockQuestion): LockFinding {
   const { type, value, existence, lockedWithConflictTs } = result;
   const hasConflict = type === ResultType.LockResultLockedWithConflict;
-  // With a conflict everything is told, asked for or not.
+  // After a conflict, the store returns existence and value whether or not they were requested.
   const exists = hasConflict || lockSettings.returnValues || lockSettings.checkExistence ? existence : undefined;
   const isValueKnown = exists === true && (hasConflict || lockSettings.returnValues);
   return {
@@ -113,7 +115,7 @@ function fairFinding(result: kvrpcpb.PessimisticLockKeyResult, lockSettings: Loc
   };
 }
 
-/** Whether the chain of waiting began with a key of this call: then the statement alone can be tried again. */
+/** Whether the wait cycle involves a key of this call. If so, retrying the statement is enough. */
 function isOurs(deadlock: kvrpcpb.Deadlock, targets: readonly LockTarget[]): boolean {
   const { deadlockKey, deadlockKeyHash, waitChain } = deadlock;
   const key = deadlockKey.length > 0 ? deadlockKey : waitChain.find((edge) => edge.keyHash === deadlockKeyHash)?.key;

@@ -1,8 +1,8 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * KVPessimisticRollback: takes pessimistic locks back that were taken at `forUpdateTs` or before; without keys, all that the
- * transaction holds in the region. Leaves no record: the transaction may go on.
+ * KVPessimisticRollback: releases pessimistic locks taken at or before `forUpdateTs`. Without keys, it releases all of
+ * the transaction's in the region. It leaves no record, so the transaction can continue.
  */
 export function pessimisticRollbackRequest(
   startTs: bigint,

@@ -38,7 +38,7 @@ export interface PrewriteBatch {
   /** Keys of the transaction in the region. */
   readonly txnSize: bigint;
   readonly lockTtlMs: bigint;
-  /** All keys but the primary that get locks, in the batch of an async commit that the primary is in. */
+  /** All locked keys except the primary. Set only for the batch of an async commit that contains the primary. */
   readonly secondaries: Uint8Array[];
 }
 

@@ -49,13 +49,13 @@ export function checkRequestSettings(settings: RequestSettings): void {
   }
 }
 
-/** The components with a requester that sees to the settings; the same ones when there are none. */
+/** Returns the components with a requester that applies the settings, or unchanged if there are none. */
 export function withRequestSettings<Components extends { readonly requester: TxnRequester }>(
   components: Components,
   settings: RequestSettings,
 ): Components {
   const { priority, resourceGroup, resourceGroupTag, interceptors = [] } = settings;
-  // Every transaction comes by here, and hardly any has settings.
+  // Fast path: few transactions have any settings.
   const names = priority ?? resourceGroup ?? resourceGroupTag ?? settings.context;
   if (names === undefined && interceptors.length === 0) return components;
   const context = contextOf(settings);
@@ -74,7 +74,7 @@ function contextOf({ priority, resourceGroup, resourceGroupTag, context }: Reque
   };
 }
 
-/** One interceptor for several, the first outermost; they may share a name. */
+/** Combines interceptors, the first outermost. Their names need not be unique. */
 function layered(layers: readonly (RpcInterceptor | undefined)[]): RpcInterceptor {
   return {
     name: 'transaction',

@@ -1,7 +1,7 @@
 import type { FailedAttempt } from '@tikv-client/errors';
 import type { Clock } from '@tikv-client/runtime';
 
-/** What was met longer ago is not what a call waits for now, ms. */
+/** A cause older than this is no longer what the call is waiting for. */
 const recentMs = 10_000;
 
 /** Holds the latest retry cause of a transaction's requests, so that a timeout can report it. */

@@ -1,9 +1,9 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 export interface ScanQuestion {
-  /** The first key, or downwards the bound above it. */
+  /** The start key (inclusive), or the end key (exclusive) of a reverse scan. */
   readonly from: Uint8Array;
-  /** The bound of an ascending scan, the last key of a descending one. */
+  /** The end key (exclusive), or the start key (inclusive) of a reverse scan. */
   readonly to: Uint8Array;
   readonly limit: number;
   readonly version: bigint;
@@ -11,7 +11,7 @@ export interface ScanQuestion {
   readonly reverse: boolean;
 }
 
-/** KvScan: pairs at a time, within one region. */
+/** KvScan: reads pairs of one region at a timestamp. */
 export function scanRequest({ from, to, limit, version, keyOnly, reverse }: ScanQuestion): kvrpcpb.ScanRequest {
   return { context: undefined, startKey: from, endKey: to, limit, version, keyOnly, reverse, sampleStep: 0 };
 }

@@ -2,8 +2,8 @@ import { ServerError } from '@tikv-client/errors';
 import { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * A lock as single transactions hold it: those who share a key have their locks in a shell that is nobody's and that nobody can
- * resolve (client-go: a shared lock as such is refused).
+ * Expands a shared lock into one lock per holder. The wrapper belongs to no transaction and cannot be resolved
+ * (client-go rejects it too). Any other lock is returned unchanged.
  */
 export function singleLocks(lock: kvrpcpb.LockInfo): readonly kvrpcpb.LockInfo[] {
   if (lock.sharedLockInfos.length > 0) {

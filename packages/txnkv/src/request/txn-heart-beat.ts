@@ -1,8 +1,8 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * KvTxnHeartBeat: gives the primary lock at least this life, counted from the start of its transaction. `minCommitTs`: a large
- * transaction will not commit below it.
+ * KvTxnHeartBeat: extends the primary lock's TTL to at least `ttlMs`, counted from the start timestamp. A large
+ * transaction passes `minCommitTs`, below which it will not commit.
  */
 export function txnHeartBeatRequest(
   primary: Uint8Array,

@@ -46,7 +46,7 @@ export interface TxnSettings {
   readonly backoffWeight: number;
 }
 
-/** What client-go uses, or for lack of a number there what TiKV allows. */
+/** client-go's defaults, or TiKV's limits where client-go has none. */
 export const defaultTxnSettings: TxnSettings = Object.freeze({
   timeoutMs: 30_000,
   maxKeyBytes: 8 * 1024,

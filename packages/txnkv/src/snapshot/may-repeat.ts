@@ -1,16 +1,17 @@
 import { equalBytes } from '@tikv-client/codec';
 
-/** Steps from the slots of their hashes, for each key, after which the table is taken for crowded: somebody may have chosen the keys to make it so. */
+/** Probe budget per key. Beyond it the check gives up, because the keys may have been crafted to collide. */
 const stepsPerKey = 4;
 
 /**
- * Whether two of the keys may be equal; false is certain. It compares hashes and makes nothing of the keys, for they hardly ever are.
+ * Whether two of the keys may be equal. `false` is certain. Duplicates are rare, so it compares hashes instead of
+ * converting the keys to strings.
  */
 export function mayRepeat(keys: readonly Uint8Array[]): boolean {
   if (keys.length < 2) return false;
   let size = 16;
   while (size < 2 * keys.length) size *= 2;
-  // 0: free. The bits of a hash that choose the slot need not stand in it: the index of its key does, plus one.
+  // 0 marks a free slot. A used one holds the hash's high bits, and the key's index plus one in the low bits.
   const slots = new Int32Array(size);
   const low = size - 1;
   let steps = stepsPerKey * keys.length;
@@ -19,7 +20,7 @@ export function mayRepeat(keys: readonly Uint8Array[]): boolean {
     const hash = hashOf(key);
     let slot = hash & low;
     for (let other = slots[slot] as number; other !== 0; other = slots[slot] as number) {
-      // Among 100,000 keys most likely two have the same hash.
+      // Among 100,000 keys, two probably have the same hash.
       if (((other ^ hash) & ~low) === 0 && equalBytes(key, keys[(other & low) - 1] as Uint8Array)) return true;
       if ((steps -= 1) < 0) return true;
       slot = (slot + 1) & low;
@@ -43,7 +44,7 @@ function hashOf(key: Uint8Array): number {
     hash ^= hash >>> 15;
   }
   for (; index < length; index += 1) hash = Math.imul(hash ^ (key[index] as number), 0x01000193);
-  // As murmur3 ends: every bit has a part in the lower ones, which choose the slot.
+  // murmur3's finalizer, which mixes every bit into the low bits that select the slot.
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return hash ^ (hash >>> 16);

@@ -6,8 +6,8 @@ import { tombstone } from '../state/membuffer/mem-buffer.js';
 import type { MemBuffer, MemEntry } from '../state/membuffer/mem-buffer.js';
 
 /**
- * What a transaction sees in a part of the key space: the pairs of its snapshot there, in the order of the scan, under its own
- * writes. Deleted keys are not shown. Writes made while it runs show from where it stands on.
+ * Merges a page of snapshot pairs with the transaction's own writes in `part`, in scan order. Deleted keys are omitted.
+ * Writes made during the iteration are visible ahead of its position.
  */
 export function* mergePage(
   buffer: MemBuffer,
@@ -34,14 +34,14 @@ export function* mergePage(
     if (written && head !== undefined) {
       const { key, value } = head;
       head = entries.next().value ?? undefined;
-      // Taken back since it was looked up, with a lock that stays: that says nothing about what the key holds.
+      // The write was reverted after it was looked up, and only its lock remains. The snapshot's value applies.
       if (value === undefined) continue;
       last = key;
       if (order === 0) position += 1;
-      // Copies: what is going to be committed is not the reader's to change.
+      // Yield copies, so that the caller cannot change the buffered writes.
       if (value !== tombstone) yield { key: copyOf(key), value: keyOnly ? new Uint8Array(0) : copyOf(value) };
     } else if (pair !== undefined) {
-      // The pair is the reader's once it is out, to change too.
+      // Copy the key, because the caller may change the pair.
       last = copyOf(pair.key);
       position += 1;
       yield pair;

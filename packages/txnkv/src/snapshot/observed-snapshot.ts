@@ -5,7 +5,7 @@ import type { ReadComponents } from './components.js';
 import type { SnapshotOptions } from './snapshot-options.js';
 import { Snapshot } from './snapshot.js';
 
-/** A snapshot that somebody observes. */
+/** A snapshot that reports its reads to metrics and tracing. */
 export class ObservedSnapshot extends Snapshot {
   readonly #observe: ObserveWork;
 

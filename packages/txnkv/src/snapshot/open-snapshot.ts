@@ -52,7 +52,7 @@ const shapes = {
   taskId: 'bigint',
   cache: 'boolean',
 } as const;
-/** What may send a read to another replica than the leader. */
+/** Options that can route a read to a replica other than the leader. */
 const elsewhere = ['staleRead', 'busyThresholdMs', 'replicaReadAdjuster', 'attemptTimeoutMs'] as const;
 const names: ReadonlySet<string> = new Set([
   ...callOptionNames,
@@ -62,8 +62,8 @@ const names: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * A snapshot at a timestamp, or at this moment. Rejects with `FutureTimestampError`, `TxnAbortedByGcError` and
- * `InvalidArgumentError` for times that cannot be read at.
+ * Opens a snapshot at a timestamp, by default the current one. Rejects with `FutureTimestampError`,
+ * `TxnAbortedByGcError` or `InvalidArgumentError` for an unusable timestamp.
  */
 export async function openSnapshot(components: ReadComponents, options: OpenSnapshotOptions = {}): Promise<Snapshot> {
   checkSnapshotOptions(options);
@@ -97,7 +97,7 @@ function atLeaders(options: SnapshotOptions): SnapshotOptions {
   };
 }
 
-/** The time that the options name. */
+/** The timestamp that the options select, or `undefined` for the current one. */
 async function timestampOf(
   { timestamps }: ReadComponents,
   { timestamp, stalenessMs, maxAgeMs, staleRead }: OpenSnapshotOptions,
@@ -121,8 +121,8 @@ async function timestampOf(
 }
 
 /**
- * Refuses a time that cannot be read at. Reads that are there to spare the placement driver trust the safe point that the client knows, as
- * all reads of open snapshots do.
+ * Rejects an unusable timestamp. Options that exist to save requests to PD use the cached safe point, as all reads of
+ * open snapshots do.
  */
 async function checkChosen(
   components: ReadComponents,
@@ -137,7 +137,7 @@ async function checkChosen(
   return components.safePoint.check(chosen, limits);
 }
 
-/** Refuses a timestamp that has not come yet, is none, or is older than the safe point of this moment. */
+/** Rejects a timestamp that is invalid, in the future, or below the current safe point. */
 export async function checkReadTimestamp(
   components: ReadComponents,
   timestamp: bigint,
@@ -178,7 +178,10 @@ function checkSnapshotOptions(options: OpenSnapshotOptions): void {
   if (options.isolation === 'RCCheckTS') checkReadOfLeader(options);
 }
 
-/** The leader is not told of the time of such a read elsewhere, and could commit a write under way before it: half of it would be seen. */
+/**
+ * `RCCheckTS` needs the leader. Such a read on a follower does not raise the leader's `max_ts`, so a write in flight
+ * could commit below the read's timestamp and be partly visible.
+ */
 function checkReadOfLeader(options: OpenSnapshotOptions): void {
   const { replicaRead = 'leader' } = options;
   const limit = "'leader' with isolation RCCheckTS, which only leaders support";

@@ -1,6 +1,6 @@
 import { textOf } from '../arguments/bytes.js';
 
-/** Before each entry: the length of its key, and that of its value plus one; 0: the key is absent. Four bytes each. */
+/** Each entry's header: the key's length, and the value's length plus one (0 for an absent key), in four bytes each. */
 const headBytes = 8;
 const smallestChunk = 4096;
 const largestChunk = 1024 * 1024;
@@ -12,14 +12,17 @@ interface Chunk {
 }
 
 /**
- * Copies of keys and values in a few arrays: to keep them costs next to nothing, where an object for each would be moved by every garbage
- * collection.
+ * Stores copies of keys and values in a few large arrays. That is almost free, whereas every garbage collection would
+ * move one object per entry.
  */
 export class PackedEntries {
   readonly #chunks: Chunk[] = [];
   #last: Chunk = { packed: new Uint8Array(0), used: 0 };
 
-  /** `value`: undefined where the key is absent. `many`: entries that most likely come together, of about this size. */
+  /**
+   * Adds an entry. `value` is `undefined` for an absent key. `many` is the expected number of entries of about this
+   * size.
+   */
   add(key: Uint8Array, value: Uint8Array | undefined, many: number): void {
     const valueLength = value?.length ?? 0;
     const size = headBytes + key.length + valueLength;
@@ -37,7 +40,7 @@ export class PackedEntries {
     this.#last.used = at + size;
   }
 
-  /** Gives each key and value as text, a char for each byte, in the order in which they came. */
+  /** Visits each key and value as Latin-1 strings, in insertion order. */
   visit(each: (key: string, value: string | undefined) => void): void {
     for (const { packed, used } of this.#chunks) {
       const lengths = new DataView(packed.buffer);

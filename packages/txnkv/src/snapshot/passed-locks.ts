@@ -1,17 +1,19 @@
 import type { ContextFields } from '@tikv-client/region-request';
 
 /**
- * Transactions whose locks a snapshot reads past, as its requests tell the stores. The oldest are forgotten beyond a bound: who
- * meets such a lock again learns the same again.
+ * The transactions whose locks a snapshot may bypass, which its requests list in their context. At the limit it evicts
+ * the oldest. A read that encounters such a lock again just resolves it again.
  */
 export class PassedLocks {
   readonly #limit: number;
   readonly #base: ContextFields | undefined;
-  /** Undefined before the first lock: most snapshots meet none. */
+  /** `undefined` until the first lock, as most snapshots encounter none. */
   #known: { readonly resolved: Set<bigint>; readonly committed: Set<bigint> } | undefined;
   #fields: ContextFields | undefined;
 
-  /** `limit`: of either kind; more than one request can meet. `base`: what every context holds besides. */
+  /**
+   * `limit` applies to each kind, and must exceed what one request can encounter. `base` has the other context fields.
+   */
   constructor(limit: number, base: ContextFields | undefined) {
     this.#limit = limit;
     this.#base = base;
@@ -22,12 +24,12 @@ export class PassedLocks {
     return this.#known === undefined ? 0 : this.#known.resolved.size + this.#known.committed.size;
   }
 
-  /** Fields of the context of the next request; another object whenever something was learnt. */
+  /** The context fields of the next request. It is a new object after each change. */
   get fields(): ContextFields | undefined {
     return this.#fields;
   }
 
-  /** `resolved`: read as if these had not written; `committed`: read what they wrote. */
+  /** Adds transactions. Reads ignore the writes of `resolved` ones, and see those of `committed` ones. */
   learn(resolved: Iterable<bigint>, committed: Iterable<bigint> = []): void {
     const known = (this.#known ??= { resolved: new Set(), committed: new Set() });
     const learnt = [this.#add(known.resolved, resolved), this.#add(known.committed, committed)];

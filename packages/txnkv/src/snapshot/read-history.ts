@@ -9,7 +9,7 @@ import type { KeyHistory } from '../request/mvcc-get-by-key.js';
 import { keyHistoryOf, mvccGetByKeyRequest } from '../request/mvcc-get-by-key.js';
 import { lazyBackoffer } from '../request/new-backoffer.js';
 
-/** Every version of a key that its store still has, and its lock: no read at a time, so no lock is in the way. */
+/** Reads all remaining versions of a key, and its lock. It uses no timestamp, so no lock blocks it. */
 export async function readHistory(
   components: RequestComponents,
   key: Uint8Array,
@@ -18,7 +18,7 @@ export async function readHistory(
   return jsonReady(keyHistoryOf(await readMvccInfo(components, key, limits), components.settings));
 }
 
-/** The same, as the store returns it. */
+/** Like `readHistory`, but returns the store's message unconverted. */
 export function readMvccInfo(
   components: RequestComponents,
   key: Uint8Array,

@@ -18,8 +18,8 @@ import type { SnapshotIterateOptions, SnapshotScanOptions, TxnPair, ValueEntry }
 import type { SnapshotReader } from './snapshot-reader.js';
 
 /**
- * The reads of a snapshot, or of a transaction: then its own writes lie over what its snapshot holds. Checks the arguments of
- * the public methods of both.
+ * Implements the reads of snapshots and transactions, and validates their arguments. A transaction's own writes take
+ * precedence over its snapshot.
  */
 export class ReadView {
   readonly #components: ReadComponents;
@@ -67,13 +67,13 @@ export class ReadView {
     });
   }
 
-  /** Of the snapshot alone: what is not committed has no timestamp. */
+  /** Reads only the snapshot, because buffered writes have no commit timestamp. */
   async batchGetWithCommitTs(keys: readonly Bytes[], options?: CallOptions): Promise<(ValueEntry | undefined)[]> {
     const wanted = toKeys(keys, 'keys', this.#components.settings.maxKeyBytes);
     return this.#reader.perCall().batchGetWithCommitTs(wanted, this.#limits(options, callOptionNames));
   }
 
-  /** The first pairs of a range, or the last ones downwards, at most `limit`. */
+  /** Reads the first `limit` pairs of a range, or with `reverse` the last ones. */
   async scan(range: TxnRange, options: SnapshotScanOptions | undefined, reverse: boolean): Promise<TxnPair[]> {
     const plan = this.#plan(range, options, reverse);
     const limit = this.#limit(options);
@@ -96,28 +96,31 @@ export class ReadView {
         if (pairs.push(pair) >= limit) break;
       }
       cursor = page.next;
-      // A full page that was not enough was hidden by own deletes, and more of it may be: pages grow.
+      // If the transaction's deletes hid part of a full page, they may hide more, so the pages grow.
       const more = page.pairs.length < wanted ? 0 : Math.min(2 * wanted, this.#components.settings.scanPagePairs);
       wanted = Math.max(more, limit - pairs.length);
     }
     return pairs;
   }
 
-  /** What lies at the cursor without asking a store; undefined where one has to be asked. */
+  /** Returns an empty page if the transaction's writes cover the cursor, or `undefined` if a store must be queried. */
   #coveredPage(plan: ScanPlan, cursor: Uint8Array): ScanPage | undefined {
     const next = this.#covered?.pass(cursor, plan.reverse);
     if (next === undefined) return undefined;
     return { pairs: [], next: next.length === 0 || isOver(next, plan) ? undefined : next };
   }
 
-  /** All pairs of a range, a page ahead of the consumer. `timeoutMs` bounds each page; leaving the loop cancels. */
+  /**
+   * Iterates over a range, fetching one page ahead. `timeoutMs` applies to each page. Leaving the loop cancels the
+   * request.
+   */
   iterate(
     range: TxnRange,
     options: SnapshotIterateOptions | undefined,
     reverse: boolean,
   ): AsyncIterableIterator<TxnPair> {
     const plan = this.#plan(range, options, reverse);
-    // Refused here and not at the first step of the loop.
+    // Validate the options now, not in the first iteration.
     this.#limits(options, scanOptionNames);
     const most: unknown = options?.limit ?? Infinity;
     if (typeof most !== 'number' || !(most === Infinity || Number.isInteger(most)) || most < 1) {
@@ -144,7 +147,7 @@ export class ReadView {
         deadline,
         signal: either.signal,
       });
-      // The consumer sees the failure when it gets there, or never when it leaves before.
+      // This also handles a rejection, which the consumer sees only if it reaches this page.
       page.then(either.release, either.release);
       return page;
     };
@@ -153,7 +156,7 @@ export class ReadView {
       let ahead = cursor === undefined ? undefined : fetch(cursor);
       while (cursor !== undefined) {
         const page: ScanPage = await (ahead ?? fetch(cursor));
-        // Own deletes may hide what came, so a page that seems to be the last is not always.
+        // A page that seems to reach the limit may not, because the transaction's deletes can hide pairs.
         ahead = page.next === undefined || page.pairs.length >= left ? undefined : fetch(page.next);
         for (const pair of this.#merged(plan, cursor, page)) {
           yield pair;
@@ -183,7 +186,7 @@ export class ReadView {
     checkOptions(options, scanOptionNames);
     const keyOnly: unknown = options?.keyOnly ?? this.#reader.keyOnly;
     if (typeof keyOnly !== 'boolean') throw new InvalidArgumentError('keyOnly', 'a boolean', typeof keyOnly);
-    // Nothing lies above a key longer than any and full of 0xff.
+    // This key sorts above every valid key.
     const last =
       reverse && end.length === 0 ? new Uint8Array(this.#components.settings.maxKeyBytes + 1).fill(0xff) : end;
     return { range: { start, end: last }, reverse, keyOnly };

@@ -2,10 +2,10 @@ import { InvalidArgumentError, describeValue, isRecord } from '@tikv-client/erro
 import type { SendOptions } from '@tikv-client/region-request';
 import type { ReplicaChoice, SnapshotOptions } from './snapshot-options.js';
 
-/** Where a request may go. */
+/** The options that select a request's replica. */
 export type ReplicaRoute = Required<Pick<SendOptions, 'replicaRead' | 'staleRead' | 'matchLabels' | 'busyThresholdMs'>>;
 
-/** Where the requests of one snapshot go. */
+/** Selects the replicas for one snapshot's requests. */
 export class ReplicaRoutes {
   readonly #usual: ReplicaRoute;
   readonly #stale: ReplicaRoute | undefined;
@@ -20,7 +20,10 @@ export class ReplicaRoutes {
     this.#adjuster = options.staleRead === true ? undefined : options.replicaReadAdjuster;
   }
 
-  /** For a request for keys. `locked`: it has met a lock before, which only the leader can be asked about. */
+  /**
+   * The route of a get or batch get. `locked` means that it has encountered a lock, so a stale read must go to the
+   * leader.
+   */
   ofKeys(keys: number, locked: boolean): ReplicaRoute {
     const adjusted = this.#adjuster?.(keys);
     if (adjusted === undefined) return this.ofRange(locked);
@@ -45,7 +48,7 @@ export class ReplicaRoutes {
 const replicas: readonly unknown[] = ['leader', 'follower', 'mixed', 'learner', 'preferLeader'];
 const maxUint32 = 2 ** 32 - 1;
 
-/** Refuses a choice that no read can follow. `owner`: in front of the names in the error. */
+/** Validates a replica choice. `owner` is the prefix of option names in errors. */
 export function checkReplicaChoice(choice: ReplicaChoice, owner = ''): void {
   const { replicaRead = 'leader', matchLabels = {}, busyThresholdMs = 1 } = choice;
   if (!replicas.includes(replicaRead)) {

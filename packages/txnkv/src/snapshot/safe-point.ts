@@ -9,9 +9,9 @@ export interface SafePointSource {
   txnSafePoint(options?: CallOptions & { readonly deadline?: number | undefined }): Promise<bigint | undefined>;
 }
 
-/** A safe point this old is asked for again, beside the reads (client-go: every 10 s). */
+/** A safe point this old is refreshed in the background (client-go: every 10 s). */
 const refreshAfterMs = 10_000;
-/** Reads wait for one that is older (client-go: the life of its cached one, less a margin). */
+/** Reads wait for a refresh of a safe point this old (client-go: its cache lifetime minus a margin). */
 const trustedMs = 90_000;
 const askMs = 5000;
 
@@ -23,7 +23,7 @@ export class SafePoint {
   #known = 0n;
   #heardAt = -Infinity;
   #askedAt = -Infinity;
-  /** The look-up that reads wait for. */
+  /** The lookup in flight that reads wait for. */
   #asking: Promise<void> | undefined;
 
   constructor(source: SafePointSource | undefined, clock: Clock, background: BackgroundWork) {
@@ -61,8 +61,9 @@ export class SafePoint {
   }
 
   /**
-   * With a safe point that was asked for after `since`. Who comes during a look-up that is too old waits for the next one, which serves all
-   * that have come by then: a thousand old transactions that end together are a few questions. Who asks for all may fail for all but itself.
+   * Checks against a safe point that was requested after `since`. Callers that arrive during an older lookup share the
+   * next one, so a thousand old transactions that commit together cause only a few requests. If a shared lookup fails,
+   * only the caller that started it gets the error, and the others retry.
    */
   async #checkSince(since: number, timestamp: bigint, limits: CallLimits): Promise<void> {
     while (this.#asking !== undefined) {

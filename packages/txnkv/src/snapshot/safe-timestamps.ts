@@ -19,7 +19,7 @@ export interface SafeTimestampSource {
   readonly stores: (limits: CallLimits) => Promise<readonly SafeTimestampStore[]>;
 }
 
-/** Longest time for one round of questions that nobody waits for, in ms. */
+/** Timeout of one round of background polling. */
 const roundMs = 30_000;
 
 /**
@@ -31,7 +31,7 @@ export class SafeTimestamps {
   readonly #clock: Clock;
   readonly #intervalMs: number;
   readonly #zones = new Set<string>();
-  /** By store; 0 for one that has nothing final, which holds nobody back. */
+  /** Safe timestamps by store. A store without one has 0, and is left out of the minimum. */
   readonly #stores = new Map<bigint, bigint>();
   #listed: readonly SafeTimestampStore[] = [];
   #cluster = 0n;
@@ -80,7 +80,7 @@ export class SafeTimestamps {
     this.#timer.unref();
   }
 
-  /** Never rejects: whoever cannot be asked is left as it was. */
+  /** Polls the safe timestamps. It never rejects: an unreachable store keeps its previous value. */
   async #update(limits: CallLimits): Promise<void> {
     if (this.#zones.size === 0) {
       const cluster = await this.#source.ofCluster(limits).catch(() => 0n);

@@ -18,13 +18,15 @@ import type { SnapshotReader } from './snapshot-reader.js';
 
 /** A scan in one direction. */
 export interface ScanPlan {
-  /** The end of a descending scan is never empty: stores take that for "nothing". */
+  /** The end of a reverse scan is never empty, because stores would treat that as an empty range. */
   readonly range: KeyBounds;
   readonly reverse: boolean;
   readonly keyOnly: boolean;
 }
 
-/** What one request brought, and where the next one starts (the upper bound for descending scans); undefined: all done. */
+/**
+ * The pairs of one request, and the next cursor: an upper bound in a reverse scan, and `undefined` after the last page.
+ */
 export interface ScanPage {
   readonly pairs: readonly TxnPair[];
   readonly next: Uint8Array | undefined;
@@ -32,13 +34,13 @@ export interface ScanPage {
 
 const nothing = new Uint8Array(0);
 
-/** Where a scan starts; undefined when there is nothing to scan. */
+/** The initial cursor, or `undefined` for an empty range. */
 export function firstCursor({ range, reverse }: ScanPlan): Uint8Array | undefined {
   if (isEmptyBounds(range)) return undefined;
   return reverse ? range.end : range.start;
 }
 
-/** Asks the region at `cursor` for at most `wanted` pairs. Keys that were locked are read again one by one. */
+/** Fetches at most `wanted` pairs from the region at `cursor`. Locked keys are then read with a batch get. */
 export async function fetchPage(
   components: ReadComponents,
   reader: SnapshotReader,
@@ -67,7 +69,7 @@ export async function fetchPage(
         }),
       {
         key: cursor,
-        // Whoever has come to a second page most likely goes on.
+        // A scan that reaches its second page will probably continue, so prefetch the following regions.
         before: reverse,
         ahead: !reverse && cursor !== range.start,
         deadline,
@@ -80,7 +82,7 @@ export async function fetchPage(
         busyThresholdMs,
         attemptTimeoutMs: reader.attemptTimeoutMs,
         context: sentWith,
-        // Keys alone are short.
+        // Responses without values are small.
         items: keyOnly ? undefined : limit,
       } satisfies ReplicaRoute & SendOptions,
       (response, region, items) => {
@@ -108,12 +110,12 @@ export async function fetchPage(
   }
 }
 
-/** Whether nothing of the range is left: a full page may have ended right at its bound. */
+/** Whether the rest of the range is empty. A full page can end exactly at the range's boundary. */
 export function isOver(next: Uint8Array, { range, reverse }: ScanPlan): boolean {
   return isEmptyBounds(reverse ? { start: range.start, end: next } : { start: next, end: range.end });
 }
 
-/** Pairs with their values: locked ones are read anew, and left out when there is nothing to be read. */
+/** Converts a response's pairs. It resolves the locks, reads those keys again, and omits the absent ones. */
 async function settle(
   components: ReadComponents,
   reader: SnapshotReader,
@@ -144,7 +146,7 @@ async function settle(
   return read;
 }
 
-/** The decoder has copied the bytes for the caller; all empty ones are one array. */
+/** The decoder has already copied the bytes, except that all empty values share one array. */
 function toPair({ key, value }: kvrpcpb.KvPair): TxnPair {
   return { key, value: value.length === 0 ? new Uint8Array(0) : value };
 }

@@ -24,7 +24,7 @@ import { WantedValues } from './wanted-values.js';
 /** A read found a lock instead of a value. */
 export class MetLock {
   readonly lock: kvrpcpb.LockInfo;
-  /** What the read knew of locks when it was sent. */
+  /** The context fields, with the bypassed locks, that the read was sent with. */
   readonly sentWith: ContextFields | undefined;
 
   constructor(lock: kvrpcpb.LockInfo, sentWith: ContextFields | undefined) {
@@ -36,12 +36,12 @@ export class MetLock {
 type GetAnswer = Uint8Array | undefined | MetLock;
 
 const nothing = new Uint8Array(0);
-/** Transactions whose locks a snapshot keeps in mind, unless batches are larger. */
+/** Minimum number of transactions whose locks a snapshot remembers. Large batch gets raise it. */
 const leastKeptLocks = 8192;
 
 /**
- * Reads at one timestamp. Locks in the way are looked into; what was found out about their transactions goes with later
- * requests, so that a read does not wait until they are cleaned up.
+ * Reads at one timestamp, and resolves blocking locks. Later requests carry the status of those transactions, so a read
+ * does not wait for their locks to be cleaned up.
  */
 export class SnapshotReader {
   readonly timestamp: bigint;
@@ -55,7 +55,7 @@ export class SnapshotReader {
   readonly #cache: ValueCache | undefined;
   readonly #passed: PassedLocks;
 
-  /** `passes`: transactions whose locks are none for it, as those of its own. */
+  /** `passes` lists transactions whose locks the reader ignores, such as its own. */
   constructor(
     components: ReadComponents,
     timestamp: bigint,
@@ -69,17 +69,19 @@ export class SnapshotReader {
     this.#components = components;
     this.#options = options;
     const { snapshotCacheBytes } = components.settings;
-    // Reads of the newest value are not repeatable, and those that check their time are to fail when it has passed.
+    // Reads of the latest value are not repeatable, and `RCCheckTS` reads must fail once the key has changed.
     const isKept = timestamp !== maxTs && this.isolation !== 'RCCheckTS';
     const caches = isKept && options.cache !== false && snapshotCacheBytes > 0;
     this.#cache = caches ? new ValueCache(snapshotCacheBytes) : undefined;
-    // More than a batch get can meet at once.
+    // More than one batch get can encounter.
     const mostLocks = Math.max(leastKeptLocks, 2 * components.settings.batchGetKeys);
     this.#passed = new PassedLocks(mostLocks, baseFields(options));
     if (passes.length > 0) this.#passed.learn(passes);
   }
 
-  /** The reader for one call: of what is newest, what an earlier call has found out about locks says nothing any more. */
+  /**
+   * The reader for one call. Reads of the latest value get a new one, because earlier lock statuses may be outdated.
+   */
   perCall(): SnapshotReader {
     return this.timestamp === maxTs ? new SnapshotReader(this.#components, this.timestamp, this.#options) : this;
   }
@@ -124,7 +126,7 @@ export class SnapshotReader {
     return wanted.valuesInOrder();
   }
 
-  /** As `batchGet`, with the timestamps of the commits, which only the stores know: past the cache. */
+  /** Like `batchGet`, with commit timestamps. It bypasses the cache, which does not have them. */
   async batchGetWithCommitTs(keys: readonly Uint8Array[], limits: CallLimits): Promise<(ValueEntry | undefined)[]> {
     const commitTs: bigint[] = [];
     const wanted = new WantedValues(keys);
@@ -135,8 +137,8 @@ export class SnapshotReader {
   }
 
   /**
-   * Deals with locks that a read met: afterwards the read can be sent again, with what is now in `fields`, and gets past those
-   * whose transactions have ended or will commit later. `sentWith`: the `fields` that it was sent with.
+   * Resolves the locks that blocked a read. A retry with the updated `fields` then bypasses the transactions that have
+   * finished or will commit later. `sentWith` is the value of `fields` that the read was sent with.
    */
   async meetLocks(
     locks: readonly kvrpcpb.LockInfo[],
@@ -149,7 +151,7 @@ export class SnapshotReader {
     const { resolver, settings } = this.#components;
     const found = await resolver.resolveForRead(locks, this.timestamp, { deadline, signal, backoffer, lite });
     this.#passed.learn(found.resolved, found.committed);
-    // What another read has learnt meanwhile helps this one as well.
+    // Retry without a backoff if this read, or a concurrent one, has updated the bypassed locks.
     if (found.ttlMs === 0 && this.#passed.fields !== sentWith) return;
     const [first] = locks;
     if (first === undefined) return;
@@ -157,18 +159,18 @@ export class SnapshotReader {
     await backoffer().backoffWithMax(backoffKinds.txnLockFast, found.ttlMs > 0 ? found.ttlMs : Infinity, reason);
   }
 
-  /** Refuses what was read at a timestamp that the safe point has passed. */
+  /** Throws if the safe point has passed the timestamp. */
   check(limits: CallLimits): Promise<void> | undefined {
     return this.timestamp === maxTs ? undefined : this.#components.safePoint.check(this.timestamp, limits);
   }
 
-  /** What was kept, unless the safe point has passed it: a batch get keeps what it reads before it knows whether it may. */
+  /** Returns a cached value after checking the safe point. A batch get caches its values before that check. */
   async #checked(value: Uint8Array | undefined, limits: CallLimits): Promise<Uint8Array | undefined> {
     await this.check(limits);
     return value;
   }
 
-  /** What it has found out so far, for introspection. */
+  /** Cache and lock counters, for debugging. */
   debugSnapshot(): { readonly cachedKeys: number; readonly cacheHits: number; readonly locksPassed: number } {
     return {
       cachedKeys: this.#cache?.size ?? 0,
@@ -186,7 +188,7 @@ export class SnapshotReader {
   ): void {
     const { deadline, signal } = limits;
     const sentWith = this.#passed.fields;
-    // With a backoffer it comes back from a lock.
+    // Only a retry after a lock has a backoffer.
     const { replicaRead, staleRead, matchLabels, busyThresholdMs } = this.routes.ofKeys(1, backoffer !== undefined);
     this.#components.requester.start(
       commands.KvGet,
@@ -220,7 +222,7 @@ export class SnapshotReader {
     for (let met = first; ;) {
       const { lock, sentWith } = met;
       if (this.timestamp === maxTs && lock.lockVersion !== first.lock.lockVersion) {
-        // The newest value is read: only what was locked when it was asked for can belong to it.
+        // A read of the latest value may ignore transactions that locked the key after the read began.
         this.#passed.learn([lock.lockVersion]);
       } else {
         await this.meetLocks([lock], sentWith, limits, backoffer, true);
@@ -275,12 +277,12 @@ export class SnapshotReader {
     await this.check(limits);
   }
 
-  /** Reads keys of one region, past the locks that it meets. */
+  /** Reads keys of one region, resolving the locks that it encounters. */
   async #batchGetRegion(batch: BatchGet, indexes: readonly number[], context: BatchContext): Promise<unknown> {
     const { keys, done } = batch.wanted;
     const { region, deadline, signal, backoffer, items } = context;
     const isOpen = (index: number): boolean => done[index] !== true;
-    // Grouped anew, some may be settled already.
+    // After a regroup, some keys may be done already.
     let asked = indexes.every(isOpen) ? indexes : indexes.filter(isOpen);
     for (let locked = false; asked.length > 0; locked = true) {
       const sentWith = this.#passed.fields;
@@ -312,7 +314,7 @@ export class SnapshotReader {
     return undefined;
   }
 
-  /** Notes the values, marks which keys are done and returns the locks that stand in the way of the others. */
+  /** Records the values, marks their keys as done, and returns the locks that block the other keys. */
   #takeBatch(response: kvrpcpb.BatchGetResponse, asked: readonly number[], batch: BatchGet): kvrpcpb.LockInfo[] {
     if (response.error !== undefined) return [this.#lockOf(response.error)];
     const { wanted, commitTs } = batch;
@@ -354,10 +356,10 @@ export class SnapshotReader {
   }
 }
 
-/** One batch get under way. */
+/** The state of one batch get. */
 interface BatchGet {
   readonly wanted: WantedValues;
-  /** When the values were committed, if that is wanted. */
+  /** The commit timestamps of the values, if requested. */
   readonly commitTs: bigint[] | undefined;
 }
 
@@ -368,7 +370,7 @@ function commitTsOf({ commitTs }: kvrpcpb.KvPair): bigint {
   });
 }
 
-/** Undefined when there is nothing to say: such requests share their contexts. */
+/** The context fields for these options, or `undefined` if there are none, which lets requests share a context. */
 function baseFields(options: SnapshotOptions): ContextFields | undefined {
   const { isolation = 'SI' } = options;
   const fields: ContextFields = {

@@ -78,7 +78,15 @@ export class Snapshot {
     return this.#view.get(key, options);
   }
 
-  /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
+  /**
+   * Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones.
+   *
+   * @example
+   * ```ts
+   * using snapshot = await client.snapshot();
+   * const [alice, bob] = await snapshot.batchGet(['user/alice', 'user/bob']);
+   * ```
+   */
   batchGet(keys: readonly Bytes[], options?: CallOptions): Promise<(Uint8Array | undefined)[]> {
     return this.#view.batchGet(keys, options);
   }

@@ -2,15 +2,18 @@ import { copyOf, textOf } from '../arguments/bytes.js';
 import { PackedEntries } from './packed-entries.js';
 import type { WantedValues } from './wanted-values.js';
 
-/** What an entry costs besides its bytes, roughly. */
+/** Approximate memory overhead of one entry. */
 const entryBytes = 100;
 
-/** What a snapshot has read, absent keys included, within a number of bytes; the oldest entries go first. Values come and go as copies. */
+/**
+ * A snapshot's read cache, which includes absent keys. At its byte limit it evicts the oldest entries. Values are
+ * copied in and out.
+ */
 export class ValueCache {
   readonly #limit: number;
-  /** Values as text, a char for each byte: thousands of small arrays keep the garbage collector busy, strings hardly do. */
+  /** Values as Latin-1 strings, which cost the garbage collector far less than thousands of small arrays. */
   readonly #values = new Map<string, string | undefined>();
-  /** What batch gets have read since somebody looked for a key: most snapshots are not asked twice, and need no texts. */
+  /** Batch-get results that have not been indexed yet. Most snapshots read no key twice, and never need the strings. */
   #unsorted: PackedEntries | undefined;
   #unsortedBytes = 0;
   #bytes = 0;
@@ -33,7 +36,7 @@ export class ValueCache {
     return this.#hits;
   }
 
-  /** Whether the key was read, and what was found. */
+  /** The cached result for a key, or `undefined` on a cache miss. */
   lookup(key: Uint8Array): { readonly value: Uint8Array | undefined } | undefined {
     const known = this.#sorted();
     if (known.size === 0) return undefined;
@@ -44,7 +47,7 @@ export class ValueCache {
     return { value: value === undefined ? undefined : copyOf(Buffer.from(value, 'latin1')) };
   }
 
-  /** Settles those of the keys that were read before. */
+  /** Fills in the cached keys, and marks them as done. */
   lookupAll({ keys, values, done }: WantedValues): void {
     if (this.#sorted().size === 0) return;
     for (const [index, key] of keys.entries()) {
@@ -55,7 +58,7 @@ export class ValueCache {
     }
   }
 
-  /** Keeps what was found for one key of so many. */
+  /** Caches the result for one key of a batch get of `many` keys. */
   saveOneOfMany(key: Uint8Array, value: Uint8Array | undefined, many: number): void {
     this.#unsorted ??= new PackedEntries();
     this.#unsorted.add(key, value, many);
@@ -67,7 +70,7 @@ export class ValueCache {
     this.#save(textOf(key), value === undefined ? undefined : textOf(value));
   }
 
-  /** All that is known, by key. */
+  /** Indexes the pending batch-get results, and returns all entries by key. */
   #sorted(): ReadonlyMap<string, string | undefined> {
     if (this.#unsorted !== undefined) {
       const entries = this.#unsorted;
@@ -91,7 +94,7 @@ export class ValueCache {
     }
   };
 
-  /** Forgets these keys, or all. */
+  /** Evicts these keys, or all keys. */
   clear(keys?: readonly Uint8Array[]): void {
     if (keys === undefined) {
       this.#unsorted = undefined;

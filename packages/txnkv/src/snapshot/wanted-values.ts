@@ -5,17 +5,17 @@ import { mayRepeat } from './may-repeat.js';
 const absent = (): undefined => undefined;
 const no = (): boolean => false;
 
-/** The distinct keys of one batch get, in the order in which they were first asked for: what was found, and which are settled. */
+/** The distinct keys of one batch get in order of first occurrence, with their values and progress. */
 export class WantedValues {
   readonly keys: readonly Uint8Array[];
   readonly values: (Uint8Array | undefined)[];
   readonly done: boolean[];
-  /** Indexes of the keys by their text, made when it is needed. */
+  /** Indexes of the keys by their text, built lazily. */
   #indexes: Map<string, number> | undefined;
-  /** For each key that was asked for, its index here; undefined where none has come twice. */
+  /** The index in `keys` of each requested key, or `undefined` if there are no duplicates. */
   readonly #asked: number[] | undefined;
 
-  /** `keys` in the order of the caller, who may ask for one twice. */
+  /** `keys` are in the caller's order, and may contain duplicates. */
   constructor(keys: readonly Uint8Array[]) {
     if (mayRepeat(keys)) {
       const distinct: Uint8Array[] = [];
@@ -30,16 +30,16 @@ export class WantedValues {
       this.#indexes = indexes;
       this.keys = distinct;
     } else this.keys = keys;
-    // Lists that grow by pushes are made several times over.
+    // `map` allocates once, whereas `push` would reallocate several times.
     this.values = this.keys.map(absent);
     this.done = this.keys.map(no);
   }
 
-  /** Finds the keys of an answer to a request for those at `asked`. */
+  /** Returns a function that maps a response's keys to their indexes. `requested` has the indexes that were sent. */
   finder(asked: readonly number[]): (key: Uint8Array) => number | undefined {
     let position = 0;
     return (key) => {
-      // Stores answer in the order of the request and leave absent keys out.
+      // Stores respond in request order, and omit absent keys.
       while (position < asked.length) {
         const index = asked[position] ?? 0;
         position += 1;
@@ -50,12 +50,14 @@ export class WantedValues {
     };
   }
 
-  /** The value of each key that was asked for, in the caller's order: his own, so they are asked for once. */
+  /** The values in the caller's order. The caller owns the result, so call this only once. */
   valuesInOrder(): (Uint8Array | undefined)[] {
     return this.#asked === undefined ? this.values : this.inOrder((value) => value);
   }
 
-  /** What `entry` makes of each key that was asked for, in the caller's order. A key asked for twice has two values: neither changes with the other. */
+  /**
+   * Maps each requested key through `entry`, in the caller's order. A duplicate key gets a separate copy of its value.
+   */
   inOrder<T>(entry: (value: Uint8Array | undefined, index: number) => T): T[] {
     if (this.#asked === undefined) return this.values.map(entry);
     const given = new Set<number>();

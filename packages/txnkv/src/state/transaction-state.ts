@@ -29,17 +29,17 @@ const next: Readonly<Record<TransactionState, readonly TransactionState[]>> = {
 };
 
 /**
- * The only way from one state to another; any other step is a mistake in the client, and throws a `RangeError`.
+ * Validates a state transition. Any other transition is a bug in the client, and throws a `RangeError`.
  *
- * | from | to | by |
+ * | From | To | Cause |
  * | --- | --- | --- |
  * | `active` | `committing`, `rollingBack` | `commit`, `rollback` |
- * | | `rolledBack` | nobody holds the transaction any more |
- * | `committing` | `committed` | the answer for the primary key, or nothing to commit |
- * | | `rolledBack` | any failure that says that it is not committed |
- * | | `undetermined` | a commit that was sent and not answered |
+ * | | `rolledBack` | the transaction was garbage-collected, or a pipelined one was aborted |
+ * | `committing` | `committed` | the commit was acknowledged, or there was nothing to commit |
+ * | | `rolledBack` | a failure that rules out a commit |
+ * | | `undetermined` | the commit was sent, but got no response |
  * | `rollingBack` | `rolledBack` | |
- * | `undetermined` | `committed`, `rolledBack` | the answer to `outcome` |
+ * | `undetermined` | `committed`, `rolledBack` | the result of `outcome` |
  */
 export function moved(from: State, to: State): State {
   if (next[from.kind].includes(to.kind)) return to;

@@ -9,7 +9,7 @@ export interface TimestampLimits {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A timestamp this old is asked for anew. */
+/** A cached timestamp this old is fetched again. */
 const staleAfterMs = 2000;
 const shortestWaitMs = 20;
 const renewalMs = 3000;
@@ -39,7 +39,7 @@ export class RecentTimestamp {
   /** Gets a new timestamp from PD. */
   async fresh(limits: TimestampLimits): Promise<bigint> {
     const askedAt = this.#clock.monotonic();
-    // Callers hand over all that their call shares; an oracle refuses what it does not know.
+    // Callers pass objects with further fields, and the oracle rejects unknown options.
     const { deadline, signal } = limits;
     const timestamp = await this.#oracle.getTimestamp({ deadline, signal });
     if (timestamp > this.#latest) {
@@ -79,7 +79,7 @@ export class RecentTimestamp {
     const over = (): void => {
       this.#isRenewing = false;
     };
-    // Who needs one and has none hears of failures.
+    // Ignore failures. A caller that needs a new timestamp fetches it itself, and gets the error then.
     this.fresh({ deadline: this.#clock.monotonic() + renewalMs }).then(over, over);
   }
 
@@ -127,8 +127,8 @@ export class RecentTimestamp {
   }
 
   /**
-   * How long to wait for a live lock before it is looked at again: the newest timestamp may be old, so the time since then is
-   * taken off. The minimum prevents a spin while PD's physical time stands still.
+   * How long to wait before checking a live lock again: its remaining TTL minus the age of the cached timestamp. The
+   * minimum prevents a busy loop while PD's physical time stands still.
    */
   waitMs(startTs: bigint, ttlMs: bigint): number {
     const left = Math.max(0, this.untilExpiredMs(startTs, ttlMs));

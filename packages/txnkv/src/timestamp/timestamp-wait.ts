@@ -12,12 +12,14 @@ export interface CommitWait {
   readonly timeoutMs: number;
 }
 
-/** What waiting for a timestamp needs. */
+/** The components needed to wait for a timestamp. */
 export type WaitComponents = RequestComponents & { readonly timestamps: RecentTimestamp };
 
 const noBudget = { maxSleepMs: 0, weighted: false };
 
-/** A new timestamp, above the one that is to be waited for; `CommitTsLagError` at once when that would take too long. */
+/**
+ * Gets a new timestamp above `wait.untilTs`. Rejects immediately with `CommitTsLagError` if that would take too long.
+ */
 export function timestampWaitedFor(
   components: WaitComponents,
   wait: CommitWait | undefined,

@@ -7,7 +7,7 @@ import type { PessimisticLocks } from '../pessimistic/pessimistic-locks.js';
  */
 export class LockStatement {
   readonly #locks: PessimisticLocks;
-  /** Throws while the transaction cannot take it. */
+  /** Throws unless the transaction is active and has no lock request in flight. */
   readonly #assertIdle: () => void;
   #isOver = false;
 

@@ -7,7 +7,7 @@ import type { ObserveWork } from '../request/observed-work.js';
 import type { TransactionParts } from './transaction.js';
 import { Transaction } from './transaction.js';
 
-/** A transaction that somebody observes. */
+/** A transaction that reports its calls to metrics and tracing. */
 export class ObservedTransaction extends Transaction {
   readonly #observe: ObserveWork;
 
@@ -28,13 +28,13 @@ export class ObservedTransaction extends Transaction {
     return this.#observe({ name: 'lockKeys', startTs: this.startTs }, () => super.lockKeys(keys, options));
   }
 
-  /** `getForUpdate` comes by here, too. */
+  /** This also covers `getForUpdate`. */
   override batchGetForUpdate(keys: readonly Bytes[], options?: LockWaitOptions): Promise<(Uint8Array | undefined)[]> {
     return this.#observe({ name: 'lockKeys', startTs: this.startTs }, () => super.batchGetForUpdate(keys, options));
   }
 
   override commit(options?: CommitOptions): Promise<CommitResult> {
-    // The commit forgets them.
+    // Read the totals first, because the commit discards the buffered values.
     const { startTs, count: keys, size: bytes } = this;
     return this.#observe({ name: 'commit', startTs, keys, bytes }, () => super.commit(options));
   }

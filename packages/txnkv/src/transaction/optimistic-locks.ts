@@ -5,7 +5,9 @@ import type { LockSettings } from '../pessimistic/lock-options.js';
 import type { ReadView } from '../snapshot/read-view.js';
 import type { TransactionCore } from '../state/transaction-core.js';
 
-/** Marks keys for the commit, which makes sure that they have not changed; no store hears of it before. */
+/**
+ * Marks keys as locked in the buffer. No store locks them before the commit, which checks that they have not changed.
+ */
 export async function lockOptimistically(
   { view, core }: { readonly view: ReadView; readonly core: TransactionCore },
   targets: readonly LockTarget[],

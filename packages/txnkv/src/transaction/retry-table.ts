@@ -1,21 +1,21 @@
 import { TxnAbortedError, KeyLockedError, PdError, RegionError, TikvError } from '@tikv-client/errors';
 import type { PdErrorKind, RegionErrorKind, TikvErrorCode } from '@tikv-client/errors';
 
-/** What follows a failed attempt of a transaction that is certainly not committed. */
+/** Whether to retry a transaction that definitely did not commit. */
 export type RetryVerdict = 'retry' | 'fail';
 
-/** By code; the codes that need a closer look have a function. */
+/** The verdict for each error code, or a function if it depends on the error's details. */
 const verdicts: Readonly<Partial<Record<TikvErrorCode, RetryVerdict | ((error: TikvError) => RetryVerdict)>>> = {
   // Another transaction was faster, and a newer snapshot sees it.
   KEY_WRITE_CONFLICT: 'retry',
   KEY_LATCH_CONFLICT: 'retry',
   KEY_DEADLOCK: 'retry',
   KEY_RETRYABLE: 'retry',
-  // Somebody took this one for dead, or its commit was overtaken.
+  // Another transaction rolled this one back as expired, or the commit timestamp was too late.
   KEY_TXN_NOT_FOUND: 'retry',
   KEY_COMMIT_TS_TOO_LARGE: 'retry',
   TXN_ABORTED_BY_GC: 'retry',
-  // The caller said how long to wait; only what nobody asked for is worth another try.
+  // Respect the caller's `noWait` or wait timeout. Retry only if the lock could not be resolved.
   KEY_LOCKED: (error) => (error instanceof KeyLockedError && error.reason === 'unresolved' ? 'retry' : 'fail'),
   KEY_TXN_ABORTED: (error) => (error instanceof TxnAbortedError && lostLock.test(error.message) ? 'retry' : 'fail'),
   // Region and store failures before anything was committed.
@@ -27,10 +27,10 @@ const verdicts: Readonly<Partial<Record<TikvErrorCode, RetryVerdict | ((error: T
   PD: (error) => (error instanceof PdError && passing.has(error.kind) ? 'retry' : 'fail'),
 };
 
-/** Names of errors of TiKV that tell that a lock of this transaction is gone. */
+/** Names of TiKV errors that mean that this transaction has lost a lock. */
 const lostLock = /PessimisticLockNotFound|PessimisticLockRolledBack|LockTypeNotMatch|TxnLockNotFound|WriteConflict/;
 
-/** Errors of regions that the same transaction meets again. */
+/** Region errors that a retry would encounter again. */
 const lasting: ReadonlySet<RegionErrorKind> = new Set([
   'raftEntryTooLarge',
   'keyNotInRegion',
@@ -39,12 +39,12 @@ const lasting: ReadonlySet<RegionErrorKind> = new Set([
   'invalidMaxTsUpdate',
 ]);
 
-/** RetryCause of the placement driver that passes. */
+/** Transient PD errors. */
 const passing: ReadonlySet<PdErrorKind> = new Set(['noLeader', 'notLeader', 'unreachable']);
 
 /**
- * Whether a transaction that failed with `error` may be run again from its start. Only errors that say that nothing was
- * committed are retried: never an `UndeterminedError`, a deadline, a refused argument, or an error of the caller's own.
+ * Whether a transaction that failed with `error` may be run again from the start. Only errors that rule out a commit
+ * are retried. An `UndeterminedError`, a timeout, an invalid argument and the caller's own errors never are.
  */
 export function retryVerdict(error: unknown): RetryVerdict {
   if (!(error instanceof TikvError)) return 'fail';

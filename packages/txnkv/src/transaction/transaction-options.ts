@@ -46,7 +46,7 @@ export interface ResolvedTransactionOptions {
   readonly mode: TransactionMode;
   readonly assertionLevel: kvrpcpb.AssertionLevel;
   readonly hooks: LifecycleHooks;
-  /** Undefined: as the client has it. */
+  /** An `undefined` field takes the client's setting. */
   readonly policy: { readonly [name in keyof CommitPolicy]: boolean | undefined };
   readonly requests: RequestSettings;
 }
@@ -74,7 +74,7 @@ export const transactionOptionNames: readonly string[] = [
   ] satisfies (keyof TransactionOptions)[]),
 ];
 
-/** Without options the same object every time: most transactions have none. */
+/** Validates the options and fills in the defaults. Most transactions have no options, and share one result. */
 export function resolveTransactionOptions(options?: TransactionOptions): ResolvedTransactionOptions {
   return options === undefined ? defaults : resolve(options);
 }

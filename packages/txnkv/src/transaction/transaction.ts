@@ -109,7 +109,15 @@ export class Transaction {
     return this.#own.core.buffer.size;
   }
 
-  /** Reads a key, seeing the transaction's own writes. Resolves to `undefined` if it is absent. */
+  /**
+   * Reads a key, seeing the transaction's own writes. Resolves to `undefined` if it is absent.
+   *
+   * @example
+   * ```ts
+   * const value = await txn.get('greeting');
+   * if (value !== undefined) console.log(new TextDecoder().decode(value));
+   * ```
+   */
   get(key: Bytes, options?: CallOptions): Promise<Uint8Array | undefined> {
     try {
       this.#own.core.assertActive();
@@ -151,8 +159,15 @@ export class Transaction {
   }
 
   /**
-   * Returns a typed view of the data under a prefix: `txn.prefix('user/', json<User>())`. Without a codec, values are bytes. Keys are
-   * text, or tuples with `{ key: tuple('string', 'integer'), value: json<Order>() }`.
+   * Returns a typed view of the data under a prefix. Without a codec, values are bytes. Keys are text, or tuples with
+   * `{ key: tuple('string', 'integer'), value: json<Order>() }`.
+   *
+   * @example
+   * ```ts
+   * const users = txn.prefix('user/', json<{ name: string }>());
+   * users.put('1', { name: 'Alice' });
+   * const user = await users.get('1');
+   * ```
    */
   prefix(prefix: Bytes): TxnPrefix<Uint8Array>;
   prefix<V>(prefix: Bytes, codec: ValueCodec<V>): TxnPrefix<V>;
@@ -163,7 +178,15 @@ export class Transaction {
     return new TxnPrefix(this, Array.isArray(prefix) ? prefix : toBytes(prefix, 'prefix'), codec);
   }
 
-  /** Writes a value, which may be empty only with `allowEmptyValues`. Key and value are copied. */
+  /**
+   * Writes a value, which may be empty only with `allowEmptyValues`. Key and value are copied.
+   *
+   * @example
+   * ```ts
+   * txn.put('greeting', 'hello'); // buffered until the commit
+   * await txn.commit();
+   * ```
+   */
   put(key: Bytes, value: Bytes): void;
   put(key: Bytes, value: Bytes, options?: unknown): void {
     rejectOptions(options);
@@ -272,6 +295,13 @@ export class Transaction {
 
   /**
    * Locks `key` and reads its latest value, or the transaction's own write. Resolves to `undefined` if it is absent.
+   *
+   * @example
+   * ```ts
+   * await using txn = await client.begin({ mode: 'pessimistic' });
+   * if ((await txn.getForUpdate('seat/12A')) === undefined) txn.put('seat/12A', 'alice');
+   * await txn.commit();
+   * ```
    */
   async getForUpdate(key: Bytes, options?: LockWaitOptions): Promise<Uint8Array | undefined> {
     const [value] = await this.batchGetForUpdate([key], options);
@@ -294,6 +324,12 @@ export class Transaction {
   /**
    * Commits the transaction. After an `UndeterminedError`, call `outcome()`. After any other error the transaction will
    * never commit, and its locks are cleaned up in the background.
+   *
+   * @example
+   * ```ts
+   * txn.delete('draft');
+   * const { commitTs } = await txn.commit({ timeoutMs: 5000 });
+   * ```
    */
   async commit(options?: CommitOptions): Promise<CommitResult> {
     const { core, locks, committer } = this.#own;

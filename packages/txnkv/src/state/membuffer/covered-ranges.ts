@@ -2,21 +2,21 @@ import { compareBytes, compareEndKeys, copyBytes, nextKey } from '@tikv-client/c
 import type { KeyBounds } from '../../arguments/key-bounds.js';
 import type { MemBuffer } from './mem-buffer.js';
 
-/** More parts than this are not worth remembering one by one: what is forgotten is read again. */
+/** At this many ranges, all are dropped. Scans then just read those ranges again. */
 const mostRanges = 1024;
 
 const nothing = new Uint8Array(0);
 
 /**
- * Parts of the key space where a transaction has written every key that its snapshot holds. What is to be seen there are its own
- * writes: a scan that comes by again passes them without asking a store. Whoever takes entries off a queue one by one would
- * otherwise read all those again that it has deleted.
+ * Key ranges in which a transaction has overwritten or deleted every key of its snapshot. Only its own writes are
+ * visible there, so a later scan needs no request. Without this, a transaction that pops entries off a queue would
+ * reread all the entries that it has deleted on every scan.
  */
 export class CoveredRanges {
   readonly #buffer: MemBuffer;
-  /** Disjoint and apart from each other, in ascending order. */
+  /** Disjoint and not adjacent, in ascending order. */
   #ranges: KeyBounds[] = [];
-  /** Writes that were taken back may have covered something. */
+  /** The buffer's revert count. A revert invalidates the ranges, because it may undo writes that covered them. */
   #reverts = 0;
 
   constructor(buffer: MemBuffer) {
@@ -24,8 +24,8 @@ export class CoveredRanges {
   }
 
   /**
-   * Where a scan that has come to `cursor` (downwards: everything from there on is done) has to ask again; undefined: right
-   * there. Empty: nowhere.
+   * Returns the key at which a scan from `cursor` must query a store again. That is `undefined` if the cursor is not
+   * covered, and empty if the rest of the key space is. In a reverse scan, `cursor` is an exclusive upper bound.
    */
   pass(cursor: Uint8Array, reverse: boolean): Uint8Array | undefined {
     this.#forgetReverted();
@@ -35,20 +35,20 @@ export class CoveredRanges {
         : compareBytes(start, cursor) <= 0 && (end.length === 0 || compareBytes(cursor, end) < 0),
     );
     if (part !== undefined) return reverse ? part.start : part.end;
-    // What the last scan found has been written since. Right below `k\0` lies `k`.
+    // The key that the last scan stopped at may have been written since. The key just below `k\0` is `k`.
     const key = reverse ? (cursor.at(-1) === 0 ? cursor.subarray(0, -1) : nothing) : cursor;
     if (this.#buffer.get(key)?.value === undefined) return undefined;
     this.#add(key, nextKey(key));
     return this.pass(cursor, reverse);
   }
 
-  /** Notes that a scan found nothing but `keys`, in its own order, from `cursor` to `end`. */
+  /** Records that a scan from `cursor` to `end` found only `keys`, which are in scan order. */
   learn(cursor: Uint8Array, keys: Iterable<Uint8Array>, end: Uint8Array, reverse: boolean): void {
     this.#forgetReverted();
     let to = end;
     for (const key of keys) {
       if (this.#buffer.get(key)?.value !== undefined) continue;
-      // The key is the reader's, to change too.
+      // Copy the key, because the caller may change it.
       to = reverse ? nextKey(key) : copyBytes(key);
       break;
     }
@@ -85,7 +85,7 @@ export class CoveredRanges {
   }
 }
 
-/** Whether there is a gap between what ends at `end` and what begins at `start`. */
+/** Whether there is a gap between a range that ends at `end` and one that begins at `start`. */
 function leavesGap(end: Uint8Array, start: Uint8Array): boolean {
   return end.length > 0 && compareBytes(end, start) < 0;
 }

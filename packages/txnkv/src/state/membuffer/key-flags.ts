@@ -1,8 +1,8 @@
-/** What a transaction knows about a key besides its value. Bits of a number. */
+/** Bit flags that a transaction keeps for each key. */
 export const keyFlags = Object.freeze({
   /** The key is presumed to be absent, and checked when it is locked or prewritten. */
   presumeNotExists: 1 << 0,
-  /** A lock is held (pessimistic), or wanted at commit (optimistic). */
+  /** A lock is held (pessimistic), or will be taken at commit (optimistic). */
   locked: 1 << 1,
   /** The lock is shared with others. */
   lockedShared: 1 << 2,
@@ -14,7 +14,7 @@ export const keyFlags = Object.freeze({
   assertNotExist: 1 << 6,
 });
 
-/** Flags that tell of the world outside the buffer: taking writes back does not undo a lock. */
+/** Flags that survive a revert, because reverting writes does not release locks. */
 export const persistentFlags = keyFlags.locked | keyFlags.lockedValueExists | keyFlags.lockedShared;
 
 /** The bits that one flag operation sets and clears. */
@@ -44,14 +44,14 @@ export const flagOps = Object.freeze({
 /** The name of an operation in `flagOps`. */
 export type FlagOp = keyof typeof flagOps;
 
-/** Flags after the changes, one after the other. */
+/** Applies the operations in order, and returns the resulting flags. */
 export function applyFlagOps(flags: number, ops: readonly FlagOp[]): number {
   let result = flags;
   for (const op of ops) result = (result & ~flagOps[op].clear) | flagOps[op].set;
   return result;
 }
 
-/** What is asserted about the key. */
+/** The existence assertion in these flags. */
 export function assertionOf(flags: number): 'exist' | 'notExist' | 'none' {
   if ((flags & keyFlags.assertExist) !== 0) return 'exist';
   return (flags & keyFlags.assertNotExist) !== 0 ? 'notExist' : 'none';

@@ -35,13 +35,13 @@ interface Node {
   readonly key: Uint8Array;
   value: Uint8Array | undefined;
   flags: number;
-  /** Position of the newest entry of the log about this node; -1: none. */
+  /** Position of this node's latest entry in the undo log, or -1. */
   logged: number;
 }
 
-/** What was known of a key before it changed: no value and no flags if nothing was. */
+/** A key's state before a change. A key without an entry has no value and no flags. */
 interface Undo extends MemEntry {
-  /** The entry about the key before this one. */
+  /** Position of the key's previous entry in the undo log, or -1. */
   readonly before: number;
 }
 
@@ -55,9 +55,9 @@ export const tombstone: Uint8Array = new Uint8Array(0);
 export class MemBuffer {
   readonly #limits: MemBufferLimits;
   readonly #nodes = new SortedNodes<Node>();
-  /** What entries were, once for each key between two checkpoints; nothing before the first. */
+  /** The undo log. It has at most one entry per key between two checkpoints, and none before the first. */
   readonly #log: Undo[] = [];
-  /** Those that can be gone back to, the oldest first. */
+  /** The valid checkpoints, oldest first. */
   readonly #checkpoints: Checkpoint[] = [];
   #bytes = 0;
   #reverts = 0;
@@ -183,7 +183,7 @@ export class MemBuffer {
     node.flags = applyFlagOps(node.flags, ops);
   }
 
-  /** The node of a key that is about to change; what it was is kept for the newest checkpoint. */
+  /** Returns the node of a key that is about to change, after logging its state for the latest checkpoint. */
   #change(key: Uint8Array, there?: Node): Node {
     const node = there ?? this.#node(key);
     const newest = this.#checkpoints.at(-1);

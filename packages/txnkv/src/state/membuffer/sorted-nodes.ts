@@ -1,11 +1,11 @@
 import { compareBytes } from '@tikv-client/codec';
 
-/** Anything with a place in the order of keys. */
+/** An item that is sorted by its key. */
 export interface Keyed {
   readonly key: Uint8Array;
 }
 
-/** Nodes of one chunk at most. */
+/** Maximum number of nodes per chunk. */
 const chunkNodes = 256;
 
 /** Where a node is, or would be. */
@@ -15,13 +15,13 @@ interface Place {
 }
 
 /**
- * Nodes in the order of their keys, in chunks: a small transaction is one sorted array, a large one inserts into a short array
- * and not into a long one.
+ * Nodes in key order, stored in chunks. A small transaction is one sorted array. In a large one, an insert shifts only
+ * one short array.
  */
 export class SortedNodes<T extends Keyed> {
   readonly #chunks: T[][] = [[]];
   #size = 0;
-  /** Changes whenever a node comes or goes: iterators then look for their place anew. */
+  /** Changes on each insert or removal, which makes iterators seek again. */
   #version = 0;
 
   get size(): number {
@@ -75,7 +75,7 @@ export class SortedNodes<T extends Keyed> {
     this.#version += 1;
   }
 
-  /** All nodes in order, until the next one comes or goes. */
+  /** All nodes in order. The result is valid until the next insert or removal. */
   all(): readonly T[] {
     const [first = []] = this.#chunks;
     if (this.#chunks.length === 1) return first;
@@ -86,8 +86,8 @@ export class SortedNodes<T extends Keyed> {
   }
 
   /**
-   * Nodes from `start` on and below `end` (empty: no bound), upwards or downwards. Survives insertions and removals: it goes on
-   * after the node that it showed last.
+   * Iterates from `start` (inclusive) to `end` (exclusive, unbounded if empty), in either direction. After an insert or
+   * removal, it continues behind the node that it yielded last.
    */
   *range(start: Uint8Array, end: Uint8Array, reverse: boolean): Generator<T, void, undefined> {
     let last: T | undefined;
