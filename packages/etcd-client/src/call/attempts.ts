@@ -9,27 +9,27 @@ import type { EtcdClientSettings } from './options.js';
 import { firstResponse } from './streams.js';
 import type { Verdict } from './verdict.js';
 
-/** How a call is routed and retried. */
+/** How a call may be made. */
 export interface CallManner {
-  /** The call's name in error messages, such as `put`. */
+  /** What it is called in errors: `put`. */
   readonly operation: string;
-  /** Whether the call is idempotent, so that it can be retried when no response arrives. */
+  /** Carrying it out twice is the same as once, so it is repeated when no answer came. */
   readonly repeatable: boolean;
-  /** Whether a member without a leader may respond. @default false */
+  /** A member that sees no leader may answer. @default false */
   readonly leaderless?: boolean | undefined;
   /** The method is a bidirectional stream, on which one request gets one response. @default false */
   readonly isStream?: boolean | undefined;
-  /** The only member to send the call to. */
+  /** Only this member is asked. */
   readonly endpoint?: string | undefined;
   /** Called with the monotonic time at which the successful attempt started. */
   readonly onAnswered?: ((startedAt: number) => void) | undefined;
 }
 
-/** How long to wait for one member before trying the next. */
+/** How long one member is waited for before the next one is asked. */
 export interface Patience {
-  /** The wait for a connection. Nothing has been sent during this time. */
+  /** Until there is a connection, in which time nothing is sent. */
   readonly connectMs: number;
-  /** The wait for the response to begin, and then for each pause in it. */
+  /** Until the response begins, and then for each pause in it. */
   readonly answerMs: number;
 }
 
@@ -38,7 +38,7 @@ export interface Answered<Res> {
   readonly startedAt: number;
 }
 
-/** `hasty` means that the member was given less time than `attemptTimeoutMs`. */
+/** `hasty`: the member had less time than `attemptTimeoutMs`. */
 type Outcome<Res> = Answered<Res> | { readonly verdict: Verdict; readonly hasty?: boolean };
 
 interface AttemptDeps {
@@ -61,8 +61,8 @@ interface Call<Req, Res> {
 }
 
 /**
- * The attempts of one call, at most one per member at a time. An attempt that was sent is never cancelled for being
- * slow. Instead, a repeatable call is hedged to the next member, and the first response wins.
+ * The attempts of one call, at most one per member at a time. An attempt that was sent is never cancelled for being slow: a repeatable
+ * call goes to the next member as well, and the first response counts.
  */
 export class Attempts<Req, Res> {
   /** The call's limits, with a signal that `end` aborts too. */
@@ -90,9 +90,7 @@ export class Attempts<Req, Res> {
     this.lateOutcome = new Promise((resolve) => (this.#onLateOutcome = resolve));
   }
 
-  /**
-   * Resolves with the member's outcome. If the member is slow, resolves with a verdict and leaves the attempt running.
-   */
+  /** Resolves with the member's outcome, or with a verdict that it is slow while its attempt keeps running. */
   async ask(endpoint: string, patience: Patience): Promise<Outcome<Res>> {
     const { endpoints, clock, settings } = this.#deps;
     this.limits.signal?.throwIfAborted();
@@ -102,7 +100,7 @@ export class Attempts<Req, Res> {
     const outcome = await new Promise<Outcome<Res>>((resolve, reject) => {
       const onSilence = (): void => {
         const hasty = waitMs < settings.attemptTimeoutMs;
-        // Later calls should avoid this member. A write is not hedged.
+        // Later calls need not wait for the same member. A write stays where it was sent.
         if (!hasty) endpoints.noteUnable(endpoint);
         if (!repeatable) return;
         this.#keepRunning(endpoint, attempt);
@@ -110,7 +108,7 @@ export class Attempts<Req, Res> {
       };
       let silence: Pick<Timer, 'cancel'> | undefined =
         this.hasOthers && Number.isFinite(waitMs) ? clock.setTimer(waitMs, onSilence) : undefined;
-      // While the response keeps arriving, a hedged request would only compete with it for bandwidth.
+      // While the response keeps arriving, asking another member would only compete with it for bandwidth.
       const onHeaders = (channel: Channel): void => {
         if (silence === undefined || this.#overdue.has(endpoint)) return;
         silence.cancel();
@@ -140,7 +138,7 @@ export class Attempts<Req, Res> {
         'response' in outcome || (outcome.verdict.kind === 'refuse' && outcome.verdict.reason.kind !== 'unimplemented');
       if (isFinal) this.#onLateOutcome(outcome);
     };
-    // The attempt rejects only when the call has been aborted, which the caller detects separately.
+    // It rejects only when the call has been aborted, which the caller sees by itself.
     const ended = attempt.then(onOutcome, () => {}).finally(() => this.#overdue.delete(endpoint));
     this.#overdue.set(endpoint, ended);
   }
@@ -160,7 +158,7 @@ export class Attempts<Req, Res> {
     const receivedBefore = channel.bytesReceived;
     let isTooSlow = false;
     const [failure, bytes] = await new Promise<[Status | undefined, Uint8Array | undefined]>((resolve) => {
-      // A request that is waiting for a connection has not been sent, so it can safely go to another member.
+      // What waits for a connection was not sent, so it may still go elsewhere.
       const connecting =
         this.hasOthers && channel.state !== 'ready'
           ? clock.setTimer(connectMs, () => {
@@ -190,7 +188,7 @@ export class Attempts<Req, Res> {
           : (failure ?? { code: StatusCode.INTERNAL, message: 'the call returned neither a response nor a status' });
       const verdict = caller.judge(status, endpoint);
       const timedOut = status.code === StatusCode.DEADLINE_EXCEEDED || status.code === StatusCode.CANCELLED;
-      // A short caller timeout is not evidence that the member is unhealthy.
+      // A caller in a hurry says nothing of the member.
       const hasty = (isTooSlow || timedOut) && waitedMs < settings.attemptTimeoutMs;
       const { kind } = verdict.reason;
       if (!hasty && (kind === 'unavailable' || kind === 'noLeader')) {

@@ -24,7 +24,7 @@ export interface CallerDeps {
   readonly settings: EtcdClientSettings;
 }
 
-/** The backoff between rounds, each of which tries all members. */
+/** Pauses between rounds over all members. */
 const betweenRounds: BackoffKind = {
   name: 'etcd',
   baseMs: 50,
@@ -34,16 +34,14 @@ const betweenRounds: BackoffKind = {
   label: 'etcd',
 };
 
-/** If a server rejects this many fresh tokens, the token is not the cause. */
+/** A server that takes no token however new it is refuses for another reason. */
 const maxRenewals = 3;
 
-/** Makes unary calls, trying the members in turn until one responds or the caller's deadline passes. */
+/** Makes unary calls to whichever member answers, until one does or the caller's deadline has passed. */
 export class EtcdCaller {
   readonly #deps: CallerDeps;
   readonly #closing = new AbortController();
-  /**
-   * The calls in flight. They are not listeners of `#closing`, because adding or removing a listener takes linear time.
-   */
+  /** Not listeners of `#closing`: adding or removing one of those takes time in proportion to their number. */
   readonly #running = new Set<AbortController>();
   readonly #probed = new Set<Channel>();
   readonly tokens: Tokens;
@@ -59,7 +57,7 @@ export class EtcdCaller {
     return this.#closing.signal;
   }
 
-  /** Runs `work` with the deadline and signal of one user call. `close` aborts it too. */
+  /** Runs `work` under the limits of one user call; `close` ends it too. `defaultTimeoutMs` is the client's unless given. */
   async within<T>(
     options: CallOptions | undefined,
     work: (limits: CallLimits) => Promise<T>,
@@ -73,7 +71,7 @@ export class EtcdCaller {
     }
   }
 
-  /** Returns the deadline and signal of a user call that is not a promise. Call `release` when the call completes. */
+  /** The limits of a user call, for one that is no promise: `release` them when it is over. */
   begin(
     options: CallOptions | undefined,
     defaultTimeoutMs: number,
@@ -94,7 +92,7 @@ export class EtcdCaller {
     return { limits: { deadline, signal: call.signal }, release };
   }
 
-  /** Makes one RPC with its own deadline and signal. */
+  /** One call under its own limits. */
   call<Req, Res>(
     method: Method<Req, Res>,
     fields: DeepPartial<Req>,
@@ -105,8 +103,8 @@ export class EtcdCaller {
   }
 
   /**
-   * Makes one RPC within the limits of an enclosing call. Throws `EtcdError` if the server rejects it,
-   * `UndeterminedError` if a write was sent but got no response, `DeadlineExceededError`, or the signal's reason.
+   * One call as part of another. Throws `EtcdError` (the server refuses), `UndeterminedError` (a write was sent and not answered),
+   * `DeadlineExceededError` or the signal's reason.
    */
   async callWithin<Req, Res>(
     method: Method<Req, Res>,
@@ -140,7 +138,7 @@ export class EtcdCaller {
       if (round.length === 0) round = manner.endpoint === undefined ? endpoints.inOrder() : [manner.endpoint];
       const endpoint = round.shift() as string;
       const token = this.tokens.current;
-      // Even a call with a short timeout must have time left for the next member if this one hangs.
+      // A short call too has to reach the next member when this one hangs.
       const leftMs = limits.deadline - clock.monotonic();
       const longestMs = round.length === 0 ? leftMs : leftMs / 2;
       const outcome = await attempts.ask(endpoint, {
@@ -148,7 +146,7 @@ export class EtcdCaller {
         answerMs: Math.min(patience.answerMs, longestMs),
       });
       if ('response' in outcome) {
-        // Another member responded, so the members that timed out early were in fact slow.
+        // Somebody else has answered where they did not.
         for (const one of hasty) if (one !== endpoint) endpoints.noteUnable(one);
         return outcome;
       }
@@ -158,7 +156,7 @@ export class EtcdCaller {
         throw new UndeterminedError(operation, { cause: reason });
       }
       if (reason.kind === 'unimplemented' && round.length > 0) {
-        // The endpoint is not an etcd member, or runs an older version.
+        // Something else than a member answers there, or an older one.
         endpoints.noteUnable(endpoint);
         continue;
       }
@@ -175,7 +173,7 @@ export class EtcdCaller {
       if (round.length > 0) continue;
       patience = { connectMs: patience.connectMs * 2, answerMs: patience.answerMs * 2 };
       await backoffer.backoff(betweenRounds, reason).catch(async (error: unknown) => {
-        // No time is left for another round, but an attempt in flight may still get a response.
+        // No time is left for another round, but an attempt that is still running may be answered.
         await attempts.allEnded();
         throw error;
       });
@@ -183,9 +181,8 @@ export class EtcdCaller {
   }
 
   /**
-   * Reads a server stream from the current member, for work that the caller has a fallback for. It returns without an
-   * error if the call fails, or if no message is yielded for `attemptTimeoutMs`. The timeout also frees the stream of
-   * an abandoned iterator.
+   * Reads a server stream from the current member, for work that the caller can also finish in another way. It ends without an error
+   * if the call fails, or if no message is passed on for `attemptTimeoutMs`. That also frees the stream of a reader that has gone away.
    */
   async *tryStream<Req, Res>(
     method: Method<Req, Res>,
@@ -220,32 +217,24 @@ export class EtcdCaller {
     }
   }
 
-  /**
-   * Returns the request metadata: the token and, unless `leaderless`, `hasleader`, which makes a member without a
-   * leader fail the call.
-   */
+  /** What streams carry: the token, and the wish to hear when the member has lost the leader. */
   metadata(leaderless = false): Metadata {
     return leaderless ? this.tokens.metadata() : [['hasleader', 'true'], ...this.tokens.metadata()];
   }
 
-  /** Classifies a status that is not OK. */
+  /** What a status that is not OK means to this client. */
   judge(status: Status, endpoint: string): Verdict {
     return judgeStatus(status, endpoint, this.tokens.canRenew);
   }
 
-  /**
-   * Makes later calls prefer other members. The connection is replaced only if the error did not come from etcd itself.
-   */
+  /** The next calls go to others first. Only a member that did not answer for itself gets a new connection. */
   noteFailure(endpoint: string, { reason }: Verdict, channel?: Channel): void {
     const { endpoints } = this.#deps;
     if (reason.text.startsWith('etcdserver: ')) endpoints.noteUnable(endpoint);
     else endpoints.noteFailure(endpoint, channel);
   }
 
-  /**
-   * Sends a cheap request and ignores its response. If it times out on a silent connection, the transport pings and
-   * replaces the connection.
-   */
+  /** Sends a cheap request whose response is ignored. If it times out in silence, the transport pings and replaces the connection. */
   probe(channel: Channel): void {
     if (this.#probed.has(channel)) return;
     this.#probed.add(channel);
@@ -266,10 +255,7 @@ export class EtcdCaller {
     return waitWithin(this.tokens.renew(stale), clock, limits, tooLate);
   }
 
-  /**
-   * Fetches a token, or `undefined` if authentication is disabled. It has its own deadline, because many calls may wait
-   * for it.
-   */
+  /** Undefined where authentication is off. Asks on its own account: many calls may wait for it. */
   async #authenticate(name: string, password: string): Promise<string | undefined> {
     const { clock, settings, endpoints, random } = this.#deps;
     const { user: _user, password: _password, ...anonymous } = settings;
@@ -285,7 +271,7 @@ export class EtcdCaller {
   }
 }
 
-/** Recreates an error with a stack trace, so that the caller sees where the call was made. */
+/** A reason that becomes the caller's error shows where the call was made. */
 function traced({ kind, text, endpoint, compactRevision }: EtcdError): EtcdError {
   return new EtcdError({ kind, message: text, endpoint, compactRevision });
 }
