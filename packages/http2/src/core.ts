@@ -1,4 +1,4 @@
-// HTTP/2 without sockets and clocks: bytes in, calls and bytes out.
+// HTTP/2 as a pure state machine, without sockets or timers.
 export { Connection } from './connection/connection.js';
 export type { ConnectionEvents, ConnectionOptions } from './connection/connection.js';
 export type { Sender } from './connection/sender.js';

@@ -1,4 +1,4 @@
-// gRPC for Node: channels and servers on an HTTP/2 of their own.
+// gRPC channels and servers for Node, on a built-in HTTP/2 implementation.
 export type {
   Channel,
   ChannelOptions,

@@ -10,18 +10,18 @@ import type { Status } from '../protocol/status.js';
 import type { ClientSession } from './client-session.js';
 import { ResponseReading } from './response-reading.js';
 
-/** What a call hears of its stream; nothing comes after `onStatus` or `onRefused`. */
+/** The events that a stream reports to its call. No event follows `onStatus` or `onRefused`. */
 export interface CallStreamEvents {
   onMetadata(read: () => Metadata): void;
   onMessage(message: Buffer): void;
   onStatus(status: Status): void;
-  /** The server says that it has not looked at the call. */
+  /** Called when the server has not processed the call, so that it is safe to retry. */
   onRefused(reason: string): void;
 }
 
 const withoutStatus: Status = { code: StatusCode.INTERNAL, message: 'the call ended without a status' };
 
-/** The stream of one gRPC call, at the client. */
+/** The client's HTTP/2 stream for one gRPC call. */
 export class CallStream extends MessageStream {
   readonly #link: ClientSession;
   readonly #events: CallStreamEvents;
@@ -44,7 +44,7 @@ export class CallStream extends MessageStream {
     if (this.isOpen && !this.hasSentEnd) this.writeMessage(this.#link, message, false, onSent);
   }
 
-  /** The only message, from `frameMessage`. */
+  /** Sends the call's only message, as built by `frameMessage`, and half-closes the stream. */
   sendAll(framed: Buffer): void {
     if (this.isOpen) this.writeLast(this.#link, framed);
   }
@@ -53,7 +53,7 @@ export class CallStream extends MessageStream {
     if (this.isOpen && !this.hasSentEnd) this.#link.connection.sender.finish(this, 'plain');
   }
 
-  /** The server is to send no more than it has window for. */
+  /** Applies backpressure: the stream's receive window is not replenished until `release`. */
   hold(): void {
     this.#link.connection.hold(this);
   }
@@ -62,7 +62,7 @@ export class CallStream extends MessageStream {
     this.#link.connection.release(this);
   }
 
-  /** Ends the stream without a word to the call. */
+  /** Resets the stream without reporting an event. */
   cancel(): void {
     this.#isOver = true;
     this.#link.connection.reset(this, ErrorCode.CANCEL);
@@ -81,7 +81,7 @@ export class CallStream extends MessageStream {
 
   onData(bytes: Buffer, start: number, end: number, isEnd: boolean): void {
     this.readMessages(this.#link, bytes, start, end);
-    // Some servers say it all in the head, and end the stream with a frame of its own.
+    // Some servers put the status in the headers, and end the stream with a separate DATA frame.
     if (isEnd) this.#end(this.#head?.status() ?? withoutStatus);
   }
 
@@ -98,7 +98,10 @@ export class CallStream extends MessageStream {
     if (!this.#isOver) this.#events.onMessage(message);
   }
 
-  /** Told apart from the same words of a server: those are about the request, and this call has been carried out. */
+  /**
+   * The prefix distinguishes this error from a server's identical message about the request. Here the call has been
+   * executed.
+   */
   protected onBadMessage(code: StatusCode, text: string): void {
     this.#end({ code, message: `cannot accept the response: ${text}` });
   }
@@ -107,7 +110,7 @@ export class CallStream extends MessageStream {
     if (this.#isOver) return;
     this.#isOver = true;
     const isCut = status.code === StatusCode.OK && this.isWithinMessage;
-    // What is still on its way in either direction is of no use.
+    // Data that is still in flight in either direction is no longer needed.
     if (!this.hasReceivedEnd || !this.hasSentEnd)
       this.#link.connection.reset(this, this.hasReceivedEnd ? ErrorCode.NO_ERROR : ErrorCode.CANCEL);
     this.#events.onStatus(

@@ -17,21 +17,21 @@ import type { ClientStream, RpcOptions, StreamHandlers, UnaryDone } from './chan
 import type { ClientSession, SessionCall } from './client-session.js';
 import type { Runnable } from './reconnecting-channel.js';
 
-/** The connection as its calls see it. */
+/** The interface of a connection that its calls use. */
 export interface CallHost {
   readonly session: ClientSession;
   now(): number;
   bytesReceived(): number;
-  /** A call met its deadline; so many bytes had come when it began. */
+  /** Reports that a call has timed out. `bytesBefore` is the value of `bytesReceived` when the call started. */
   suspect(bytesBefore: number): void;
-  /** The server has not looked at the call: it can be sent once more. */
+  /** Returns a call that the server did not process to the channel, for a transparent retry. */
   giveBack(call: Runnable<CallHost>, options: RpcOptions): void;
 }
 
-/** A server that refuses a call so often means it. */
+/** The maximum number of transparent retries of one call. */
 const mostReturns = 8;
 
-/** What calls of all kinds share: one stream at a time, a deadline, and one end. */
+/** The base of unary and streaming calls. A call has one stream at a time and a deadline, and ends exactly once. */
 abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStreamEvents {
   readonly #path: string;
   protected readonly options: RpcOptions;
@@ -52,9 +52,9 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
   protected abstract readonly isOver: boolean;
   /** Whether the whole call can be sent again. */
   protected abstract readonly isRepeatable: boolean;
-  /** The stream is open: what there is to say goes out. */
+  /** Sends the pending messages on a newly opened stream. */
   protected abstract begin(stream: CallStream): void;
-  /** Tells the caller how the call ended, once. */
+  /** Reports the final status to the caller. It is called once. */
   protected abstract tell(status: Status): void;
   abstract onMessage(message: Buffer): void;
 
@@ -99,7 +99,7 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
 
   onStatus(status: Status): void {
     const host = this.#host;
-    // Servers that know the deadline end an expired call themselves, some with a bare cancellation.
+    // Servers that know the deadline end an expired call themselves, some with a plain CANCELLED.
     const isLate =
       status.code === StatusCode.CANCELLED && host !== undefined && this.options.deadline <= host.now() + 1;
     this.finish(isLate ? { code: StatusCode.DEADLINE_EXCEEDED, message: 'the deadline has passed' } : status);
@@ -137,9 +137,9 @@ abstract class ClientCall implements Runnable<CallHost>, SessionCall, CallStream
   }
 }
 
-/** One request, one response. */
+/** A call with one request and one response. */
 export class UnaryCall extends ClientCall {
-  /** A copy: the call may have to wait, or to be sent once more. */
+  /** A copy of the request, because the call may be queued or retried. */
   readonly #request: Buffer;
   #done: UnaryDone | undefined;
   #response: Buffer | undefined;
@@ -186,16 +186,16 @@ export class UnaryCall extends ClientCall {
   }
 }
 
-/** A call that has sent no more, and has heard nothing, can begin anew. Bytes. */
+/** The maximum bytes that a streaming call buffers for a transparent retry. Response headers also end the buffering. */
 const mostKeptBytes = 64 * 1024;
-/** What a message takes that has no bytes. */
+/** The memory overhead of each buffered message, in bytes. */
 const emptyBytes = 64;
 
-/** A call of any streaming kind. Messages sent before there is a stream wait in it. */
+/** A streaming call of any kind. Messages that are sent before the stream opens are buffered. */
 export class StreamCall extends ClientCall implements ClientStream {
   readonly #inbox: Inbox;
   #handlers: StreamHandlers | undefined;
-  /** All messages so far, as long as the call may have to send them again. */
+  /** All messages sent so far, or `undefined` once the call can no longer be retried. */
   #kept: Uint8Array[] | undefined = [];
   #keptBytes = 0;
   #queuedBytes = 0;
@@ -230,7 +230,7 @@ export class StreamCall extends ClientCall implements ClientStream {
     return false;
   }
 
-  /** With a status the call is over, without one only this side of it. */
+  /** Ends the call with a status. Without a status, only half-closes it. */
   override end(status?: Status): void {
     if (status !== undefined) super.end(status);
     else if (!this.#isEnded) {
@@ -244,7 +244,7 @@ export class StreamCall extends ClientCall implements ClientStream {
   }
 
   protected begin(stream: CallStream): void {
-    // Those that a stream before this one has sent count anew.
+    // Messages that were sent on an earlier stream count as queued again.
     this.#queuedBytes = this.#keptBytes;
     for (const message of this.#kept ?? []) this.#send(stream, message);
     this.#forgetIfMany();
@@ -260,7 +260,7 @@ export class StreamCall extends ClientCall implements ClientStream {
     this.#inbox.deliver(message);
   }
 
-  /** The end comes after the messages. */
+  /** Delivers the status after all queued messages. */
   override onStatus(status: Status): void {
     this.#inbox.after(() => super.onStatus(status));
   }
@@ -303,7 +303,7 @@ export class StreamCall extends ClientCall implements ClientStream {
     this.#queuedBytes -= bytes;
     if (!this.#wantsDrain || this.#queuedBytes >= highWaterBytes / 2) return;
     this.#wantsDrain = false;
-    // Not from within `send`, whose answer has not been read yet.
+    // Do not call `onDrain` from within `send`, before the caller has seen its result.
     queueMicrotask(() => this.#handlers?.onDrain?.());
   }
 }

@@ -10,7 +10,7 @@ import type { HeaderPair } from '../hpack/hpack-encoder.js';
 import { describeGoaway } from './describe-goaway.js';
 
 export interface ClientSessionOptions {
-  /** `host:port` as requests name it. */
+  /** The `:authority` of every request. */
   readonly authority: string;
   readonly isSecure: boolean;
   readonly maxReceiveBytes: number;
@@ -21,31 +21,37 @@ export interface ClientSessionOptions {
 
 export interface ClientSessionEvents {
   onOutput(): void;
-  /** The server's SETTINGS have come, the first or later ones. */
+  /** Called for each SETTINGS frame of the server. */
   onReady(): void;
-  /** No new calls here. */
+  /** Called when the connection stops accepting new calls. */
   onGoing(): void;
-  /** A GOAWAY frame had debug data. A server may send several, and give its reason only in the last. */
+  /** Called with the debug data of a GOAWAY frame. A server may send several, and give its reason only in the last. */
   onGoaway(text: string): void;
-  /** The server broke the protocol; every call ends right after. */
+  /** Called when the server violates the protocol. All calls fail right afterwards. */
   onError(reason: string): void;
 }
 
-/** A call as its session sees it. */
+/** The interface of a call that its session uses. */
 export interface SessionCall {
-  /** Its stream may begin. */
+  /** Opens the call's stream. */
   open(session: ClientSession): void;
-  /** It never began, and will not here. */
+  /** Called if the call's stream was never opened, and cannot be opened on this connection. */
   onRefused(reason: string): void;
   onExpired(): void;
 }
 
-/** More paths than any service has; what makes them up is not kept. */
+/**
+ * The size limit of the header cache. It exceeds the method count of any service, and bounds memory if paths are
+ * generated.
+ */
 const mostHeads = 4096;
 const maxHeaderListBytes = 64 * 1024;
 const noMoreCalls = 'the connection accepts no new calls';
 
-/** The client's side of a connection: opens streams as the server allows them, and watches deadlines. No socket. */
+/**
+ * The client's side of a connection, without a socket. It opens streams within the server's limit, and tracks
+ * deadlines.
+ */
 export class ClientSession implements MessageLink {
   readonly connection: Connection;
   readonly maxReceiveBytes: number;
@@ -53,7 +59,7 @@ export class ClientSession implements MessageLink {
   readonly isPacking: boolean;
   readonly #options: ClientSessionOptions;
   readonly #heads = new Map<string, HeaderTemplate>();
-  /** Calls beyond the streams that the server allows at a time. */
+  /** The calls that are waiting because of the server's limit of concurrent streams. */
   readonly #waiting = new Set<SessionCall>();
   readonly #deadlines: DeadlineWheel<SessionCall>;
   #isGoing = false;
@@ -115,7 +121,7 @@ export class ClientSession implements MessageLink {
     else this.#waiting.add(call);
   }
 
-  /** The call is over before its stream began. */
+  /** Removes a call that ended before its stream was opened. */
   forget(call: SessionCall): void {
     this.#waiting.delete(call);
   }
@@ -128,7 +134,7 @@ export class ClientSession implements MessageLink {
     this.#deadlines.remove(handle);
   }
 
-  /** Nothing comes any more: all calls end. */
+  /** Closes the session and fails all calls. */
   close(reason: string): void {
     this.#isGoing = true;
     this.connection.abandon(reason);
@@ -136,7 +142,7 @@ export class ClientSession implements MessageLink {
     this.#deadlines.close();
   }
 
-  /** The header fields that all calls of a method share. */
+  /** Returns the header fields that all calls of a method share. */
   headOf(path: string): HeaderTemplate {
     const known = this.#heads.get(path);
     if (known !== undefined) return known;
@@ -160,7 +166,7 @@ export class ClientSession implements MessageLink {
 
   #open(call: SessionCall): void {
     call.open(this);
-    // Ids are used up after some hours of very many calls: an end like any other.
+    // A busy connection can exhaust its stream IDs within hours. That is handled like a GOAWAY.
     if (this.connection.isGoing && !this.#isGoing) this.#onLastId();
   }
 

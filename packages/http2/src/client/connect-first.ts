@@ -2,17 +2,17 @@ import { connect } from 'node:net';
 import type { OnReadOpts, Socket } from 'node:net';
 import type { Clock, Timer } from '@tikv-client/runtime';
 
-/** How long one address may be silent before the next is tried beside it (RFC 8305, section 5). */
+/** The delay before the next address is tried in parallel (RFC 8305, section 5). */
 const staggerMs = 250;
 
-/** An address with a port, perhaps from one of this machine's addresses, or a socket in the file system. */
+/** A TCP address with an optional local address, or the path of a Unix socket. */
 export type Place =
   | { readonly host: string; readonly port: number; readonly localAddress: string | undefined }
   | { readonly path: string };
 
 /**
- * Connects to the first of several addresses of one name that answers: one after the other, without waiting long for any. Calls
- * `done` once, unless the returned function, which gives up, is called before. `onread`: how that socket reads, as for `net.connect`.
+ * Connects to whichever of a host's addresses accepts first, with staggered attempts (Happy Eyeballs). Calls `done`
+ * once, unless the returned cancel function is called first. `onread` is passed to `net.connect`.
  */
 export function connectFirst(
   places: readonly Place[],
@@ -35,7 +35,8 @@ export function connectFirst(
     if (place === undefined || isOver) return;
     const socket = connect({ ...place, noDelay: true, onread });
     sockets.add(socket);
-    // Stays attached: later errors come with 'close', and nobody else may listen yet.
+    // This stays attached, because the socket's owner may not be listening yet. It learns of later errors through
+    // 'close'.
     socket.on('error', (error) => {
       if (!sockets.delete(socket) || isOver) return;
       if (next < places.length) tryNext();

@@ -18,19 +18,19 @@ export interface EndpointsOptions {
 
 interface Endpoint {
   readonly address: string;
-  /** Calls that name no address may go there. */
+  /** Whether calls that name no address may use this endpoint. */
   isMember: boolean;
   channel: Channel | undefined;
-  /** Attempts in a row that found nobody there. */
+  /** The number of consecutive failed attempts. */
   failures: number;
-  /** What the last attempt that came to anything has met there; gone with the next answer. */
+  /** The last conclusive error at this endpoint. The next response clears it. */
   obstacle: string | undefined;
 }
 
-/** A member that has not answered for so long gets company. Milliseconds. */
+/** The milliseconds without a response after which a request is also sent to the next member. */
 const hedgeMs = 200;
 
-/** After so many failures in a row a channel is replaced, so that nothing of the old one is in the way. */
+/** The number of consecutive failures after which a channel is replaced, to discard any stuck state. */
 const replaceChannelAfter = 2;
 
 /**
@@ -43,7 +43,7 @@ export class Endpoints {
   readonly #options: EndpointsOptions;
   readonly #endpoints = new Map<string, Endpoint>();
   #leader: readonly string[] = [];
-  /** Which of the leader's addresses is used; moves on when one fails. */
+  /** The index of the leader's address in use. It advances when that address fails. */
   #leaderTurn = 0;
   #closed = false;
 

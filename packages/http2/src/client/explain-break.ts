@@ -5,7 +5,7 @@ const opensslError = /(?:[\dA-F]+:)?error:[\dA-F]{8}:SSL routines:[^:]*:([^:]+):
 
 /** Errors of OpenSSL and Node, each with its probable cause or remedy. */
 const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
-  // With TLS 1.3 it comes after the handshake.
+  // With TLS 1.3, this alert arrives after the handshake.
   [/alert certificate required/i, 'the server requires a client certificate: set tls.cert and tls.key'],
   [
     /self[- ]signed certificate|unable to (?:verify the first|get (?:local )?issuer) certificate/i,
@@ -24,7 +24,7 @@ const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
     /wrong version number|packet length too long|before secure TLS connection|during the TLS handshake|^TLS: .*ECONNRESET/i,
     'this port may speak plain text, not TLS',
   ],
-  // Node's servers send no alert then. The words are ours and those of grpc-js.
+  // Node's servers send no alert in this case. The two messages are this package's and grpc-js's.
   [
     /^(?:the connection was closed|Failed to connect)$/,
     'closed right after the TLS handshake: the server may have rejected the client certificate',
@@ -37,7 +37,7 @@ const meanings: ReadonlyArray<readonly [words: RegExp, meaning: string]> = [
  */
 export function explainBreak(isSecure: boolean, reason: string, bytesRead: number): string {
   const told = reason.trim().replace(opensslError, '$1');
-  // A TLS server closes when it is spoken to in plain text, with an alert of 7 bytes or without a word.
+  // A TLS server that receives plain text closes the connection, either silently or with a 7-byte alert.
   const meaning = isSecure
     ? meanings.find(([words]) => words.test(told))?.[1]
     : bytesRead < frameHeaderBytes

@@ -1,17 +1,20 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
 
-/** Settings of one round of questions. */
+/** Options of `hedgedRound`. */
 export interface HedgedRound<Asked, Answer> {
   readonly clock: Pick<Clock, 'setTimer'>;
-  /** One that has not answered for so long gets company: the next one is asked as well. Milliseconds. */
+  /** The milliseconds without a response after which the request is also sent to the next target. */
   readonly hedgeMs: number;
-  /** Resolves to undefined when there is no answer. Never rejects. */
+  /** Sends the request to one target. Resolves to `undefined` if there is no response, and never rejects. */
   readonly ask: (one: Asked) => Promise<Answer | undefined>;
-  /** Ends the round; the first of the other answers counts only when everybody has been asked. */
+  /** Whether a response ends the round. If none does, the first response is used after all targets have been tried. */
   readonly isFinal: (answer: Answer) => boolean;
 }
 
-/** Asks one after the other, the next one when one fails or is slow, until an answer is final or nobody is left. */
+/**
+ * Sends a request to the targets in order, moving on when one fails or is slow, until a response is final or no target
+ * is left.
+ */
 export function hedgedRound<Asked, Answer>(
   all: readonly Asked[],
   { clock, hedgeMs, ask, isFinal }: HedgedRound<Asked, Answer>,

@@ -20,20 +20,23 @@ import type { TlsTarget } from './tls.js';
 
 export interface DialTarget {
   readonly address: HostPort;
-  /** Of a socket in the file system, which stands in for the address then. */
+  /** The path of a Unix socket, which is used instead of `address`. */
   readonly path: string | undefined;
   readonly tls: TlsTarget | undefined;
   readonly lookup: Lookup;
-  /** Of this machine, where the system is not to choose. */
+  /** The local IP address to connect from, or `undefined` to let the operating system choose. */
   readonly localAddress: string | undefined;
-  /** Interval of pings, which servers may ask to be longer. Milliseconds. */
+  /** The keepalive interval in milliseconds. It grows if the server reports too many pings. */
   readonly pingMs: number;
 }
 
-/** Servers of gRPC close a connection that brings more pings than that while they have nothing to answer (gRFC A8). */
+/**
+ * The maximum number of consecutive liveness probes. gRPC servers close a connection that sends more pings while they
+ * have sent no data (gRFC A8).
+ */
 const mostDoubts = 3;
 
-/** An attempt to connect and, once the server's SETTINGS have come, the connection. */
+/** A connection attempt and, once the server's SETTINGS have arrived, the connection. */
 export class Http2Connection implements Dialed, CallHost {
   readonly startedAt: number;
   readonly session: ClientSession;
@@ -47,7 +50,7 @@ export class Http2Connection implements Dialed, CallHost {
   #stage = 'name resolution';
   #progressAt: number;
   #bytesSeen = 0;
-  /** Pings in a row that were all the peer has answered. */
+  /** The number of consecutive probes between which the peer sent nothing but the ping ack. */
   #doubts = 0;
   #bytesAtAnswer = 0;
   #calls = 0;
@@ -83,7 +86,7 @@ export class Http2Connection implements Dialed, CallHost {
         onGoing: () => this.#lose('the server accepts no new calls'),
         onGoaway,
         onError: (reason) => {
-          // It hears what was wrong before the socket goes.
+          // Flush the GOAWAY with the error before closing the socket.
           this.#stopDialing = () => this.#link?.end();
           this.#lose(reason);
         },
@@ -146,7 +149,7 @@ export class Http2Connection implements Dialed, CallHost {
     if (this.#calls === 1) this.#silence.begin();
   }
 
-  /** The last call on a connection that takes no new ones lets its socket go. */
+  /** The socket of a draining connection is closed when its last call ends. */
   callEnded(): void {
     this.#calls -= 1;
     if (this.#calls > 0) return;
@@ -160,8 +163,9 @@ export class Http2Connection implements Dialed, CallHost {
   }
 
   /**
-   * When not one byte has come since the call began, the peer may be gone without a word, or only take its time. A ping tells: new
-   * calls wait for its answer, or for another connection if that takes long; running ones keep this one.
+   * Probes the connection with a ping if nothing has arrived since a timed-out call started, because the peer may be
+   * dead or only slow. New calls wait for the ack, or for another connection if the ack is slow. Calls in flight stay
+   * on this connection.
    */
   suspect(bytesBefore: number): void {
     if (this.#phase !== 'ready' || this.bytesReceived() !== bytesBefore) return;
@@ -270,7 +274,7 @@ export class Http2Connection implements Dialed, CallHost {
     this.#events.onFailed(this, `${this.session.explain(reason)}${adviceFor(this.#target.address.host)}`);
   }
 
-  /** No new calls here; before the server's SETTINGS it is a failed attempt. */
+  /** Stops accepting new calls. Before the server's SETTINGS, this fails the connection attempt. */
   #lose(reason: string): void {
     if (this.#phase === 'dialing') this.#fail(reason);
     if (this.#phase !== 'ready' && this.#phase !== 'doubted') return;
@@ -292,7 +296,7 @@ export class Http2Connection implements Dialed, CallHost {
   }
 }
 
-/** A server that listens everywhere and says so: it answers its own machine alone. */
+/** Returns a hint for a server that advertises its wildcard address, which works only from its own machine. */
 function adviceFor(host: string): string {
   if (!/^(?:0\.0\.0\.0|::)$/.test(host)) return '';
   return ` (${host} is a wildcard address: configure the server to advertise an address that clients can reach)`;

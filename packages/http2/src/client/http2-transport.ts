@@ -66,11 +66,11 @@ export function createHttp2Transport(deps: TransportDeps = {}): Transport {
   };
 }
 
-/** What servers of gRPC allow unless they are told otherwise. */
+/** The minimum ping interval that gRPC servers allow by default. */
 const usualPingMs = 5 * 60 * 1000;
 /**
- * Servers that find pings too frequent close the connection, and break the streams on it: so pings go down to what is usual at
- * once, then to half as many each time, down to this.
+ * The maximum ping interval. A server that receives too many pings closes the connection and breaks its streams. The
+ * interval therefore jumps to the servers' default at once, and then doubles each time up to this limit.
  */
 const longestPingMs = 2 * 60 * 60 * 1000;
 
@@ -92,7 +92,7 @@ class Http2Driver implements Driver<Http2Connection> {
     from: Pick<DialTarget, 'localAddress' | 'lookup'>,
   ) {
     const path = socketPath(address);
-    // Certificates for a socket in the file system are for the machine that it is on.
+    // The certificate of a server on a Unix socket is verified for `localhost`.
     const parsed = path === undefined ? parseAddress(address) : { host: 'localhost', port: 0 };
     this.refusal = parsed === undefined ? `the address must be host:port or unix:PATH, got ${address}` : undefined;
     this.#address = address;

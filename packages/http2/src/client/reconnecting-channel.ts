@@ -7,18 +7,23 @@ import type { Channel, ChannelState, ClientStream, RpcOptions, StreamHandlers, U
 import { StatusCode } from '../protocol/status.js';
 import type { Status } from '../protocol/status.js';
 
-/** Least time between the starts of two attempts, and the silence after which a second attempt runs beside the first. */
+/**
+ * The minimum time between the starts of two attempts, and the time without progress after which an attempt is hedged.
+ */
 const attemptSpacingMs = 100;
 const hedgeAfterMs = 200;
-/** Attempts under way at once; reached only while the peer is silent and calls keep waiting. */
+/** The maximum number of concurrent attempts. It is reached only while the peer is silent and calls keep waiting. */
 const maxAttempts = 16;
 
-/** A failure that lasts is logged so often. */
+/** The interval at which a persistent failure is logged again. */
 const tellAgainMs = 30_000;
 
 const tenYearsMs = 10 * 365 * 86_400_000;
 
-/** Programs without types, and habits from other gRPC libraries, give what would never pass: a time of day, say. */
+/**
+ * Describes a deadline that would never expire, such as a `Date` or a wall-clock time, which other gRPC libraries
+ * accept.
+ */
 function mistakeInDeadline(deadline: unknown, clock: Clock): string | undefined {
   if (typeof deadline !== 'number' || Number.isNaN(deadline))
     return `deadline must be a number, as in performance.now() + 1000, got ${String(deadline)}`;
@@ -83,7 +88,7 @@ export interface Runnable<C> {
   end(status?: Status): void;
 }
 
-/** The callback through which a call tells its channel that it has ended. */
+/** The callback through which a call notifies its channel that it has ended. */
 export type OnOver<C> = (call: Runnable<C>) => void;
 
 /** The wire-specific part of a `ReconnectingChannel`. */
@@ -122,7 +127,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
   readonly #running = new Map<Runnable<C>, C>();
   readonly #signals = new Map<Runnable<C>, () => void>();
   readonly #attempts = new Set<C>();
-  /** Connections that take no new calls and still have some. */
+  /** The connections that accept no new calls but still have calls in flight. */
   readonly #draining = new Set<C>();
   readonly #events: DialEvents<C>;
   readonly #onOver: OnOver<C>;
@@ -309,7 +314,10 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     if (!connection.busy && this.#draining.delete(connection)) connection.abandon();
   }
 
-  /** The last call is over. One timer looks from time to time: calls in quick succession set none each. */
+  /**
+   * Starts the idle timeout after the last call. One timer checks periodically, so that sequential calls do not each
+   * set one.
+   */
   #rest(): void {
     const { idleTimeoutMs } = this.#driver;
     if (idleTimeoutMs === undefined || this.#closed) return;
@@ -386,7 +394,10 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     this.#pump();
   }
 
-  /** Each reason at once, and again every so often: attempts go on ten times a second. */
+  /**
+   * Logs a new failure reason immediately, and a repeated one only periodically, because there are ten attempts per
+   * second.
+   */
   #tell(reason: string): void {
     const now = this.#clock.monotonic();
     const known = reason === this.#lastFailure && now - this.#failureToldAt < tellAgainMs;
@@ -416,7 +427,7 @@ export class ReconnectingChannel<C extends Dialed> implements Channel {
     this.#pump();
   }
 
-  /** Another one has taken its place. */
+  /** Drains or closes a connection that has been replaced. */
   #retire(connection: C | undefined): void {
     if (connection?.busy === true) this.#draining.add(connection);
     else connection?.abandon();

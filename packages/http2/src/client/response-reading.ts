@@ -4,10 +4,10 @@ import { decodeStatusText, statusOfHttp } from '../grpc/status-text.js';
 import { StatusCode, statusCodeOf } from '../protocol/status.js';
 import type { Status } from '../protocol/status.js';
 
-/** What a server's header block says to a gRPC call. Made once for all equal blocks. */
+/** The gRPC interpretation of a server's header block. It is cached on the block, which equal blocks share. */
 export class ResponseReading {
   readonly encoding: string | undefined;
-  /** Messages of gRPC may follow it. */
+  /** Whether these are gRPC response headers, which messages may follow. */
   readonly isHead: boolean;
   readonly #block: HeaderBlock;
   readonly #end: Pick<Status, 'code' | 'message'> | undefined;
@@ -26,7 +26,7 @@ export class ResponseReading {
     return block.reading as ResponseReading;
   }
 
-  /** The status that the block ends a call with, which is the call's alone; undefined where it has none. */
+  /** Returns a new object with the block's final status, or `undefined` if the block has none. */
   status(): Status | undefined {
     if (this.#end === undefined) return undefined;
     const { code, message } = this.#end;

@@ -55,15 +55,15 @@ export interface ConnectionEvents {
   onStreamOver(stream: Stream): void;
 }
 
-/** As much as every peer may send without asking; DATA is not held, so longer frames would win nothing. */
+/** The protocol's default frame size. DATA is not buffered, so larger frames would gain nothing. */
 const maxFrameBytes = 16_384;
-/** A stream begins with this much window and earns more. */
+/** The initial receive window of a stream. It grows with use. */
 const firstStreamWindowBytes = 256 * 1024;
-/** A server is not asked for more before its SETTINGS have said what it takes. */
+/** The limit of concurrent streams until the server's SETTINGS announce the real one. */
 const streamsBeforeSettings = 100;
-/** DATA frames shorter than this cost more than they bring, unless a message ends with them. */
+/** Shorter DATA frames are charged to the frame budget. A complete message earns the charge back. */
 const shortBytes = 256;
-/** A stream reset so soon after its beginning has cost more than it was worth. */
+/** A stream that is reset within this many milliseconds counts as a rapid reset. */
 const rapidMs = 100;
 
 /**
@@ -83,7 +83,7 @@ export class Connection extends FrameReader {
   readonly #pings: (() => void)[] = [];
   #now: number;
   #bytesReceived = 0;
-  /** Of the DATA frame that is coming, so far. */
+  /** The bytes received so far of the current DATA frame. */
   #frameBytes = 0;
   #prefaceSeen: number;
   #hasSettings = false;
@@ -161,7 +161,7 @@ export class Connection extends FrameReader {
     if (this.stopped) return;
     this.#now = now;
     this.#bytesReceived += chunk.length;
-    // Each is a reason for a window update or two, and for a ping.
+    // Each DATA frame that was sent justifies up to two window updates and a ping from the peer.
     this.#frames.earn(this.sender.takeDataFrames() * 3);
     try {
       this.readFrames(chunk, this.#prefaceSeen < preface.length ? this.#readPreface(chunk) : 0);
@@ -239,7 +239,7 @@ export class Connection extends FrameReader {
 
   #fail(error: ConnectionError): void {
     if (this.stopped) return;
-    // What has not left yet never may: its calls are told so, and made again elsewhere.
+    // Discard the unsent output. Its calls are reported as refused, and are retried on another connection.
     if (!this.#isServer) this.sender.discard();
     this.#goaway(this.#streams.lastPeerId, error.code, error.message);
     this.stopped = true;
@@ -258,7 +258,7 @@ export class Connection extends FrameReader {
   }
 
   #onSentEnd(stream: Stream): void {
-    // Calls that are carried out make up for some that are given up.
+    // Each completed call allows one more rapid reset.
     this.#resets.earn(1);
     this.#streams.onSentEnd(stream);
   }
@@ -288,7 +288,7 @@ export class Connection extends FrameReader {
     if (this.#headers.streamId !== 0 || !this.#hasSettings) this.#checkOrder(FrameType.DATA, streamId);
     const isEnd = left === 0 && (flags & FrameFlag.END_STREAM) !== 0;
     this.#frameBytes += end - start;
-    // How a frame is cut on its way is not the peer's doing.
+    // Meter whole frames, because the peer does not control how TCP splits them.
     if (left === 0) this.#meterData(this.#frameBytes, isEnd);
     this.#onBody(streamId, bytes, start, end, end - start, isEnd);
   }
@@ -357,7 +357,7 @@ export class Connection extends FrameReader {
         this.#headers.onContinuation(flags, bytes, start, end);
         break;
       default:
-        // Unknown types are extensions, to be passed over.
+        // Unknown frame types are extensions, and must be ignored.
         this.#spendFrame();
     }
   }
@@ -382,7 +382,7 @@ export class Connection extends FrameReader {
     if (settings.headerTableBytes !== undefined) this.sender.limitHeaderTable(settings.headerTableBytes);
     if (settings.maxFrameBytes !== undefined) this.sender.limitFrames(settings.maxFrameBytes);
     this.#peerStreams = settings.maxConcurrentStreams ?? (this.#hasSettings ? this.#peerStreams : Infinity);
-    // Before anything that the new values allow.
+    // The ack must precede any frame that relies on the new settings.
     this.sender.frame(FrameType.SETTINGS, FrameFlag.ACK, 0, 0);
     if (settings.streamWindowBytes !== undefined) {
       const isLegal = this.sender.resizeStreamWindows(settings.streamWindowBytes, this.#streams.all());
@@ -404,7 +404,7 @@ export class Connection extends FrameReader {
       this.#events.onPingOwed();
       return;
     }
-    // Some peers count on answers in the order of their pings.
+    // Some peers expect acks in the order of their pings.
     this.sender.answerOwedPing();
     const at = this.sender.frame(FrameType.PING, FrameFlag.ACK, 0, 8);
     bytes.copy(this.sender.bytes, at, start, end);

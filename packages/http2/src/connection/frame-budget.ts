@@ -1,6 +1,7 @@
 /**
- * What a peer may ask of this side for nothing: frames that cost work and carry no payload. Time brings a little back, payload and
- * answers a lot, so that a lively peer is never short (grpc-go sends a PING and a WINDOW_UPDATE with nearly every lone message).
+ * A token bucket that limits a peer's control and empty frames, which cost work but carry no payload. It refills slowly
+ * with time, and quickly with payload in either direction, so that an active peer never runs out. grpc-go sends a PING
+ * and a WINDOW_UPDATE with nearly every sequential message.
  */
 export class FrameBudget {
   readonly #most: number;
@@ -8,7 +9,7 @@ export class FrameBudget {
   #left: number;
   #at: number;
 
-  /** `now` and the times after it are in milliseconds on any one scale. */
+  /** `now` and all later times are in milliseconds, on any consistent scale. */
   constructor(most: number, perSecond: number, now: number) {
     this.#most = most;
     this.#perSecond = perSecond;
@@ -16,7 +17,7 @@ export class FrameBudget {
     this.#at = now;
   }
 
-  /** Takes one; false when nothing is left. */
+  /** Takes one token. Returns false if none is left. */
   spend(now: number): boolean {
     if (this.#left < 1) {
       this.#left = Math.min(this.#most, ((now - this.#at) * this.#perSecond) / 1000);

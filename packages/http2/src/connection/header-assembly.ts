@@ -6,7 +6,7 @@ import { withoutPadding } from './padding.js';
 
 const headerTableBytes = 4096;
 
-/** Puts header blocks together from HEADERS and CONTINUATION, and decodes them in their order. */
+/** Reassembles header blocks from HEADERS and CONTINUATION frames, and decodes them in order. */
 export class HeaderAssembly {
   readonly #maxBytes: number;
   readonly #decoder: HpackDecoder;
@@ -16,7 +16,7 @@ export class HeaderAssembly {
   #parts: Buffer[] = [];
   #bytes = 0;
 
-  /** `maxListBytes` as SETTINGS_MAX_HEADER_LIST_SIZE. An encoded block may take no more than that, and one frame beyond. */
+  /** `maxListBytes` is SETTINGS_MAX_HEADER_LIST_SIZE. An encoded block may exceed it by at most one frame. */
   constructor(
     maxListBytes: number,
     maxFrameBytes: number,
@@ -27,7 +27,7 @@ export class HeaderAssembly {
     this.#onBlock = onBlock;
   }
 
-  /** The stream whose block is unfinished: only its CONTINUATION may come next. 0 for none. */
+  /** The stream with an incomplete block, or 0. Only a CONTINUATION of that stream may come next. */
   get streamId(): number {
     return this.#streamId;
   }

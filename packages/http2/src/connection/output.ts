@@ -1,21 +1,21 @@
 const firstBytes = 8 * 1024;
 const maxBytes = 64 * 1024;
 
-/** Bytes to send. What is written here in one turn of the event loop leaves together. */
+/** The output buffer of a connection. Bytes written in one event-loop iteration are sent together. */
 export class Output {
-  /** Where `reserve` gives room. */
+  /** The buffer in which `reserve` allocates. */
   bytes: Buffer = Buffer.allocUnsafeSlow(firstBytes);
   #start = 0;
   #end = 0;
   #sealed: Buffer[] = [];
   #sealedBytes = 0;
 
-  /** Bytes not taken yet. */
+  /** The number of bytes that `take` has not collected yet. */
   get length(): number {
     return this.#sealedBytes + this.#end - this.#start;
   }
 
-  /** Room for `length` bytes, which the caller fills now: an offset into `bytes`. */
+  /** Reserves `length` bytes, and returns their offset in `bytes`. The caller must fill them immediately. */
   reserve(length: number): number {
     if (this.#end + length > this.bytes.length) {
       this.#seal();
@@ -28,7 +28,7 @@ export class Output {
     return at;
   }
 
-  /** Adds bytes without a copy; they must not change any more. */
+  /** Appends bytes without copying. They must not be modified afterwards. */
   append(piece: Buffer): void {
     this.#seal();
     this.#sealed.push(piece);
@@ -43,7 +43,7 @@ export class Output {
     return taken;
   }
 
-  /** Everything taken so far has been read and may be written over. */
+  /** Reuses the buffer. Call it only when all collected bytes have been written. */
   reuse(): void {
     if (this.length > 0) return;
     this.#start = 0;

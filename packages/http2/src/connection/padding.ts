@@ -1,6 +1,6 @@
 import { ConnectionError, ErrorCode } from '../frames/connection-error.js';
 
-/** Where the payload of a padded frame ends; it begins one byte after `start`. */
+/** Returns the end of a padded frame's payload. The payload begins one byte after `start`. */
 export function withoutPadding(bytes: Buffer, start: number, end: number): number {
   const padding = start < end ? (bytes[start] as number) : 0;
   if (start + 1 + padding > end)

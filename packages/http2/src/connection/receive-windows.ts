@@ -1,24 +1,26 @@
 import type { Stream } from './stream.js';
 
-/** From this part of the memory on, messages are finished one after the other. */
+/** The fraction of `keptBytes` above which memory is short, and messages are completed one at a time. */
 const shortPart = 1 / 8;
 
-/** Before our SETTINGS are acknowledged the peer goes by the protocol's default. */
+/** The protocol's default window, which the peer uses until it has acknowledged our SETTINGS. */
 const defaultWindow = 65_535;
 
 export interface ReceiveLimits {
-  /** The connection's window, and the most that a stream's grows to. Bytes. */
+  /** The connection's window, and the maximum window of a stream, in bytes. */
   readonly windowBytes: number;
-  /** Each stream's window at its beginning. Bytes. */
+  /** The initial window of each stream, in bytes. */
   readonly streamWindowBytes: number;
-  /** What all unfinished messages of the connection may take. Bytes. */
+  /** The maximum memory of all incomplete messages of the connection, in bytes. */
   readonly keptBytes: number;
 }
 
 /**
- * The windows that this side grants, and the memory that unfinished messages take. When that gets short, one stream after the other
- * gets new window, the longest waiting first, so that messages are finished instead of begun. So only who begins a thousand long
- * messages at a time can come to where a stream has to go.
+ * The receive windows of a connection, and the memory accounting of its incomplete messages.
+ *
+ * When memory is short, only the stream that has waited longest gets window updates, so that messages are completed
+ * rather than started. A stream therefore has to be reset only if the peer starts about a thousand large messages at
+ * once.
  */
 export class ReceiveWindows {
   readonly #limits: ReceiveLimits;
@@ -27,9 +29,9 @@ export class ReceiveWindows {
   #window: number;
   #initial = defaultWindow;
   #kept = 0;
-  /** Streams that keep part of a message. */
+  /** The number of streams that buffer part of a message. */
   #unfinished = 0;
-  /** Streams that want window; the first is the one that gets it when memory is short. */
+  /** The streams that are waiting for a window update. When memory is short, only the first gets one. */
   readonly #waiting = new Set<Stream>();
 
   constructor(limits: ReceiveLimits, update: (streamId: number, bytes: number) => void) {
@@ -38,7 +40,7 @@ export class ReceiveWindows {
     this.#window = limits.windowBytes;
   }
 
-  /** To be called once our SETTINGS are out: the connection's window has no setting. */
+  /** Enlarges the connection's window, which has no setting. Call it after sending SETTINGS. */
   begin(): void {
     if (this.#window > defaultWindow) this.#update(0, this.#window - defaultWindow);
     else this.#window = defaultWindow;
@@ -49,7 +51,7 @@ export class ReceiveWindows {
     stream.receiveTarget = this.#limits.streamWindowBytes;
   }
 
-  /** The peer has acknowledged our SETTINGS. */
+  /** Applies the initial stream window once the peer has acknowledged our SETTINGS. */
   acknowledged(streams: readonly Stream[]): void {
     const change = this.#limits.streamWindowBytes - this.#initial;
     this.#initial = this.#limits.streamWindowBytes;
@@ -59,7 +61,7 @@ export class ReceiveWindows {
     }
   }
 
-  /** Counts bytes that arrived for the connection; false when the peer had no window for them. */
+  /** Charges received bytes to the connection's window. Returns false if they exceed it. */
   receive(bytes: number): boolean {
     this.#window -= bytes;
     if (this.#window < 0) return false;
@@ -71,13 +73,13 @@ export class ReceiveWindows {
     return true;
   }
 
-  /** The same for a stream. Its window is renewed by `renew`, after the layer above has had the bytes. */
+  /** Like `receive`, for a stream. `renew` replenishes its window after the bytes have been delivered. */
   receiveOn(stream: Stream, bytes: number): boolean {
     stream.receiveWindow -= bytes;
     return stream.receiveWindow >= 0;
   }
 
-  /** The stream gets no new window until it is released. Its place in the line goes to others. */
+  /** Withholds window updates until `release`. The stream loses its place in the queue. */
   hold(stream: Stream): void {
     stream.isHeld = true;
     if (this.#waiting.delete(stream)) this.#grantWaiting();
@@ -93,8 +95,8 @@ export class ReceiveWindows {
   }
 
   /**
-   * The stream keeps `change` more bytes of an unfinished message, or fewer. False when all of them take too much and this is not
-   * the stream whose turn it is.
+   * Accounts for `change` more, or fewer, buffered bytes of an incomplete message. Returns false if the total exceeds
+   * the limit and this stream is not first in the queue.
    */
   keep(stream: Stream, change: number): boolean {
     if (stream.keptBytes === 0 && change > 0) this.#unfinished += 1;
@@ -102,7 +104,7 @@ export class ReceiveWindows {
     this.#kept += change;
     if (stream.keptBytes === 0 && change < 0) this.#unfinished -= 1;
     if (change <= 0) {
-      // One that holds nothing is never kept waiting: nothing else would wake it.
+      // A stream with no buffered bytes must not stay in the queue, because nothing else would wake it.
       if (stream.keptBytes === 0 && this.#waiting.delete(stream)) this.#grant(stream);
       if (this.#waiting.size > 0) this.#grantWaiting();
       return true;
@@ -112,7 +114,7 @@ export class ReceiveWindows {
     return this.#isFirst(stream);
   }
 
-  /** The stream is over. */
+  /** Releases the memory and queue position of a closed stream. */
   close(stream: Stream): void {
     const hadTurn = this.#waiting.delete(stream);
     this.#kept -= stream.keptBytes;
@@ -138,7 +140,7 @@ export class ReceiveWindows {
     }
   }
 
-  /** A stream that has used half of its window gets twice as much, as far as memory goes for all. */
+  /** Sends a window update. The stream's window doubles each time, up to its share of the memory. */
   #grant(stream: Stream): void {
     if (stream.isHeld) return;
     const { windowBytes, keptBytes } = this.#limits;

@@ -6,20 +6,20 @@ import { DeferredBdpAcks } from './deferred-bdp-acks.js';
 import { Output } from './output.js';
 import type { Stream, StreamEnd } from './stream.js';
 
-/** Until the peer's SETTINGS say otherwise (RFC 9113, section 6.5.2). */
+/** The defaults that apply until the peer's SETTINGS arrive (RFC 9113, section 6.5.2). */
 const defaultWindow = 65_535;
 const defaultFrameBytes = 16_384;
 const largestWindow = 2 ** 31 - 1;
 
-/** Data beyond this waits in its streams, where it can be told to wait. */
+/** The size limit of the output buffer. Further data stays queued in its streams, where backpressure applies. */
 const outputBytes = 256 * 1024;
 /** Longer pieces are not copied into the output. */
 const copiedBytes = 2048;
 
 export interface SenderEvents {
-  /** There is something to take. Called once until it is taken. */
+  /** Called when there is output. It is not called again until `take` has collected it. */
   onOutput(): void;
-  /** This side of the stream is finished. */
+  /** Called when this side has sent END_STREAM. */
   onSentEnd(stream: Stream): void;
 }
 
@@ -36,14 +36,14 @@ export class Sender {
   #streamWindow = defaultWindow;
   #maxFrameBytes = defaultFrameBytes;
   #isAsked = false;
-  /** The socket has enough. */
+  /** Whether the socket's buffer is full. */
   #isBlocked = false;
   #line: Stream[] = [];
   #lineStart = 0;
   #queuedBytes = 0;
   #dataFrames = 0;
   #isPumping = false;
-  /** The newest stream, and the newest of those of which something was taken. */
+  /** The ID of the newest stream, and the ID of the newest stream whose output `take` has collected. */
   #newestId = 0;
   #takenId = 0;
 
@@ -269,9 +269,9 @@ export class Sender {
     this.#line.push(stream);
   }
 
-  /** One frame of each stream in turn. */
+  /** Sends queued data round-robin, one frame per stream. */
   #pump(): void {
-    // What is sent may call back, and that may send more: the loop that runs takes care of it.
+    // A callback may queue more data re-entrantly. The running loop sends that too.
     if (this.#isPumping) return;
     this.#isPumping = true;
     try {
@@ -326,7 +326,7 @@ export class Sender {
       data.copy(this.#output.bytes, at, start, end);
       return;
     }
-    // The header tells of what is appended after it.
+    // Rewrite the header with the length of the payload that is appended next.
     writeFrameHeader(
       this.#output.bytes,
       at - frameHeaderBytes,
@@ -339,7 +339,7 @@ export class Sender {
   }
 }
 
-/** Takes the place of an entry that is out, so that its bytes can be collected. */
+/** The placeholder for a queue entry that has been sent, so that its bytes can be garbage collected. */
 const sent = { bytes: Buffer.alloc(0), onSent(): void {} };
 
 type QueuedDataList = NonNullable<Stream['queue']>;

@@ -11,7 +11,7 @@ const Setting = {
   MAX_HEADER_LIST_SIZE: 6,
 } as const;
 
-/** What a SETTINGS frame changes; absent: as before. */
+/** The values in a peer's SETTINGS frame. An absent value is unchanged. */
 export interface PeerSettings {
   headerTableBytes?: number;
   maxConcurrentStreams?: number;
@@ -71,7 +71,7 @@ export function readSettings(bytes: Buffer, start: number, end: number, isFromSe
         settings.maxFrameBytes = value;
         break;
       default:
-        // MAX_HEADER_LIST_SIZE is advice; others are to be passed over.
+        // MAX_HEADER_LIST_SIZE is advisory, and unknown settings must be ignored.
         break;
     }
   }

@@ -2,7 +2,9 @@ import type { Stream } from './stream.js';
 
 const slots = 1024;
 
-/** Streams by id. Most live shortly and in order, so a ring finds them; one that is in another's way goes to a map. */
+/**
+ * The open streams by ID. Most streams are short-lived and sequential, so they fit in a ring. Collisions go to a map.
+ */
 export class StreamTable {
   readonly #ring: (Stream | undefined)[] = [];
   readonly #others = new Map<number, Stream>();
@@ -32,7 +34,7 @@ export class StreamTable {
     this.#size -= 1;
   }
 
-  /** As they are now: they may go while the caller walks through. */
+  /** Returns a snapshot, so that streams can be removed during iteration. */
   all(): Stream[] {
     return [...this.#ring.filter((stream) => stream !== undefined), ...this.#others.values()];
   }

@@ -7,24 +7,24 @@ import type { Sender } from './sender.js';
 import { StreamTable } from './stream-table.js';
 import type { Stream } from './stream.js';
 
-/** Streams that ended early here, whose last frames may still be under way. */
+/** The number of locally reset streams to remember, because their frames may still be in flight. */
 const maxRemembered = 4096;
 export const largestStreamId = 2 ** 31 - 1;
 
 export interface StreamsOptions {
   readonly isServer: boolean;
-  /** Streams that the peer may have open. */
+  /** The maximum number of streams that the peer may have open. */
   readonly maxConcurrentStreams: number;
   readonly firstStreamId: number;
-  /** The peer opens a stream. */
+  /** Creates the object for a stream that the peer opens. */
   readonly accept: () => Stream;
-  /** A stream is gone, however it ended. */
+  /** Called when a stream has closed, for any reason. */
   readonly onOver: (stream: Stream) => void;
-  /** The peer asked for something that costs work and brings nothing. Throws when that is too often. */
+  /** Called when the peer causes useless work. Throws if that happens too often. */
   readonly onWaste: () => void;
 }
 
-/** The streams of a connection and what may happen to each when (RFC 9113, sections 5 and 8.1). */
+/** The streams of a connection and their state transitions (RFC 9113, sections 5 and 8.1). */
 export class Streams {
   readonly #options: StreamsOptions;
   readonly #sender: Sender;
@@ -33,7 +33,7 @@ export class Streams {
   readonly #remembered = new Set<number>();
   #nextId: number;
   #lastPeerId = 0;
-  /** Streams of the peer above it are passed over: a GOAWAY has said so. */
+  /** The last stream ID announced in our GOAWAY. The peer's later streams are ignored. */
   refusedAbove = largestStreamId;
 
   constructor(options: StreamsOptions, sender: Sender, windows: ReceiveWindows) {
@@ -52,7 +52,7 @@ export class Streams {
     return this.#lastPeerId;
   }
 
-  /** Ids do not come back: after two thousand million of them it takes a new connection. */
+  /** Whether stream IDs are left. They cannot be reused, so about a billion streams exhaust a connection. */
   get hasIds(): boolean {
     return this.#nextId <= largestStreamId;
   }
@@ -67,7 +67,7 @@ export class Streams {
     this.#add(stream, now);
   }
 
-  /** Ends a stream now, in both directions, without another word to it. */
+  /** Resets a stream in both directions. It receives no further callbacks. */
   reset(stream: Stream, code: number): void {
     if (!stream.isOpen) return;
     if (!stream.hasReceivedEnd) this.#remember(stream.id);
@@ -86,7 +86,7 @@ export class Streams {
 
   onSentEnd(stream: Stream): void {
     if (stream.hasReceivedEnd) this.remove(stream);
-    // Who is answered before the end of the request need not send the rest.
+    // The response is complete, so the client need not send the rest of the request.
     else if (this.#options.isServer) this.reset(stream, ErrorCode.NO_ERROR);
   }
 
@@ -97,7 +97,7 @@ export class Streams {
     else this.#refuseIdle(streamId, 'headers');
   }
 
-  /** A piece of a body; `counted` is what it takes of the windows, padding included. */
+  /** Handles a piece of a body. `counted` is its flow-control size, which includes padding. */
   onData(streamId: number, bytes: Buffer, start: number, end: number, counted: number, isEnd: boolean): void {
     const stream = this.#table.get(streamId);
     if (stream === undefined) {
@@ -115,7 +115,7 @@ export class Streams {
     else this.#windows.renew(stream);
   }
 
-  /** The stream that the peer resets, if it was still open. */
+  /** Handles the peer's RST_STREAM. */
   onReset(streamId: number, code: number): void {
     const stream = this.#table.get(streamId);
     if (stream === undefined) {
@@ -135,12 +135,12 @@ export class Streams {
     }
   }
 
-  /** When a stream that is still open began. */
+  /** Returns when a stream was opened, or `undefined` if it is not open. */
   openedAt(streamId: number): number | undefined {
     return this.#table.get(streamId)?.openedAt;
   }
 
-  /** The peer goes away without having looked at streams above `lastId`. */
+  /** Refuses the streams above `lastId`, which the peer has not processed. */
   onGoaway(lastId: number): void {
     for (const stream of this.#table.all()) {
       if (stream.id <= lastId || !stream.isOpen) continue;
@@ -149,7 +149,9 @@ export class Streams {
     }
   }
 
-  /** The connection is gone. What a client has not sent yet is as good as refused. */
+  /**
+   * Resets all streams of a lost connection. A client's unsent streams count as refused, so that they can be retried.
+   */
   abandon(reason: string): void {
     for (const stream of this.#table.all()) {
       if (!stream.isOpen) continue;
@@ -174,13 +176,13 @@ export class Streams {
     if (oldest !== undefined) this.#remembered.delete(oldest);
   }
 
-  /** An error of the peer's in one stream. */
+  /** Resets a stream because of the peer's stream error. */
   #break(stream: Stream, code: number, reason: string): void {
     this.reset(stream, code);
     stream.onReset(code, reason);
   }
 
-  /** Throws when nobody ever opened the stream; what comes for one that is over is passed over. */
+  /** Throws if the stream was never opened. Frames for a closed stream are ignored. */
   #refuseIdle(streamId: number, what: string): void {
     const isPeers = (streamId % 2 === 1) === this.#options.isServer;
     const isIdle = streamId === 0 || (isPeers ? streamId > this.#lastPeerId : streamId >= this.#nextId);
@@ -260,7 +262,7 @@ export class Streams {
   }
 }
 
-/** Blocks too large have lost their fields: the layer above answers them. */
+/** An oversized block has lost its fields. It is accepted here, so that the gRPC layer can respond with an error. */
 function isRequest(block: HeaderBlock): boolean {
   const needed = FieldRole.method | FieldRole.scheme | FieldRole.path;
   return block.isTooLarge || (block.isWellFormed && (block.pseudo & ~FieldRole.authority) === needed);

@@ -1,7 +1,7 @@
 import { ConnectionError, ErrorCode } from './connection-error.js';
 import { FrameFlag, FrameType, frameHeaderBytes, readUint24, readUint31 } from './frame.js';
 
-/** The length that `HTT`, the beginning of an answer in HTTP/1, makes as a frame. */
+/** `HTT`, the start of an HTTP/1 response, read as a frame length. */
 const httpInText = 0x48_54_54;
 
 /**
@@ -10,7 +10,7 @@ const httpInText = 0x48_54_54;
  */
 export abstract class FrameReader {
   readonly #maxFrameBytes: number;
-  /** A frame, or only its header so far, of which `#have` bytes are there and `#need` make the next step. */
+  /** An incomplete frame or frame header. `#have` bytes have arrived, and `#need` bytes complete it. */
   #partial: Buffer | undefined;
   #have = 0;
   #need = 0;

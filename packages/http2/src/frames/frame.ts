@@ -16,7 +16,7 @@ export const FrameFlag = { ACK: 1, END_STREAM: 1, END_HEADERS: 4, PADDED: 8, PRI
 
 export const frameHeaderBytes = 9;
 
-/** What a client sends first (RFC 9113, section 3.4). */
+/** The client's connection preface (RFC 9113, section 3.4). */
 export const preface: Buffer = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', 'latin1');
 
 export function writeFrameHeader(

@@ -2,7 +2,9 @@ import type { HeaderBlock } from '../hpack/header-block.js';
 import type { HeaderPair } from '../hpack/hpack-encoder.js';
 import type { Metadata } from '../protocol/metadata.js';
 
-/** Belongs to the protocol: a handler or caller never sees it as metadata, and cannot send it. */
+/**
+ * The header names that the protocol reserves. They are hidden from received metadata, and cannot be sent as metadata.
+ */
 const ownNames: ReadonlySet<string> = new Set([
   'accept-encoding',
   'connection',
@@ -21,7 +23,7 @@ const ownNames: ReadonlySet<string> = new Set([
   'upgrade',
 ]);
 
-/** Header fields for metadata. Throws an `Error` that names what gRPC does not let through. */
+/** Converts metadata to header fields. Throws an `Error` that names an entry that gRPC does not allow. */
 export function fieldsOfMetadata(metadata: Metadata): HeaderPair[] {
   if (!Array.isArray(metadata as unknown)) throw new Error('metadata: must be an array of [name, value] pairs');
   return metadata.map(([given, value]): HeaderPair => {
@@ -29,7 +31,7 @@ export function fieldsOfMetadata(metadata: Metadata): HeaderPair[] {
     if (!/^[0-9a-z_.-]+$/.test(name)) throw new Error(`metadata: ${JSON.stringify(given)} is not a valid name`);
     if (ownNames.has(name)) throw new Error(`metadata: ${name} is reserved by the protocol`);
     if (name.endsWith('-bin')) return [name, base64(value)];
-    // Peers drop a field whose value begins or ends with a space, which HTTP/2 forbids and gRPC lets everybody strip.
+    // HTTP/2 forbids leading and trailing spaces, and peers drop such fields. gRPC allows stripping them.
     if (typeof value === 'string' && /^[ -~]*$/.test(value)) return [name, value.trim()];
     throw new Error(
       `metadata: the value of ${name} must be printable ASCII; use a name ending in -bin for binary values`,
@@ -37,7 +39,7 @@ export function fieldsOfMetadata(metadata: Metadata): HeaderPair[] {
   });
 }
 
-/** What the other side sent as metadata, without pseudo-headers and the protocol's own. */
+/** Returns the metadata in a header block, without pseudo-headers and reserved fields. */
 export function metadataOfBlock(block: HeaderBlock): Metadata {
   const metadata: (readonly [string, string | Uint8Array])[] = [];
   for (const { name, value } of block.fields) {
@@ -49,7 +51,7 @@ export function metadataOfBlock(block: HeaderBlock): Metadata {
   return metadata;
 }
 
-/** Without padding, as gRPC sends it. */
+/** Encodes base64 without padding, as gRPC sends it. */
 function base64(value: string | Uint8Array): string {
   const bytes = typeof value === 'string' ? Buffer.from(value) : value;
   return Buffer.from(bytes).toString('base64').replace(/=+$/, '');

@@ -1,9 +1,9 @@
 import { types } from 'node:util';
 import { throwLater } from '../protocol/throw-later.js';
 
-/** What brings the messages of an inbox. */
+/** The source of an inbox's messages. */
 export interface Supply {
-  /** The receiver takes its time: the peer is to send no more than its window allows. */
+  /** Applies backpressure to the peer while the consumer is busy. */
   hold?(): void;
   release?(): void;
 }

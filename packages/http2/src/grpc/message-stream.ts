@@ -6,11 +6,13 @@ import { isHandedOver } from '../protocol/hand-over.js';
 import { StatusCode } from '../protocol/status.js';
 import { decompressors } from './encodings.js';
 
-/** Before each message: a flag for compression and the length. */
+/** The size of a message's prefix: a compression flag and the length. */
 const prefixBytes = 5;
-/** A message is not trusted to be as long as it says: memory follows what has come. */
+/**
+ * The initial buffer of an incomplete message. The declared length is not trusted, so the buffer grows as data arrives.
+ */
 const firstBytes = 4096;
-/** Shorter ones get longer with a gzip header, or hardly shorter. */
+/** The minimum message size to compress. For shorter messages, the gzip header outweighs most of the gain. */
 const worthCompressing = 1024;
 
 const mebibyte = 1024 * 1024;
@@ -18,12 +20,12 @@ const mebibyte = 1024 * 1024;
 const nothingBefore = Buffer.alloc(0);
 function nothing(): void {}
 
-/** What unfinished messages of one connection may take, in bytes: the longest has to fit in beside others. */
+/** Returns the memory limit for a connection's incomplete messages. The largest message must fit alongside others. */
 export function keptBytesFor(maxReceiveBytes: number): number {
   return Math.max(256 * mebibyte, maxReceiveBytes + 64 * mebibyte);
 }
 
-/** A message with its prefix, not packed: a copy, which is sent as it is. */
+/** Returns an uncompressed copy of a message with its prefix, ready to send. */
 export function frameMessage(message: Uint8Array): Buffer {
   const framed = Buffer.allocUnsafe(prefixBytes + message.length);
   framed[0] = 0;
@@ -32,36 +34,36 @@ export function frameMessage(message: Uint8Array): Buffer {
   return framed;
 }
 
-/** A connection with what its calls share. */
+/** A connection and the state that its calls share. */
 export interface MessageLink {
   readonly connection: Connection;
-  /** Longest message accepted, in bytes, unpacked. */
+  /** The maximum size of a received message after decompression, in bytes. */
   readonly maxReceiveBytes: number;
-  /** Room for one prefix. */
+  /** A scratch buffer for one prefix. */
   readonly prefix: Buffer;
 }
 
 /** A stream of length-prefixed messages: gRPC's layer between HTTP/2 and calls. */
 export abstract class MessageStream extends Stream {
-  /** How the peer packs its messages: its `grpc-encoding`. */
+  /** The peer's `grpc-encoding`. */
   protected encoding: string | undefined;
-  /** Messages to the peer are packed with gzip when that makes them shorter. */
+  /** Whether sent messages are compressed with gzip when that makes them shorter. */
   protected isPacking = false;
   #prefix: Buffer | undefined;
   #prefixSeen = 0;
-  /** A message of which the end is to come, `#length` bytes long when whole. */
+  /** The buffer of an incomplete message, whose full size is `#length`. */
   #message: Buffer | undefined;
   #seen = 0;
   #length = 0;
   #isPacked = false;
 
-  /** A whole message, the receiver's alone. */
+  /** Handles a complete message. The receiver owns the buffer. */
   protected abstract onMessage(message: Buffer): void;
 
-  /** What came is no message, or too much: the call is to end with this status. */
+  /** Handles a malformed or oversized message. The call must end with this status. */
   protected abstract onBadMessage(code: StatusCode, text: string): void;
 
-  /** Sends a message; `onSent` is called when it is on its way, perhaps before this returns. */
+  /** Sends a message. `onSent` is called when it has been written to the output, possibly before this returns. */
   protected writeMessage(link: MessageLink, message: Uint8Array, isEnd: boolean, onSent: () => void): void {
     const packed = this.isPacking && message.length >= worthCompressing ? gzipSync(message) : message;
     const isPacked = packed.length < message.length;
@@ -78,7 +80,7 @@ export abstract class MessageStream extends Stream {
       sender.queue(this, Buffer.from(prefix), nothing);
       sender.queue(this, Buffer.from(body.buffer, body.byteOffset, body.length), onSent);
     } else {
-      // A copy: the message is the caller's again as soon as this returns.
+      // Copy the message, because the caller may modify it as soon as this returns.
       const copy = Buffer.allocUnsafeSlow(prefixBytes + body.length);
       prefix.copy(copy);
       copy.set(body, prefixBytes);
@@ -87,7 +89,7 @@ export abstract class MessageStream extends Stream {
     if (isEnd) sender.finish(this, 'plain');
   }
 
-  /** Ends this side of the stream with a message from `frameMessage`, which must not change any more. */
+  /** Sends a message from `frameMessage` and half-closes the stream. The buffer must not be modified afterwards. */
   protected writeLast(link: MessageLink, framed: Buffer): void {
     const { sender } = link.connection;
     if (this.isPacking && framed.length - prefixBytes >= worthCompressing) {
@@ -98,7 +100,7 @@ export abstract class MessageStream extends Stream {
     }
   }
 
-  /** Cuts messages out of a piece of the body. */
+  /** Parses messages from a piece of the body. */
   protected readMessages(link: MessageLink, bytes: Buffer, start: number, end: number): void {
     let at = start;
     while (at < end && this.isOpen) {
@@ -122,7 +124,7 @@ export abstract class MessageStream extends Stream {
     }
   }
 
-  /** The body ended within a message. */
+  /** Whether a message has been received only in part. */
   protected get isWithinMessage(): boolean {
     return this.#message !== undefined || this.#prefixSeen > 0;
   }
@@ -191,12 +193,12 @@ export abstract class MessageStream extends Stream {
   }
 }
 
-/** In the words of grpc-go, which programs look for. */
+/** Returns grpc-go's error message, which programs match on. */
 function tooLong(length: number, { maxReceiveBytes }: MessageLink): string {
   return `grpc: received message larger than max (${length} vs. ${maxReceiveBytes})`;
 }
 
-/** A copy: what the receiver does with its message must not reach the rest of the read, nor keep all of it alive. */
+/** Copies a message, so that the receiver can neither modify nor retain the rest of the read buffer. */
 function copyOf(bytes: Buffer, start: number, end: number): Buffer {
   const copy = Buffer.allocUnsafe(end - start);
   bytes.copy(copy, 0, start, end);

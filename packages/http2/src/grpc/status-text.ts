@@ -1,7 +1,7 @@
 import { ErrorCode } from '../frames/connection-error.js';
 import { StatusCode } from '../protocol/status.js';
 
-/** `grpc-message` as it is sent: UTF-8, with everything but printable ASCII, and `%`, as `%XX`. */
+/** Percent-encodes a `grpc-message`: `%` and every UTF-8 byte that is not printable ASCII become `%XX`. */
 export function encodeStatusText(text: string): string {
   if (/^[ -$&-~]*$/.test(text)) return text;
   let encoded = '';
@@ -12,7 +12,7 @@ export function encodeStatusText(text: string): string {
   return encoded;
 }
 
-/** The reverse; what is no escape stays as it is. */
+/** Decodes a `grpc-message`. Invalid escapes are left unchanged. */
 export function decodeStatusText(text: string): string {
   if (!text.includes('%')) return text;
   const octets = text.replaceAll(/%([0-9a-fA-F]{2})/g, (_escape, hex: string) =>
@@ -21,7 +21,7 @@ export function decodeStatusText(text: string): string {
   return Buffer.from(octets, 'latin1').toString();
 }
 
-/** The status for an answer that never came from a gRPC server (gRPC, "HTTP to gRPC Status Code Mapping"). */
+/** Maps the HTTP status of a non-gRPC response to a status code (gRPC, "HTTP to gRPC Status Code Mapping"). */
 export function statusOfHttp(status: number): StatusCode {
   switch (status) {
     case 400:

@@ -10,13 +10,14 @@ interface Kept {
 }
 
 /**
- * The last blocks of a connection by their bytes. Calls of one kind have equal blocks, once both tables know the fields, and
- * comparing twenty bytes is several times cheaper than decoding them.
+ * A cache of a connection's recent header blocks, keyed by their encoded bytes. Once the dynamic table has their
+ * fields, calls of one method have identical blocks. Comparing twenty bytes is several times cheaper than decoding
+ * them.
  */
 export class BlockMemo {
   readonly #kept: (Kept | undefined)[] = Array.from({ length: slots }, () => undefined);
 
-  /** What these bytes were decoded to, if no index has changed its meaning since. */
+  /** Returns the cached block for these bytes, unless the dynamic table has changed since. */
   find(bytes: Buffer, start: number, end: number, version: number): HeaderBlock | undefined {
     const length = end - start;
     if (length === 0 || length > longest) return undefined;

@@ -1,6 +1,9 @@
 import type { HeaderField } from './header-field.js';
 
-/** The dynamic table of one direction (RFC 7541, section 2.3.2): the newest field has index 0, the oldest goes first. */
+/**
+ * The dynamic table of one direction (RFC 7541, section 2.3.2). The newest field has index 0, and the oldest is evicted
+ * first.
+ */
 export class DynamicTable {
   readonly #onEvicted: ((field: HeaderField, ordinal: number) => void) | undefined;
   #ring: (HeaderField | undefined)[] = Array.from({ length: 64 }, () => undefined);
@@ -28,12 +31,12 @@ export class DynamicTable {
     return this.#capacity;
   }
 
-  /** Fields inserted so far: the ordinal that the next one gets. */
+  /** The number of fields inserted so far, which is the ordinal of the next one. */
   get inserted(): number {
     return this.#inserted;
   }
 
-  /** Changes whenever an index may mean another field. */
+  /** A counter that changes whenever an index may refer to a different field. */
   get version(): number {
     return this.#version;
   }

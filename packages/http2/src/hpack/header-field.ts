@@ -1,4 +1,6 @@
-/** What HTTP/2 itself asks of a field, by its name; pseudo-header fields as bits, so that a block has them as a mask. */
+/**
+ * The special roles of header fields in HTTP/2. Pseudo-header roles are bits, so that a block can hold them in a mask.
+ */
 export const FieldRole = {
   regular: 0,
   method: 1,

@@ -8,10 +8,13 @@ import { staticFields } from './static-table.js';
 
 const knownFields: readonly HeaderField[] = staticFields.map(([name, value]) => new HeaderField(name, value));
 
-/** A list this many times larger than accepted is no mistake, and costs more than it may. */
+/** A header list that exceeds the limit by this factor is treated as an attack, and fails the connection. */
 const bombFactor = 4;
 
-/** Decodes the header blocks of one connection, in their order (RFC 7541). Throws `ConnectionError`s: after one, indexes mean nothing. */
+/**
+ * Decodes the header blocks of one connection in order (RFC 7541). After it has thrown a `ConnectionError`, its table
+ * is invalid.
+ */
 export class HpackDecoder {
   readonly #tableBytes: number;
   readonly #maxListBytes: number;
@@ -20,14 +23,14 @@ export class HpackDecoder {
   #at = 0;
   #end = 0;
 
-  /** `tableBytes` is what SETTINGS_HEADER_TABLE_SIZE allows the peer; a list above `maxListBytes` comes without its fields. */
+  /** `tableBytes` is our SETTINGS_HEADER_TABLE_SIZE. A list above `maxListBytes` is returned without its fields. */
   constructor(tableBytes: number, maxListBytes: number) {
     this.#tableBytes = tableBytes;
     this.#maxListBytes = maxListBytes;
     this.#table = new DynamicTable(tableBytes);
   }
 
-  /** In bytes, of the dynamic table. */
+  /** The size of the dynamic table, in bytes. */
   get tableSize(): number {
     return this.#table.size;
   }
@@ -59,7 +62,7 @@ export class HpackDecoder {
       if (size > this.#maxListBytes * bombFactor) {
         throw new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, `header list exceeds ${this.#maxListBytes} bytes`);
       }
-      // The rest is still read: the table has to be right for the next block.
+      // Keep decoding an oversized list, so that the table stays correct for the next block.
       if (size <= this.#maxListBytes) fields.push(field);
     }
     return new HeaderBlock(fields, size > this.#maxListBytes);
@@ -103,7 +106,7 @@ export class HpackDecoder {
     return isHuffman ? decodeHuffman(bytes, start, this.#at) : bytes.toString('latin1', start, this.#at);
   }
 
-  /** An integer whose first byte has `bits` bits for it (section 5.1), up to 2^28. */
+  /** Reads an integer with a prefix of `bits` bits (section 5.1), up to about 2^28. */
   #integer(bytes: Buffer, bits: number): number {
     const most = (1 << bits) - 1;
     let value = (bytes[this.#at++] as number) & most;

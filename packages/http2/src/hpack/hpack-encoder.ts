@@ -6,7 +6,7 @@ import { staticFields } from './static-table.js';
 /** A header name and its value. */
 export type HeaderPair = readonly [name: string, value: string];
 
-/** Index by name, and by value below it; the first of a name counts for the name alone. */
+/** The static table's indexes by name, and then by value. A name alone uses its first entry. */
 const knownNames = new Map<string, { readonly index: number; readonly values: Map<string, number> }>();
 for (const [i, [name, value]] of staticFields.entries()) {
   const known = knownNames.get(name) ?? { index: i + 1, values: new Map<string, number>() };
@@ -14,12 +14,12 @@ for (const [i, [name, value]] of staticFields.entries()) {
   knownNames.set(name, known);
 }
 
-/** Never to enter a table, not even of proxies (RFC 7541, section 7.1.3). */
+/** The fields that must never be indexed, even by proxies (RFC 7541, section 7.1.3). */
 const secrets: ReadonlySet<string> = new Set(['authorization', 'cookie', 'proxy-authorization']);
 
-/** The default of SETTINGS_HEADER_TABLE_SIZE; more is never used. */
+/** The default of SETTINGS_HEADER_TABLE_SIZE. A larger table is never used. */
 const largestTable = 4096;
-/** A full table changes at most once in so many blocks: each change makes every cached block stale. */
+/** A full table changes at most once in this many blocks, because each change invalidates every cached block. */
 const blocksPerChange = 1024;
 
 /** A set of header fields that one connection sends repeatedly, with their cached HPACK encoding. */
@@ -40,20 +40,20 @@ export class HeaderTemplate {
 interface KnownName {
   /** Ordinals in the table, by value. */
   readonly ordinals: Map<string, number>;
-  /** The value that a call sent last. */
+  /** The value that was sent most recently. */
   last: string;
 }
 
-/** Encodes the header blocks of one connection (RFC 7541). They have to be sent, each and in this order. */
+/** Encodes the header blocks of one connection (RFC 7541). Every encoded block must be sent, in order. */
 export class HpackEncoder {
-  /** Holds the block that was encoded last, from its beginning, until the next one. */
+  /** The buffer that holds the last encoded block at offset 0. */
   bytes: Buffer = Buffer.allocUnsafeSlow(512);
   readonly #table = new DynamicTable(largestTable, (field, ordinal) => this.#forget(field, ordinal));
   readonly #names = new Map<string, KnownName>();
   #at = 0;
   #blocks = 0;
   #changeAt = 0;
-  /** The smallest capacity since the last block; undefined when the peer knows the present one. */
+  /** The smallest capacity since the last block, or `undefined` if no size update is pending. */
   #untold: number | undefined;
 
   /** Follows the peer's SETTINGS_HEADER_TABLE_SIZE. */
@@ -64,7 +64,7 @@ export class HpackEncoder {
     this.#table.resize(capacity);
   }
 
-  /** Encodes a block of the template's fields and those of this one call. Returns its length, in bytes. */
+  /** Encodes the template's fields and the call's `extra` fields into `bytes`. Returns the block's length. */
   encode(template: HeaderTemplate, extra?: readonly HeaderPair[]): number {
     this.#at = 0;
     this.#blocks += 1;
@@ -99,7 +99,9 @@ export class HpackEncoder {
     this.#integer(0x20, 5, capacity);
   }
 
-  /** What differs from call to call enters the table once, for its name, and again when a value comes twice in a row. */
+  /**
+   * Whether to index a per-call field. It is indexed once for its name, and again when a value occurs twice in a row.
+   */
   #mayRepeat(name: string, value: string): boolean {
     const known = this.#names.get(name);
     if (known === undefined) return true;
@@ -154,7 +156,9 @@ export class HpackEncoder {
     return ordinal === undefined ? undefined : staticFields.length + this.#table.inserted - ordinal;
   }
 
-  /** Huffman code is shorter, and dearer to write: for what enters the table, and so is sent once. */
+  /**
+   * Writes a string. Huffman coding is shorter but slower, so it is used only for indexed fields, which are sent once.
+   */
   #text(text: string, isOnce: boolean): void {
     const length = isOnce ? huffmanLength(text) : text.length;
     if (isOnce && length < text.length) {

@@ -1,4 +1,4 @@
-/** RFC 7541, appendix B: the length in bits of each symbol's code, by octet; last that of the end of string. */
+/** The code length in bits of each octet, followed by that of EOS (RFC 7541, appendix B). */
 export const huffmanLengths: readonly number[] = [
   13, 23, 28, 28, 28, 28, 28, 28, 28, 24, 30, 28, 28, 30, 28, 28, 28, 28, 28, 28, 28, 28, 30, 28, 28, 28, 28, 28, 28,
   28, 28, 28, 6, 10, 10, 12, 13, 6, 8, 11, 10, 10, 8, 11, 8, 6, 6, 6, 5, 5, 5, 6, 6, 6, 6, 6, 6, 6, 7, 8, 15, 6, 12, 10,

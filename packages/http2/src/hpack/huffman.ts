@@ -24,16 +24,17 @@ function lengthOf(symbol: number): number {
   return huffmanLengths[symbol] as number;
 }
 
-/** A place between two symbols in the tree of codes. */
+/** An inner node of the code tree. */
 interface Fork {
   readonly state: number;
-  /** By the next bit: another fork, or a symbol. */
+  /** The child for each bit: another node, or a symbol. */
   readonly next: (Fork | number | undefined)[];
 }
 
-/*
- * The decoder is a machine that takes four bits a step. `steps[state * 16 + bits]` holds the next state, from bit 10 on, and the
- * symbol that the step ends, with bit 8 set, if it does: no code is shorter than five bits. `dead` stands for the end of string.
+/**
+ * The decoder is a state machine that consumes four bits per step. `steps[state * 16 + bits]` holds the next state from
+ * bit 10 on. If the step completes a symbol, it also holds that symbol and has bit 8 set. A step completes at most one
+ * symbol, because no code is shorter than five bits. `dead` represents EOS.
  */
 const dead = -1;
 const { steps, padded } = buildSteps();
@@ -75,7 +76,7 @@ function step(root: Fork, from: Fork, bits: number): number {
   return (at.state << 10) | symbol;
 }
 
-/** Where a string may end: after a symbol, and up to seven ones of padding. */
+/** Returns the states in which a string may end: after a symbol and up to seven 1 bits of padding. */
 function paddedStates(root: Fork): ReadonlySet<number> {
   const states = new Set<number>();
   let at: Fork | number | undefined = root;
@@ -86,7 +87,7 @@ function paddedStates(root: Fork): ReadonlySet<number> {
   return states;
 }
 
-/** Decodes `bytes` from `start` to `end` into latin1 text. Throws a `ConnectionError` for what is no Huffman code. */
+/** Decodes `bytes` from `start` to `end` into Latin-1 text. Throws a `ConnectionError` for an invalid code. */
 export function decodeHuffman(bytes: Buffer, start: number, end: number): string {
   // The shortest code has five bits.
   const text = Buffer.allocUnsafe(Math.ceil(((end - start) * 8) / 5));
@@ -108,7 +109,7 @@ export function decodeHuffman(bytes: Buffer, start: number, end: number): string
   return text.toString('latin1', 0, length);
 }
 
-/** Bytes that latin1 text takes in Huffman code. */
+/** Returns the size of Latin-1 text in Huffman code, in bytes. */
 export function huffmanLength(text: string): number {
   let bits = 0;
   for (let i = 0; i < text.length; i++) bits += lengthOf(text.charCodeAt(i) & 255);

@@ -21,7 +21,7 @@ export function formatAddress(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** The path in `unix:PATH`: a socket in the file system, for who is on the same machine. Undefined for other addresses. */
+/** Returns the path of a `unix:PATH` address, or `undefined` for any other address. */
 export function socketPath(address: unknown): string | undefined {
   return typeof address === 'string' ? /^unix:(.+)$/s.exec(address)?.[1] : undefined;
 }

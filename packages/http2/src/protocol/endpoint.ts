@@ -6,7 +6,8 @@ export function endpointsOf(option: unknown): readonly unknown[] {
   if (option instanceof URL) return [option];
   if (typeof option !== 'string') return [];
   const endpoints = option.split(',').map((endpoint) => endpoint.trim());
-  // A password can contain commas, and an error would print its parts. Only the part that `parseEndpoint` rejects unprinted is kept.
+  // A password can contain commas, and an error would print its parts. So keep only the part with the `@`, which
+  // `parseEndpoint` rejects without printing it.
   return endpoints.filter(endpoints.some(hasCredentials) ? hasCredentials : (endpoint) => endpoint !== '');
 }
 
@@ -22,7 +23,7 @@ export function parseEndpoint(given: unknown, field: string): string {
   }
   const address = typeof endpoint === 'string' ? addressOf(endpoint) : undefined;
   if (address !== undefined) return address;
-  // `::1` and `::1:2379` cannot be told apart from each other's meaning.
+  // Without brackets, `::1:2379` could be a host alone or a host and port.
   const isBareIpv6 = typeof endpoint === 'string' && /^(?:https?:\/\/)?[0-9a-fA-F]*:[0-9a-fA-F:.]*:/.test(endpoint);
   const wanted = isBareIpv6 ? 'have its IPv6 host in brackets, as [::1]:2379' : 'be host:port or http(s)://host:port';
   throw new ConfigError(field, `must ${wanted}, got ${describeValue(endpoint)}`);

@@ -4,7 +4,7 @@
  */
 export const highWaterBytes = 256 * 1024;
 
-/** What a queued message counts for against `highWaterBytes`: its bytes, and the queue entry and callback it holds. */
+/** Returns a message's size for `highWaterBytes`: its bytes, plus the overhead of its queue entry and callback. */
 export function queuedSize({ byteLength }: Uint8Array): number {
   return byteLength + 256;
 }

@@ -18,7 +18,7 @@ export interface TlsLimits {
   readonly opensslOnly?: boolean | undefined;
 }
 
-/** What a secure context is built from. */
+/** The options from which a secure context is built. */
 type ContextOptions = SecureContextOptions & Pems & Pick<TlsLimits, 'opensslOnly'>;
 
 interface Pems {
@@ -28,8 +28,8 @@ interface Pems {
 }
 
 /**
- * Certificates are renewed while programs run: fields of the user's object are read for each new connection, and something is made of
- * them anew when they have changed.
+ * A TLS context that follows certificate rotation. It reads the user's options for each new connection, and rebuilds
+ * the context when they have changed.
  */
 export class RenewedTls<Made> {
   readonly #read: () => Pems;
@@ -39,9 +39,10 @@ export class RenewedTls<Made> {
   #made: Made;
 
   /**
-   * Throws a `ConfigError` for what OpenSSL cannot read.
-   * @param caField Name of the field with the authorities.
-   * @param onRefused Hears of that later on: then the last that could be read counts, as a file may be read while it is written.
+   * Throws a `ConfigError` if OpenSSL cannot read the certificates.
+   * @param caField The name of the field with the CAs.
+   * @param onRefused Receives such errors on later reloads. The previous context stays in use, because a file may have
+   * been read while it was being written.
    */
   constructor(
     tls: TlsLimits & Readonly<Partial<Record<'ca' | 'clientCa' | 'cert' | 'key', string | Uint8Array | undefined>>>,
@@ -64,7 +65,7 @@ export class RenewedTls<Made> {
     this.#made = this.#makeOf(this.#pems);
   }
 
-  /** For the next connection. */
+  /** Returns the context for the next connection. */
   current(): Made {
     try {
       const pems = this.#read();
@@ -81,7 +82,7 @@ export class RenewedTls<Made> {
 
   #makeOf(pems: Pems): Made {
     try {
-      // OpenSSL passes over an authority that it cannot read, and then trusts nobody.
+      // OpenSSL silently skips a CA that it cannot read, and then rejects every peer.
       if (pems.ca !== undefined) new X509Certificate(pems.ca);
       const { cert, key } = pems;
       if (

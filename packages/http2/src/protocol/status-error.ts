@@ -28,7 +28,7 @@ export function errorOfStatus(status: Status): StatusError {
   return status.unsent === true ? Object.assign(error, { status }) : error;
 }
 
-/** The status that a thrown value stands for: its own, or UNKNOWN with its message. */
+/** Returns the status that a thrown value carries, or else UNKNOWN with its message. */
 export function statusOfThrown(thrown: unknown): Status {
   if (isStatusFailure(thrown)) return thrown.status;
   return { code: StatusCode.UNKNOWN, message: thrown instanceof Error ? thrown.message : String(thrown) };

@@ -53,7 +53,7 @@ export function describeStatus({ code, message, unsent }: Status): string {
   return code === StatusCode.UNAVAILABLE && unsent === true ? message : `${statusName(code)}: ${message}`;
 }
 
-/** `UNAVAILABLE` for 14. */
+/** Returns the name of a code, such as `UNAVAILABLE` for 14. */
 function statusName(code: StatusCode): string {
   return names.get(code) ?? String(code);
 }

@@ -1,4 +1,7 @@
-/** What a caller's function throws is an uncaught exception of its own, and no reason to lose the rest of a read. */
+/**
+ * Rethrows an error from a user's callback as an uncaught exception, so that the rest of the current read is still
+ * processed.
+ */
 export function throwLater(error: unknown): void {
   process.nextTick(() => {
     throw error;

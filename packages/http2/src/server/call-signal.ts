@@ -1,7 +1,7 @@
 import { StatusError } from '../protocol/status-error.js';
 import type { StatusCode } from '../protocol/status.js';
 
-/** The abort signal of a call, made only if a handler asks for it: an AbortController per call is dear. */
+/** The abort signal of a call. It is created lazily, because an `AbortController` per call is expensive. */
 export class CallSignal {
   #controller: AbortController | undefined;
   #reason: StatusError | undefined;

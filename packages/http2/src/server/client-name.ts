@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { PeerCertificate } from 'node:tls';
 
-/** Whom a connection's certificate names, as `ServerCall.clientName` says. */
+/** Returns the `ServerCall.clientName` of a connection. */
 export function clientNameOf(socket: Socket): string | undefined {
   return socket instanceof TLSSocket && socket.authorized ? commonName(socket.getPeerCertificate()) : undefined;
 }

@@ -55,7 +55,9 @@ const known = {
   grpcFrom: true,
 } satisfies Record<keyof ServerOptions, true>;
 
-/** Fills in the defaults. What is unknown or out of bounds is a `ConfigError` that names it. */
+/**
+ * Validates server options and fills in the defaults. Throws a `ConfigError` that names an unknown or invalid option.
+ */
 export function resolveServerOptions(options: ServerOptions): ResolvedServerOptions {
   const given: unknown = options;
   if (typeof given !== 'object' || given === null) {

@@ -158,7 +158,7 @@ const ok: Status = { code: StatusCode.OK, message: 'OK' };
 
 function nothing(): void {}
 
-/** For handlers in programs without types. */
+/** Creates the error for a handler, in plain JavaScript, that returns the wrong type. */
 function notBytes(path: string, answer: unknown): TypeError {
   return new TypeError(`the handler of ${path} must return a Uint8Array, got ${describeValue(answer)}`);
 }
@@ -246,7 +246,7 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
   open(handler: StreamHandler): void {
     this.#guard(() => {
       const handlers: Partial<ServerStreamHandlers> | undefined = handler(this, this);
-      // Else the caller would wait for its deadline.
+      // Without this error, the caller would wait until its deadline.
       if (typeof handlers?.onMessage !== 'function' && !this.ended) {
         throw new TypeError(
           `the handler of ${this.path} must return an object with onMessage, got ${describeValue(handlers)}`,
@@ -254,7 +254,7 @@ export class StreamServing extends Serving implements ServerStream, ServedCall {
       }
       this.#handlers = handlers as ServerStreamHandlers;
     });
-    // A handler may have ended the call before it gave its callbacks, and then still is owed `onClose`.
+    // A handler that ended the call before returning its callbacks must still receive `onClose`.
     if (this.ended) this.#close();
   }
 

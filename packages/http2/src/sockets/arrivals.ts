@@ -5,8 +5,9 @@ import { throwLater } from '../protocol/throw-later.js';
 const maxDeferMs = 200;
 
 /**
- * Node takes one new connection in each turn of the event loop. Where a turn serves a hundred calls, the last of two hundred clients that
- * connect at once would wait for seconds. So while connections keep coming, what is said on others waits, and turns are short.
+ * Gives priority to accepting new connections. Node accepts only one per event-loop iteration. If each iteration serves
+ * a hundred calls, the last of two hundred simultaneous clients waits for seconds. While connections keep arriving,
+ * input on the existing ones is therefore deferred, which keeps the iterations short.
  */
 export class Arrivals {
   readonly #clock: Pick<Clock, 'monotonic' | 'nextTurn'>;
@@ -23,7 +24,7 @@ export class Arrivals {
     return this.#isBusy;
   }
 
-  /** A connection has come. */
+  /** Records a new connection. */
   note(): void {
     this.#hasMore = true;
     if (this.#isBusy) return;
@@ -32,7 +33,7 @@ export class Arrivals {
     this.#look();
   }
 
-  /** While connections come: calls `act` once none has, in the order of the calls. */
+  /** Queues `act` until connections stop arriving. Call it only while `isBusy`. Queued functions run in order. */
   defer(act: () => void): void {
     this.#waiting.push(act);
   }

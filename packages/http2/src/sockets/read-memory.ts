@@ -1,14 +1,14 @@
 import type { OnReadOpts } from 'node:net';
 
-/** As much as Node itself reads at once. */
+/** The size of Node's own reads. */
 const maxBytes = 64 * 1024;
 
 /**
- * Memory that a socket reads into again and again. Otherwise Node makes new memory, an array and an event of each read, which is a
- * tenth of what a lone call costs. Only for sockets that this side connects, and not under TLS: Node offers it for no others.
+ * A reusable read buffer for a socket. Otherwise Node allocates memory, an array and an event for each read, which is a
+ * tenth of the cost of a sequential call. Node supports this only for outgoing connections without TLS.
  */
 export class ReadMemory {
-  /** Gets what has come: a view, valid during the call. */
+  /** Receives the bytes of each read. The view is valid only during the call. */
   take: (bytes: Buffer) => void = () => {};
   readonly options: OnReadOpts;
 

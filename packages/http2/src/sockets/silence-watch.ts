@@ -59,7 +59,7 @@ export class SilenceWatch {
     this.#last = traffic();
     this.#hasPinged = false;
     if (this.#limitMs === answerMs) this.#ping();
-    // One that still runs looks soon enough: calls in quick succession set no timer each.
+    // A pending timer fires soon enough, so sequential calls do not each set one.
     if (this.#timer === undefined) this.#arm();
   }
 
@@ -81,7 +81,7 @@ export class SilenceWatch {
     const pingDueMs = ping === undefined || this.#hasPinged ? Infinity : pingMs - quietMs;
     const dueMs = Math.min(answerMs, pingDueMs, this.#limitMs - quietMs);
     this.#timer = clock.setTimer(Math.max(0, dueMs), () => {
-      // What came while this process was busy is read first.
+      // First read any data that arrived while this process was busy.
       clock.nextTurn(() => this.#look());
     });
     this.#timer.unref();
@@ -121,7 +121,10 @@ export class SilenceWatch {
   }
 }
 
-/** Something came, or the system went on taking what it had no room for. That it takes what is new says nothing of the peer. */
+/**
+ * Whether data has arrived, or a send backlog has advanced. Merely accepting new data for sending does not show that
+ * the peer is alive.
+ */
 function hasMoved(before: Traffic, now: Traffic): boolean {
   return now.read !== before.read || (before.queued > 0 && now.written - now.queued > before.written - before.queued);
 }

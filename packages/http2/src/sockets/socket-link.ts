@@ -4,14 +4,16 @@ import type { Connection } from '../connection/connection.js';
 import type { Arrivals } from './arrivals.js';
 import type { ReadMemory } from './read-memory.js';
 
-/** More than that is not given to a socket that has not sent what it got before. */
+/** The unsent bytes in the socket at which the sender is blocked. */
 const fullBytes = 256 * 1024;
-/** Answers to a peer that sends and does not read: from here on nothing more is read from it either. */
+/** The unsent bytes at which reading stops too, because the peer sends requests without reading the responses. */
 const pauseBytes = 1024 * 1024;
-/** Time for a peer to hear why it is disconnected. */
+/** The time that the peer has to read the final frames before the socket is destroyed. */
 const farewellMs = 500;
 
-/** Carries bytes between a socket and a connection: everything written in one turn of the event loop leaves in one system call. */
+/**
+ * Moves bytes between a socket and a `Connection`. All output of one event-loop iteration is sent in one system call.
+ */
 export class SocketLink {
   readonly socket: Socket;
   readonly #clock: Clock;
@@ -24,7 +26,10 @@ export class SocketLink {
   readonly #flushAfterwards = (): void => process.nextTick(this.#flushNow);
   readonly #flushNow = (): void => this.#flush();
 
-  /** `memory`: where the socket puts what comes, if not into memory of its own. `arrivals`: other connections, which come first. */
+  /**
+   * `memory` is the socket's reusable read buffer, if it has one. With `arrivals`, accepting new connections takes
+   * priority over reading.
+   */
   constructor(socket: Socket, clock: Clock, memory?: ReadMemory, arrivals?: Arrivals) {
     this.socket = socket;
     this.#clock = clock;
@@ -32,7 +37,7 @@ export class SocketLink {
     this.#arrivals = arrivals;
   }
 
-  /** Begins to read. `onClosed` is called once, after which nothing comes. */
+  /** Starts reading. `onClosed` is called once, and no data follows it. */
   start(connection: Connection, onReceived: () => void, onClosed: () => void): void {
     const { socket } = this;
     this.#connection = connection;
@@ -63,8 +68,8 @@ export class SocketLink {
   }
 
   /**
-   * There is something to send. It leaves once all promises that are settled by now have run: who awaits an answer begins its next call
-   * there, and that leaves together with what the answer itself made necessary.
+   * Schedules a flush for after the pending microtasks. A caller that awaits a response starts its next call in a
+   * microtask, so that call is sent together with any frames that the response triggered.
    */
   wake(): void {
     if (this.#isAsked || this.#connection === undefined) return;
@@ -72,13 +77,13 @@ export class SocketLink {
     void this.#settled.then(this.#flushAfterwards);
   }
 
-  /** Sends what there is, then closes. */
+  /** Flushes the output, and then closes the socket. */
   end(): void {
     this.#isEnding = true;
     this.wake();
   }
 
-  /** Bytes that the system has taken. */
+  /** The bytes that the operating system has accepted for sending. */
   get bytesSent(): number {
     return this.socket.bytesWritten - this.socket.writableLength;
   }

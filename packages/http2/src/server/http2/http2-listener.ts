@@ -43,7 +43,7 @@ class Front implements Http2Front {
   readonly #deps: FrontDeps;
   readonly #deadlines: DeadlineWheel<ServerCall>;
   readonly #served = new Set<ServedSocket>();
-  /** They have owed the answer to a ping, and may still. */
+  /** The connections that may still have a deferred ping ack. */
   #owing = new Set<ServedSocket>();
   #owingTimer: Timer | undefined;
 

@@ -8,29 +8,29 @@ import type { HeaderPair, HeaderTemplate } from '../../hpack/hpack-encoder.js';
 import type { HttpHandler, HttpRequest, HttpResponse } from '../server.js';
 import type { ServingDeps } from '../serving.js';
 
-/** The connection as its pages see it. */
+/** The interface of a connection that its plain HTTP requests use. */
 export interface PageHost {
   readonly connection: Connection;
   readonly deps: ServingDeps;
   readonly clientName: string | undefined;
   readonly isSecure: boolean;
   readonly maxHttpBodyBytes: number;
-  /** Handlers at work are as many as may be. */
+  /** Whether the limit of concurrent handlers has been reached. */
   readonly isFull: boolean;
   handlerStarted(): void;
   handlerEnded(): void;
 }
 
-/** Of HTTP/1.1: they say how one connection carries an answer. */
+/** The connection-specific headers of HTTP/1.1, which HTTP/2 forbids. */
 const ofConnections = new Set(['connection', 'keep-alive', 'transfer-encoding']);
 
-/** A request that is no gRPC. Its body is gathered; then the handler answers that has the port's HTTP/1.1. */
+/** A plain HTTP request over HTTP/2. Its body is buffered, and then passed to the same handler that serves HTTP/1.1. */
 export class PageRequest {
   readonly #stream: Stream;
   readonly #host: PageHost;
   readonly #block: HeaderBlock;
   readonly #handler: HttpHandler;
-  /** Has no fields. */
+  /** An empty template. */
   readonly #template: HeaderTemplate;
   readonly #gone = new AbortController();
   #body: Buffer[] = [];
@@ -58,7 +58,7 @@ export class PageRequest {
     } else this.#refuse(503, 'the connection has too many unfinished requests\n');
   }
 
-  /** The request is whole. */
+  /** Runs the handler, now that the request is complete. */
   end(): void {
     if (this.#isAnswered) return;
     if (this.#host.isFull) {
@@ -105,7 +105,7 @@ export class PageRequest {
   async #send({ status, headers = {}, body = '' }: HttpResponse): Promise<void> {
     this.#sendHead(status, headers);
     if (typeof body === 'string' || types.isUint8Array(body)) await this.#write(body);
-    // Also for a client that has gone: who makes the answer hears of it by its end.
+    // Iterate even if the client has disconnected, so that leaving the loop notifies the producer.
     else {
       for await (const chunk of body) {
         await this.#write(chunk);
@@ -126,7 +126,7 @@ export class PageRequest {
     this.#host.connection.sender.headers(this.#stream, this.#template, fields, false);
   }
 
-  /** Resolves when the bytes are on their way, or nobody wants them any more. */
+  /** Resolves when the bytes have been written to the output, or the request is cancelled. */
   #write(chunk: Uint8Array | string): Promise<void> {
     const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : viewOf(chunk);
     if (bytes.length === 0 || !this.#stream.isOpen || this.#block.get(':method') === 'HEAD') return Promise.resolve();
@@ -136,7 +136,7 @@ export class PageRequest {
     });
   }
 
-  /** Answers at once: what is still to come of the request is not wanted. */
+  /** Responds with an error immediately, and ignores the rest of the request. */
   #refuse(status: number, text: string): void {
     this.#isAnswered = true;
     this.#body = [];
@@ -146,7 +146,10 @@ export class PageRequest {
   }
 }
 
-/** Without pseudo-headers. Values of one name are joined as HTTP/1.1 has them: clients send each cookie by itself (RFC 9113, section 8.2.3). */
+/**
+ * Returns the headers without pseudo-headers. Repeated fields are joined as in HTTP/1.1, because clients send each
+ * cookie separately (RFC 9113, section 8.2.3).
+ */
 function headersOf(block: HeaderBlock): Record<string, string> {
   const headers = new Map<string, string>();
   for (const { name, value } of block.fields) {

@@ -9,21 +9,21 @@ import type { HttpHandler, StreamHandler, UnaryHandler } from '../server.js';
 export interface Methods {
   readonly unary: ReadonlyMap<string, UnaryHandler>;
   readonly stream: ReadonlyMap<string, StreamHandler>;
-  /** Answers what is no gRPC. */
+  /** The handler of requests that are not gRPC. */
   readonly http: HttpHandler | undefined;
 }
 
-/** What a client's header block asks of a gRPC server. Made once for all equal blocks. */
+/** The gRPC interpretation of a client's header block. It is cached on the block, which equal blocks share. */
 export class RequestReading {
   readonly path: string;
-  /** Milliseconds; `Infinity` without a time limit. */
+  /** The call's timeout in milliseconds, or `Infinity` if it has none. */
   readonly timeoutMs: number;
   readonly encoding: string | undefined;
   readonly unary: UnaryHandler | undefined;
   readonly stream: StreamHandler | undefined;
-  /** An HTTP status for what is no gRPC. */
+  /** The HTTP error status, if the request is not gRPC. */
   readonly httpStatus: number | undefined;
-  /** Why the call cannot begin. */
+  /** The status with which the call is rejected, if any. */
   readonly refusal: Status | undefined;
 
   private constructor(block: HeaderBlock, methods: Methods) {
@@ -46,7 +46,7 @@ export class RequestReading {
     }
   }
 
-  /** `methods` are the same for all blocks of a connection. */
+  /** `methods` must be the same for all blocks of a connection. */
   static of(block: HeaderBlock, methods: Methods): RequestReading {
     if (!(block.reading instanceof RequestReading)) block.reading = new RequestReading(block, methods);
     return block.reading as RequestReading;

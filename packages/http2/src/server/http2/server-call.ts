@@ -17,20 +17,20 @@ import type { PageHost } from './page-request.js';
 import { RequestReading } from './request-reading.js';
 import type { Methods } from './request-reading.js';
 
-/** The connection as its calls see it. */
+/** The interface of a connection that its calls use. */
 export interface ServerCallHost extends MessageLink, PageHost {
   readonly peer: string;
   readonly methods: Methods;
   readonly heads: AnswerHeads;
-  /** Runs the handler of a unary call, now or when it is its turn. */
+  /** Runs the handler of a unary call, now or once the client has read earlier responses. */
   handle(call: ServerCall): void;
-  /** Not now: the client may ask again. */
+  /** Resets the call with REFUSED_STREAM, so that the client may retry it. */
   refuse(call: ServerCall): void;
   watch(deadline: number, call: ServerCall): DeadlineHandle;
   unwatch(handle: DeadlineHandle): void;
 }
 
-/** Header blocks that most answers share. */
+/** The header blocks that most responses share. */
 export interface AnswerHeads {
   readonly none: HeaderTemplate;
   readonly plain: HeaderTemplate;
@@ -44,7 +44,7 @@ export class ServerCall extends MessageStream implements ServerWire {
   #block: HeaderBlock | undefined;
   #served: ServedCall | undefined;
   #timer: DeadlineHandle | undefined;
-  /** The answer to a request that is no gRPC where nobody takes others; it gets it once it has ended. */
+  /** The status for a non-gRPC request on a server without an HTTP handler. It is sent when the request is complete. */
   #httpStatus: number | undefined;
   #page: PageRequest | undefined;
   #hasHead = false;
@@ -118,7 +118,7 @@ export class ServerCall extends MessageStream implements ServerWire {
   onExpired(): void {
     this.#timer = undefined;
     const hasEnded = this.#isOver;
-    // A status behind data that the client does not take would wait for ever, and so would the stream.
+    // A status queued behind data that the client does not read would never be sent, and the stream would stay open.
     if (this.queue !== undefined) this.#giveUp();
     else this.#end({ code: StatusCode.DEADLINE_EXCEEDED, message: 'the deadline has passed' });
     if (!hasEnded) this.#served?.onCancel();
@@ -206,13 +206,13 @@ export class ServerCall extends MessageStream implements ServerWire {
     if (message !== '' && code !== StatusCode.OK) fields.push(['grpc-message', encodeStatusText(String(message))]);
     if (!isAcceptedEncoding(this.encoding)) fields.push(['grpc-accept-encoding', acceptedEncodings]);
     if (metadata !== undefined) fields.push(...this.#trailersOf(metadata));
-    // A call that ends without an answer has one header block for everything.
+    // A call that ends without a message gets a Trailers-Only response.
     const template = this.#hasHead ? heads.none : heads.plain;
     this.#hasHead = true;
     connection.sender.finish(this, { template, extra: fields });
   }
 
-  /** The status matters more than metadata that cannot be sent. */
+  /** Drops invalid metadata, so that the status is still sent. */
   #trailersOf(metadata: Metadata): readonly HeaderPair[] {
     try {
       return fieldsOfMetadata(metadata);

@@ -13,27 +13,29 @@ export interface ServerSessionEvents {
   onOutput(): void;
   /** As in `ConnectionEvents`. */
   onPingOwed(): void;
-  /** The client's SETTINGS have come. */
+  /** Called for each SETTINGS frame of the client. */
   onReady(): void;
-  /** The client broke the protocol, or asked for too much. */
+  /** Called when the client violates the protocol or exceeds a limit. */
   onError(reason: string): void;
-  /** A call is over; maybe it was the last. */
+  /** Called when a call's stream has closed. */
   onCallOver(): void;
 }
 
-/** Who is at the other end. */
+/** The identity of a connection's client. */
 export interface Client {
   readonly peer: string;
   readonly clientName: string | undefined;
   readonly isSecure: boolean;
 }
 
-/** As for HTTP/1.1. */
+/** The same limit as for HTTP/1.1. */
 const maxHeaderListBytes = 1024 * 1024;
-/** Answers that the client does not read: beyond this, its further calls wait. */
+/** The bytes of unread responses above which a client's further unary calls wait. */
 const unreadBytes = 64 * 1024 * 1024;
 
-/** The server's side of a connection: calls to handlers, within what one client may take. No socket. */
+/**
+ * The server's side of a connection, without a socket. It dispatches calls to handlers within the per-client limits.
+ */
 export class ServerSession implements ServerCallHost {
   readonly connection: Connection;
   readonly maxReceiveBytes: number;
@@ -61,7 +63,7 @@ export class ServerSession implements ServerCallHost {
   readonly #deadlines: DeadlineWheel<ServerCall>;
   /** Unary calls that wait for the client to read. */
   #held: ServerCall[] = [];
-  /** Handlers at work, also those whose calls are over. */
+  /** The number of running handlers, including those whose calls have ended. */
   #handlers = 0;
 
   constructor(
@@ -108,7 +110,7 @@ export class ServerSession implements ServerCallHost {
     );
   }
 
-  /** Runs the handler of a unary call, once the client has read enough of what it was answered before. */
+  /** Runs the handler of a unary call, once the client has read enough of its earlier responses. */
   handle(call: ServerCall): void {
     if (this.isFull) {
       this.refuse(call);
@@ -119,7 +121,7 @@ export class ServerSession implements ServerCallHost {
     else this.#held.push(call);
   }
 
-  /** A client that gives its calls up gets no more handlers at work than one that waits for them. */
+  /** Counts handlers rather than streams, so that a client cannot exceed the limit by cancelling its calls. */
   get isFull(): boolean {
     return this.#handlers >= this.#maxHandlers;
   }
@@ -137,7 +139,7 @@ export class ServerSession implements ServerCallHost {
     this.#handlers -= 1;
   }
 
-  /** The client may have read something. */
+  /** Runs the waiting calls if the client has read enough. */
   onProgress(): void {
     if (this.#held.length === 0 || this.connection.sender.queuedBytes >= unreadBytes / 2) return;
     const held = this.#held;

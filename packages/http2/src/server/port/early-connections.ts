@@ -1,14 +1,14 @@
 import type { Socket } from 'node:net';
 
-/** Before a client hears of a larger window it can send a quarter of that. */
+/** The buffer limit per connection. It is four times what the default flow-control window lets a client send. */
 const maxBytes = 256 * 1024;
 
 /**
- * Connections that hear nothing before gRPC is served. They are read nevertheless: that tells of clients which have given up, whose
- * connections would stay open here otherwise, one more with each time that they try.
+ * The connections that wait, without a response, until gRPC is served. They are still read, to detect clients that have
+ * disconnected. Otherwise each retry of a client would leave another connection open.
  */
 export class EarlyConnections {
-  /** With what hands each of them on. */
+  /** Each waiting socket, with the function that starts serving it. */
   readonly #waiting = new Map<Socket, () => void>();
 
   add(socket: Socket, serve: (socket: Socket) => void): void {

@@ -14,7 +14,9 @@ export interface HttpFrontOptions {
   readonly handshakeTimeoutMs: number;
 }
 
-/** HTTP/1.1 for the connections that speak it. It listens nowhere: sockets come in by `emit('connection')`. */
+/**
+ * Creates the HTTP/1.1 server of a port. It does not listen itself, and receives sockets through `emit('connection')`.
+ */
 export function createHttpFront(
   { http: handler, upgrade }: Pick<Handlers, 'http' | 'upgrade'>,
   options: HttpFrontOptions,
@@ -27,11 +29,12 @@ export function createHttpFront(
       else answer(response, 500, 'internal error\n');
     });
   });
-  // A server that does not listen never checks `headersTimeout`, so the first head is bounded here and silence by `timeout`.
+  // A server that does not listen never checks `headersTimeout`. The timer below limits the first headers, and
+  // `timeout` limits inactivity.
   server.timeout = 60_000;
   server.keepAliveTimeout = idleMs;
   server.on('connection', (socket: Socket) => {
-    // Finds clients that are gone while they wait for an answer.
+    // TCP keepalive detects clients that vanish while they wait for a response.
     socket.setKeepAlive(true, keepAliveMs);
     const timer = deps.clock.setTimer(options.handshakeTimeoutMs, () => {
       const reason = `no HTTP request within ${options.handshakeTimeoutMs} ms`;
@@ -62,12 +65,15 @@ export function createHttpFront(
   return server;
 }
 
-/** As servers in Go allow: signed tokens and cookies of a whole domain take more than Node's 16 KiB. */
+/** The limit of Go's servers. Signed tokens and domain-wide cookies can exceed Node's 16 KiB. */
 const maxHeadBytes = 1024 * 1024;
 const headSeen = 'tikv-client.head';
-/** Whoever asks every few seconds must not find the connection closed just when it does: Node's 5 s are too close to that. */
+/**
+ * The idle timeout. With Node's 5 s, a client that polls every few seconds would race with the closing of its
+ * connection.
+ */
 const idleMs = 600_000;
-/** Silence after which the system asks whether the other side is there still. */
+/** The idle time after which TCP keepalive probes begin. */
 const keepAliveMs = 30_000;
 
 async function serve(
@@ -92,7 +98,7 @@ async function serve(
     answer(response, 413, `the body is longer than ${options.maxBodyBytes} bytes\n`);
     return;
   }
-  // It is for the handler to say something now, and a watch may have nothing to tell for days.
+  // Disable the inactivity timeout while the handler runs, because a watch may send nothing for days.
   message.socket.setTimeout(0);
   await send(response, await handler({ ...head, body, signal: gone.signal }));
 }

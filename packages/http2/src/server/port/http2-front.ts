@@ -15,7 +15,7 @@ export interface Http2Front {
 }
 
 export interface FrontDeps extends ServingDeps {
-  /** New connections of the port. */
+  /** The tracker of the port's new connections. */
   readonly arrivals: Arrivals;
 }
 

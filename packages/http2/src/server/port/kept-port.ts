@@ -2,9 +2,11 @@ import { connect, createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
 
 /**
- * Keeps a port from being given to others while nobody listens at it. The system hands out ports to whoever asks for any and to every
- * outgoing connection, but none that an open connection has at its own end. So this opens one, from the port to a listener of its own:
- * who dials the port is refused, and who names it may listen there.
+ * Reserves a port while no server listens on it.
+ *
+ * The operating system assigns ephemeral ports to listeners and outgoing connections, but never the local port of an
+ * open connection. This class therefore opens a connection from the port to a private listener. Clients that dial the
+ * port are refused, and a server can still bind it explicitly.
  */
 export class KeptPort {
   readonly #partner: Server;
@@ -14,7 +16,7 @@ export class KeptPort {
     this.#partner = partner;
   }
 
-  /** To be called while the port is still listened at, so that `take` can follow on its closing at once. */
+  /** Call it while the server still listens, so that `take` can follow the close immediately. */
   static async prepare(host: string): Promise<KeptPort> {
     const partner = createServer();
     const kept = new KeptPort(partner);
@@ -27,7 +29,7 @@ export class KeptPort {
     return kept;
   }
 
-  /** Best effort: on systems that refuse this, the port is simply free. */
+  /** Reserves the port. On a system that does not allow this, the port simply stays free. */
   take(host: string, port: number): Promise<void> {
     const bound = this.#partner.address();
     if (bound === null || typeof bound !== 'object') return Promise.resolve();
@@ -40,7 +42,7 @@ export class KeptPort {
 
   release(): void {
     this.#partner.close();
-    // A reset leaves no trace of the connection, which would keep the port a minute longer.
+    // A reset avoids TIME_WAIT, which would occupy the port for another minute.
     for (const end of this.#ends) end.resetAndDestroy();
   }
 

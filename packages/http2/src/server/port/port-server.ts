@@ -46,7 +46,7 @@ export function createPortListener(createFront: CreateHttp2Front, deps: PortList
   };
 }
 
-/** Refuses at once what would otherwise fail call by call. */
+/** Rejects invalid handlers at startup, instead of failing each call. */
 function checkHandlers(handlers: Handlers): void {
   const given: unknown = handlers;
   if (typeof given !== 'object' || given === null) {
@@ -62,14 +62,14 @@ function checkHandlers(handlers: Handlers): void {
   }
 }
 
-/** Clients that are turned away come again and again. */
+/** The minimum interval between warnings about the connection limit, because rejected clients keep retrying. */
 const fullEveryMs = 60_000;
 
 class PortServer implements Server {
   readonly #options: ResolvedServerOptions;
   readonly #clock: Clock;
   readonly #sockets = new Set<Socket>();
-  /** What listens. */
+  /** The listening socket. */
   readonly #net: NetServer;
   readonly #tls: TlsPort | undefined;
   readonly #h2: Http2Front;
@@ -79,11 +79,11 @@ class PortServer implements Server {
   #closing: Promise<void> | undefined;
   #kept: KeptPort | undefined;
   #onEmpty: (() => void) | undefined;
-  /** When a line of the log last told that the port is full. */
+  /** When the connection limit was last logged. */
   #toldFullAt = -Infinity;
-  /** Connections on which nothing is asked over HTTP/1.1, or nothing at all yet: nobody misses them when the server closes. */
+  /** The connections with an undetected protocol or no HTTP/1.1 request in flight. Shutdown closes them immediately. */
   readonly #idle = new Set<Socket>();
-  /** Connections that wait until gRPC is served; undefined: it is. */
+  /** The connections that wait until gRPC is served, or `undefined` once it is. */
   #early: EarlyConnections | undefined;
 
   constructor(
@@ -162,7 +162,7 @@ class PortServer implements Server {
     if (port !== undefined) await this.#kept?.take(port.host, port.port);
     this.#h2.drain();
     for (const socket of this.#idle) socket.destroy();
-    // Those that are to speak TLS, and have not begun.
+    // Close the connections that have not started their TLS handshake.
     for (const socket of this.#sockets) if (socket.bytesRead === 0) socket.destroy();
     this.#early?.close();
     if (graceMs > 0) await this.#emptyWithin(graceMs);
@@ -208,7 +208,7 @@ class PortServer implements Server {
   }
 
   #serveGrpc(socket: Socket): void {
-    // One that began before the server closed, as handshakes take time. Its client has not sent a call yet.
+    // The handshake may have finished after the server began to close. The client has not sent a call yet.
     if (this.#closing !== undefined) socket.destroy();
     else if (this.#early === undefined) this.#h2.inject(socket);
     else this.#early.add(socket, (one) => this.#h2.inject(one));

@@ -3,18 +3,18 @@ import type { Clock } from '@tikv-client/runtime';
 
 export type Protocol = 'h2' | 'http1' | 'tls' | 'unknown';
 
-/** The first bytes of an HTTP/2 connection preface; no HTTP/1.1 method begins so. */
+/** The first bytes of the HTTP/2 connection preface. No HTTP/1.1 method begins with them. */
 const preface = Buffer.from('PRI');
-/** A record that begins a TLS handshake. */
+/** The type of a TLS handshake record. */
 const handshake = 0x16;
 
-/** What a connection that begins with these bytes speaks; undefined when more bytes are needed to tell. */
+/** Detects the protocol from a connection's first bytes. Returns `undefined` if more bytes are needed. */
 export function protocolOf(bytes: Uint8Array): Protocol | undefined {
   if (bytes[0] === handshake) return 'tls';
   const length = Math.min(bytes.byteLength, preface.byteLength);
   for (let i = 0; i < length; i++) {
     if (bytes[i] === preface[i]) continue;
-    // A method is made of capital letters; everything else is nobody's.
+    // An HTTP method consists of capital letters.
     return startsLikeMethod(bytes) ? 'http1' : 'unknown';
   }
   return length === preface.byteLength ? 'h2' : undefined;
@@ -29,9 +29,11 @@ function startsLikeMethod(bytes: Uint8Array): boolean {
 }
 
 /**
- * Reads the first bytes, puts them back, and says what the connection speaks: once, or never if the socket closes before. The
- * socket is paused then. All of it happens inside the 'data' event: a FIN that follows the bytes must find the next reader
- * installed, or nobody ever sees it.
+ * Reads a socket's first bytes, pushes them back, pauses the socket, and calls `done` with its protocol. `done` is not
+ * called if the socket closes first.
+ *
+ * All of this happens inside the 'data' event. The next reader must be installed before a FIN that follows the bytes is
+ * processed, or the FIN is lost.
  */
 export function detectProtocol(
   socket: Socket,

@@ -1,7 +1,10 @@
 import { lstat, unlink } from 'node:fs/promises';
 import { connect } from 'node:net';
 
-/** Removes the socket that a server which was killed has left behind, where nobody can listen otherwise. One that answers stays. */
+/**
+ * Removes a Unix socket that a killed server left behind, which would prevent listening. A socket that accepts
+ * connections is kept.
+ */
 export async function removeStaleSocket(path: string): Promise<void> {
   const found = await lstat(path).catch(() => undefined);
   if (found?.isSocket() !== true || (await answers(path))) return;

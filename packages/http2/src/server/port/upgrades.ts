@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { Logger } from '@tikv-client/runtime';
 import type { HttpRequestHead, UpgradeHandler } from '../server.js';
 
-/** Hands on the connections of requests for another protocol. Those that nobody takes are read again as ordinary requests. */
+/** Passes upgrade requests to `handler`. A request that it declines is parsed again as an ordinary request. */
 export function serveUpgrades(
   server: Server,
   handler: UpgradeHandler,
@@ -26,7 +26,7 @@ export function serveUpgrades(
       fail(error);
     }
   };
-  /** The last one of each connection that has not been answered. */
+  /** The last unfinished response of each connection. */
   const answering = new WeakMap<Socket, ServerResponse>();
   server.on('request', ({ socket }: IncomingMessage, response: ServerResponse) => {
     answering.set(socket, response);
@@ -38,7 +38,7 @@ export function serveUpgrades(
     const next = (): void => {
       if (!socket.destroyed) handOn(request, socket, head);
     };
-    // Node does not wait, but answers have to come in the order of their requests.
+    // Node emits 'upgrade' without waiting for earlier responses, but responses must be sent in request order.
     const before = answering.get(socket);
     if (before === undefined) next();
     else before.once('close', next);
@@ -46,8 +46,9 @@ export function serveUpgrades(
 }
 
 /**
- * Once there is a listener for upgrades, Node gives it every request that has the header, and its body stays in the connection. Many ask by
- * the way: Java's HTTP client wants `h2c` with the first request of each connection.
+ * Replays a request without its `Upgrade` header. Once there is an 'upgrade' listener, Node passes it every request
+ * with that header, and leaves the body unread. Many clients send the header opportunistically: Java's HTTP client
+ * offers `h2c` in the first request of each connection.
  */
 function readAgain(server: Server, request: IncomingMessage, socket: Socket, head: Buffer): void {
   const { method, url, httpVersion, rawHeaders } = request;
