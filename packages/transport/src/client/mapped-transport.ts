@@ -24,7 +24,7 @@ export interface MappedTransportOptions {
   readonly logger: Logger;
 }
 
-/** What is known of one advertised address. */
+/** The state of one advertised address. */
 interface Route {
   readonly address: string;
   readonly isAdvertised: boolean;
@@ -32,13 +32,13 @@ interface Route {
   hasConnected: boolean;
 }
 
-/** The channel that carries the calls to an advertised address. `target` is undefined where there is none to connect to. */
+/** The channel that carries the calls to an advertised address. `target` is `undefined` if the mapper failed. */
 interface Leg {
   readonly target: string | undefined;
   readonly channel: MinimalChannel;
 }
 
-/** Addresses come and go. Beyond this many, the one that was opened longest ago is forgotten. */
+/** The maximum number of tracked addresses. The least recently opened one is evicted. */
 const maxRoutes = 4096;
 
 /**
@@ -82,7 +82,7 @@ export class MappedTransport implements Transport {
     return route === undefined ? message : explained(message, route);
   }
 
-  /** A channel to the address that the mapper returns now: `current`, if that has not changed. */
+  /** Opens a channel to the address that the mapper returns now. Returns `current` if that address is unchanged. */
   #connect(route: Route, options: ChannelOptions | undefined, current: Leg | undefined): Leg {
     const { address } = route;
     let target: string;
@@ -185,7 +185,7 @@ class MappedChannel implements Channel {
     } catch (error) {
       this.#leg = failingLeg(this.address, error);
     }
-    // Closing ends the calls that wait there, whose callbacks must not run inside another caller's call.
+    // Closing fails the waiting calls, whose callbacks must not run inside another caller's call.
     if (this.#leg !== before) queueMicrotask(() => before.channel.close());
     return this.#leg.channel;
   }

@@ -1,47 +1,47 @@
 import type { ChannelTls, Metadata, RpcOptions, Status } from '@tikv-client/http2';
 import type { Link } from './link.js';
 
-// What the client's and the server's half of connections and calls know of each other. Neither file imports the other.
+// The interfaces between the client and server halves of connections and calls, which do not import each other.
 
-/** The client's half of a call, as the server's packets reach it. */
+/** The client's half of a call, which receives the server's packets. */
 export interface ClientHalf {
   readonly path: string;
   readonly options: RpcOptions;
-  /** What goes over the wire as `grpc-timeout`. */
+  /** The equivalent of `grpc-timeout`. */
   readonly timeoutMs: number;
   onMetadata(metadata: Metadata): void;
   onMessage(message: Uint8Array): void;
-  /** Runs the step once the messages so far have been taken. */
+  /** Runs `step` once all earlier messages have been consumed. */
   whenTaken(step: () => void): void;
   onStatus(status: Status): void;
   onBroken(reason: string): void;
 }
 
-/** The server's half of a call, as the client's packets reach it. */
+/** The server's half of a call, which receives the client's packets. */
 export interface ServerHalf {
   onMessage(message: Uint8Array): void;
-  /** Runs the step once the messages so far have been taken. */
+  /** Runs `step` once all earlier messages have been consumed. */
   whenTaken(step: () => void): void;
   onHalfClose(): void;
-  /** Cancelled by the client, or the connection is gone. */
+  /** Called when the client cancels the call or the connection is lost. */
   onReset(): void;
 }
 
-/** The client's half of a connection, as the server sees it. */
+/** The interface of a client's connection that the server uses. */
 export interface ClientConnection {
   readonly dialing: { readonly tls: ChannelTls | undefined };
   readonly toClient: Link;
-  /** The server takes no new calls. */
+  /** Reports that the server accepts no new calls. */
   goAway(): void;
-  /** Breaks the connection here and now, for both sides. */
+  /** Breaks the connection immediately, for both sides. */
   breakOff(reason: string): void;
 }
 
 /** The server's half of one connection. */
 export interface ServedConnection {
-  /** The client is told nothing before. */
+  /** The promise that delays the handshake, from `ServerOptions.grpcFrom`. */
   readonly from: Promise<void> | undefined;
-  /** Begins a call; undefined when it is refused (the caller is told by a packet). */
+  /** Starts a call. If the call is rejected, returns `undefined` and sends the status to the client. */
   open(call: ClientHalf, connection: ClientConnection): ServerHalf | undefined;
   /** The client has closed the connection, or it broke. */
   onGone(): void;

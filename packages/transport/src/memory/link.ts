@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '@tikv-client/runtime';
 
 /**
- * The fate of one packet in a `MemoryNetwork`.
+ * The outcome for one packet in a `MemoryNetwork`.
  *
  * - `{ delayMs }` delivers it after that delay, where 0 means the next event-loop iteration. With `bytesPerSecond`, its
  * transmission time is added, after that of the connection's earlier packets. Connections do not share bandwidth.
@@ -28,7 +28,7 @@ interface Packet {
 export interface LinkEnds {
   readonly from: string;
   readonly to: string;
-  /** Silence after which a held direction breaks the connection, as HTTP/2 keepalive would. */
+  /** The time after which a stalled direction breaks the connection, as HTTP/2 keepalive would. */
   readonly keepaliveMs: number;
   onBroken(): void;
 }
@@ -66,7 +66,7 @@ export class Link {
     else this.#admit({ bytes, deliver });
   }
 
-  /** Asks the policy again about what is held. */
+  /** Runs the policy again for the stalled packets. */
   wake(): void {
     const held = this.#held;
     if (held.length === 0) return;
@@ -103,7 +103,8 @@ export class Link {
     this.#transmittedAt = Math.max(this.#transmittedAt, now) + transmitMs;
     this.#arrivesAt = Math.max(this.#arrivesAt, this.#transmittedAt + Math.max(0, verdict.delayMs));
     this.#onTheWay.push(packet);
-    // One event per packet, each delivering the oldest: a turn can never overtake a timer that is due at the same instant.
+    // Each event delivers the oldest packet, so that packets stay in order even if a `nextTurn` callback overtakes a
+    // timer.
     if (this.#arrivesAt <= now) this.#clock.nextTurn(() => this.#arrive());
     else this.#clock.setTimer(this.#arrivesAt - now, () => this.#arrive());
   }

@@ -6,13 +6,13 @@ import type { OnOver, Runnable } from '@tikv-client/http2/building-blocks';
 import type { ClientHalf, ServerHalf } from './halves.js';
 import type { MemoryConnection } from './memory-connection.js';
 
-/** What both kinds share: the life of a call on a connection. Its server half talks back through the `on…` methods. */
+/** The base of unary and streaming in-memory calls. The server's half calls the `on…` methods. */
 abstract class MemoryClientCall implements Runnable<MemoryConnection>, ClientHalf {
   readonly path: string;
   readonly options: RpcOptions;
   readonly #onOver: OnOver<MemoryConnection>;
   #timer: Timer | undefined;
-  /** What goes over the wire as `grpc-timeout`. */
+  /** The equivalent of `grpc-timeout`. */
   timeoutMs = Infinity;
   protected connection: MemoryConnection | undefined;
   protected server: ServerHalf | undefined;
@@ -85,8 +85,8 @@ abstract class MemoryClientCall implements Runnable<MemoryConnection>, ClientHal
   }
 
   /**
-   * Opens the call at the server when this packet arrives there, also when the caller has given up meanwhile: as on a real
-   * network, what was sent may still be carried out.
+   * Opens the call on the server when its first packet arrives, even if the caller has cancelled it meanwhile. As on a
+   * real network, a request that was sent may still be executed.
    */
   protected open(connection: MemoryConnection): void {
     this.server = connection.server?.open(this, connection);

@@ -5,7 +5,7 @@ import type { ClientConnection, ClientHalf, ServedConnection } from './halves.js
 import { Link } from './link.js';
 import type { LinkPolicy } from './link.js';
 
-/** What a client knows of the network. */
+/** The parameters and network callbacks of a client's connections. */
 export interface Dialing {
   readonly clock: Clock;
   readonly policy: LinkPolicy;
@@ -15,7 +15,7 @@ export interface Dialing {
   readonly keepaliveMs: number;
   readonly maxReceiveBytes: number;
   readonly tls: ChannelOptions['tls'];
-  /** The server's half, or why there is none. Asked when the first packet arrives there. */
+  /** Called when the first packet arrives. Returns the server's half, or the reason why the connection is refused. */
   accept(connection: ClientConnection): ServedConnection | string;
   onOver(connection: MemoryConnection): void;
 }
@@ -78,7 +78,7 @@ export class MemoryConnection implements Dialed, ClientConnection {
     if (this.#running === 0 && this.#state === 'draining') this.abandon();
   }
 
-  /** The server hears of it by a packet, if the link lets it through. */
+  /** Closes the client's side. The server is notified by a packet, if the link delivers it. */
   abandon(): void {
     if (this.#state === 'over') return;
     const server = this.#server;
@@ -92,7 +92,7 @@ export class MemoryConnection implements Dialed, ClientConnection {
     }
   }
 
-  /** The server takes no new calls. */
+  /** Reports that the server accepts no new calls. */
   goAway(): void {
     if (this.#state !== 'ready') return;
     this.#state = 'draining';
@@ -100,7 +100,7 @@ export class MemoryConnection implements Dialed, ClientConnection {
     if (this.#running === 0) this.abandon();
   }
 
-  /** Breaks the connection here and now, for both sides. */
+  /** Breaks the connection immediately, for both sides. */
   breakOff(reason: string): void {
     if (this.#state === 'over') {
       this.toServer.close();

@@ -17,7 +17,7 @@ import type { ClientConnection, ClientHalf, ServedConnection, ServerHalf } from 
 
 const defaultMaxReceiveBytes = 256 * 1024 * 1024;
 
-/** Everything that listens on one name. */
+/** A server at one address of a `MemoryNetwork`. */
 export class MemoryServer implements Server {
   readonly address: string;
   readonly handlers: Handlers;
@@ -28,7 +28,10 @@ export class MemoryServer implements Server {
   readonly #grpcFrom: Promise<void> | undefined;
   /** Calls start in the async context of `listen`, as they do behind a socket, and not in that of a client. */
   readonly #context = new AsyncResource('MemoryServer');
-  /** Takes no new calls. Those that clients make before they hear that it is going are served. */
+  /**
+   * Whether new calls are rejected. During the grace period, calls made before the client received GOAWAY are still
+   * served.
+   */
   #isOver = false;
   #closing: Promise<void> | undefined;
   #onEmpty: (() => void) | undefined;
@@ -81,7 +84,7 @@ export class MemoryServer implements Server {
     return http === undefined ? { status: 404, body: 'not found\n' } : http(request);
   }
 
-  /** A name is given to nobody who does not ask for it, so there is nothing to keep. */
+  /** Closes the server. It ignores `keepAddress`, because in-memory addresses are never reassigned automatically. */
   close(options: CloseOptions = {}): Promise<void> {
     this.#closing ??= this.#shutDown(options.graceMs ?? 0);
     return this.#closing;
@@ -90,7 +93,7 @@ export class MemoryServer implements Server {
   async #shutDown(graceMs: number): Promise<void> {
     this.#onClose(this);
     if (graceMs > 0 && this.#connections.size > 0) {
-      // Each client leaves after its last call.
+      // Each client disconnects after its last call.
       for (const connection of this.#connections.keys()) connection.toClient.send(0, () => connection.goAway());
       await this.#emptyWithin(graceMs);
     }
@@ -117,7 +120,7 @@ export class MemoryServer implements Server {
   }
 }
 
-/** The server's half of one call: turns packets into what handlers see, and their answers into packets. */
+/** The server's half of one call. It passes packets to the handler, and sends the responses as packets. */
 export class MemoryServerCall implements ServerWire, ServerHalf {
   readonly peer = 'memory';
   readonly deadline: number;
@@ -127,7 +130,7 @@ export class MemoryServerCall implements ServerWire, ServerHalf {
   readonly #onOver: (call: MemoryServerCall) => void;
   #timer: Timer | undefined;
   #served: ServedCall | undefined;
-  /** What waits for the handler, which takes its time. */
+  /** The callbacks that wait while the handler is busy, or `undefined` if it is not. */
   #held: (() => void)[] | undefined;
   #over = false;
 
@@ -197,7 +200,7 @@ export class MemoryServerCall implements ServerWire, ServerHalf {
     if (!this.#over) this.#served?.onHalfClose();
   }
 
-  /** Cancelled by the client, or the connection is gone. */
+  /** Called when the client cancels the call or the connection is lost. */
   onReset(): void {
     if (this.#over) return;
     this.#leave();

@@ -1,7 +1,7 @@
 import type { Metadata as GrpcMetadata } from '@grpc/grpc-js';
 import type { Metadata } from '@tikv-client/http2';
 
-/** Belongs to the transport; a handler or caller never sees it as metadata. */
+/** The header names that the transport reserves. They are hidden from received metadata. */
 const transportsOwn = new Set([
   'content-type',
   'date',
@@ -20,7 +20,7 @@ export function fromGrpcMetadata(metadata: GrpcMetadata): Metadata {
   return pairs;
 }
 
-/** A view of the same bytes in the class that grpc-js asks for. */
+/** Returns a `Buffer` view of the bytes, which grpc-js requires. */
 export function asBuffer(bytes: Uint8Array): Buffer {
   return bytes instanceof Buffer ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

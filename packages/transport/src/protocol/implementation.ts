@@ -5,7 +5,7 @@ export type GrpcImplementation = 'http2' | 'grpc-js';
 
 const usual: GrpcImplementation = 'http2';
 
-/** Throws a `ConfigError` for a name that is none. */
+/** Applies the default. Throws a `ConfigError` for an unknown name. */
 export function resolveImplementation(asked: GrpcImplementation | undefined): GrpcImplementation {
   const implementation = asked ?? usual;
   if (implementation === 'http2' || implementation === 'grpc-js') return implementation;

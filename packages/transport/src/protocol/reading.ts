@@ -1,4 +1,4 @@
-/** Asks grpc-js for one message after the other, unless whoever takes them needs time. */
+/** Requests messages from grpc-js one at a time, and pauses while the consumer is busy. */
 export class Reading {
   readonly #call: { startRead(): void };
   #isHeld = false;

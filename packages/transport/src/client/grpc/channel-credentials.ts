@@ -4,13 +4,13 @@ import type { experimental } from '@grpc/grpc-js';
 import { secure } from '@tikv-client/http2/building-blocks';
 import type { TlsTarget } from '@tikv-client/http2/building-blocks';
 
-/** What a connection attempt tells while it is under way. */
+/** The progress callbacks of a connection attempt. */
 export interface DialObserver {
-  /** TCP is connected; TLS and HTTP/2 settings are still to come. */
+  /** Called when TCP is connected, before TLS and the HTTP/2 settings. */
   onSocket(socket: Socket): void;
-  /** TLS stands. */
+  /** Called when the TLS handshake has completed. */
   onSecured(socket: Socket): void;
-  /** TLS failed, with OpenSSL's or Node's own words. */
+  /** Called with OpenSSL's or Node's error when the TLS handshake fails. */
   onTlsError(error: Error): void;
 }
 

@@ -14,8 +14,8 @@ import type { DialObserver } from './channel-credentials.js';
 import type { CallListener, GrpcCall, GrpcChannel } from './grpc-channel.js';
 
 /**
- * One attempt to connect and, if it succeeds, the connection. A grpc-js channel is used for exactly one connection: its own
- * reconnecting has neither a bound on the attempt nor a way to try at once after the fault has healed.
+ * A connection attempt and, if it succeeds, the connection. Each grpc-js channel is used for only one connection,
+ * because its built-in reconnection can neither time out an attempt nor retry immediately after a fault has healed.
  */
 export class Connection implements Dialed {
   readonly startedAt: number;
@@ -63,7 +63,7 @@ export class Connection implements Dialed {
     return this.#phase === 'ready';
   }
 
-  /** A new call, which grpc-js ends by itself at the deadline. Only while ready. */
+  /** Creates a call, which grpc-js cancels at the deadline. The connection must be ready. */
   createCall(path: string, deadline: number): GrpcCall {
     if (this.#channel === undefined) throw new Error('cannot start a call on a connection that is not ready');
     const left = deadline - this.#clock.monotonic();
@@ -76,7 +76,7 @@ export class Connection implements Dialed {
   }
 
   start(target: HostPort, tls: TlsTarget | undefined, lookup: Lookup): void {
-    // A server that listens everywhere and says so: it answers its own machine alone.
+    // A server that advertises its wildcard address is reachable only from its own machine.
     if (/^(?:0\.0\.0\.0|::)$/.test(target.host)) {
       this.#advice = `${target.host} is a wildcard address: configure the server to advertise an address that clients can reach`;
     }
@@ -110,25 +110,25 @@ export class Connection implements Dialed {
     return written - queued;
   }
 
-  /** Bytes that came from the peer so far. */
+  /** Returns the bytes received so far. */
   bytesReceived(): number {
     return this.#socket?.bytesRead ?? 0;
   }
 
-  /** The session under the calls is dead or dying; grpc-js may notice only later. */
+  /** Stops accepting calls because the HTTP/2 session is broken, which grpc-js may notice only later. */
   distrust(): void {
     if (this.#phase === 'ready') this.#lose();
   }
 
   /**
-   * A call ran into its deadline. When not one byte has come since it began, the peer may be gone without a word (a black hole
-   * where keepalive has not struck yet): new calls get a new connection, running ones keep this one.
+   * Handles a call's timeout. If nothing has arrived since the call started, the peer may have vanished before
+   * keepalive could detect it. New calls then get a new connection, and calls in flight stay on this one.
    */
   suspect(bytesReadAtStart: number): void {
     if (this.#phase === 'ready' && this.bytesReceived() === bytesReadAtStart) this.#lose();
   }
 
-  /** Why the connection was given up under its calls; undefined when it was not. */
+  /** Why the connection was closed with calls in flight, or `undefined` if it was not. */
   get givenUp(): string | undefined {
     return this.#givenUp;
   }
@@ -138,7 +138,7 @@ export class Connection implements Dialed {
     if (this.#calls === 1) this.#silence.begin();
   }
 
-  /** The last call on a connection that takes no new ones lets its socket go. */
+  /** The socket of a draining connection is closed when its last call ends. */
   callEnded(): void {
     this.#calls -= 1;
     if (this.#calls === 0) this.#silence.end();
@@ -198,7 +198,7 @@ export class Connection implements Dialed {
     this.#events.onReady(this);
   }
 
-  /** grpc-js tells the reason of a failed attempt only to calls. */
+  /** Fails the attempt with its reason, which grpc-js reports only to calls. */
   #explain(channel: GrpcChannel): void {
     if (this.#phase === 'ready') {
       this.#lose();
@@ -209,7 +209,7 @@ export class Connection implements Dialed {
       return;
     }
     channel.explainFailure((reason) => {
-      // Without a socket nobody has answered, in whatever language.
+      // Without a socket the server was never reached, so a protocol mismatch cannot be the cause.
       const isReached = this.#socket !== undefined;
       this.#fail(isReached ? explainBreak(this.#isSecure, reason, this.bytesReceived()) : reason);
     });
@@ -235,7 +235,7 @@ export class Connection implements Dialed {
 
   #letGo(): void {
     this.#silence.close();
-    // Without the socket below, Node's TLS and HTTP/2 end the process when they were about to write much.
+    // Destroying the socket under TLS would crash the process if Node's TLS and HTTP/2 had a large write pending.
     if (this.#secured === undefined) this.#abort.abort();
     else this.#secured.destroy();
   }
@@ -243,7 +243,7 @@ export class Connection implements Dialed {
   #traffic(): Traffic {
     const socket = this.#socket;
     if (socket === undefined) return { read: 0, written: 0, queued: 0 };
-    // Node has no public word for what the system has not taken yet once HTTP/2 has the socket.
+    // Once HTTP/2 owns the socket, Node has no public API for the size of its write queue.
     const handle: unknown = Reflect.get(socket, '_handle');
     const queued: unknown = typeof handle === 'object' && handle !== null ? Reflect.get(handle, 'writeQueueSize') : 0;
     return { read: socket.bytesRead, written: socket.bytesWritten, queued: typeof queued === 'number' ? queued : 0 };
@@ -254,7 +254,7 @@ export class Connection implements Dialed {
     this.#phase = 'over';
     this.#timer?.cancel();
     if (this.#channel === undefined) return;
-    // grpc-js says why it lost a connection after it has told us of it.
+    // grpc-js logs why it lost a connection only after it has reported the loss.
     this.#clock.nextTurn(this.#channel.releaseLogs);
     this.#channel.close();
   }

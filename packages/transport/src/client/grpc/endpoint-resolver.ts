@@ -2,9 +2,9 @@ import { experimental } from '@grpc/grpc-js';
 import type { ChannelOptions as GrpcChannelOptions } from '@grpc/grpc-js';
 
 /**
- * grpc-js offers no way to give up a TCP connection attempt, and its own resolver caches answers for 30 seconds. With addresses
- * resolved before and handed to it, both are ours: `net.connect` takes the address object as its options, so the signal in it
- * destroys the socket in whatever phase it is.
+ * A resolved address for grpc-js, which cannot cancel a TCP connection attempt and caches DNS results for 30 seconds.
+ * Passing it resolved addresses avoids both problems. It uses this object as the options of `net.connect`, so `signal`
+ * destroys the socket in any phase.
  */
 export interface DialAddress {
   readonly host: string;
@@ -19,7 +19,7 @@ export function withEndpoints(options: GrpcChannelOptions, addresses: readonly D
   return { ...options, [endpointsKey]: addresses };
 }
 
-/** Tells grpc-js about the scheme. Doing it again changes nothing. */
+/** Registers the scheme with grpc-js. Idempotent. */
 export function registerEndpointResolver(): void {
   experimental.registerResolver(endpointScheme, EndpointResolver);
 }

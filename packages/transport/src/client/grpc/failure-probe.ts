@@ -1,7 +1,10 @@
 import { Metadata } from '@grpc/grpc-js';
 import type { Channel as GrpcChannel } from '@grpc/grpc-js';
 
-/** Asks a grpc-js channel in TRANSIENT_FAILURE why: a call on it fails at once, with the reason as its details. */
+/**
+ * Finds out why a grpc-js channel is in TRANSIENT_FAILURE. A call on it fails immediately, with the reason in its
+ * details.
+ */
 export function explainFailure(channel: GrpcChannel, done: (reason: string) => void): void {
   const probe = channel.createCall('/', Infinity, undefined, null, undefined);
   probe.start(new Metadata(), {
@@ -11,7 +14,7 @@ export function explainFailure(channel: GrpcChannel, done: (reason: string) => v
   });
 }
 
-/** Without grpc-js's preamble, time stamp and note. */
+/** Strips grpc-js's preamble, timestamp and note. */
 function reasonIn(details: string): string {
   return details
     .replace(/^No connection established\. Last error: (?:Error: )?/, '')

@@ -11,7 +11,7 @@ type GrpcCall = ReturnType<GrpcChannel['createCall']>;
 
 const noWrite = {};
 
-/** One request, one response. `onOver` is called exactly once, right before `done`. */
+/** A call with one request and one response. `onOver` is called exactly once, right before `done`. */
 export class UnaryCall implements Runnable<Connection> {
   readonly #path: string;
   readonly #request: Buffer;
@@ -70,14 +70,16 @@ export class UnaryCall implements Runnable<Connection> {
   }
 }
 
-/** A call of any streaming kind. Messages sent before there is a connection wait in it. */
+/** A streaming call of any kind. Messages that are sent before there is a connection are buffered. */
 export class StreamCall implements Runnable<Connection>, ClientStream {
   readonly #path: string;
   readonly #options: RpcOptions;
   readonly #onOver: OnOver<Connection>;
   #handlers: StreamHandlers | undefined;
   #call: GrpcCall | undefined;
-  /** grpc-js keeps one message until the call has its stream, so the others wait here for the first to be written. */
+  /**
+   * grpc-js buffers only one message until the call has a stream, so the others wait here until the first is written.
+   */
   #held: Buffer[] = [];
   #opened = false;
   #inFlight: number[] = [];
@@ -124,7 +126,7 @@ export class StreamCall implements Runnable<Connection>, ClientStream {
     if (this.#handlers === undefined || this.#ended) return true;
     this.#queuedBytes += message.byteLength;
     const call = this.#call;
-    // grpc-js writes later, and the message is the caller's again as soon as this returns.
+    // Copy the message, because grpc-js writes later and the caller may modify it as soon as this returns.
     const copy = Buffer.from(message);
     if (call === undefined || (!this.#opened && this.#inFlight.length > 0)) this.#held.push(copy);
     else this.#write(call, copy);
@@ -191,7 +193,7 @@ export class StreamCall implements Runnable<Connection>, ClientStream {
   }
 }
 
-/** Draws the connection's lesson from how a call ended. */
+/** Converts a call's final status, and reports timeouts and broken sessions to the connection. */
 function settle(status: StatusObject, connection: Connection, bytesBefore: number): Status {
   if (status.code === StatusCode.DEADLINE_EXCEEDED) connection.suspect(bytesBefore);
   else if (status.code === StatusCode.UNAVAILABLE && brokenSession.test(status.details)) connection.distrust();
@@ -201,7 +203,9 @@ function settle(status: StatusObject, connection: Connection, bytesBefore: numbe
     : fromGrpcStatus(status);
 }
 
-/** grpc-js's words for calls that ended with their session. A server that says the same only costs a reconnect. */
+/**
+ * grpc-js's messages for calls whose session broke. If a server sends the same text, that only costs a reconnection.
+ */
 const brokenSession = /^(?:Stream refused by server|Connection dropped|Write (?:error|failed))|ECONNRESET|ETIMEDOUT/;
 
 function fromGrpcStatus(status: StatusObject): Status {

@@ -84,7 +84,7 @@ function grpcOptions(options: ResolvedChannelOptions, authority: string): GrpcCh
     'grpc.max_send_message_length': -1,
     'grpc.max_receive_message_length': options.maxReceiveBytes,
     'grpc.keepalive_time_ms': options.keepaliveTimeMs,
-    // Who does not answer is found by `SilenceWatch`.
+    // `SilenceWatch` detects an unresponsive peer instead.
     'grpc.keepalive_timeout_ms': 2 ** 31 - 1,
     // Go's servers, PD and etcd among them, close connections that are pinged with no call on them.
     'grpc.keepalive_permit_without_calls': 0,

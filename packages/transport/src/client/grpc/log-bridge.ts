@@ -6,8 +6,8 @@ const installed = Symbol.for('@tikv-client/transport/log-bridge');
 type GrpcLogger = Partial<Console> & { [installed]?: Map<string, Logger> };
 
 /**
- * grpc-js has one logger for the whole process, by default the console. What it says of a target of ours goes to the logger given
- * here, and everything else where it went before. Returns what takes that back.
+ * Routes grpc-js's log lines about `target` to `logger`, and returns a function that removes the route. grpc-js has one
+ * logger for the whole process, by default the console, which still receives all other lines.
  */
 export function takeLogsOf(target: string, logger: Logger): () => void {
   const routes = install();

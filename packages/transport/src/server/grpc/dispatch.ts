@@ -10,8 +10,8 @@ import { asBuffer, fromGrpcMetadata } from '../../protocol/grpc-metadata.js';
 import { toGrpcMetadata } from '../../protocol/to-grpc-metadata.js';
 
 /**
- * Calls are taken over in an interceptor, before grpc-js wraps them in object streams: bytes go in and out, without a Duplex and
- * its ticks per message.
+ * Creates an interceptor that serves calls before grpc-js wraps them in object streams. That avoids a `Duplex` and its
+ * ticks for each message.
  */
 export function createDispatcher(handlers: Handlers, deps: ServingDeps): ServerInterceptor {
   const unary = new Map(Object.entries(handlers.unary ?? {}));
@@ -35,7 +35,7 @@ export function createDispatcher(handlers: Handlers, deps: ServingDeps): ServerI
     });
 }
 
-/** Tells grpc-js which paths exist; it answers all others UNIMPLEMENTED by itself. */
+/** Registers the paths with grpc-js, which responds to all others with UNIMPLEMENTED. */
 export function registerPaths(server: GrpcServer, handlers: Handlers): void {
   const unreachable = () => {
     throw new Error('the interceptor serves every call');
@@ -74,7 +74,7 @@ class GrpcWire implements ServerWire {
     this.#received = received;
     this.#clock = clock;
     this.#reading = new Reading(call);
-    // Asked for now, as a connection that has ended cannot say it.
+    // Read it now, because it is unavailable once the connection has closed.
     const { sslPeerCertificate: certificate } = call.getAuthContext();
     this.clientName = certificate === undefined ? undefined : commonName(certificate);
   }

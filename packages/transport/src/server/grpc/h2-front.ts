@@ -5,7 +5,7 @@ import type { Handlers } from '@tikv-client/http2';
 import type { Http2Front, ServingDeps, ResolvedServerOptions } from '@tikv-client/http2/building-blocks';
 import { createDispatcher, registerPaths } from './dispatch.js';
 
-/** gRPC by grpc-js for the connections that speak HTTP/2. */
+/** Creates an `Http2Front` that serves gRPC with grpc-js. */
 export function createGrpcJsFront(handlers: Handlers, options: ResolvedServerOptions, deps: ServingDeps): Http2Front {
   const server = new GrpcServer({
     interceptors: [createDispatcher(handlers, deps)],
@@ -32,14 +32,14 @@ export function createGrpcJsFront(handlers: Handlers, options: ResolvedServerOpt
 }
 
 /**
- * grpc-js answers some requests (unknown methods, other content types) without a look at whether the stream still stands, and
- * the exception would end the process: a peer that resets its streams fast enough could do that.
+ * Catches exceptions from grpc-js's stream handler. It responds to unknown methods and content types without checking
+ * that the stream is still open, so a peer that resets streams quickly could crash the process.
  */
 function guardStreams(http2Server: EventEmitter, { logger }: ServingDeps): void {
   const listeners = http2Server.listeners('stream');
   http2Server.removeAllListeners('stream');
   http2Server.on('stream', (stream: ServerHttp2Stream, ...rest: unknown[]) => {
-    // Every error of a stream comes with its 'close', where it is dealt with; unheard it would end the process.
+    // Stream errors are handled on 'close'. Without a listener, they would crash the process.
     stream.on('error', () => {});
     if (stream.destroyed) return;
     try {
@@ -51,7 +51,7 @@ function guardStreams(http2Server: EventEmitter, { logger }: ServingDeps): void 
   });
 }
 
-/** A peer that sent the preface owes its SETTINGS soon; then the connection's window is widened as the streams' are. */
+/** Enforces the timeout for the peer's SETTINGS, and then enlarges the connection's window to match the streams'. */
 function watchSession(session: ServerHttp2Session, options: ResolvedServerOptions, { clock }: ServingDeps): void {
   const timer = clock.setTimer(options.handshakeTimeoutMs, () => session.destroy());
   session.once('close', () => timer.cancel());
@@ -62,8 +62,8 @@ function watchSession(session: ServerHttp2Session, options: ResolvedServerOption
 }
 
 /**
- * grpc-js 1.14 has no option for a server's flow-control window and leaves the default of 64 KiB, which caps an upload at one
- * window per round trip. Where its insides look different from what is expected here, the default stays.
+ * grpc-js 1.14 has no option for a server's flow-control window. Its default of 64 KiB caps an upload at one window per
+ * round trip. If its internals differ from what this code expects, the default stays.
  */
 function widenStreamWindows(server: GrpcServer, options: ResolvedServerOptions): void {
   const common: unknown = Reflect.get(server, 'commonServerOptions');
