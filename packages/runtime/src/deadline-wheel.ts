@@ -19,7 +19,7 @@ const slotCount = 1024;
 const indexBits = 20;
 const indexMask = 2 ** indexBits - 1;
 const generationMask = 2 ** 10 - 1;
-/** Head of the list of entries that are being expired, after the heads of the slots. */
+/** The index in `#heads` of the list of entries that are being expired. It follows the slots' lists. */
 const expiring = slotCount;
 const none = -1;
 
@@ -158,7 +158,7 @@ export class DeadlineWheel<T> {
     this.#timer = undefined;
     this.#armedTick = Infinity;
     const tick = Math.floor(this.#clock.monotonic() / this.#resolutionMs);
-    // Entries leave their slots first and are called after, so that a callback may add and remove what it likes.
+    // Collect the entries before calling back, so that a callback can safely add and remove entries.
     for (let slot = Math.max(this.#passed + 1, tick - slotCount + 1); slot <= tick; slot++) {
       this.#collect(slot % slotCount, tick);
     }
@@ -180,7 +180,9 @@ export class DeadlineWheel<T> {
     }
   }
 
-  /** Arms for the next slot with entries, at most one round away; those of a later round cost one look per round. */
+  /**
+   * Sets the timer for the next non-empty slot, at most one rotation away. Later entries cost one check per rotation.
+   */
   #armNext(): void {
     if (this.#size === 0) return;
     for (let tick = this.#passed + 1; tick <= this.#passed + slotCount; tick++) {

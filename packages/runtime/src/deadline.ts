@@ -52,7 +52,7 @@ export function resolveCall(
   return { deadline: deadlineAfter(clock, timeoutMs), signal };
 }
 
-/** By its shape: signals of other realms and of polyfills are signals too. */
+/** Checks the shape, so that signals from other realms and from polyfills are accepted. */
 function isAbortSignal(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'aborted' in value && 'throwIfAborted' in value;
 }

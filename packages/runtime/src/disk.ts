@@ -66,7 +66,7 @@ export interface Disk {
   syncFolder(path: string): Promise<void>;
 }
 
-/** The names of a path. Throws `RangeError` when it is absolute or climbs. */
+/** Splits a path into its components. Throws a `RangeError` if it is absolute or could leave the root directory. */
 export function pathNames(path: string): string[] {
   if (path === '') return [];
   const names = path.split('/');
@@ -78,7 +78,7 @@ export function pathNames(path: string): string[] {
   return names;
 }
 
-/** A failure as Node's own look: `code` is what callers compare. */
+/** Creates an error shaped like Node's system errors, with a `code` for callers to compare. */
 export function systemError(code: string, what: string): Error {
   return Object.assign(new Error(`${code}: ${what}`), { code });
 }

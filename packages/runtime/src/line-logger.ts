@@ -59,7 +59,10 @@ function textValue(value: unknown): string {
   return /[\s"=]/.test(plain) && typeof value === 'string' ? JSON.stringify(plain) : plain;
 }
 
-/** What JSON has no form for: bigints become decimal strings, bytes upper-case hex, errors their name, code and message. */
+/**
+ * Converts values that JSON cannot represent: bigints to decimal strings, bytes to upper-case hex, and errors to their
+ * name, code, message and cause.
+ */
 function plainValue(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') return value.toString();
   if (types.isUint8Array(value)) return Buffer.from(value).toString('hex').toUpperCase();

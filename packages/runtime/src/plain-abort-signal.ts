@@ -41,7 +41,7 @@ export class PlainAbortSignal implements AbortSignal {
 
   /** Calls each listener once and removes it. */
   dispatchEvent(event: Event): boolean {
-    // One may remove another that has not been told yet.
+    // A listener may remove another one that has not been called yet.
     for (let listener = this.#listeners.shift(); listener !== undefined; listener = this.#listeners.shift()) {
       try {
         if (typeof listener === 'function') listener(event);

@@ -5,7 +5,7 @@ import { setMaxListeners } from 'node:events';
  * signal.
  */
 export function shareSignal(signal: AbortSignal): AbortSignal {
-  // Not for what only looks like a signal.
+  // `setMaxListeners` rejects signals that are not native.
   if (signal instanceof EventTarget) setMaxListeners(0, signal);
   return signal;
 }

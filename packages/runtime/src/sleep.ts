@@ -1,7 +1,7 @@
 import type { Clock } from './clock.js';
 import { shareSignal } from './share-signal.js';
 
-/** `Clock.sleep` on top of `setTimer`, the same for every clock. Removes its listener and its timer in every case. */
+/** Implements `Clock.sleep` with `setTimer`. It leaves no listener or timer behind. */
 export function sleepOn(clock: Pick<Clock, 'setTimer'>, ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal?.aborted) {

@@ -12,7 +12,7 @@ type Limits = Pick<CallLimits, 'deadline'> & { readonly signal?: AbortSignal | u
 export function waitWithin<T>(work: Promise<T>, clock: WaitingClock, limits: Limits, late: () => Error): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     const release = onEnd(clock, limits, reject, late);
-    // A rejection after the end is heard here, and no longer told.
+    // A rejection after the deadline or abort is handled here and ignored.
     work.then(resolve, reject).finally(release);
   });
 }
@@ -37,7 +37,10 @@ export async function runWithin<T>(
   }
 }
 
-/** Calls `end` once at the deadline or with the abort, unless it is released before. Leaves no timer and no listener behind. */
+/**
+ * Calls `end` once, at the deadline or on abort, unless the returned function is called first. It leaves no timer or
+ * listener behind.
+ */
 function onEnd(clock: WaitingClock, limits: Limits, end: (reason: unknown) => void, late: () => Error): () => void {
   const { deadline, signal } = limits;
   if (signal?.aborted === true) {
@@ -52,7 +55,7 @@ function onEnd(clock: WaitingClock, limits: Limits, end: (reason: unknown) => vo
     release();
     end(late());
   };
-  // The rest of an endless call needs no timer.
+  // A call without a deadline needs no timer.
   const timer =
     deadline === Infinity ? undefined : clock.setTimer(Math.max(0, deadline - clock.monotonic()), onDeadline);
   if (signal !== undefined) shareSignal(signal).addEventListener('abort', onAbort, { once: true });

@@ -1,4 +1,7 @@
-/** What the heap orders: by time, then by the order of creation. `slot` is the heap's own: the place in its array, -1 outside. */
+/**
+ * An event, ordered by time and then by creation. The heap maintains `slot`: its array index, or -1 if it is not in the
+ * heap.
+ */
 export interface HeapEvent {
   readonly time: number;
   readonly sequence: number;
@@ -28,7 +31,7 @@ export class EventHeap<E extends HeapEvent> {
     return first;
   }
 
-  /** Takes `event` out; false when it is not inside. */
+  /** Removes `event`. Returns false if it is not in the heap. */
   remove(event: E): boolean {
     const { slot } = event;
     if (slot < 0) return false;

@@ -2,19 +2,19 @@ import { systemError } from '../disk.js';
 import type { Random } from '../random.js';
 import { MemoryFile } from './memory-file.js';
 
-/** Identity of a folder: it stays the same folder when it is moved. */
+/** A directory. The map is its identity, which a rename preserves. */
 type Folder = Map<string, MemoryFile | Folder>;
 
-/** A name in a folder and what it is to stand for; undefined: nothing. */
+/** A name in a directory and its target, or `undefined` if the name does not exist. */
 type Entry = readonly [folder: Folder, name: string, entry: MemoryFile | Folder | undefined];
 
-/** One change of names that has not been synced, as the entries before it. It happens as a whole or not at all. */
+/** The undo record of one unsynced, atomic directory change: the entries as they were before it. */
 type Change = readonly Entry[];
 
-/** Folders and names, and what of them a power failure leaves. */
+/** A directory tree that tracks which changes would survive a power failure. */
 export class FolderTree {
   readonly #root: Folder = new Map();
-  /** In the order in which they were made, as a file system's journal has them. */
+  /** The unsynced changes in order, like a file system's journal. */
   #unsynced: Change[] = [];
 
   file(names: readonly string[], path: string): MemoryFile {
@@ -64,20 +64,23 @@ export class FolderTree {
     try {
       folder = this.#folder(names.slice(0, -1), path);
     } catch {
-      // Its folder is not there, so neither is it.
+      // The parent directory does not exist, so there is nothing to remove.
       return;
     }
     if (folder.has(name)) this.#change([folder, name, undefined]);
   }
 
-  /** Makes the folder's changes durable, and with them what the journal has before the last of them. */
+  /** Makes the directory's changes durable, together with all earlier changes in the journal. */
   sync(names: readonly string[], path: string): void {
     const folder = this.#folder(names, path);
     const last = this.#unsynced.findLastIndex((change) => change.some(([changed]) => changed === folder));
     this.#unsynced = this.#unsynced.slice(last + 1);
   }
 
-  /** The names and files that a power failure leaves; without `random` all. This tree is of no use afterwards. */
+  /**
+   * Returns the tree that survives a power failure. Without `random`, everything survives. This tree must not be used
+   * afterwards.
+   */
   survivor(random: Random | undefined): FolderTree {
     if (random !== undefined) {
       const survivors = random.below(this.#unsynced.length + 1);

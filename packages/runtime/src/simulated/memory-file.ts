@@ -1,15 +1,15 @@
 import type { Random } from '../random.js';
 
-/** The bytes of one file, and what of them a power failure leaves. */
+/** An in-memory file that tracks which bytes would survive a power failure. */
 export class MemoryFile {
   #bytes: Uint8Array;
   #size: number;
-  /** So many bytes from the start on are as they were synced. */
+  /** The length of the prefix that is unchanged since the last sync. */
   #kept: number;
-  /** What followed them when they were synced, if the file has been cut since. */
+  /** The synced bytes after that prefix, if the file has been truncated since. */
   #cutOff = new Uint8Array();
   #syncHasFailed = false;
-  /** Who opens the file after a crash may find so many zeros behind its end. */
+  /** The maximum number of preallocated zeros that follow the data after a crash. */
   zerosAhead = 0;
 
   constructor(synced: Uint8Array = new Uint8Array()) {
@@ -44,7 +44,7 @@ export class MemoryFile {
     this.#size = size;
   }
 
-  /** One bit of the byte at `offset` turns over, as on a medium that decays. */
+  /** Flips one bit of the byte at `offset`, to simulate bit rot. */
   flipBit(offset: number, bit: number): void {
     this.#bytes[offset]! ^= 1 << bit;
   }
@@ -55,12 +55,12 @@ export class MemoryFile {
     this.#cutOff = new Uint8Array();
   }
 
-  /** The system takes what it could not write for written: no later sync writes it. */
+  /** Records a failed sync. The kernel marks the unwritten pages clean, so no later sync writes them. */
   syncFailed(): void {
     this.#syncHasFailed = true;
   }
 
-  /** What is found after the power has come back; without `random` all that was written. */
+  /** Returns the file that survives a power failure. Without `random`, everything written survives. */
   survivor(random: Random | undefined): MemoryFile {
     const file = this.#survivor(random);
     if (this.zerosAhead > 0) file.append(new Uint8Array(random?.below(this.zerosAhead + 1) ?? this.zerosAhead));
@@ -82,7 +82,7 @@ export class MemoryFile {
       case 2:
         return new MemoryFile(written.slice(0, tornAt));
       default:
-        // The new length has reached the disk and the bytes have not.
+        // The new length has reached the disk, but the data has not.
         return new MemoryFile(written.fill(0, tornAt));
     }
   }

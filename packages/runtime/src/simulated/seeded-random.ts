@@ -35,7 +35,7 @@ export class SeededRandom implements Random {
     if (!(Number.isInteger(bound) && bound >= 1 && bound <= 2 ** 32)) {
       throw new RangeError(`below: bound must be an integer in [1, 2^32], got ${bound}`);
     }
-    // What lies beyond the last full multiple would favour small results; it is drawn again.
+    // Rejection sampling: values beyond the last multiple of `bound` would favour small results.
     const limit = 2 ** 32 - (2 ** 32 % bound);
     let drawn = this.#generator.next() >>> 0;
     while (drawn >= limit) drawn = this.#generator.next() >>> 0;
@@ -58,7 +58,7 @@ export class SeededRandom implements Random {
   }
 }
 
-/** 128 bits of state from any text: FNV-1a over its bytes, each half finished by SplitMix64's mixer. */
+/** Derives 128 bits of state from a seed: FNV-1a over its bytes, then SplitMix64's mixer on each half. */
 function stateOf(seed: string): number[] {
   let hash = 0x6c62272e07bb014262b821756295c58dn;
   for (const byte of Buffer.from(seed, 'utf8')) {

@@ -31,7 +31,7 @@ export class SimulationStalledError extends Error {
   }
 }
 
-/** Microtasks run between any two callbacks of one lap of the event loop. */
+/** The number of steps queued per event-loop iteration. Node runs all microtasks between any two of them. */
 const stepsPerLap = 32;
 
 interface SimulatedEvent extends HeapEvent {
@@ -156,7 +156,7 @@ export class SimulatedClock implements Clock {
     return this.advance(0);
   }
 
-  /** Runs one event that is due by `end`; false when there is none. */
+  /** Runs one event that is due by `end`. Returns false if there is none. */
   #step(end: number): boolean {
     const turn = this.#turns[this.#turn];
     if (turn !== undefined) {
@@ -195,7 +195,7 @@ export class SimulatedClock implements Clock {
     );
   }
 
-  /** Calls `step` with all microtasks in between until it returns true or throws. */
+  /** Calls `step` until it returns true or throws, and runs all microtasks between calls. */
   #run(step: () => boolean): Promise<void> {
     if (this.#running) throw new Error('the simulated clock is already running: await the previous run first');
     this.#running = true;
@@ -217,7 +217,7 @@ export class SimulatedClock implements Clock {
           end(() => reject(error));
         }
       };
-      // Several at a time: a lap of the real event loop costs more than a simulated event.
+      // Queue several steps at once, because a real event-loop iteration costs more than a simulated event.
       const queue = () => {
         while (queued < stepsPerLap) {
           queued += 1;

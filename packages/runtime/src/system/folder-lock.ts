@@ -7,15 +7,18 @@ import { systemError } from '../disk.js';
 import type { DiskLock } from '../disk.js';
 import { systemClock } from './system-clock.js';
 
-/** `.lock-ID`; `.lock-new-ID` until its socket listens, since one that does not looks as if it were dead. */
+/**
+ * A lock socket is named `.lock-ID`. Until it listens it is named `.lock-new-ID`, so that it is not mistaken for a
+ * stale one.
+ */
 const prefix = '.lock-';
 const unfinished = `${prefix}new-`;
 
-/** How long one waits for others who came at the same moment to withdraw, and how often it looks. Milliseconds. */
+/** The maximum wait for simultaneous contenders to withdraw, and the polling interval, in milliseconds. */
 const withdrawalMs = 10_000;
 const pauseMs = 5;
 
-/** Who does not say by then whether it has the folder is taken for one that has. Milliseconds. */
+/** An owner that does not respond within this many milliseconds is assumed to hold the lock. */
 const answerMs = 1000;
 
 export function isLockName(name: string): boolean {
@@ -23,14 +26,17 @@ export function isLockName(name: string): boolean {
 }
 
 /**
- * Node has no `flock`. A listening socket in the folder stands for its owner instead: the kernel closes it with the process, and
- * answers for a process that is busy or stopped, in another container on the same volume too. Ids are never used twice, so what a
- * dead owner left can be removed by anybody at any time. Everybody is to be seen before it looks; of those who come at the same
- * moment the first by id stays.
+ * Locks a directory. Node has no `flock`, so a listening Unix socket in the directory represents its owner.
+ *
+ * The kernel closes the socket when the process exits. It accepts connections even while the process is busy or
+ * stopped, and from other containers on the same volume. IDs are never reused, so any process can safely remove a dead
+ * owner's socket. Each contender creates its socket before it looks for others. Among simultaneous contenders, the
+ * lowest ID wins.
  */
 export async function lockFolder(root: string): Promise<DiskLock> {
   const folder = await open(root, 'r');
-  // A socket's path has a limit of about 100 bytes, which data folders exceed; through the open folder it is short.
+  // A socket path is limited to about 100 bytes, which data directories can exceed. The path through the descriptor is
+  // short.
   const at = (name: string) => (process.platform === 'linux' ? `/proc/self/fd/${folder.fd}/${name}` : join(root, name));
   const id = randomBytes(8).toString('hex');
   const own = `${prefix}${id}`;
@@ -65,7 +71,7 @@ export async function lockFolder(root: string): Promise<DiskLock> {
 
 interface Owner {
   readonly name: string;
-  /** It has the folder, and does not only want it. */
+  /** Whether the owner holds the lock, as opposed to contending for it. */
   readonly isHeld: boolean;
 }
 
@@ -80,7 +86,7 @@ async function livingOwners(root: string, at: (name: string) => string, own: str
   return living;
 }
 
-/** Whether the owner of a socket has the folder; undefined when nobody listens any more. */
+/** Returns whether a socket's owner holds the lock, or `undefined` if the owner is dead. */
 function ask(path: string): Promise<boolean | undefined> {
   return new Promise((resolve, reject) => {
     const socket = connect(path);
@@ -93,7 +99,7 @@ function ask(path: string): Promise<boolean | undefined> {
     socket.once('data', (answer) => end(answer[0] === 1));
     socket.once('error', (error: NodeJS.ErrnoException) => {
       if (error.code === 'ECONNREFUSED' || error.code === 'ENOENT') end(undefined);
-      // A full queue of connections, or one that is closed at this moment, is somebody's who lives.
+      // A full backlog or a reset connection means that the owner is alive.
       else if (error.code === 'EAGAIN' || error.code === 'ECONNRESET') end(false);
       else {
         timer.cancel();

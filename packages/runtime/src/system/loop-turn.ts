@@ -1,7 +1,6 @@
 /**
- * Runs `fn` from the real event loop, after every microtask of the code before it has run, those that they queued included; the
- * simulated clock uses it to let the code under test come to rest between two events. Callbacks queued together run in order,
- * each after the microtasks of the one before.
+ * Runs `fn` from the real event loop, once the microtask queue is empty. The simulated clock uses it to let the code
+ * under test settle between events. Callbacks run in order, each after the microtasks of the previous one.
  */
 export function afterMicrotasks(fn: () => void): void {
   setImmediate(fn);

@@ -2,7 +2,7 @@ import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../clock.js';
 import { sleepOn } from '../sleep.js';
 
-/** The longest delay that Node's timers take; a longer one would fire at once. */
+/** The maximum delay of Node's timers. A longer one would fire immediately. */
 const maxDelayMs = 2 ** 31 - 1;
 
 /** The `Clock` of the real system. */
@@ -17,8 +17,8 @@ export const systemClock: Clock = Object.freeze({
 });
 
 /**
- * What has come over sockets by the time it fires is read before: Node looks at its timers first, so after a busy second, or one in which
- * the machine had no time for the process, a deadline would pass with the answer at the door.
+ * A timer that lets pending socket input be read before it fires. Node runs timers before I/O, so after the process was
+ * busy or descheduled, a deadline could otherwise expire although the response has already arrived.
  */
 class SystemTimer implements Timer {
   readonly #fn: () => void;
@@ -29,7 +29,7 @@ class SystemTimer implements Timer {
 
   constructor(ms: number, fn: () => void) {
     this.#fn = fn;
-    // Node cuts fractions off; a timer that fires early would make its owner set it again.
+    // Round up, because Node truncates fractions. A timer that fired early would have to be set again.
     this.#remainingMs = ms > 0 ? Math.ceil(ms) : 0;
     this.#handle = this.#arm();
   }
