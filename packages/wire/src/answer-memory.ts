@@ -1,23 +1,25 @@
 import { markAsUntransferable } from 'node:worker_threads';
 
-/** Longer ones have memory of their own: it costs little beside their bytes. */
+/** The maximum length of a byte string in a shared chunk. For longer ones, a separate buffer adds little overhead. */
 const longestShared = 512;
-/** What somebody who keeps one array of a large answer keeps with it at most. */
+/** The size of a shared chunk, which is the most memory that one retained short array keeps alive. */
 const pieceBytes = 2048;
 
 /**
- * Copies byte strings out of one message for whoever asked for it: long ones each into memory of their own, the others into pieces of the
- * message, which several of them share. An array with memory of its own costs V8 twice the objects, and a call of C's allocator from 65 bytes on.
- * Nobody else has a part of a piece, so all may be changed; to transfer one to another thread would take it from its neighbours, so Node
- * refuses that, as for its own pool (Node 20 does not where a byte stream takes one).
+ * Copies byte strings out of one response. Long strings get a separate buffer, and short ones share copied chunks of
+ * the message. A separate buffer costs V8 twice the objects and, from 65 bytes on, a `malloc`.
+ *
+ * The arrays do not overlap, so the caller may modify them. Transferring a chunk to another thread would detach the
+ * neighbouring arrays, so chunks are marked untransferable, like Node's buffer pool. Node 20 ignores that mark when a
+ * byte stream takes the buffer.
  */
 export class AnswerMemory {
   readonly #message: Uint8Array;
   #piece: ArrayBuffer = noPiece;
-  /** Where the piece lies in the message. */
+  /** The chunk's range in the message. */
   #from = 0;
   #to = 0;
-  /** The last one was long: what follows, a key mostly, would have a piece for itself. */
+  /** Whether the previous string was long. The next one, usually a key, would then be alone in its chunk. */
   #isBehindLong = false;
 
   constructor(message: Uint8Array) {
@@ -25,7 +27,7 @@ export class AnswerMemory {
     this.#message = new Uint8Array(message.buffer, message.byteOffset, message.length);
   }
 
-  /** The bytes from `start` to `end`, to be asked for in ascending order. */
+  /** Copies the bytes from `start` to `end`. Ranges must be requested in ascending order. */
   copy(start: number, end: number): Uint8Array {
     const length = end - start;
     const isLong = length > longestShared;

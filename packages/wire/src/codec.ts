@@ -5,7 +5,7 @@ import type { DecodeLimits } from './decode-limits.js';
 
 /** Encoder and decoder of one message type, bytes to bytes. */
 export interface Codec<T> {
-  /** Takes a complete message: `fromPartial` fills the gaps. */
+  /** Encodes a complete message. Use `fromPartial` to fill in missing fields. */
   encode(this: void, message: T): Uint8Array;
   /** Throws a `WireError` on malformed or over-long input. `bytes` fields are views into `input`. */
   decode(this: void, input: Uint8Array): T;

@@ -1,10 +1,13 @@
 /** Limits of a reader. Exceeding one throws a `WireError` with the reason `limit`. */
 export interface DecodeLimits {
-  /** Longest input, in bytes. Default 256 MiB. */
+  /** The maximum size of the input, in bytes. The default is 256 MiB. */
   readonly maxBytes: number;
-  /** Deepest nesting of messages. Default 100. */
+  /** The maximum nesting depth of messages. The default is 100. */
   readonly maxDepth: number;
-  /** Most nested messages and byte strings in one input: both cost far more memory than their two bytes on the wire. Default 4,194,304. */
+  /**
+   * The maximum number of nested messages and byte strings, which need far more memory than their two bytes on the
+   * wire. The default is 4,194,304.
+   */
   readonly maxValues: number;
 }
 

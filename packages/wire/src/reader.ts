@@ -30,7 +30,7 @@ export class BinaryReader {
   private values = 0;
 
   /**
-   * `copies`: `bytes()` gives copies, as `AnswerMemory` makes them.
+   * With `copies`, `bytes()` returns copies instead of views.
    * @throws WireError when `input` is longer than `limits.maxBytes`
    */
   constructor(input: Uint8Array, limits: DecodeLimits = defaultDecodeLimits, copies = false) {
@@ -54,7 +54,7 @@ export class BinaryReader {
     return end;
   }
 
-  /** Ends what `open` began; a field that ran over the end is malformed. */
+  /** Ends the message that `open` began. Throws if a field extends past its end. */
   close(end: number): void {
     if (this.pos !== end) throw new WireError('malformed', 'a field extends past the end of its message', this.pos);
     this.depth--;
@@ -117,7 +117,7 @@ export class BinaryReader {
         return value >>> 0;
       }
     }
-    // Negative int32 and oversized numbers go on to the tenth byte; the low 32 bits count.
+    // Negative int32 values and oversized numbers continue up to the tenth byte. Only the low 32 bits are kept.
     for (let more = 0; more < 5; more++) {
       if (pos >= this.len) throw this.truncated();
       if (buf[pos++]! < 0x80) {
@@ -213,7 +213,7 @@ export class BinaryReader {
     if (length === 0) return '';
     const buf = this.buf;
     if (length <= shortString) {
-      // Short ASCII, which is nearly all there is, is cheaper here than across the native border.
+      // Most strings are short ASCII, which is cheaper to decode here than through a native call.
       let text = '';
       let index = start;
       while (index < this.pos) {
@@ -245,7 +245,10 @@ export class BinaryReader {
     return new DataView(this.buf.buffer, this.buf.byteOffset + start, count);
   }
 
-  /** Leaves the number in `words`: 28 bits to the low one, 4 shared, the rest to the high one. */
+  /**
+   * Reads a varint into `words`. Four bytes fill 28 bits of the low word, the fifth spans both words, and the rest fill
+   * the high word.
+   */
   private varint64(): void {
     const buf = this.buf;
     const len = this.len;

@@ -23,7 +23,8 @@ const little = new Uint8Array(new Uint16Array([1]).buffer)[0] === 1;
 const lowWord = little ? 0 : 1;
 const highWord = little ? 1 : 0;
 
-// protobufjs takes 64-bit numbers as an object of two words: one shared object does, since it is read before the call returns.
+// protobufjs takes a 64-bit number as an object of two words. It reads the object before returning, so one can be
+// shared.
 const pair = { low: 0, high: 0, unsigned: true };
 
 function pairOf(value: bigint, kind: Kind64): typeof pair {
