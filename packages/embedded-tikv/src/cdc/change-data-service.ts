@@ -15,7 +15,9 @@ import type { Registration } from './registration.js';
 const maxPendingScans = 10_000;
 const multiplexing = 'stream-multiplexing';
 
-/** `cdcpb.ChangeData` of one store, from its start to its stop. Without a registration it has no timer and observes nothing. */
+/**
+ * The `cdcpb.ChangeData` service for one run of a store. With no registrations it has no timer and observes nothing.
+ */
 export class ChangeDataService implements FeedStreamHost {
   readonly store: Store;
   readonly quota: MemoryQuota;
@@ -54,7 +56,7 @@ export class ChangeDataService implements FeedStreamHost {
     this.#schedule();
   }
 
-  /** Records a violation and ends every stream, as the death of the process would. The store itself keeps running. */
+  /** Records a violation and closes every stream, as a process crash would. The store itself keeps running. */
   panic(cause: string): void {
     const message = this.store.violations.panic('EventFeed', cause);
     for (const stream of this.#streams) stream.end({ code: StatusCode.UNAVAILABLE, message });

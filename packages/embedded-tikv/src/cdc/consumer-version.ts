@@ -1,4 +1,4 @@
-/** What the `ticdc_version` of a request turns on. */
+/** The features that a request's `ticdc_version` enables. */
 export interface ConsumerVersion {
   /** `0.0.0` if the request's text is not a semantic version. */
   readonly text: string;

@@ -15,7 +15,7 @@ import { RowFilter } from './row-filter.js';
 
 const { TiDB, RawKV } = cdcpb.ChangeDataRequest_KvAPI;
 
-/** The version that TiKV demands when it rejects a `kv_api`. */
+/** The required version that TiKV reports when it rejects a `kv_api`. */
 const kvApiVersion = '6.2.0';
 
 /** What the streams of one store share. */

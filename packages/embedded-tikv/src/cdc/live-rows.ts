@@ -6,7 +6,7 @@ import type { StorageMode } from '../store/storage-mode.js';
 import type { Release } from '../version/release.js';
 import { appliedRawChanges, rawKeyMark } from './raw-changes.js';
 
-/** What the CDC service makes of one applied batch. */
+/** The result of converting one applied batch to CDC rows. */
 export type LiveRows =
   | { readonly kind: 'rows'; readonly isRaw: boolean; readonly rows: readonly cdcpb.Event_Row[] }
   /** TiKV fails to decode the batch and ends all registrations of the region. */

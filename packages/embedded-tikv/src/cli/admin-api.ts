@@ -47,7 +47,7 @@ function onMember(run: (target: AdminTarget, index: number) => unknown): Call {
   });
 }
 
-/** A row of the catalogue by its name, or what happens to an RPC by `action` alone. */
+/** Reads a catalogue fault by its name, or an RPC fault from `action` alone. */
 function readFault(body: AdminBody): PlannedFault<FaultableCluster> {
   const name = body.has('fault')
     ? body.oneOf('fault', faultNames)
@@ -173,7 +173,7 @@ function messageOf(thrown: unknown): string {
   return thrown instanceof TikvError ? `${thrown.code}: ${text}` : text;
 }
 
-/** A listener whose ports also serve the admin API over HTTP, as far as they serve HTTP at all. */
+/** Wraps a listener so that every port that serves HTTP also serves the admin API. */
 export function withAdmin(listener: Listener, target: () => AdminTarget | undefined): Listener {
   const admin = createAdminApi(target);
   return {

@@ -1,11 +1,11 @@
-/** A request body that does not say what the call needs; `message` names the field. */
+/** A request body with a missing or invalid field. `message` names the field. */
 export class AdminBodyError extends Error {
   override readonly name = 'AdminBodyError';
 }
 
 const maxU64 = 2n ** 64n - 1n;
 
-/** Reads the fields of a JSON body, strictly: wrong kinds and unknown names are refused. */
+/** Reads the fields of a JSON body strictly: wrong types and unknown names are rejected. */
 export class AdminBody {
   readonly #fields: Readonly<Record<string, unknown>>;
   readonly #read = new Set<string>();
@@ -87,7 +87,7 @@ export class AdminBody {
     return this.has(name) ? read(name) : undefined;
   }
 
-  /** Call when everything is read: a field that nobody asked for is a mistake of the caller. */
+  /** Call after reading all fields. Throws if the body has a field that was not read. */
   done(): void {
     const stranger = Object.keys(this.#fields).find((name) => !this.#read.has(name));
     if (stranger !== undefined) {

@@ -1,6 +1,6 @@
 import type { FaultableCluster } from '../faults/catalogue/tikv-fault.js';
 
-/** What the admin API needs of a cluster; an `EmbeddedCluster` fits. */
+/** The cluster methods that the admin API uses. `EmbeddedCluster` implements them. */
 export interface AdminTarget extends Omit<FaultableCluster, 'splitRegion'> {
   splitRegion(at: Uint8Array | { readonly regionId: bigint; readonly keys: readonly Uint8Array[] }): Promise<unknown>;
   restartStore(id: bigint): Promise<void>;

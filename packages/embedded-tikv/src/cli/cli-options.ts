@@ -3,14 +3,14 @@ import type { EmbeddedClusterOptions } from '../cluster/cluster-options.js';
 import { findRelease, tikvVersions } from '../version/release.js';
 import type { TikvVersion } from '../version/release.js';
 
-/** What the command line asks for. */
+/** The parsed command line. */
 export interface CliOptions {
   readonly cluster: EmbeddedClusterOptions;
   /** Serve the admin API. */
   readonly admin: boolean;
 }
 
-/** The command line does not start a cluster: `text` is for the terminal, `exitCode` 0 after `--help` and `--version`. */
+/** A command line that starts no cluster. `text` is the output, and `exitCode` is 0 for `--help` and `--version`. */
 export interface CliRefusal {
   readonly exitCode: number;
   readonly text: string;

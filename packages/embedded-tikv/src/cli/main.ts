@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { keepExitCodeAfterHangup } from '@tikv-client/runtime';
 import { runCluster } from './run-cluster.js';
 
-/** The process ends as soon as its ports are closed; after this long without that. */
+/** The process exits once its ports are closed, or after this timeout if they are still open. */
 const stopMs = 10_000;
 
 keepExitCodeAfterHangup();
@@ -18,7 +18,7 @@ const stopped = new Promise<void>((resolve) => {
   // A terminal that closes can send SIGHUP twice: through the shell and through the kernel.
   process.on('SIGHUP', stop);
 });
-// A reader that has left, such as `head -1`, must not stop the cluster or change the exit code.
+// A reader that has exited, such as `head -1`, must not stop the cluster or change the exit code.
 for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
 
 const { version } = createRequire(import.meta.url)('../../package.json') as { readonly version: string };
@@ -31,7 +31,7 @@ runCluster({
 }).then(
   (exitCode) => {
     process.exitCode = exitCode;
-    // The system takes the memory back at once; left to itself the process would take its data apart first.
+    // Exiting frees the memory at once. A natural exit would tear down the data structures first.
     if (isStopping) process.exit();
   },
   (error: unknown) => {

@@ -5,18 +5,18 @@ import { parseCli } from './cli-options.js';
 import { createEmbeddedCluster } from '../cluster/create-embedded-cluster.js';
 import type { EmbeddedCluster } from '../cluster/embedded-cluster.js';
 
-/** The process as the command sees it. */
+/** The parts of the process that the command uses. */
 export interface CliProcess {
   readonly args: readonly string[];
-  /** Of the program. */
+  /** The program's version. */
   readonly version: string;
   writeOut(text: string): void;
   writeError(text: string): void;
-  /** Resolves when the process is asked to stop. */
+  /** Resolves when the process receives a stop signal. */
   readonly stopped: Promise<void>;
 }
 
-/** The line that tells where the cluster is. */
+/** The JSON line that lists the cluster's addresses. */
 function readyLine(cluster: EmbeddedCluster): string {
   const stores = cluster.stores.map(({ id, address, statusAddress }) => ({
     id: Number(id),
@@ -30,7 +30,7 @@ function oneLine(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).replace(/\s*\n\s*/g, ' ');
 }
 
-/** Starts the cluster, prints where it is, and runs it until the process is to stop. Returns the exit code. */
+/** Starts the cluster, prints its addresses, and runs it until `io.stopped` resolves. Returns the exit code. */
 export async function runCluster(io: CliProcess): Promise<number> {
   const options = parseCli(io.args, io.version);
   if ('exitCode' in options) {

@@ -1,7 +1,7 @@
 import { formatAddress } from '@tikv-client/transport';
 import type { ResolvedClusterOptions } from './cluster-options.js';
 
-/** What a store listens on the n-th time it comes up somewhere new, from 0. */
+/** A store's listen addresses. `generation` counts how often the store has moved, from 0. */
 export function storeAddresses(
   options: ResolvedClusterOptions,
   id: bigint,
@@ -13,7 +13,7 @@ export function storeAddresses(
   return { rpc: `${name}:20160`, status: `${name}:20180` };
 }
 
-/** What the PD members listen on. */
+/** The listen addresses of the PD members. */
 export function pdAddresses(options: ResolvedClusterOptions): string[] {
   return Array.from({ length: options.pds }, (_, i) => {
     if (i === 0 && options.pdAddress !== undefined) return options.pdAddress;

@@ -2,22 +2,22 @@ import { networkInterfaces } from 'node:os';
 import { formatAddress, parseAddress } from '@tikv-client/transport';
 import type { Handlers, Listener, Server, ServerOptions } from '@tikv-client/transport';
 
-/** Hosts that mean "every interface": to listen on, not to connect to. */
+/** Hosts that mean "every interface". A server can listen on them, but a client cannot connect to them. */
 const wildcards: ReadonlySet<string> = new Set(['0.0.0.0', '::', '*']);
 
 export function isWildcard(host: string): boolean {
   return wildcards.has(host);
 }
 
-/** This machine's first address that others can reach; its own when it has no network. */
+/** This machine's first external IPv4 address, or loopback if it has none. */
 export function outsideAddress(): string {
   const all = Object.values(networkInterfaces()).flatMap((list) => list ?? []);
   return all.find(({ family, internal }) => family === 'IPv4' && !internal)?.address ?? '127.0.0.1';
 }
 
 /**
- * Servers listen on one host and call themselves another: what a server on every interface tells its clients has to be an address
- * that they can dial. Both names mean the same to `listen`.
+ * Listens on one host and advertises another, because a server on a wildcard host must give clients an address that
+ * they can dial. `listen` accepts either host.
  */
 export class AdvertisedListener implements Listener {
   readonly #inner: Listener;

@@ -40,7 +40,7 @@ export interface Member {
   readonly front: StoreFront;
 }
 
-/** The stores of a cluster, and what they know of its regions together. */
+/** The stores of a cluster, and their combined view of its regions. */
 export class ClusterMembers {
   readonly #all = new Map<bigint, Member>();
 
@@ -69,7 +69,7 @@ export class ClusterMembers {
     }));
   }
 
-  /** The replica of each region that knows most, in key order. */
+  /** The most up-to-date replica of each region, in key order. */
   bestPeers(): RegionPeer[] {
     const best = new Map<bigint, RegionPeer>();
     for (const { store } of this.#all.values()) {
@@ -81,7 +81,7 @@ export class ClusterMembers {
     return withoutAbsorbed([...best.values()].sort((a, b) => Buffer.compare(a.region.startKey, b.region.startKey)));
   }
 
-  /** The leader of a region: that of the latest term, should several still believe it. */
+  /** The leader of a region. If several replicas consider themselves the leader, the one with the highest term. */
   leaderOf(regionId: bigint): RegionPeer | undefined {
     let found: RegionPeer | undefined;
     for (const { store } of this.#all.values()) {
@@ -92,7 +92,7 @@ export class ClusterMembers {
     return found;
   }
 
-  /** Throws `ConfigError` for a store that is not there. */
+  /** Throws `ConfigError` for an unknown store. */
   get(id: bigint): Member {
     const member = this.#all.get(id);
     if (member === undefined) throw new ConfigError('storeId', `there is no store ${id}`);
@@ -111,7 +111,7 @@ export class ClusterMembers {
     }
   }
 
-  /** All that the leader of its region has of a key of transactions (else the replica that has come furthest), decoded. */
+  /** The decoded MVCC state of a transactional key, from its region's leader or else its most up-to-date replica. */
   mvcc(key: Uint8Array | string): MvccKeyState {
     const raw = typeof key === 'string' ? Buffer.from(key) : key;
     const peer = this.bestPeers().find((one) => containsKey(one.region, encodeBytes(raw)));
@@ -119,12 +119,12 @@ export class ClusterMembers {
     return keyOf(this.get(peer.storeId).store, peer, raw);
   }
 
-  /** All locks of transactions that leaders have, in memory or written, in key order. */
+  /** All transaction locks on the leaders, in memory or persisted, in key order. */
   locks(): MvccLockState[] {
     return this.bestPeers().flatMap((peer) => locksOf(this.get(peer.storeId).store, peer));
   }
 
-  /** The store that leads the first region: it has the deadlock detector. */
+  /** The store that leads the first region, and therefore runs the deadlock detector. */
   leaderOfFirstRegion(): Store | undefined {
     let found: RegionPeer | undefined;
     for (const { store } of this.#all.values()) {
@@ -174,7 +174,7 @@ export class ClusterMembers {
   }
 }
 
-/** Of regions in key order: without those that a neighbour has taken in, where some store has not heard of it. */
+/** Drops regions that were merged into a neighbour but survive on a lagging store. `peers` must be in key order. */
 function withoutAbsorbed(peers: readonly RegionPeer[]): RegionPeer[] {
   const kept: RegionPeer[] = [];
   for (const peer of peers) {

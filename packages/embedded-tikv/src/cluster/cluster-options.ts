@@ -209,7 +209,7 @@ const optionNames = {
   version: true,
 } satisfies Record<keyof EmbeddedClusterOptions, true>;
 
-/** What the second argument of `createEmbeddedCluster` has. */
+/** The property names of the second argument of `createEmbeddedCluster`. */
 export const depNames = {
   clock: true,
   random: true,
@@ -223,7 +223,7 @@ export const depNames = {
 const mebibyte = 1024 * 1024;
 const maxU64 = (1n << 64n) - 1n;
 
-/** Checks the settings and fills in what is not given. Throws `ConfigError`. */
+/** Validates the options and applies defaults. Throws `ConfigError`. */
 export function resolveClusterOptions(
   options: EmbeddedClusterOptions,
   defaultAddressing: 'port' | 'name',
@@ -314,7 +314,7 @@ function releaseOf(version: unknown): Release {
   return release;
 }
 
-/** `storage.api-version`, which has no word for TTL. */
+/** The value of `storage.api-version`, which does not express TTL. */
 function storageVersionOf(apiVersion: unknown): 1 | 2 {
   if (apiVersion === 'v2' || apiVersion === 2) return 2;
   if (apiVersion === undefined || apiVersion === 'v1' || apiVersion === 'v1ttl' || apiVersion === 1) return 1;

@@ -29,13 +29,13 @@ export interface MemberDeps {
   readonly seededBugs: SeededBugs;
   readonly violations: ViolationLog;
   readonly allocId: () => bigint;
-  /** The way to PD, once there is one. */
+  /** The channel to PD, or undefined until PD has started. */
   readonly reports: () => StoreReports | undefined;
 }
 
 const maxEntryBytes = 8 * 1024 * 1024;
 
-/** A store and its ports, neither of them open yet. */
+/** Creates a store and its ports, without starting the store or opening the ports. */
 export function createMember(id: bigint, resolved: ResolvedClusterOptions, deps: MemberDeps): Member {
   const { clusterId, clock, random, links, faults, listener, members, seededBugs, allocId, reports } = deps;
   const mode: StorageMode = resolved.apiVersion === 2 ? 'V2' : resolved.enableTtl ? 'V1ttl' : 'V1';

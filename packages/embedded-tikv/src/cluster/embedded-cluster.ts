@@ -64,10 +64,10 @@ export class EmbeddedCluster implements ClusterOperator {
   readonly #pd: PlacementDriver;
   readonly #gc: GarbageCollector;
   #ticking: Timer | undefined;
-  /** The first is due at once: PD knows nothing of the stores' disks before it. */
+  /** The first heartbeat is due immediately, because PD knows nothing of the stores' disks until then. */
   #heartbeatAt = -Infinity;
   #closed = false;
-  /** Stores that are about to be back. */
+  /** Store restarts in progress. */
   readonly #starting = new Set<Promise<void>>();
 
   private constructor(parts: {
@@ -112,7 +112,7 @@ export class EmbeddedCluster implements ClusterOperator {
       resolved.splitDefaultKeyspace ? keyspaceBorders(defaultKeyspaceId, resolved.release) : [],
     );
     const clusterId = resolved.clusterId ?? drawClusterId(random);
-    // What needs the cluster is only called once it is there.
+    // Callbacks that use the cluster run only after it has been constructed.
     const self: { cluster?: EmbeddedCluster } = {};
     const members = new ClusterMembers();
     const violations = new ViolationLog(logger);
@@ -439,7 +439,7 @@ export class EmbeddedCluster implements ClusterOperator {
     this.reports.reportStore(member);
   }
 
-  /** Asked anew after each wait. */
+  /** A method, so that TypeScript does not keep its narrowing of `#closed` across an `await`. */
   #isOver(): boolean {
     return this.#closed;
   }
@@ -463,6 +463,6 @@ export class EmbeddedCluster implements ClusterOperator {
 
 function drawClusterId(random: Random): bigint {
   const bytes = Buffer.from(random.bytes(8));
-  // As PD makes them: seconds above, randomness below; never zero, and below 2^63 for readers with signed numbers.
+  // A cluster id is never zero. It stays below 2^63 for clients that read it as a signed integer.
   return (bytes.readBigUInt64BE(0) >> 1n) | 1n;
 }

@@ -3,25 +3,26 @@ import { oldestOfLocks } from '@tikv-client/percolator';
 import type { ClusterMembers } from './cluster-members.js';
 import type { PlacementDriver } from '../pd/placement-driver-link.js';
 
-/** How often the safe point moves, as a part of the time that versions are kept. */
+/** How many times the safe point advances per GC lifetime. */
 const movesPerLifeTime = 4;
 const logicalBits = 18n;
-/** Locks looked at in one step: a large transaction may have a million, and everything else waits meanwhile. */
+/** Locks examined per step. A large transaction may have a million, and a step blocks the event loop. */
 const stepLocks = 4096;
 const start = new Uint8Array(0);
 
-/** A move of the safe point under way. */
+/** A safe point advance in progress. */
 interface Move {
   safePoint: bigint;
-  /** What regions with locks had when it began; those that have been looked at are gone. */
+  /** Snapshots, taken at the start, of the regions that have locks. Each is removed once it has been examined. */
   readonly regions: SyncEngineSnapshot[];
-  /** Encoded: locks of the last of `regions` below it have been looked at. */
+  /** The encoded key at which the lock scan of the last snapshot in `regions` resumes. */
   from: Uint8Array;
 }
 
 /**
- * Moves PD's safe points along, as TiDB's GC worker does for a real cluster: versions that nobody has been able to read for
- * `lifeTimeMs` go. Service safe points and GC barriers hold it back; so does the oldest lock, which TiDB would resolve instead.
+ * Advances PD's safe points, as TiDB's GC worker does in a real cluster, so that versions superseded more than
+ * `lifeTimeMs` ago are removed. Service safe points and GC barriers hold it back. So does the oldest lock, which TiDB
+ * would resolve instead.
  */
 export class GarbageCollector {
   readonly #pd: Pick<PlacementDriver, 'timestamp' | 'collectBelow'>;
@@ -41,7 +42,7 @@ export class GarbageCollector {
     this.#lifeTimeMs = lifeTimeMs;
   }
 
-  /** Begins a move if it is time for one. Call now and then; `now` in monotonic ms. */
+  /** Starts an advance if one is due. Call it periodically, with `now` in monotonic ms. */
   begin(now: number): void {
     this.#movedAt ??= now;
     if (this.#move !== undefined || now - this.#movedAt < this.#lifeTimeMs / movesPerLifeTime) return;
@@ -58,7 +59,7 @@ export class GarbageCollector {
     this.#move = move;
   }
 
-  /** Goes on with a move that has begun. Call at every tick. */
+  /** Continues the advance in progress, if any. Call it on every tick. */
   step(): void {
     if (this.#move === undefined || !passLocks(this.#move)) return;
     const { safePoint } = this.#move;
@@ -70,7 +71,7 @@ export class GarbageCollector {
   }
 }
 
-/** Goes a step further through the locks, and tells whether that was the last. */
+/** Examines the next chunk of locks. Returns whether all have been examined. */
 function passLocks(move: Move): boolean {
   let left = stepLocks;
   for (let reader = move.regions.at(-1); reader !== undefined; reader = move.regions.at(-1)) {

@@ -2,7 +2,7 @@ import { encodeBytes } from '@tikv-client/codec';
 import type { metapb } from '@tikv-client/kvproto';
 import { metapb as messages } from '@tikv-client/kvproto';
 
-/** Replicas of a region, where there are as many stores. */
+/** Replicas per region, if there are enough stores. */
 export const maxReplicas = 3;
 
 export interface InitialLayout {
@@ -12,8 +12,8 @@ export interface InitialLayout {
 }
 
 /**
- * Even ranges of the key space, cut further at `borders`; replicas and leaders spread over the stores in turn. Ids: stores first, then
- * regions and peers.
+ * Divides the key space into even ranges, and splits them further at `borders`. Replicas and leaders are assigned to
+ * stores round-robin. Ids are allocated to stores first, then to regions and peers.
  */
 export function initialLayout(stores: number, evenRegions: number, borders: readonly Uint8Array[] = []): InitialLayout {
   const storeIds = Array.from({ length: stores }, (_, i) => BigInt(i + 1));
@@ -22,7 +22,7 @@ export function initialLayout(stores: number, evenRegions: number, borders: read
   const regions = bounds.length;
   const replicas = Math.min(maxReplicas, stores);
   const regionEpoch = {
-    // As if the first peer had been alone and the others had come as learners and been promoted.
+    // As if the region had started with one peer, and each other peer had been added as a learner and promoted.
     confVer: BigInt(1 + 2 * (replicas - 1)),
     version: BigInt(regions),
   };
@@ -42,13 +42,13 @@ export function initialLayout(stores: number, evenRegions: number, borders: read
   return { storeIds, regions: laid, firstFreeId: nextId };
 }
 
-/** In order, each once. */
+/** The sorted union of the lists. */
 function merged(...lists: (readonly Uint8Array[])[]): readonly Uint8Array[] {
   const all = lists.flat().sort((a, b) => Buffer.compare(a, b));
   return all.filter((one, i) => i === 0 || Buffer.compare(one, all[i - 1] ?? one) !== 0);
 }
 
-/** Encoded, as transaction clients decode every bound they see; for raw keys one bound is as good as the other. */
+/** The bounds are memcomparable, because transactional clients decode every bound. Raw clients accept any bound. */
 function evenBounds(regions: number): readonly Uint8Array[] {
   const bounds: Uint8Array[] = [new Uint8Array()];
   for (let i = 1; i < regions; i += 1) {

@@ -1,4 +1,4 @@
-/** Ids for regions and peers: PD's, once there is one to ask. */
+/** Allocates region and peer ids: from a local counter at first, and from PD once it has started. */
 export class LocalIds {
   #next: bigint;
   #source: (() => bigint) | undefined;

@@ -1,4 +1,4 @@
-/** The same with bytes of its own: whoever inspects a cluster may do with the answer what it likes. */
+/** Deep-copies a value, including its bytes, so that a caller who inspects the cluster can modify the result. */
 export function ownCopy<T>(value: T): T;
 export function ownCopy(value: unknown): unknown {
   if (value instanceof Uint8Array) return Uint8Array.from(value);

@@ -4,12 +4,12 @@ import type { CommandDone } from '../region/region-command.js';
 
 export interface RegionAttemptsOptions {
   readonly clock: Clock;
-  /** Between two attempts. */
+  /** Delay between attempts. */
   readonly retryMs: number;
   readonly isClosed: () => boolean;
 }
 
-/** How the cluster changes regions: again and again while their leaders change. */
+/** Retries region operations across leader changes. */
 export class RegionAttempts {
   readonly clock: Clock;
   readonly retryMs: number;
@@ -25,7 +25,7 @@ export class RegionAttempts {
     return this.#isClosed();
   }
 
-  /** Resolves to the first result of `attempt`; to undefined once the cluster is closed, or `isOver` after an attempt. */
+  /** Retries until `attempt` returns a result. Resolves to undefined once the cluster closes or `isOver` is true. */
   async repeat<T>(attempt: () => Promise<T | undefined>, isOver: () => boolean = () => false): Promise<T | undefined> {
     while (!this.#isClosed()) {
       const result = await attempt();
@@ -36,7 +36,10 @@ export class RegionAttempts {
     return undefined;
   }
 
-  /** Resolves to what a region refuses with. A store that stops, or has no majority, never answers: that counts as refused in the end. */
+  /**
+   * Runs one region command and resolves to its region error, if any. A store that stops or lacks a quorum never
+   * responds, so after `limitMs` this resolves to a timeout error.
+   */
   ask(start: (done: CommandDone) => void, limitMs: number): Promise<errorpb.Error | undefined> {
     return new Promise((resolve) => {
       const timer = this.clock.setTimer(Math.max(0, limitMs), () => resolve(unanswered));

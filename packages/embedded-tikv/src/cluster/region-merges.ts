@@ -8,13 +8,13 @@ import type { RegionAttempts } from './region-attempts.js';
 const operationTimeoutMs = 10_000;
 
 /**
- * Merges of neighbours. First the one stands still, then the other takes it in. Once that has been asked for it cannot be taken back, so
- * from there on there is no time limit.
+ * Merges adjacent regions. The source is frozen first, and then the target absorbs it. Once that has been proposed it
+ * cannot be undone, so the time limit no longer applies.
  */
 export class RegionMerges {
   readonly #members: ClusterMembers;
   readonly #attempts: RegionAttempts;
-  /** As PD plans them, a region is part of one merge at a time: two that wait for each other would stand still for ever. */
+  /** As in PD, a region takes part in one merge at a time. Two merges that waited for each other would deadlock. */
   readonly #underWay = new Set<bigint>();
 
   constructor(members: ClusterMembers, attempts: RegionAttempts) {
@@ -22,7 +22,7 @@ export class RegionMerges {
     this.#attempts = attempts;
   }
 
-  /** Region `sourceId` becomes a part of its neighbour `targetId`. */
+  /** Merges region `sourceId` into the adjacent region `targetId`. */
   async merge(sourceId: bigint, targetId: bigint): Promise<void> {
     const regions = [sourceId, targetId];
     const taken = regions.find((id) => this.#underWay.has(id));
@@ -40,7 +40,7 @@ export class RegionMerges {
     const deadline = clock.monotonic() + operationTimeoutMs;
     if (!this.#exists(sourceId)) throw new Error(`cannot merge: there is no region ${sourceId}`);
     let problem = 'timed out waiting for a quorum';
-    /** The region as it stands still, from when its neighbour has been asked to take it in. */
+    /** The frozen source region. Set just before the merge is proposed to the target. */
     let frozen: metapb.Region | undefined;
     const merged = await this.#attempts.repeat(
       async () => {
@@ -53,7 +53,7 @@ export class RegionMerges {
         const refused = await this.#ask((done) => source.freeze(done));
         if (refused !== undefined) problem = refused.message;
         else if (source.isFrozen) {
-          // Only now: it may have been split meanwhile.
+          // Read the region only after the freeze, because it may have split before that.
           frozen = source.region;
           const failed = await this.#ask((done) => target.merge(source, done));
           if (failed !== undefined && isHopeless(failed)) await this.#giveUp(sourceId, failed.message);
@@ -73,7 +73,7 @@ export class RegionMerges {
     return this.#members.regions().some((region) => region.id === id);
   }
 
-  /** Whether another region has its first key now: the neighbour, or what that has been split into since. */
+  /** Whether another region now holds the source's first key: the target, or a region split from it since. */
   #hasSuccessor(frozen: metapb.Region): boolean {
     return this.#members
       .bestPeers()
@@ -83,7 +83,7 @@ export class RegionMerges {
       );
   }
 
-  /** The region goes on by itself. */
+  /** Unfreezes the source region and throws. */
   async #giveUp(sourceId: bigint, problem: string): Promise<never> {
     await this.#attempts.repeat(async () => {
       const peer = this.#members.leaderOf(sourceId);
@@ -99,7 +99,7 @@ export class RegionMerges {
   }
 }
 
-/** The regions themselves are in the way, not who leads them. */
+/** Whether retrying cannot help, because the error concerns the regions and not their leaders. */
 function isHopeless({ message }: errorpb.Error): boolean {
   return message === 'the regions are not adjacent';
 }

@@ -16,9 +16,9 @@ export class RegionSplits {
   }
 
   /**
-   * Splits the region that holds a key at that key, unless it begins there, or a region at several. Keys are given as borders have them:
-   * those of transactional data are encoded (`encodeBytes` of `codec`), which `admin.splitRegions` of a client does by itself. Resolves with
-   * the ids of the new regions, left to right.
+   * Splits the region that contains a key at that key, unless the key is already a boundary, or splits a given region
+   * at several keys. Keys must be in boundary form, so transactional keys are encoded (`encodeBytes` of `codec`). A
+   * client's `admin.splitRegions` does that itself. Resolves to the ids of the new regions, in key order.
    */
   async splitRegion(
     at: Uint8Array | string | { readonly regionId: bigint; readonly keys: readonly Uint8Array[] },
@@ -37,7 +37,9 @@ export class RegionSplits {
     );
   }
 
-  /** As PD's SplitRegions: names the regions that now begin with the keys. Keys that were borders before do not count as done. */
+  /**
+   * Like PD's SplitRegions, returns the regions that now start at the keys. Existing boundaries count as unfinished.
+   */
   async splitRegions(
     keys: readonly Uint8Array[],
     options: { readonly deadline: number },
@@ -49,7 +51,7 @@ export class RegionSplits {
     const wanted = keys.filter((key) => beginningAt(key) === undefined);
     for (const key of wanted) {
       if (beginningAt(key) !== undefined) continue;
-      // What fails counts as not finished: that is how PD's answer says so.
+      // Like PD, report a failure only through `finishedPercentage`.
       await this.#split(() => this.#members.regionOf(key)?.id, [key], options.deadline).catch(() => undefined);
     }
     const made = wanted.flatMap((key) => beginningAt(key) ?? []);
@@ -87,7 +89,7 @@ export class RegionSplits {
     return born;
   }
 
-  /** Ids of the regions that begin from one key on and before another. */
+  /** Ids of the regions whose start key is in `[from, to)`. */
   #between(from: Uint8Array, to: Uint8Array): bigint[] {
     return this.#members
       .regions()

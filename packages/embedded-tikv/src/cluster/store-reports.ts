@@ -7,14 +7,14 @@ import type { StoreLinks } from '../store/store-links.js';
 
 const capacity = 100n << 30n;
 
-/** TiKV's reserve is 5 % of the disk: with that much free or less it is almost full, with half of that already full. */
+/** TiKV reserves 5 % of the disk. It is almost full with at most that much free, and already full with half of that. */
 const diskSizes = {
   normal: { capacity, available: 90n << 30n, usedSize: 0n },
   almostFull: { capacity, available: 4n << 30n, usedSize: 96n << 30n },
   alreadyFull: { capacity, available: 1n << 30n, usedSize: 99n << 30n },
 } as const;
 
-/** What stores tell PD, and what PD gives them, as far as they can reach it. */
+/** Carries reports from the stores to PD, and timestamps and safe points back, unless the store is partitioned. */
 export class StoreReports {
   readonly #pd: PlacementDriver;
   readonly #links: StoreLinks;
@@ -25,12 +25,12 @@ export class StoreReports {
     this.#links = links;
   }
 
-  /** While silent, PD hears nothing of the stores; it still gives them time stamps. */
+  /** While silent, PD receives no reports from the stores, but still issues timestamps to them. */
   setSilent(silent: boolean): void {
     this.#isSilent = silent;
   }
 
-  /** Tells PD what the leader of a region knows of it; a replica that does not lead has nothing to say. */
+  /** Sends a region heartbeat to PD. Does nothing unless the peer is the leader. */
   reportRegion(peer: RegionPeer): void {
     if (!peer.replica.isLeader || this.#isSilent || this.#links.isCutOff(peer.storeId)) return;
     this.#pd.regionHeartbeat(this.#regionReport(peer));
@@ -76,7 +76,7 @@ export class StoreReports {
     };
   }
 
-  /** PD's time stamp for a store that can reach it. */
+  /** A timestamp from PD, or undefined if the store cannot get one. */
   timestampFor(storeId: bigint): bigint | undefined {
     return this.#links.isCutOff(storeId) ? undefined : this.#pd.timestamp();
   }

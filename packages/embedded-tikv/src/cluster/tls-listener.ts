@@ -1,6 +1,6 @@
 import type { Handlers, Listener, Server, ServerOptions, ServerTls } from '@tikv-client/transport';
 
-/** Everything that listens through it serves with these certificates. */
+/** Wraps a listener so that all its servers use these TLS certificates. */
 export class TlsListener implements Listener {
   readonly #inner: Listener;
   readonly #tls: ServerTls;

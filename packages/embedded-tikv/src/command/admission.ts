@@ -7,10 +7,10 @@ import type { Store } from '../store/store.js';
 import { byPanic, byRegion, byStorage } from './refusal.js';
 import type { Refusal } from './refusal.js';
 
-/** Number of each API version in `Context.api_version`. */
+/** API version names, indexed by `Context.api_version`. */
 const requestVersions = ['V1', 'V1ttl', 'V2'] as const;
 
-/** Whose key it is under API v2, by its first byte. */
+/** The mode of a key under API v2, which its first byte determines. */
 type KeyOwner = 'raw' | 'txn' | 'tidb' | 'nobody';
 
 function ownerOf(key: Uint8Array): KeyOwner {
@@ -27,7 +27,9 @@ function ownerOf(key: Uint8Array): KeyOwner {
   }
 }
 
-/** A range belongs to whom its start does. Both bounds are needed; the end has the same first byte, or is just the next one. */
+/**
+ * A range has its start key's mode. Both bounds must be set, and the end must share the first byte or be the next byte.
+ */
 function rangeOwnerOf(start: Uint8Array, end: Uint8Array): KeyOwner {
   const [from] = start;
   const [to] = end;
@@ -35,7 +37,7 @@ function rangeOwnerOf(start: Uint8Array, end: Uint8Array): KeyOwner {
   return from === to || (end.length === 1 && to === from + 1) ? ownerOf(start) : 'nobody';
 }
 
-/** Whether a store takes raw requests of this API version; the error names both sides. */
+/** Checks that the store accepts raw requests of this API version. The error names both versions. */
 function checkRawApiVersion(mode: StorageMode, requestVersion: number, command: string): Refusal | undefined {
   const accepted = mode === 'V2' ? 2 : 0;
   return requestVersion === accepted ? undefined : versionNotMatched(mode, requestVersion, command);
@@ -47,8 +49,8 @@ function checkRawKeyMode(mode: StorageMode, key: Uint8Array, command: string): R
 }
 
 /**
- * On an API v2 store both bounds of a raw range are needed: the first byte `r`, or for the end exactly `s`. Bounds of a reverse
- * scan come as the request has them, so it cannot begin at `s`.
+ * On an API v2 store, a raw range needs both bounds. Each must start with `r`, but the end may also be exactly `s`. The
+ * bounds of a reverse scan are checked in request order, so it cannot start at `s`.
  */
 function checkRawRangeMode(
   mode: StorageMode,
@@ -59,7 +61,7 @@ function checkRawRangeMode(
   return mode !== 'V2' || rangeOwnerOf(start, end) === 'raw' ? undefined : invalidRangeMode(mode, start, end, command);
 }
 
-/** Whether a store takes a raw command of this API version on these keys. */
+/** Checks that the store accepts a raw command of this API version on these keys. */
 export function checkRawKeys(
   mode: StorageMode,
   context: kvrpcpb.Context | undefined,
@@ -71,7 +73,7 @@ export function checkRawKeys(
   return firstRefusal(keys, (key) => checkRawKeyMode(mode, key, command));
 }
 
-/** Whether a store takes a raw command of this API version on these ranges. */
+/** Checks that the store accepts a raw command of this API version on these ranges. */
 export function checkRawRanges(
   mode: StorageMode,
   context: kvrpcpb.Context | undefined,
@@ -91,16 +93,20 @@ function firstRefusal<T>(all: readonly T[], check: (one: T) => Refusal | undefin
   return undefined;
 }
 
-/** What a transactional command is about: keys, or a range as the request has it. */
+/** The keys of a transactional command, or its range as given in the request. */
 export type TxnTarget =
   | { readonly keys: readonly Uint8Array[] }
   | { readonly start: Uint8Array; readonly end: Uint8Array };
 
 /**
- * Whether a store takes a transactional command (by TiKV's name, such as `prewrite`) of this API version on these user keys:
- * a store with API v1 takes v1, one with TTL none at all, one with API v2 takes TiDB's keys (`m`, `t`) under v1 and
- * transactional keys (`x`) under v2. To be called for get, batch get, buffer batch get, scan, prewrite, flush, pessimistic
- * lock and delete range; other commands are not checked.
+ * Checks that the store accepts a transactional command of this API version on these user keys. `command` is TiKV's
+ * name, such as `prewrite`.
+ *
+ * - An API v1 store accepts v1 requests, unless it has TTL enabled, in which case it accepts none.
+ * - An API v2 store accepts TiDB's keys (`m`, `t`) in v1 requests, and transactional keys (`x`) in v2 requests.
+ *
+ * Call it for get, batch get, buffer batch get, scan, prewrite, flush, pessimistic lock and delete range. Other
+ * commands are not checked.
  */
 export function checkTxnKeyMode(
   mode: StorageMode,
@@ -117,7 +123,8 @@ export function checkTxnKeyMode(
     const stranger = target.keys.find((key) => ownerOf(key) !== wanted);
     return stranger === undefined ? undefined : invalidKeyMode(mode, encodeBytes(stranger), command);
   }
-  // Encoded, as TiKV has them here: an end of one byte is then nine bytes long and no longer the next mode's border.
+  // TiKV checks the encoded bounds. A one-byte end is then nine bytes long, and no longer equals the next mode's
+  // prefix.
   const start = encodedBound(target.start);
   const end = encodedBound(target.end);
   return rangeOwnerOf(start, end) === wanted ? undefined : invalidRangeMode(mode, start, end, command);
@@ -154,7 +161,7 @@ function boundText(bound: Uint8Array): string {
   return bound.length === 0 ? 'None' : `Some("${hexKey(bound)}")`;
 }
 
-/** The column family that a request names; API v2 knows none. */
+/** The column family that a request names. API v2 rejects any explicit name. */
 export function rawFamily(mode: StorageMode, cf: string): string | Refusal {
   if (mode === 'V2') {
     if (cf === '') return 'default';
@@ -189,7 +196,7 @@ export const ttlLengthsDiffer = byStorage({
 
 const maxPriority = 16n;
 
-/** Why a store does not queue the request: it cannot take it in time (§7.3), or its priority is out of range. */
+/** Rejects a request that the store is too busy to serve in time (§7.3), or whose priority is out of range. */
 export function checkBusy(store: Store, context: kvrpcpb.Context | undefined): Refusal | undefined {
   const { slowMs, isBusy } = store;
   if (isBusy) return byRegion(regionErrors.serverIsBusy('scheduler is busy'));

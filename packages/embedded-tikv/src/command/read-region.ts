@@ -6,7 +6,9 @@ import type { Refuse } from './refusal.js';
 import type { ReadGuard } from '../store/replica-reads.js';
 import type { Store } from '../store/store.js';
 
-/** Answers one request, by `done` or by `refuse`, at most once: never, when the store stops first or there is no majority. */
+/**
+ * Handles one request by calling `done` or `reject`, at most once. Calls neither if the store stops or lacks a quorum.
+ */
 export type CommandHandler<Req, Res> = (
   store: Store,
   request: Req,
@@ -14,9 +16,9 @@ export type CommandHandler<Req, Res> = (
   refuse: Refuse,
 ) => void;
 
-/** What a read that other replicas than the leader may serve brings along. Raw reads bring nothing. */
+/** Extra inputs of a read that a follower may serve. Empty for raw reads. */
 export interface ReplicaQuery {
-  /** Time stamp of the read. */
+  /** The read timestamp. */
   readonly version?: bigint | undefined;
   /** See `ReplicaRead`. */
   readonly guard?: ReadGuard | undefined;
@@ -24,17 +26,17 @@ export interface ReplicaQuery {
 
 export const rawReplicaQuery: ReplicaQuery = {};
 
-/** Whether the request may be served by another replica than the leader. */
+/** Whether a follower may serve the request. */
 export function isReplicaRequest(context: kvrpcpb.Context | undefined): boolean {
   return context !== undefined && (context.replicaRead || context.staleRead);
 }
 
-/** Whether the request asks for what was final some time ago. Without a time stamp it is a read as any other. */
+/** Whether the request is a stale read. Without a timestamp it is an ordinary read. */
 export function isStaleRead(context: kvrpcpb.Context | undefined, version: bigint): boolean {
   return context?.staleRead === true && version !== 0n;
 }
 
-/** Runs `run` on the leader's current data, or refuses. With a `query`, on the replica that the request asks for. */
+/** Calls `run` on the leader's current data, or rejects. With a `query`, the request may select another replica. */
 export function readRegion(
   store: Store,
   context: kvrpcpb.Context | undefined,
@@ -50,7 +52,7 @@ export function readRegion(
   }
   const refuseByRegion = (error: errorpb.Error): void => refuse(byRegion(error));
   const checked = (): void => {
-    // What waited for a leader may find the region split.
+    // The region may have split while the read was waiting.
     const epochError = found.checkEpoch(context?.regionEpoch);
     if (epochError === undefined) run(found);
     else refuseByRegion(epochError);
@@ -70,7 +72,7 @@ export function readRegion(
   }
 }
 
-/** What is final here is served here; newer versions serve the rest on the leader, as any other read. */
+/** Serves a read at or below the safe timestamp locally. Above it, newer TiKV versions fall back to a leader read. */
 function readStale(
   store: Store,
   peer: RegionPeer,

@@ -8,8 +8,9 @@ export interface StorageError {
 }
 
 /**
- * Why a request is not carried out: the region cannot (now, or here), a key of a transaction is in the way, or the store does not take
- * such a request. Every check of a command returns one of these or nothing; how a reply says it is in the table of commands.
+ * Why a request is not executed: a region error, a transactional key error, or a storage error for an invalid request.
+ * Every check of a command returns one of these or undefined. The command table decides which response field carries
+ * it.
  */
 export type Refusal =
   | { readonly by: 'region'; readonly error: errorpb.Error }
@@ -34,12 +35,12 @@ export function byStorage(error: StorageError): Refusal {
   return { by: 'storage', error };
 }
 
-/** A storage error whose text has no kind of its own. */
+/** A storage error of TiKV's catch-all kind, `Other`. */
 export function otherRefusal(text: string): Refusal {
   return byStorage({ display: text, debug: `Error(Other("${text}"))` });
 }
 
-/** The request would end a real store's process. The table of commands records it, and fails it with an error that is not retried. */
+/** The request would crash a real store. The command table records a violation and returns a non-retryable error. */
 export function byPanic(cause: string): Refusal;
 export function byPanic(cause: string | undefined): Refusal | undefined;
 export function byPanic(cause: string | undefined): Refusal | undefined {
@@ -57,12 +58,12 @@ function keyErrorOf(refusal: Refusal): kvrpcpb.KeyError {
   return kvrpcpb.KeyError.fromPartial({ abort });
 }
 
-/** What stands in the place of a pair that could not be read. */
+/** The placeholder for a pair that could not be read. */
 export function errorPair(refusal: Refusal): kvrpcpb.KvPair {
   return { error: keyErrorOf(refusal), key: new Uint8Array(), value: new Uint8Array(), commitTs: 0n };
 }
 
-/** Where a reply says why the request was refused: the fields that it sets. */
+/** Maps a rejection to the response fields that report it. */
 export type Telling<Req, Res> = (refusal: Refusal, request: Req) => Partial<Res>;
 
 interface RegionReply {
@@ -73,7 +74,7 @@ function telling<Res extends RegionReply>(tell: (refusal: Told) => Partial<Res>)
   return (refusal) => (refusal.by === 'region' ? ({ regionError: refusal.error } as Partial<Res>) : tell(refusal));
 }
 
-/** For commands that nothing but a region refuses. */
+/** For commands that can fail only with a region error. */
 export const inRegionError = telling<RegionReply>(() => ({}));
 
 export const inError = telling<RegionReply & { readonly error: kvrpcpb.KeyError | undefined }>((refusal) => ({
@@ -84,7 +85,7 @@ export const inErrors = telling<RegionReply & { readonly errors: kvrpcpb.KeyErro
   errors: [keyErrorOf(refusal)],
 }));
 
-/** In words: the display text of the storage layer, the debug text of a key error. */
+/** Reports the error as a string: a storage error's display text, or a key error's `abort` text. */
 export const inText = telling<RegionReply & { readonly error: string }>((refusal) => ({
   error: refusal.by === 'key' ? refusal.error.abort : refusal.error.display,
 }));
@@ -97,7 +98,7 @@ export const inKvs = telling<RegionReply & { readonly kvs: kvrpcpb.KvPair[] }>((
   kvs: [errorPair(refusal)],
 }));
 
-/** What fails a whole batch is in its error, and in one pair for those who only look there. */
+/** Reports a batch-wide error in `error`, and also in one pair for clients that check only the pairs. */
 export const inErrorAndPair = telling<
   RegionReply & { readonly error: kvrpcpb.KeyError | undefined; readonly pairs: kvrpcpb.KvPair[] }
 >((refusal) => ({ error: keyErrorOf(refusal), pairs: [errorPair(refusal)] }));

@@ -8,7 +8,7 @@ import { rawEngineKey } from './raw/raw-key.js';
 import { regionErrors } from '../region/region-errors.js';
 import { compareKeys } from '../region/region-range.js';
 
-/** Splits a region at keys; the reply lists all parts from left to right, and two parts by name as well. */
+/** Splits a region at keys. The response lists all parts in key order, and sets `left` and `right` if there are two. */
 export const splitRegionCommand: CommandHandler<kvrpcpb.SplitRegionRequest, kvrpcpb.SplitRegionResponse> = (
   store,
   request,
@@ -22,7 +22,7 @@ export const splitRegionCommand: CommandHandler<kvrpcpb.SplitRegionRequest, kvrp
   const regionId = context?.regionId ?? 0n;
   const busy = checkBusy(store, context);
   if (busy !== undefined) return refuse(busy);
-  // Whose peer the client takes this for does not matter here.
+  // The peer in the request's context is not checked.
   const found = store.peer(regionId);
   if (found === undefined) return refuse(byRegion(regionErrors.regionNotFound(regionId)));
   if (found.refusesAsLeader) return refuse(byRegion(regionErrors.notLeader(regionId, found.leaderPeer)));

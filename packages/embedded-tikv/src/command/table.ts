@@ -34,14 +34,14 @@ import {
 } from './txn/writes.js';
 import { splitRegionCommand } from './split-region.js';
 
-/** A command that stores serve, its types forgotten: what `decode` gives is what `handle` takes, and so on. */
+/** A command that stores serve, with its types erased. `handle` takes the request that `command` decodes. */
 export interface ServedCommand {
   readonly path: string;
   readonly batch: number | undefined;
   readonly command: AnyCommand;
   /** Whether a version of TiKV has the command. */
   readonly isIn: (release: Release) => boolean;
-  /** Answers by `done` alone, whether the request is carried out or refused. */
+  /** Calls `done` with the response, whether the request was executed or rejected. */
   readonly handle: (store: Store, request: object, done: (response: object) => void) => void;
 }
 
@@ -51,7 +51,7 @@ export function isForOtherCluster({ options }: Store, request: object): boolean 
   return clusterId !== 0n && clusterId !== options.clusterId && options.release.checksClusterId;
 }
 
-/** A row: the command, who carries it out, and where its reply says that it was refused. */
+/** Builds a table row from a command, its handler, and the response fields that report a rejection. */
 function serve<Req extends object, Res extends object>(
   command: Command<Req, Res>,
   carryOut: CommandHandler<Req, Res>,
@@ -64,15 +64,15 @@ function serve<Req extends object, Res extends object>(
       const told = isPanic ? otherRefusal(store.violations.panic(command.name, refusal.error.display)) : refusal;
       done({ ...command.response.fromPartial({} as DeepPartial<Res>), ...tell(told, request) });
     });
-  // The pair was checked here, by the types of the arguments; from here on it travels together.
+  // The argument types have proved that the command and the handler match, so it is safe to erase them together.
   const erased = { command, handle } as unknown as Pick<ServedCommand, 'command' | 'handle'>;
   return { path: command.path, batch: command.batch, isIn, ...erased };
 }
 
-/** For commands that are never refused. */
+/** For commands whose response has no error field. */
 const never: Telling<unknown, object> = () => ({});
 
-/** Everything stores answer. KvGC is not among it: a unary call gets UNIMPLEMENTED, and a batched one no response. */
+/** All commands that stores serve. KvGC is absent: a unary call gets UNIMPLEMENTED, and a batched one no response. */
 export const servedCommands: readonly ServedCommand[] = [
   serve(commands.RawGet, rawGet, inText),
   serve(commands.RawBatchGet, rawBatchGet, inPairs),

@@ -1,18 +1,18 @@
 import { StatusCode, StatusError } from '@tikv-client/transport';
 import type { Clock } from '@tikv-client/runtime';
 
-/** What stands between a port and the rest of the world. */
+/** The partition state of a port. */
 export interface CutOffGate {
   readonly clock: Clock;
-  /** True while nothing gets in or out. */
+  /** True while the port is partitioned. */
   readonly isCutOff: () => boolean;
-  /** Calls `listener` once, when the port is reached again. Returns a function that takes that back. */
+  /** Calls `listener` once, when the partition heals. Returns a function that unregisters it. */
   readonly onHealed: (listener: () => void) => () => void;
 }
 
-/** After that long without a word either end gives a connection up: ping and time for its answer, as both are set by default. */
+/** Either end closes a connection after this much silence: the default keepalive interval plus the ping timeout. */
 const patienceMs = 20_000;
-/** Messages of one stream that wait; with more the connection counts as given up. */
+/** Maximum number of messages held per stream. Beyond it, the connection is reset when the partition heals. */
 const maxHeld = 100_000;
 
 export const resetStatus = {
@@ -20,7 +20,9 @@ export const resetStatus = {
   message: `the connection was reset after ${patienceMs} ms of silence`,
 } as const;
 
-/** Waits for the end of a partition. Throws when that took longer than connections last, or when the call is over. */
+/**
+ * Waits until the partition heals. Throws if the connection would have timed out by then, or if the call is aborted.
+ */
 export async function untilHealed(gate: CutOffGate, signal: AbortSignal): Promise<void> {
   const since = gate.clock.monotonic();
   await new Promise<void>((resolve, reject) => {
@@ -38,7 +40,7 @@ export async function untilHealed(gate: CutOffGate, signal: AbortSignal): Promis
   });
 }
 
-/** What a stream says, in both directions, while its port is cut off: it goes on in order at the end of the partition. */
+/** Holds a stream's messages in both directions during a partition, and delivers them in order when it heals. */
 export class HeldMessages {
   readonly #gate: CutOffGate;
   readonly #onReset: () => void;
@@ -46,18 +48,18 @@ export class HeldMessages {
   #since = 0;
   #forget: (() => void) | undefined;
 
-  /** @param onReset The partition took longer than connections last. */
+  /** @param onReset Called if the partition outlasted the connection. */
   constructor(gate: CutOffGate, onReset: () => void) {
     this.#gate = gate;
     this.#onReset = onReset;
   }
 
-  /** Whether something waits, which nothing may overtake. */
+  /** Whether messages are being held. New messages must then queue behind them. */
   get isHolding(): boolean {
     return this.#forget !== undefined;
   }
 
-  /** Acts now, or at the end of the partition. */
+  /** Calls `act` now, or when the partition heals. */
   through(act: () => void): void {
     if (!this.isHolding) {
       if (!this.#gate.isCutOff()) {
@@ -71,9 +73,9 @@ export class HeldMessages {
     else this.#since = -Infinity;
   }
 
-  /** The stream is over. */
+  /** Discards the held messages, because the stream has closed. */
   drop(): void {
-    // A replay under way ends with it.
+    // Truncating in place also stops a replay in progress.
     this.#held.length = 0;
     this.#forget?.();
   }
@@ -83,7 +85,7 @@ export class HeldMessages {
       this.#held.length = 0;
       this.#onReset();
     }
-    // What is said meanwhile gets in line.
+    // Messages sent during the replay are appended, and this loop delivers them too.
     for (const act of this.#held) act();
     this.#held = [];
     this.#forget = undefined;

@@ -3,9 +3,11 @@ import type { StatusCode } from '@tikv-client/transport';
 
 /** A fault that affects the requests or responses of one RPC. */
 export interface Fault {
-  /** Name (`RawPut`) or full path (`/pdpb.PD/GetRegion`) of the RPC; entries of BatchCommands count as their own RPC. */
+  /**
+   * Name (`RawPut`) or full path (`/pdpb.PD/GetRegion`) of the RPC. Entries of BatchCommands count as separate RPCs.
+   */
   readonly method: string;
-  /** Only on this store; absent: everywhere, PD included. */
+  /** Limits the fault to this store. Without it, the fault applies to all stores and to PD. */
   readonly storeId?: bigint | undefined;
   readonly on: 'request' | 'reply';
   /**
@@ -61,7 +63,7 @@ export class FaultTable {
     };
   }
 
-  /** The fault that strikes here, used up by one. */
+  /** Returns the first fault that matches this message, and counts one occurrence of it. */
   take(path: string, storeId: bigint | undefined, on: Fault['on']): Fault | undefined {
     const found = this.#active.find(
       (one) =>

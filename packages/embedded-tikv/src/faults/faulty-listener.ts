@@ -15,15 +15,15 @@ import type { CutOffGate } from './cut-off.js';
 import { HeldMessages, resetStatus, untilHealed } from './cut-off.js';
 import type { Fault, FaultTable } from './fault-table.js';
 
-/** Where the faults of one port come from. */
+/** The fault settings of one port. */
 export interface FaultGate extends CutOffGate {
   readonly faults: FaultTable;
   readonly storeId?: bigint | undefined;
-  /** How much later every message is served, in ms. */
+  /** The delay added to every message, in ms. */
   readonly slowMs: () => number;
 }
 
-/** A listener whose handlers lose, delay, repeat and refuse as the gate says. */
+/** A listener whose handlers drop, delay, duplicate and fail messages according to the gate. */
 export class FaultyListener implements Listener {
   readonly #inner: Listener;
   readonly #gate: FaultGate;
@@ -48,7 +48,7 @@ export class FaultyListener implements Listener {
   }
 }
 
-/** What a call ends with that a fault of the action `error` has struck. */
+/** The gRPC status of a call that an `error` fault hits. */
 export function faultStatus({ code = StatusCode.UNAVAILABLE }: Fault): Status {
   return { code, message: 'injected fault' };
 }
@@ -121,7 +121,7 @@ function faultyStream(
       })
       .unref();
   };
-  /** One message in one direction: `act` passes it on. */
+  /** Applies faults to one message in one direction. `act` delivers it. */
   const pass = (on: Fault['on'], slowMs: number, act: () => void): void => {
     const fault = gate.faults.take(call.path, gate.storeId, on);
     if (fault?.action === 'drop') return;

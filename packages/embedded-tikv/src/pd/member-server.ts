@@ -5,15 +5,15 @@ import { createHttpApi } from './http/http-api.js';
 import type { MemberContext } from './service/member-context.js';
 import { memberHandlers } from './service/member-handlers.js';
 
-/** One PD member's port: opens and closes, and comes back on the address it had. */
+/** One PD member's server. It can stop, and restart at the same address. */
 export class MemberServer {
   readonly #context: MemberContext;
   readonly #listener: Listener;
   readonly #logger: Logger;
   #server: Server | undefined;
-  /** Closed, and keeping the address for the member's return. */
+  /** A closed server that reserves the address until the member restarts. */
   #keeping: Server | undefined;
-  /** Starts and stops of one member happen one after the other. */
+  /** Serializes the member's starts and stops. */
   #turn: Promise<void> = Promise.resolve();
 
   constructor(context: MemberContext, listener: Listener, logger: Logger) {
@@ -43,7 +43,7 @@ export class MemberServer {
     });
   }
 
-  /** `isComingBack`: its address is kept for it. */
+  /** With `isComingBack`, the address stays reserved for a restart. */
   stop({ isComingBack }: { readonly isComingBack: boolean }): Promise<void> {
     return this.#next(async () => {
       const server = this.#server;

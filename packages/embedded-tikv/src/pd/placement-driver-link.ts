@@ -4,7 +4,7 @@ import type { Listener } from '@tikv-client/transport';
 import type { GcSafePoints } from '../store/gc/gc-safe-points.js';
 import type { Release } from '../version/release.js';
 
-/** What a store tells PD about itself besides its `metapb.Store`. Sizes in bytes. */
+/** The statistics that a store reports to PD with its `metapb.Store`. Sizes are in bytes. */
 export interface StoreStats {
   readonly capacity: bigint;
   readonly available: bigint;
@@ -16,11 +16,11 @@ export interface StoreStats {
   readonly isBusy: boolean;
 }
 
-/** What the leader of a region tells PD. PD drops a report whose epoch is older than what it knows. */
+/** A region heartbeat from a leader. PD drops a report whose epoch is older than the one it has. */
 export interface RegionReport {
   readonly region: metapb.Region;
   readonly leader?: metapb.Peer | undefined;
-  /** Raft term of the leader that reports; between two reports of one epoch the higher term wins. */
+  /** Raft term of the reporting leader. Between two reports with the same epoch, the higher term wins. */
   readonly term: bigint;
   readonly downPeers: readonly metapb.Peer[];
   readonly pendingPeers: readonly metapb.Peer[];
@@ -29,54 +29,57 @@ export interface RegionReport {
   readonly approximateSize: bigint;
 }
 
-/** A region as the cluster starts with it. */
+/** A region that exists when the cluster starts. */
 export interface InitialRegion {
   readonly region: metapb.Region;
   readonly leader: metapb.Peer;
 }
 
-/** What PD may ask of the stores. Every call ends by its `deadline` (ms, monotonic), at the latest. */
+/** The operations that PD can request from the stores. Every call completes by its `deadline` (monotonic ms). */
 export interface ClusterOperator {
-  /** Splits the regions that hold these keys at them (keys as region bounds have them). Ids of the regions that begin with them now. */
+  /** Splits regions at these keys, given in boundary form. Returns the ids of the regions that now start at them. */
   splitRegions(
     keys: readonly Uint8Array[],
     options: { readonly deadline: number },
   ): Promise<{ readonly regionIds: readonly bigint[]; /** 0 to 100. */ readonly finishedPercentage: number }>;
-  /** Asks the leader of the region to hand over to the store's peer; false when the region, peer or leader is not there. */
+  /** Transfers the region's leadership to the store's peer. Returns false if the region, peer or leader is missing. */
   transferLeader(regionId: bigint, storeId: bigint): boolean;
 }
 
-/** PD as the cluster sees it: what stores report to it and the knobs of its members. Implemented in `src/pd/`. */
+/** PD's interface to the cluster: reports from stores, and control of its members. Implemented in `src/pd/`. */
 export interface PlacementDriver {
   readonly clusterId: bigint;
-  /** Client addresses (`host:port`) of all members, in order, whether they run or not. */
+  /** Client addresses (`host:port`) of all members, in order, including stopped ones. */
   readonly endpoints: readonly string[];
-  /** First contents. Called once, before anything else below. */
+  /** Sets the initial stores and regions. Called once, before any method below. */
   bootstrap(stores: readonly metapb.Store[], regions: readonly InitialRegion[]): void;
-  /** Adds or replaces the store (also with a changed address) and notes the time. */
+  /** Adds or replaces the store, possibly with a new address, and records the heartbeat time. */
   storeHeartbeat(store: metapb.Store, stats: StoreStats): void;
   regionHeartbeat(report: RegionReport): void;
   /** Applies at once the region reports that `splitReportDelayMs` holds back. */
   applyDelayedReports?(): void;
-  /** No transaction will commit at or below `ts` any more on a store. */
+  /** Reports that no more transactions will commit at or below `ts` on a store. */
   minResolvedTs(storeId: bigint, ts: bigint): void;
-  /** A new cluster-wide id; works whatever the members' state is. */
+  /** Allocates a cluster-wide id. Works even without a leader. */
   allocId(): bigint;
-  /** A fresh time stamp for a store's own use; undefined while PD has no leader. */
+  /** A fresh timestamp for a store, or undefined while PD has no leader. */
   timestamp(): bigint | undefined;
   /** The highest timestamp that PD has ever issued, or 0. Issues none, works without a leader, and ignores `stepBackTso`. */
   newestTimestamp?(): bigint;
-  /** Moves the safe points of every GC there is up to `safePoint`, as far as barriers and service safe points allow. Without it, `gcLifeTimeMs` has no effect. */
+  /**
+   * Advances the safe points of all GC scopes to `safePoint`, as far as barriers and service safe points allow. Without
+   * this method, `gcLifeTimeMs` has no effect.
+   */
   collectBelow?(safePoint: bigint): void;
-  /** Versions below them that nobody can read any more may go. */
+  /** The GC safe points, below which superseded versions may be removed. */
   gcSafePoints(): GcSafePoints;
-  /** True: no member is leader (GetMembers has none, other calls fail as on a PD without leader) until false. */
+  /** While true, PD has no leader: GetMembers reports none, and other calls fail as they do on a real PD. */
   setLeaderless(leaderless: boolean): void;
   /** Moves leadership to the named member, else to the next running one. */
   transferLeader(name?: string): void;
   stopMember(index: number): Promise<void>;
   startMember(index: number): Promise<void>;
-  /** Later time stamps are `ms` before what they would have been: the next ones repeat the past. */
+  /** Moves the TSO back by `ms`, so that the next timestamps repeat earlier ones. */
   stepBackTso(ms: number): void;
   debugSnapshot(): Readonly<Record<string, unknown>>;
   /** Idempotent; leaves no timer and no socket. */
@@ -89,16 +92,16 @@ export interface PlacementDriverOptions {
   readonly clusterId: bigint;
   /** Number of members, named `pd-0`, `pd-1`, ... */
   readonly pds: number;
-  /** `host:port` for each member, to be passed to the listener; port 0 lets the system choose. A restarted member keeps its bound address. */
+  /** The listen address (`host:port`) of each member. Port 0 picks a free port, which a restarted member keeps. */
   readonly addresses: readonly string[];
   /** Ids below this one are taken. */
   readonly firstFreeId: bigint;
   readonly apiVersion: 1 | 2;
-  /** After a split, how long PD shows the old region, and then how long it has a hole, in ms. @default 0 */
+  /** After a split, PD shows the old region for this many ms, and then a gap for as long again. @default 0 */
   readonly splitReportDelayMs?: number | undefined;
-  /** Members are to be reached with TLS. @default false */
+  /** Whether the members advertise `https` URLs. @default false */
   readonly tls?: boolean | undefined;
-  /** Replicas of a region, for PD's configuration answers. */
+  /** Replicas per region, as PD's configuration reports it. */
   readonly maxReplicas: number;
 }
 
@@ -106,7 +109,7 @@ export interface PlacementDriverDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Already carries the fault knobs: PD's handlers need none of their own. */
+  /** Already injects faults, so PD's handlers do not have to. */
   readonly listener: Listener;
   readonly operator: ClusterOperator;
 }

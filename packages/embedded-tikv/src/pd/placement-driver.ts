@@ -9,7 +9,7 @@ import { MemberServer } from './member-server.js';
 import { OperatorLog } from './state/operator-log.js';
 import { PdState } from './state/pd-state.js';
 
-/** PD's state and the members that serve it. Rejects, with nothing left open, when an address cannot be bound. */
+/** Creates PD's state and starts its members. If an address cannot be bound, closes everything and rejects. */
 export const createPlacementDriver: CreatePlacementDriver = async (options, deps) => {
   const { state, servers } = assemble(options, deps);
   try {
@@ -27,7 +27,7 @@ export const createPlacementDriver: CreatePlacementDriver = async (options, deps
 function assemble(options: PlacementDriverOptions, deps: PlacementDriverDeps) {
   const members = Array.from({ length: options.pds }, (_, index) => ({
     name: `pd-${index}`,
-    // Any number will do as long as it differs from the others'; PD's are 64-bit hashes.
+    // Any unique number works. Real PD uses 64-bit hashes.
     memberId: BigInt.asUintN(64, options.clusterId + BigInt(index + 1)),
     address: options.addresses[index] ?? '127.0.0.1:0',
     tls: options.tls,
@@ -83,7 +83,7 @@ function placementDriver(
     timestamp: () => (state.members.leader === undefined ? undefined : state.freshTimestamp()),
     newestTimestamp: () => state.oracle.newest,
     collectBelow: (safePoint) => state.collectBelow(safePoint),
-    // Not the whole state: of that, anybody may have spoilt a part in etcd.
+    // Avoid reading the whole GC state, because a client may have corrupted part of it through etcd's API.
     gcSafePoints: () => state.gc.gcSafePoints(),
     setLeaderless(leaderless) {
       state.members.setLeaderless(leaderless);

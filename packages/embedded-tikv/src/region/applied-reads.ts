@@ -3,7 +3,7 @@ interface AppliedRead {
   readonly run: () => void;
 }
 
-/** Reads of one replica that wait until it has applied what the leader had committed when they came. */
+/** Reads that wait until their replica has applied up to their read index. */
 export class AppliedReads {
   #waiting: AppliedRead[] = [];
 
@@ -15,7 +15,7 @@ export class AppliedReads {
     this.#waiting.push({ index, run });
   }
 
-  /** Everything up to `index` is applied: runs what waited for it, in the order of its coming. */
+  /** Runs the reads whose read index is at most `index`, in arrival order. */
   applied(index: number): void {
     if (this.#waiting.length === 0) return;
     const due = this.#waiting.filter((read) => read.index <= index);

@@ -8,12 +8,12 @@ import type { PeerSeededBugs } from './peer-options.js';
 import { regionErrors } from './region-errors.js';
 import { restrictedTo, splitRegion } from './split-region.js';
 
-/** What a command from the log has made of a region: nothing, a change of its data alone, or another region. */
+/** The result of applying a log command: a rejection, a change to the data only (no fields), or a new region state. */
 export interface Applied {
   readonly refused?: errorpb.Error;
-  /** The region itself has changed. */
+  /** Set if the region's metadata has changed. */
   readonly state?: RegionState;
-  /** The regions that a split has made on its left. */
+  /** The new regions that a split created to the left of this one. */
   readonly born?: readonly RegionState[];
 }
 

@@ -1,7 +1,7 @@
 /**
- * For how long a replica has been without its region's leader, and how long it bears that before it stands for election. The time
- * begins when the leader is first found missing: where there are thousands of regions, much more than an election timeout can lie
- * between two looks, and says nothing.
+ * A replica's election timer: how long it has been without a leader, and how long it waits before campaigning. The time
+ * starts when the leader is first found missing, not when it was last seen. With thousands of regions, two checks can
+ * be much more than an election timeout apart.
  */
 export class LeaderContact {
   readonly #electionTimeoutMs: number;
@@ -9,7 +9,7 @@ export class LeaderContact {
   #lostAt: number | undefined;
   #patienceMs: number;
 
-  /** @param random Uniform in [0, 1): replicas that lost one leader do not all stand at once. */
+  /** @param random Uniform in [0, 1). Randomizes the timeout, so that replicas do not all campaign at once. */
   constructor(electionTimeoutMs: number, random: () => number, now: number) {
     this.#electionTimeoutMs = electionTimeoutMs;
     this.#random = random;
@@ -17,28 +17,28 @@ export class LeaderContact {
     this.#patienceMs = this.#newPatience();
   }
 
-  /** The leader (for itself: a majority) is there. */
+  /** Records that the leader is reachable or, on the leader, that a quorum is. */
   seen(): void {
     this.#lostAt = undefined;
   }
 
-  /** The leader (for itself: a majority) is not there; it may have been missing before. */
+  /** Records that the leader (or quorum) is unreachable. Repeated calls keep the first time. */
   missed(now: number): void {
     this.#lostAt ??= now;
   }
 
-  /** Waits anew, and for another while. */
+  /** Restarts the timer with a new random timeout. */
   restart(now: number): void {
     this.#lostAt = now;
     this.#patienceMs = this.#newPatience();
   }
 
-  /** For how many milliseconds it has been missing; 0 while it is there. */
+  /** Milliseconds since the leader was found missing, or 0 while it is reachable. */
   silence(now: number): number {
     return now - (this.#lostAt ?? now);
   }
 
-  /** It is time to stand for election. */
+  /** Whether the election timeout has passed. */
   isOverdue(now: number): boolean {
     return this.silence(now) > this.#patienceMs;
   }

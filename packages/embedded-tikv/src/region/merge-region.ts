@@ -8,14 +8,14 @@ export function versionOf(region: metapb.Region): bigint {
   return region.regionEpoch?.version ?? 0n;
 }
 
-/** Whether `inner` has no key that `outer` has not. */
+/** Whether `outer` contains all of `inner`. */
 export function isWithin(inner: KeySpan, outer: KeySpan): boolean {
   if (compareKeys(inner.startKey, outer.startKey) < 0) return false;
   if (outer.endKey.length === 0) return true;
   return inner.endKey.length > 0 && compareKeys(inner.endKey, outer.endKey) <= 0;
 }
 
-/** The region with its neighbour; undefined when the two do not touch. It is newer than both. */
+/** The union of two regions, with a higher version than both. Undefined if they are not adjacent. */
 export function mergedRegion(target: metapb.Region, source: metapb.Region): metapb.Region | undefined {
   const follows = source.startKey.length > 0 && compareKeys(target.endKey, source.startKey) === 0;
   const precedes = target.startKey.length > 0 && compareKeys(source.endKey, target.startKey) === 0;
@@ -26,7 +26,7 @@ export function mergedRegion(target: metapb.Region, source: metapb.Region): meta
   return { ...target, startKey: left.startKey, endKey: right.endKey, regionEpoch };
 }
 
-/** All that is in there. */
+/** A batch that writes all of the engine's data. */
 export function everythingIn(data: MemoryEngine): MemoryBatch {
   const batch = new WriteBatch();
   for (const family of data.families) {

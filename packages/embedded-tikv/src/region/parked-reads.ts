@@ -6,7 +6,7 @@ export interface ParkedRead {
   readonly refuse: (error: errorpb.Error) => void;
 }
 
-/** Reads that wait until it is certain who leads; beyond a number of them the store is busy. */
+/** Reads that wait for leadership to be confirmed. Beyond the limit, reads are rejected with `ServerIsBusy`. */
 export class ParkedReads {
   readonly #limit: number;
   #reads: ParkedRead[] = [];
@@ -24,7 +24,7 @@ export class ParkedReads {
     else this.#reads.push(read);
   }
 
-  /** All of them; they do not wait any more. */
+  /** Removes and returns all waiting reads. */
   take(): readonly ParkedRead[] {
     const reads = this.#reads;
     this.#reads = [];

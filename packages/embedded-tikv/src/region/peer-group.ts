@@ -7,7 +7,7 @@ interface Member {
   readonly replica: Replica<RegionCommand, RegionState>;
 }
 
-/** The replicas of a region on other stores, as far as one of them can reach them right now. */
+/** One replica's view of the region's other replicas, limited to those it can currently reach. */
 export class PeerGroup<Peer extends Member> {
   readonly reach: (storeId: bigint) => Peer | undefined;
   readonly #peer: Member;
@@ -17,7 +17,7 @@ export class PeerGroup<Peer extends Member> {
     this.reach = reach;
   }
 
-  /** Those that can be reached. */
+  /** The other replicas that are reachable. */
   others(): Peer[] {
     const { replica, storeId } = this.#peer;
     return replica.peers.flatMap((id) => (id === storeId ? [] : (this.reach(id) ?? [])));
@@ -32,13 +32,13 @@ export class PeerGroup<Peer extends Member> {
     return leader !== undefined && this.reach(leader) !== undefined;
   }
 
-  /** Whether a majority has not joined a later term (then no other leader has been elected), asking no more replicas than it takes. */
+  /** Whether a quorum has not moved to a later term, which proves that no other leader has been elected. */
   get isConfirmed(): boolean {
     const { term } = this.#peer.replica;
     return this.#hasQuorum((other) => other.replica.term <= term);
   }
 
-  /** Whether a majority, with this one, can be reached and agrees; asks no more than it takes. */
+  /** Whether a quorum, including this replica, is reachable and agrees. Stops checking once it has a quorum. */
   #hasQuorum(agrees: (other: Peer) => boolean): boolean {
     const { replica, storeId } = this.#peer;
     let count = 1;
@@ -52,7 +52,7 @@ export class PeerGroup<Peer extends Member> {
   }
 }
 
-/** The region's peer on a store. Throws `RangeError` where it has none. */
+/** The region's peer on a store. Throws `RangeError` if there is none. */
 export function peerOn({ id, peers }: metapb.Region, storeId: bigint): metapb.Peer {
   const peer = peers.find((one) => one.storeId === storeId);
   if (peer === undefined) throw new RangeError(`region ${id} has no peer on store ${storeId}`);

@@ -5,7 +5,7 @@ import type { StoreDisks } from './store-disks.js';
 
 export type PeerMessage = ReplicaMessage<RegionCommand, RegionState>;
 
-/** What a peer needs of the store it lives on. */
+/** The store that hosts a peer. */
 export interface PeerHost<Peer> {
   readonly storeId: bigint;
   readonly disks: StoreDisks;
@@ -13,21 +13,21 @@ export interface PeerHost<Peer> {
   now(): number;
   /** Uniform in [0, 1). */
   random(): number;
-  /** The same region's peer on another store, undefined while the stores cannot talk. Makes an empty peer where there is none. */
+  /** The region's peer on another store, created empty if it is missing. Undefined while that store is unreachable. */
   peerOn(storeId: bigint, region: metapb.Region): Peer | undefined;
   send(to: bigint, from: Peer, message: PeerMessage): void;
-  /** The peer's region or its right to lead changed. */
+  /** Called when the peer's region or leadership has changed. */
   changed(peer: Peer): void;
-  /** The peer leads, leads no more, or follows in another term. */
+  /** Called when the peer becomes leader, steps down, or follows in a new term. */
   roleChanged(peer: Peer): void;
-  /** The leader is about to hand over: what it has only in memory has to go into the log now. */
+  /** Called before a leader transfer or a freeze. In-memory state must be written to the log now. */
   beforeTransfer(peer: Peer): void;
-  /** The region has keys that others had: their peers on the store are no more. */
+  /** Called when the region may have absorbed others. The host removes their peers from the store. */
   absorbed(peer: Peer): void;
-  /** A split made these; the host starts them on its store. */
+  /** Called with the regions that a split has created. The host starts their peers. */
   born(parent: Peer, children: readonly RegionState[]): void;
-  /** The leader applied a write. */
+  /** Called when the leader has applied a write. */
   wrote(peer: Peer): void;
-  /** Regions that end where this one starts and so on to the left, nearest first. */
+  /** The chain of adjacent regions to the left of this one, nearest first. */
   leftNeighbours(region: metapb.Region, limit: number): readonly metapb.Region[];
 }

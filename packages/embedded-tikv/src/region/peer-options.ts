@@ -1,13 +1,13 @@
 import type { ReplicaLimits } from '../replication/replica.js';
 
 export interface PeerOptions {
-  /** Shortest time without a leader before a peer tries to become one, in ms; the longest is twice that. */
+  /** Minimum time without a leader before a peer campaigns, in ms. The maximum is twice that. */
   readonly electionTimeoutMs: number;
   /** Largest log entry, in bytes. */
   readonly maxEntryBytes: number;
-  /** Bytes proposed and not yet committed beyond which writes are refused as busy. */
+  /** Limit on proposed but uncommitted bytes. Further writes are rejected with `ServerIsBusy`. */
   readonly maxPendingWriteBytes: number;
-  /** Reads that wait for the leader to be confirmed. */
+  /** Maximum number of reads that wait for leadership to be confirmed. */
   readonly maxParkedReads: number;
   readonly replica: ReplicaLimits;
   readonly seededBugs: PeerSeededBugs;
@@ -23,7 +23,7 @@ export interface PeerSeededBugs {
   readonly splitDropsBorderKey?: boolean | undefined;
   /** Replicas serve reads without getting a read index from the leader. */
   readonly replicaReadsUnasked?: boolean | undefined;
-  /** Replicas serve stale reads whether or not what they have is final. */
+  /** Replicas serve stale reads without checking their safe timestamp. */
   readonly staleReadsUnchecked?: boolean | undefined;
   /** Requests with an outdated epoch are accepted, and reads go beyond the region's boundaries. */
   readonly staleRegionReads?: boolean | undefined;

@@ -6,7 +6,7 @@ interface Proposal {
   readonly index: number;
   readonly term: number;
   readonly done: CommandDone;
-  /** In place of `done` when nobody here will ever know the outcome. */
+  /** Called instead of `done` if this replica can never learn the outcome. */
   readonly lost: (() => void) | undefined;
 }
 
@@ -19,12 +19,12 @@ export class PendingProposals {
   }
 
   add(index: number, term: number, done: CommandDone, lost?: () => void): void {
-    // What stood at this index and after has been cut off the log by a later leader.
+    // A later leader has truncated the entries at and after this index.
     while ((this.#waiting.at(-1)?.index ?? -1) >= index) this.#waiting.pop()?.done(regionErrors.staleCommand());
     this.#waiting.push({ index, term, done, lost });
   }
 
-  /** The entry at `index` was applied: tells its caller, and those whose entries it replaced that theirs never will be. */
+  /** Completes the proposal at `index`, and fails those whose entries were overwritten with `StaleCommand`. */
   applied(index: number, term: number, result: errorpb.Error | undefined): void {
     while (this.#waiting.length > 0) {
       const first = this.#waiting[0];
@@ -34,12 +34,12 @@ export class PendingProposals {
     }
   }
 
-  /** Forgets all callers without a word: the store is down. */
+  /** Drops all proposals without calling back, because the store is down. */
   abandon(): void {
     this.#waiting = [];
   }
 
-  /** Gives up those up to `index`: a snapshot replaced the entries that would have told. */
+  /** Reports proposals up to `index` as lost, because a snapshot replaced the entries that would show their outcome. */
   abandonUpTo(index: number): void {
     const given = this.#waiting.filter((proposal) => proposal.index <= index);
     this.#waiting = this.#waiting.filter((proposal) => proposal.index > index);

@@ -4,17 +4,17 @@ import type { PeerOptions } from './peer-options.js';
 import type { RegionCommand, RegionState } from './region-command.js';
 import { regionErrors } from './region-errors.js';
 
-/** What a leader looks at before it takes a command into the log. */
+/** The state that a leader checks before it appends a command to the log. */
 export interface ProposalFacts {
   readonly regionId: bigint;
   readonly replica: Replica<RegionCommand, RegionState>;
-  /** Stands still for a merge. */
+  /** Whether the region is frozen for a merge. */
   readonly isFrozen: boolean;
-  /** Hands its leadership over. */
+  /** Whether a leader transfer is in progress. */
   readonly isLeaving: boolean;
 }
 
-/** Why a leader does not take a command of `bytes` into the log; undefined: it does. */
+/** The error with which a leader rejects a proposal of `bytes`, or undefined if it accepts it. */
 export function refuseProposal(
   { regionId, replica, isFrozen, isLeaving }: ProposalFacts,
   kind: RegionCommand['kind'],

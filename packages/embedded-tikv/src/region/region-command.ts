@@ -11,7 +11,7 @@ export const columnFamilies = ['default', 'lock', 'write'] as const;
 /** Where a store keeps the timestamps of raw deletions under API v2. TiKV keeps them as versions in `default`. */
 export const tombstoneFamily = 'tombstone';
 
-/** What a region's log carries. `version` is that of the epoch under which the command was proposed. */
+/** A command in a region's log. `version` is the epoch version at the time of the proposal. */
 export type RegionCommand =
   | { readonly kind: 'write'; readonly version: bigint; readonly write: MemoryBatch }
   | {
@@ -20,9 +20,9 @@ export type RegionCommand =
       readonly keys: readonly Uint8Array[];
       readonly newIds: readonly NewRegionIds[];
     }
-  /** The region stands still, to be taken in by its neighbour; `thaw` takes that back. */
+  /** `freeze` stops reads and writes so that the region can be merged into a neighbour. `thaw` undoes it. */
   | { readonly kind: 'freeze' | 'thaw'; readonly version: bigint }
-  /** Takes in the neighbour `source`, which stands still, with all that it has. */
+  /** Absorbs the frozen neighbour `source` with all its data. */
   | {
       readonly kind: 'merge';
       readonly version: bigint;
@@ -30,18 +30,18 @@ export type RegionCommand =
       readonly write: MemoryBatch;
     };
 
-/** A whole region: what a replica that is too far behind gets. `data` is nobody else's. */
+/** A snapshot of a region, as sent to a replica that is too far behind. `data` is not shared with another replica. */
 export interface RegionState {
   readonly region: metapb.Region;
   readonly data: MemoryEngine;
-  /** It stands still for a merge. @default false */
+  /** Whether the region is frozen for a merge. @default false */
   readonly frozen?: boolean | undefined;
 }
 
-/** Outcome of a command: undefined when it was applied, else why it was not. */
+/** Receives the outcome of a command: undefined if it was applied, or else its region error. */
 export type CommandDone = (refused: errorpb.Error | undefined) => void;
 
-/** Why a region cannot apply a batch: a range that ends before it begins, or a key or bound that it does not hold. */
+/** Returns an error if the batch has an inverted range, or a key or bound outside the region. */
 export function refuseBatch(batch: WriteBatch, region: metapb.Region): errorpb.Error | undefined {
   for (const operation of batch.operations) {
     if (operation.kind !== 'deleteRange') continue;

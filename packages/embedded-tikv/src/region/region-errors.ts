@@ -2,7 +2,7 @@ import { errorpb } from '@tikv-client/kvproto';
 import type { metapb } from '@tikv-client/kvproto';
 import { hexKey } from './region-range.js';
 
-/** Region errors with the texts of a real store: one function per error, no decisions. */
+/** Constructors of region errors, with the same texts as a real store's. */
 export const regionErrors = {
   storeNotMatch(requestStoreId: bigint, actualStoreId: bigint): errorpb.Error {
     return errorpb.Error.fromPartial({
@@ -23,7 +23,7 @@ export const regionErrors = {
     return errorpb.Error.fromPartial({ message: `region ${regionId} not found`, regionNotFound: { regionId } });
   },
 
-  /** From the read path, which a command passes for its snapshot before it proposes anything. */
+  /** From the read path. A command that takes a snapshot goes through it before proposing anything. */
   regionMissing(regionId: bigint): errorpb.Error {
     return errorpb.Error.fromPartial({ message: `region ${regionId} is missing`, regionNotFound: { regionId } });
   },
@@ -128,7 +128,7 @@ export const regionErrors = {
     });
   },
 
-  /** An error without a kind of its own. */
+  /** An error that has only a message. */
   message(message: string): errorpb.Error {
     return errorpb.Error.fromPartial({ message });
   },

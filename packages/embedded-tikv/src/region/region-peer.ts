@@ -30,12 +30,12 @@ import type { NewRegionIds } from './split-region.js';
 
 const { DiskFullOpt } = kvrpcpb;
 
-/** Log position that every replica of a region born by a split (or with the cluster) starts from. */
+/** The initial log position of every replica of a region that is created by a split or at bootstrap. */
 const birth: LogPosition = { index: 5, term: 5 };
 const maxNeighbours = 10;
 const everything: KeySpan = { startKey: new Uint8Array(), endKey: new Uint8Array() };
 
-/** One replica of one region on one store: its data, its place in the region's log, and those who wait for it. */
+/** One replica of a region on one store: its data, its log, and the requests that wait for it. */
 export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   readonly replica: Replica<RegionCommand, RegionState>;
   readonly appliedReads = new AppliedReads();
@@ -57,11 +57,11 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
   readonly #announcements: CommitAnnouncements;
   #transfer: { readonly to: bigint; readonly until: number } | undefined;
   #hasLed = false;
-  /** Nothing is read or written any more: a neighbour takes the region in. */
+  /** Set while the region is being merged into a neighbour. It then serves no reads or writes. */
   #frozen = false;
   #freezing = false;
 
-  /** `state.data` empty and `initialized` false: a peer that knows only its group, until a snapshot or a split fills it. */
+  /** With `initialized` false and empty data, the peer knows only its group until a snapshot or a split fills it. */
   constructor(state: RegionState, initialized: boolean, host: PeerHost<RegionPeer>, options: PeerOptions) {
     this.#region = state.region;
     this.#userSpan = userSpanOf(state.region);
@@ -97,17 +97,17 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     return this.#initialized;
   }
 
-  /** The applied data. Reads of it are current only between `read`'s callback and the next turn. */
+  /** The applied data. It is guaranteed current only in the event-loop iteration in which `read` calls back. */
   get data(): MemoryEngine {
     return this.#data;
   }
 
-  /** The keys that reads may touch: those of the region. */
+  /** The key range that reads may access, which is the region's unless a seeded bug widens it. */
   get readable(): KeySpan {
     return this.#options.seededBugs.staleRegionReads === true ? everything : this.#region;
   }
 
-  /** The same as keys of transactions; undefined when a border is no encoded key. */
+  /** `readable` in transactional user keys. Undefined if a boundary is not a memcomparable key. */
   get userSpan(): KeySpan | undefined {
     return this.#options.seededBugs.staleRegionReads === true ? everything : this.#userSpan;
   }
@@ -116,12 +116,12 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     return this.#host.storeId;
   }
 
-  /** Writes are refused: the leader is handing over, or the region is about to stand still. */
+  /** Whether a leader transfer or a freeze is in progress. */
   get isTransferring(): boolean {
     return this.#transfer !== undefined || this.#freezing;
   }
 
-  /** Stands still for a merge. */
+  /** Whether the region is frozen for a merge. */
   get isFrozen(): boolean {
     return this.#frozen;
   }
@@ -135,14 +135,14 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     return this.#region.peers.find((peer) => peer.storeId === this.replica.leader);
   }
 
-  /** Whether `not_leader` is due for a request that wants the leader. */
+  /** Whether a request that needs the leader must be rejected with `not_leader`. */
   get refusesAsLeader(): boolean {
     return !this.replica.isLeader && !(this.#hasLed && this.#options.seededBugs.oldLeaderAnswers === true);
   }
 
   /**
-   * Runs `run` at a moment when this replica is leader for certain and has applied all that was answered; `refuse` when it stops
-   * being leader before. Neither is called as long as there is no majority.
+   * Calls `run` once this replica is the confirmed leader and has applied all acknowledged writes. Calls `reject` if it
+   * loses leadership first. Calls neither while it lacks a quorum.
    */
   read(run: () => void, refuse: (error: errorpb.Error) => void): void {
     if (this.#frozen) {
@@ -157,15 +157,16 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     else this.#parked.add({ run, refuse });
   }
 
-  /** The log position that reads of other replicas have to wait for; undefined while it is not certain that this one leads. */
+  /** The log index that replica reads must wait for. Undefined while this replica's leadership is unconfirmed. */
   readIndex(): number | undefined {
     if (this.#frozen) return undefined;
     return this.replica.servesReads && this.#group.isConfirmed ? this.replica.commitIndex : undefined;
   }
 
   /**
-   * Puts a write into the log; `done` once it is applied here, which needs a majority, or `lost` if that is decided elsewhere and
-   * cannot be learned here. `diskFullOpt`: on which disks; undefined where it must not fail for want of room.
+   * Proposes a write. Calls `done` once it is applied here, which needs a quorum, or `lost` if this replica cannot
+   * learn the outcome. `diskFullOpt` sets the disk usage at which the write is still allowed, and undefined skips that
+   * check.
    *
    * @param withheld Called if the write is applied but a deposal withholds `done`, which later reports a failure.
    */
@@ -181,13 +182,13 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
       this.#propose(command, entryBytes(batch, this.region, this.peer), this.deposal.intercept(done, withheld), lost);
   }
 
-  /** Splits at ascending keys inside the region (see `refuseSplit`); the host supplies one set of ids per key. */
+  /** Splits at ascending keys inside the region (see `boundariesOfSplit`). The host supplies one set of ids per key. */
   split(keys: readonly Uint8Array[], newIds: readonly NewRegionIds[], done: CommandDone): void {
     if (!this.#hasRoom(DiskFullOpt.AllowedOnAlmostFull, done)) return;
     this.#propose({ kind: 'split', version: this.#version, keys, newIds }, 256, done);
   }
 
-  /** Lets the region stand still, with all that its leader has in memory in the log. Does nothing to one that does already. */
+  /** Writes the leader's in-memory locks to the log and freezes the region. Does nothing if it is already frozen. */
   freeze(done: CommandDone): void {
     if (!this.replica.isLeader) return done(this.#notLeader());
     if (this.#frozen) return done(undefined);
@@ -201,19 +202,19 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.#propose({ kind: 'freeze', version: this.#version }, 64, over, () => over(regionErrors.staleCommand()));
   }
 
-  /** Goes on after all. */
+  /** Unfreezes the region after an abandoned merge. */
   thaw(done: CommandDone): void {
     this.#propose({ kind: 'thaw', version: this.#version }, 64, done);
   }
 
-  /** Takes in a neighbour that stands still. */
+  /** Absorbs a frozen neighbour. */
   merge(source: RegionPeer, done: CommandDone): void {
     const write = everythingIn(source.data);
-    // Replicas have the source's data themselves, as far as the log is concerned.
+    // The entry's size excludes the source's data, which real replicas already have locally.
     this.#propose({ kind: 'merge', version: this.#version, source: source.region, write }, 256, done);
   }
 
-  /** The epoch error for a request that came with `sent`, undefined if the versions are equal. */
+  /** The error for a request with epoch `sent`, or undefined if the versions match. */
   checkEpoch(sent: metapb.RegionEpoch | undefined): errorpb.Error | undefined {
     if (sent === undefined) return regionErrors.missingEpoch();
     if (sent.version === this.#version) return undefined;
@@ -221,7 +222,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     return this.#epochNotMatch(sent);
   }
 
-  /** Hands leadership to a peer as soon as it has the whole log; writes are refused meanwhile. False if that cannot begin. */
+  /** Transfers leadership to a peer once it has caught up, rejecting writes meanwhile. False if that cannot start. */
   transferTo(storeId: bigint): boolean {
     if (!this.replica.isLeader) return false;
     if (storeId === this.storeId) return true;
@@ -235,7 +236,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     return true;
   }
 
-  /** Tries to become leader now. `force` ignores that others see a live leader: the leader itself asked. */
+  /** Tries to become leader now. With `force`, as in a leader transfer, voters that see a live leader vote too. */
   campaign(force: boolean): boolean {
     if (!this.#initialized || this.replica.isLeader) return false;
     const now = this.#host.now();
@@ -246,7 +247,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     );
   }
 
-  /** Time passes: keep followers up to date, notice lost majorities and leaders, try what waits. */
+  /** Periodic work: sends heartbeats, detects a lost quorum or leader, and retries parked reads. */
   tick(): void {
     const now = this.#host.now();
     if (this.deposal.isDue) {
@@ -270,7 +271,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     }
   }
 
-  /** The store went down: callers get no answer, the role is gone, log and data stay. */
+  /** Called when the store stops. Pending requests get no response and the role is lost. The log and data persist. */
   stop(): void {
     this.observer?.interrupted(regionErrors.regionNotFound(this.#region.id));
     this.#proposals.abandon();
@@ -284,7 +285,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.replica.forgetRole();
   }
 
-  /** The store is up again. */
+  /** Called when the store restarts. */
   resume(): void {
     this.#contact.restart(this.#host.now());
   }
@@ -293,7 +294,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.replica.receive(from, message);
   }
 
-  /** Fills a peer that knew only its group with what a split made for it. */
+  /** Initializes an empty peer with the state that a split produced. */
   initialize(state: RegionState): void {
     if (this.#initialized) return;
     this.#adopt(state);
@@ -350,7 +351,7 @@ export class RegionPeer implements ReplicaHost<RegionCommand, RegionState> {
     this.appliedReads.applied(index);
   }
 
-  /** Refuses what finds full disks; then someone with more room is to lead, if a majority has it. */
+  /** Rejects the command if disks are too full, and tries to transfer leadership to a store with free space. */
   #hasRoom(diskFullOpt: kvrpcpb.DiskFullOpt | undefined, done: CommandDone): boolean {
     if (diskFullOpt === undefined || !this.replica.isLeader) return true;
     const full = this.#host.disks.refuse(this.replica, diskFullOpt);

@@ -1,6 +1,6 @@
 import { decodeBytes } from '@tikv-client/codec';
 
-/** Order of keys: unsigned bytes. */
+/** Compares keys as unsigned bytes. */
 export function compareKeys(a: Uint8Array, b: Uint8Array): number {
   return Buffer.compare(a, b);
 }
@@ -15,7 +15,7 @@ export function containsKey(span: KeySpan, key: Uint8Array): boolean {
   return compareKeys(key, span.startKey) >= 0 && (span.endKey.length === 0 || compareKeys(key, span.endKey) < 0);
 }
 
-/** As `containsKey`, with the upper bound belonging to the span: where a seek may start. */
+/** Whether a seek may start at the key. Like `containsKey`, but the upper bound is inclusive. */
 export function containsSeek(span: KeySpan, key: Uint8Array): boolean {
   return compareKeys(key, span.startKey) >= 0 && (span.endKey.length === 0 || compareKeys(key, span.endKey) <= 0);
 }
@@ -36,12 +36,12 @@ export function higherStart(a: Uint8Array, b: Uint8Array): Uint8Array {
   return compareKeys(a, b) >= 0 ? a : b;
 }
 
-/** Keys as TiKV's texts show them. */
+/** Formats a key as in TiKV's messages. */
 export function hexKey(key: Uint8Array): string {
   return Buffer.from(key.buffer, key.byteOffset, key.length).toString('hex').toUpperCase();
 }
 
-/** A span of the engine's keys as one of transactions' keys, which the engine has encoded; undefined if a bound is no encoded key. */
+/** Decodes a span of engine keys to transactional user keys. Undefined if a bound is not a memcomparable key. */
 export function userSpanOf({ startKey, endKey }: KeySpan): KeySpan | undefined {
   const start = userKeyOf(startKey);
   const end = userKeyOf(endKey);

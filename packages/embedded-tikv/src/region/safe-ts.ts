@@ -1,27 +1,28 @@
 interface Claim {
   readonly ts: bigint;
-  /** Log position that a replica needs for the claim to hold of its data. */
+  /** The index that a replica must have applied before the claim holds for its data. */
   readonly index: number;
 }
 
 const maxClaims = 16;
 
 /**
- * The time stamp up to which one replica's data is final: no transaction will commit at it or below any more that is not applied
- * here. Leaders claim it together with what they had applied; a replica that lags believes it once it has come as far.
+ * One replica's safe timestamp: every transaction that commits at or below it is already applied here. The leader
+ * announces a timestamp together with its applied index (a claim), and a lagging replica adopts the timestamp once it
+ * has applied that index.
  */
 export class SafeTs {
   #value = 0n;
   #claims: Claim[] = [];
-  /** Claims of before say nothing of the region as it is now. */
+  /** Claims below this index predate a change of the region's range, and are ignored. */
   #from = 0;
 
-  /** 0: nothing is known to be final. */
+  /** 0 if there is no safe timestamp yet. */
   get value(): bigint {
     return this.#value;
   }
 
-  /** `applied`: what this replica has applied now. */
+  /** Records a leader's claim. `applied` is this replica's applied index. */
   learn(ts: bigint, index: number, applied: number): void {
     if (ts <= this.#value || index < this.#from) return;
     if (index <= applied) {
@@ -29,7 +30,7 @@ export class SafeTs {
       this.#claims = this.#claims.filter((claim) => claim.ts > ts);
       return;
     }
-    // A replica far behind keeps the oldest claims, which it can believe first, and the newest.
+    // A replica that is far behind keeps the oldest claims, which it will reach first, and the newest one.
     if (this.#claims.length >= maxClaims) this.#claims.pop();
     this.#claims.push({ ts, index });
   }
@@ -44,7 +45,7 @@ export class SafeTs {
     this.#claims = kept;
   }
 
-  /** The region has more keys since this log position, of which nothing is known. */
+  /** Resets the safe timestamp, because the region gained keys at this index that earlier claims do not cover. */
   restart(index: number): void {
     this.#from = index;
     this.#value = 0n;

@@ -6,14 +6,14 @@ import { regionErrors } from './region-errors.js';
 import { compareKeys, containsKey } from './region-range.js';
 
 /**
- * The border of regions that an engine key gives: the versions of one transactional key have to stay together, so a
- * timestamp after a memcomparable key is cut off, as TiKV does.
+ * Converts an engine key to a split key. All versions of a transactional key must stay in one region, so a timestamp
+ * that follows a memcomparable key is removed, as in TiKV.
  */
 export function borderOf(engineKey: Uint8Array): Uint8Array {
   const length = engineKey.length - timestampBytes;
   if (length <= 0 || length % encodedGroupBytes !== 0) return engineKey;
   try {
-    // Only where exactly the timestamp is left over.
+    // Truncate only if exactly a timestamp remains after the encoded key.
     return decodeBytes(engineKey).next === length ? engineKey.subarray(0, length) : engineKey;
   } catch {
     return engineKey;
@@ -23,15 +23,15 @@ export function borderOf(engineKey: Uint8Array): Uint8Array {
 const timestampBytes = 8;
 const encodedGroupBytes = 9;
 
-/** Ids of one region that a split makes; peers in the order of the parent's. */
+/** The ids of a region that a split creates. Peers are in the same order as the parent's. */
 export interface NewRegionIds {
   readonly regionId: bigint;
   readonly peerIds: readonly bigint[];
 }
 
 /**
- * The borders that a split at these keys makes, ascending; or why there can be none. The region's own border and keys given twice are
- * left out.
+ * Validates split keys and returns them in ascending order, without duplicates or the region's start key. Returns an
+ * error if they are invalid.
  */
 export function bordersOfSplit(
   region: metapb.Region,
@@ -50,8 +50,8 @@ export function bordersOfSplit(
 }
 
 /**
- * Splits a region at n ascending keys inside it into n + 1, left to right. The region keeps its id as the rightmost part, the
- * version of all parts is n higher, conf_ver stays.
+ * Splits a region at n ascending keys into n + 1 parts. The rightmost part keeps the region's id. The version of all
+ * parts increases by n, and `conf_ver` is unchanged.
  */
 export function splitRegion(
   region: metapb.Region,
@@ -73,7 +73,7 @@ export function splitRegion(
   return { left, right: { ...region, startKey: keys.at(-1) ?? region.startKey, regionEpoch } };
 }
 
-/** Takes all that is outside of a region out of the data of a larger one. */
+/** Deletes all data outside the region, in place. */
 export function restrictedTo(data: MemoryEngine, region: metapb.Region): MemoryEngine {
   const batch = new WriteBatch();
   for (const family of data.families) {

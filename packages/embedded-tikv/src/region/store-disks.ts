@@ -5,7 +5,7 @@ const { DiskFullOpt } = kvrpcpb;
 
 const usageNames = { normal: 'Normal', almostFull: 'AlmostFull', alreadyFull: 'AlreadyFull' } as const;
 
-/** The replicas of a region as their leader counts them. */
+/** A region's replicas, as seen by its leader. */
 interface Voters {
   /** The leader's store. */
   readonly id: bigint;
@@ -13,17 +13,17 @@ interface Voters {
   readonly quorum: number;
 }
 
-/** Disks without room for a command of a region. */
+/** The full disks that block a command. */
 export interface FullDisks {
   readonly storeIds: readonly bigint[];
   readonly reason: string;
-  /** Where the region could be led instead. */
+  /** Stores with free space that could take over leadership. */
   readonly roomier: readonly bigint[];
 }
 
-/** What stores tell each other of their disks. */
+/** The disk usage of all stores, which real stores report to each other. */
 export class StoreDisks {
-  /** Those with room are left out. */
+  /** Stores with normal usage are omitted. */
   readonly #full = new Map<bigint, DiskUsage>();
 
   set(storeId: bigint, usage: DiskUsage): void {
@@ -36,8 +36,8 @@ export class StoreDisks {
   }
 
   /**
-   * The disks that keep a command out of a region's log (§7.1, row 18); undefined when it may go in. A majority has to have room, and
-   * the leader counts as one that has: whether it does is asked first.
+   * The disks that keep a command out of a region's log (§7.1, row 18), or undefined if it may be proposed. The
+   * leader's disk is checked first. Then a quorum, counting the leader, must have free space.
    */
   refuse({ id: leader, peers, quorum }: Voters, allowed: kvrpcpb.DiskFullOpt): FullDisks | undefined {
     if (this.#full.size === 0) return undefined;
@@ -52,12 +52,12 @@ export class StoreDisks {
     }
     if (majorityHasRoom) return undefined;
     const hopeless = others.filter((id) => this.of(id) === 'alreadyFull');
-    // As TiKV has it: who would write to disks that are full already is refused where they are almost full.
+    // As in TiKV, only `AllowedOnAlmostFull` passes here. The more permissive `AllowedOnAlreadyFull` is rejected.
     const passes = allowed === DiskFullOpt.AllowedOnAlmostFull && peers.length - hopeless.length >= quorum;
     return passes ? undefined : { storeIds: full, reason, roomier: [] };
   }
 
-  /** Whether a store takes over the lead from another. */
+  /** Whether disk usage allows a leader transfer from `leader` to `next`. */
   mayLeadAfter(leader: bigint, next: bigint): boolean {
     const usage = this.of(next);
     return usage === 'normal' || (usage === 'almostFull' && this.#full.has(leader));

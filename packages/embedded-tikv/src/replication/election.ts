@@ -1,14 +1,17 @@
 import type { LogPosition } from './replica-log.js';
 import type { Replica } from './replica.js';
 
-/** Whether a log that ends at `candidate` has everything that one ending at `own` may have answered. */
+/**
+ * Raft's election restriction: whether a log that ends at `candidate` is at least as up to date as one ending at `own`.
+ */
 export function isAsComplete(candidate: LogPosition, own: LogPosition): boolean {
   return candidate.term > own.term || (candidate.term === own.term && candidate.index >= own.index);
 }
 
 /**
- * Lets a replica become leader if a majority of its group, itself included, grants it. `voters` are the other replicas that can
- * be asked now and see no live leader. The vote is one atomic step: all that grant join the new term before anything else happens.
+ * Makes a replica the leader if a quorum of its group, including itself, votes for it. `voters` are the other replicas
+ * that are reachable and see no live leader. The vote is atomic: all granting voters join the new term before anything
+ * else happens.
  */
 export function campaign<T, S>(candidate: Replica<T, S>, voters: readonly Replica<T, S>[]): boolean {
   const last = candidate.log.last;

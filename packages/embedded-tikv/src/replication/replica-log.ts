@@ -1,4 +1,4 @@
-/** One entry of a region's log. `data` is absent in the entry with which a leader opens its term. */
+/** One entry of a region's log. `data` is undefined in the no-op entry with which a leader starts its term. */
 export interface LogEntry<T> {
   readonly index: number;
   readonly term: number;
@@ -6,13 +6,13 @@ export interface LogEntry<T> {
   readonly bytes: number;
 }
 
-/** A position in a log: everything up to `index` is known, and the entry there has this term. */
+/** A position in a log: an index and the term of the entry there. */
 export interface LogPosition {
   readonly index: number;
   readonly term: number;
 }
 
-/** The kept tail of a log: entries after a base that stands for all that was dropped. */
+/** The retained tail of a log. `base` is the position of the last compacted entry. */
 export class ReplicaLog<T> {
   #base: LogPosition;
   #entries: LogEntry<T>[] = [];
@@ -48,7 +48,7 @@ export class ReplicaLog<T> {
     return this.#entries[index - this.#base.index - 1];
   }
 
-  /** Entries from an index above the base on, at most `limit`. */
+  /** At most `limit` entries, starting at `index`, which must be above the base. */
   entriesFrom(index: number, limit: number): readonly LogEntry<T>[] {
     const from = index - this.#base.index - 1;
     return this.#entries.slice(from, from + limit);
@@ -75,7 +75,7 @@ export class ReplicaLog<T> {
     this.#base = { index, term };
   }
 
-  /** Forgets everything: the log now starts after `base`. */
+  /** Drops all entries and restarts the log after `base`. */
   reset(base: LogPosition): void {
     this.#base = base;
     this.#entries = [];

@@ -1,9 +1,14 @@
 /*
- * This is not Raft, and it is not to become Raft. An embedded cluster is there for its clients' sake: they have to meet leaders that
- * change, majorities that are missing and replicas that lag, in tests that take milliseconds. So replicas of one process call each other
- * directly, a write without delays is on all of them in the turn it came in, and the rules that clients can observe are kept: a write is
- * answered when a majority has it, who leads next has everything that was answered, reads ask whether a later term has begun. Membership
- * changes and disks are left out. Stores that keep data, and need every rule, are built on the `raft` package.
+ * This is deliberately not Raft, and should stay that way. The embedded cluster exists so that clients can be tested
+ * against leader changes, lost quorums and lagging replicas in milliseconds. Replicas in one process call each other
+ * directly, so without injected delays a write reaches all of them in one event-loop iteration.
+ *
+ * Only the rules that clients can observe are kept:
+ * - A write is acknowledged once a quorum has it.
+ * - A new leader has every acknowledged write.
+ * - A read checks that no later term has begun.
+ *
+ * Membership changes and persistence are omitted. Stores that keep data need every rule, and use the `raft` package.
  */
 
 import { ReplicaLog } from './replica-log.js';
@@ -22,14 +27,14 @@ export type ReplicaMessage<T, S> =
   | { readonly kind: 'refused'; readonly term: number; readonly previous: number; readonly last: number }
   | { readonly kind: 'snapshot'; readonly term: number; readonly at: LogPosition; readonly state: S };
 
-/** What a replica acts on. Nothing here may fail. */
+/** The state machine and transport of a replica. Its methods must not throw. */
 export interface ReplicaHost<T, S> {
   /** Called once per entry, in order. */
   apply(entry: LogEntry<T>): void;
-  /** The state after all that `apply` got. */
+  /** The state after all entries passed to `apply`. */
   snapshot(): S;
   restore(state: S, at: LogPosition): void;
-  /** May deliver at once, later or never; per receiver in order. */
+  /** May deliver synchronously, later or never, but in order for each receiver. */
   send(to: bigint, message: ReplicaMessage<T, S>): void;
   roleChanged(): void;
 }
@@ -37,34 +42,35 @@ export interface ReplicaHost<T, S> {
 export interface ReplicaLimits {
   /** Applied entries beyond this many are dropped; a replica that needs them gets a snapshot. */
   readonly maxLogEntries: number;
-  /** The same in bytes. */
+  /** The same limit in bytes. */
   readonly maxLogBytes: number;
-  /** Entries in one message. */
+  /** Maximum number of entries in one message. */
   readonly maxAppendEntries: number;
 }
 
 interface Progress {
   readonly id: bigint;
-  /** The follower is known to have the log up to here. */
+  /** The highest index that the follower is known to have. */
   match: number;
-  /** Sent up to here, arrived or not. */
+  /** The highest index sent to the follower, acknowledged or not. */
   sent: number;
   /** Commit index that the follower is known to have. */
   commit: number;
   /**
-   * What the follower has is a guess, `sent`: one message finds out, and nothing more is sent until it is answered (or sent again
-   * at the next beat). Otherwise entries follow each other without waiting.
+   * Whether `sent` is only a guess at the follower's log. The leader then sends one probe, and waits for its response
+   * or the next heartbeat. Otherwise it pipelines entries.
    */
   probing: boolean;
-  /** The probe is out. */
+  /** Whether a probe is in flight. */
   probeSent: boolean;
-  /** A snapshot is under way; nothing else is sent until it is answered or given up at the next beat. */
+  /** Whether a snapshot is in flight. Nothing else is sent until its response or the next heartbeat. */
   snapshotPending: boolean;
 }
 
 /**
- * One replica of a region's log: terms, a log, a commit index. Elections are atomic and outside (`election.ts`), so a replica is
- * leader or follower and never between. A leader commits an entry of its own term once a majority has it.
+ * One replica of a region's log, with a term and a commit index. Elections are atomic and external (`election.ts`), so
+ * a replica is always a leader or a follower, never a candidate. A leader commits an entry of its own term once a
+ * quorum has it.
  */
 export class Replica<T, S> {
   readonly id: bigint;
@@ -126,7 +132,7 @@ export class Replica<T, S> {
     return this.#peers;
   }
 
-  /** A leader may serve reads only after it applied an entry of its own term: then it has every answered write. */
+  /** A leader serves reads only after applying an entry of its own term. It then has every acknowledged write. */
   get servesReads(): boolean {
     return this.#role === 'leader' && this.#applied >= this.#termStart;
   }
@@ -144,12 +150,12 @@ export class Replica<T, S> {
     return this.#progress.some((progress) => progress.id === id && progress.match === this.log.last.index);
   }
 
-  /** Up to where a replica is known to have this leader's log. */
+  /** The highest index at which a follower's log is known to match this leader's. */
   matchOf(id: bigint): number | undefined {
     return this.#progress.find((progress) => progress.id === id)?.match;
   }
 
-  /** Appends a command to the log of the leader and sends it on; it can be applied before this returns. */
+  /** Appends a command to the leader's log and replicates it. The command may be applied before this returns. */
   propose(data: T | undefined, bytes: number): LogPosition {
     if (this.#role !== 'leader') throw new Error('only a leader proposes');
     const entry: LogEntry<T> = { index: this.log.last.index + 1, term: this.#term, data, bytes };
@@ -175,13 +181,13 @@ export class Replica<T, S> {
     }
   }
 
-  /** Lets one follower know at once how far the log is committed. */
+  /** Sends the commit index to one follower immediately. */
   tellCommit(id: bigint): void {
     const progress = this.#progress.find((one) => one.id === id);
     if (progress !== undefined && progress.commit < this.#commit) this.#replicate(progress, true);
   }
 
-  /** Becomes leader of a term that a majority has joined. */
+  /** Becomes the leader of a term that a quorum has joined. */
   lead(term: number): void {
     this.#term = term;
     this.#role = 'leader';
@@ -206,7 +212,7 @@ export class Replica<T, S> {
     if (changed) this.#host.roleChanged();
   }
 
-  /** Gives a replica that knew only its peers the state with which its region was born; nothing happens to one that has more. */
+  /** Moves an empty replica to its region's initial log position. Does nothing if it has already committed that far. */
   initialize(base: LogPosition): void {
     if (this.#commit >= base.index) return;
     this.log.reset(base);
@@ -215,7 +221,7 @@ export class Replica<T, S> {
     this.#term = Math.max(this.#term, base.term);
   }
 
-  /** What a restart leaves: term, log and state. */
+  /** Becomes a follower without a leader, as after a restart. The term, log and state are kept. */
   forgetRole(): void {
     this.follow(this.#term, undefined);
   }
@@ -245,7 +251,7 @@ export class Replica<T, S> {
     }
     if (this.#leader !== from) this.follow(message.term, from);
     const { previous, entries } = message;
-    // Below the commit index both logs are equal, so an older base does not matter; above it the terms must meet.
+    // The logs are equal up to the commit index, so an older `previous` is fine. Above it, the terms must match.
     if (previous.index > this.#commit && this.log.termAt(previous.index) !== previous.term) {
       this.#host.send(from, {
         kind: 'refused',
@@ -280,9 +286,9 @@ export class Replica<T, S> {
     }
     if (this.#leader !== from) this.follow(message.term, from);
     if (message.at.index <= this.#commit) {
-      // Nothing new in it.
+      // The snapshot is not newer than the commit index.
     } else if (this.log.termAt(message.at.index) === message.at.term) {
-      // The log has it and perhaps more, which may have been counted: keep it.
+      // The log already has this entry, and later ones may have counted towards a quorum, so keep it.
       this.#commit = message.at.index;
       this.#applyCommitted();
     } else {
@@ -298,7 +304,7 @@ export class Replica<T, S> {
     const progress = this.#progress.find((one) => one.id === from);
     if (progress === undefined) return;
     if (message.kind === 'refused') {
-      // Answers to what was sent before the last thing learned say nothing any more.
+      // Ignore stale rejections of messages sent before the latest progress update.
       if (progress.snapshotPending || message.previous <= progress.match) return;
       if (progress.probing && message.previous !== progress.sent) return;
       progress.probing = true;
@@ -337,7 +343,7 @@ export class Replica<T, S> {
   }
 
   #advanceCommit(): void {
-    // The highest index that a majority has; without allocating, since this runs with every answer of a follower.
+    // Find the highest index that a quorum has. Avoid allocating, since this runs for every follower response.
     const last = this.log.last.index;
     let index = this.quorum === 1 ? last : 0;
     for (const { match } of this.#progress) {
@@ -352,7 +358,7 @@ export class Replica<T, S> {
   }
 
   #applyCommitted(): void {
-    // Applying can propose, and so come back here; the outer loop then goes on.
+    // Applying can propose and so re-enter this method. The outer loop then applies the new entries.
     if (this.#applying) return;
     this.#applying = true;
     try {
@@ -367,7 +373,7 @@ export class Replica<T, S> {
     }
     const { maxLogEntries, maxLogBytes } = this.#limits;
     if (this.log.length <= maxLogEntries && this.log.bytes <= maxLogBytes) return;
-    // Half is kept for followers that are only a little behind, nothing when few entries hold very much.
+    // Keep half of the limit for slightly lagging followers, or nothing if the byte limit is exceeded.
     const keep = this.log.bytes > maxLogBytes ? 0 : Math.floor(maxLogEntries / 2);
     const upTo = Math.min(this.#applied, this.log.last.index - keep);
     if (upTo > this.log.base.index) this.log.compact(upTo);

@@ -1,17 +1,19 @@
-/** Visits a map's values a few at a time, in turn: what one visit costs does not grow with the map for ever. */
+/**
+ * Visits a map's values round-robin, a bounded number per call, so that the cost of a call does not grow with the map.
+ */
 export class InTurn<T> {
   readonly #all: ReadonlyMap<unknown, T>;
   readonly #most: number;
   #rest: Iterator<T>;
 
-  /** `most`: how many are visited at once. The map may change between visits, and during them. */
+  /** `maxPerCall` is the number of values per call. The map may change between and during calls. */
   constructor(all: ReadonlyMap<unknown, T>, most: number) {
     this.#all = all;
     this.#most = most;
     this.#rest = all.values();
   }
 
-  /** All values where there are few, else the next ones. */
+  /** Yields the next values, or all of them if the map is within the limit. */
   *next(): Generator<T, void, undefined> {
     if (this.#all.size <= this.#most) {
       yield* this.#all.values();

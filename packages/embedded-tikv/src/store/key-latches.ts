@@ -1,19 +1,19 @@
-/** Gives the latches of one holder back, but for those that somebody else has taken over (see `releaseOne`). */
+/** Releases a holder's latches, except those that were handed over to another holder (see `releaseOne`). */
 export type ReleaseLatches = (except?: ReadonlySet<string>) => void;
 
-/** Queues per key: who asks for several keys gets them all, in turn. Keys are latin1 strings. */
+/** Per-key latches with FIFO queues. A caller can acquire several keys together. Keys are latin1 strings. */
 export class KeyLatches {
   readonly #queues = new Map<string, (() => void)[]>();
   readonly #ignored: boolean;
   #ready: (() => void)[] = [];
   #running = false;
 
-  /** `ignored`: nobody waits for anybody, a bug to order. */
+  /** `ignored` is a seeded bug that makes every acquisition succeed immediately. */
   constructor(ignored = false) {
     this.#ignored = ignored;
   }
 
-  /** Runs `run` once all keys are free for it; it must call `release` once. */
+  /** Calls `run` once it holds the latches of all keys. `run` must call `release` exactly once. */
   acquire(keys: readonly string[], run: (release: ReleaseLatches) => void): void {
     if (this.#ignored) {
       run(() => undefined);
@@ -25,7 +25,7 @@ export class KeyLatches {
       run((except) => this.#release(keys, except));
       return;
     }
-    // In one order for everybody, so that two of them cannot wait for each other.
+    // All callers acquire in sorted order, so they cannot deadlock.
     const wanted = keys.length > 1 ? [...new Set(keys)].sort() : keys;
     let held = 0;
     const next = (): void => {
@@ -44,7 +44,7 @@ export class KeyLatches {
     next();
   }
 
-  /** Gives back one latch that was taken over from a holder of several. */
+  /** Releases one latch that was handed over by its previous holder. */
   releaseOne(key: string): void {
     if (!this.#ignored) this.#release([key]);
   }
@@ -60,7 +60,8 @@ export class KeyLatches {
       if (waiting === undefined) this.#queues.delete(key);
       else this.#ready.push(waiting);
     }
-    // Who comes next may be done at once and so come back here; a long queue must not become a deep stack.
+    // The next holder may finish synchronously and re-enter. Loop instead, so that a long queue cannot overflow the
+    // stack.
     if (this.#running) return;
     this.#running = true;
     try {

@@ -1,6 +1,6 @@
 import type { StorageMode } from './storage-mode.js';
 
-/** A raw value as stored: the user's bytes and, where the store has TTL, when they expire (Unix seconds, 0 for never). */
+/** A decoded raw value: the user's bytes and their expiry in Unix seconds, which is 0 for never or without TTL. */
 export interface RawValue {
   readonly value: Uint8Array;
   readonly expiresAt: bigint;
@@ -10,9 +10,9 @@ const expiryBytes = 8;
 const timestampBytes = 8;
 const maxU64 = (1n << 64n) - 1n;
 
-/*
- * Under API v2 a stored value is the user's bytes, the expiry if there is one, a byte that tells whether there is,
- * and the timestamp of the write. A tombstone is only the timestamp.
+/**
+ * Under API v2 a stored value is the user's bytes, an optional expiry, a flag byte for the expiry, and the timestamp of
+ * the write. A tombstone is only the timestamp.
  */
 const withExpiry = 1;
 const v2SuffixBytes = 1 + timestampBytes;

@@ -3,10 +3,10 @@ import { regionErrors } from '../region/region-errors.js';
 import type { RegionPeer } from '../region/region-peer.js';
 import type { TxnState } from './txn/txn-state.js';
 
-/** What the leader's store does before it says how far a replica has to come; the error that the read gets instead, if any. */
+/** A check that runs on the leader's store before it returns a read index. Returns the read's error, if any. */
 export type ReadGuard = (leader: TxnState) => kvrpcpb.KeyError | undefined;
 
-/** How far a replica has to come before it may serve a read, or what stands in the read's way. */
+/** The index that a replica must apply before it serves a read, or the lock that blocks the read. */
 export type ReadIndex = { readonly index: number } | { readonly locked: kvrpcpb.KeyError };
 
 /** One read that a replica serves itself. */
@@ -20,18 +20,18 @@ export interface ReplicaRead {
 export interface ReplicaReadHost {
   /** Monotonic milliseconds. */
   now(): number;
-  /** Asks the leader on another store; undefined while it cannot be reached or is not sure to lead. */
+  /** Requests a read index from the leader's store. Undefined while the leader is unreachable or unconfirmed. */
   askReadIndex(leader: bigint, peer: RegionPeer, guard: ReadGuard | undefined): ReadIndex | undefined;
 }
 
 export interface ReplicaReadLimits {
-  /** Reads without an answer of their leader; beyond, they are refused as busy. */
+  /** Maximum number of reads that wait for a read index. Further reads are rejected with `ServerIsBusy`. */
   readonly maxWaiting: number;
-  /** After this long without an answer nobody leads, as far as the replica knows, in ms. */
+  /** A read that gets no read index within this many ms is rejected with `NotLeader`. */
   readonly patienceMs: number;
 }
 
-/** Reads that replicas on one store serve: each asks the leader how far the log is, and waits until it has come as far. */
+/** The replica reads of one store. Each gets a read index from the leader, and waits until that index is applied. */
 export class ReplicaReads {
   readonly #host: ReplicaReadHost;
   readonly #limits: ReplicaReadLimits;
@@ -53,7 +53,7 @@ export class ReplicaReads {
     else this.#unanswered.push({ peer, read, until: this.#host.now() + patienceMs });
   }
 
-  /** Asks again for those whose leader gave no answer. */
+  /** Retries the reads that have no read index yet. */
   tick(): void {
     if (this.#unanswered.length === 0) return;
     const waiting = this.#unanswered;
@@ -71,7 +71,7 @@ export class ReplicaReads {
     this.#unanswered = [];
   }
 
-  /** Whether the read is on its way, or over. */
+  /** Returns false if the leader gave no read index, so that the read must be retried. */
   #ask(peer: RegionPeer, read: ReplicaRead): boolean {
     const { leader } = peer.replica;
     if (leader === undefined) {

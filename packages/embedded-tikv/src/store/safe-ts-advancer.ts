@@ -6,30 +6,30 @@ import type { TxnState } from './txn/txn-state.js';
 export interface SafeTsHost {
   readonly peers: Iterable<RegionPeer>;
   readonly txn: TxnState;
-  /** A time stamp from PD; undefined while the store cannot get one. */
+  /** A timestamp from PD, or undefined while the store cannot get one. */
   timestamp(): bigint | undefined;
-  /** Tells the replicas of a region, this store's own among them. */
+  /** Announces a safe timestamp to all replicas of a region, including this store's. */
   claimSafeTs(peer: RegionPeer, ts: bigint, index: number): void;
 }
 
-/** How far ahead of the safe time stamp a refused read has to be for the next round not to be waited for, in ms. */
+/** A rejected stale read that is more than this many ms ahead of the safe timestamp triggers an early advance. */
 const impatienceMs = 200n;
 const logicalBits = 18n;
 
-/** Whether a read at `version` that was refused is worth a round of its own. */
+/** Whether a rejected stale read at `version` should trigger an early advance. */
 export function isImpatient(version: bigint, safeTs: bigint): boolean {
   return version >> logicalBits > (safeTs >> logicalBits) + impatienceMs;
 }
 
 /**
- * Moves the safe time stamps of the regions that a store leads: to the start of their oldest lock, or to what PD's clock shows
- * where there is none. Every interval, and before that where a read was refused.
+ * Advances the safe timestamps of the regions that a store leads: to the start timestamp of their oldest lock, or to a
+ * fresh PD timestamp if they have none. Runs at every interval, and earlier for a region that rejected a stale read.
  */
 export class SafeTsAdvancer {
   readonly #host: SafeTsHost;
   readonly #intervalMs: number;
   readonly #wanted = new Set<bigint>();
-  /** By region: the lock that has kept its time stamp back. */
+  /** The lock that holds back each region's safe timestamp, by region id. */
   readonly #brakes = new Map<bigint, LockPlace>();
   #dueAt = -Infinity;
 
@@ -38,7 +38,7 @@ export class SafeTsAdvancer {
     this.#intervalMs = intervalMs;
   }
 
-  /** The region is not to wait for the next round. */
+  /** Advances the region at the next tick, without waiting for the interval. */
   want(regionId: bigint): void {
     this.#wanted.add(regionId);
   }
@@ -50,7 +50,7 @@ export class SafeTsAdvancer {
     if (ts === undefined) return;
     if (isDue) this.#dueAt = now + this.#intervalMs;
     const { txn, peers } = this.#host;
-    // From here on nothing here is committed at or below `ts` that was not under way before.
+    // After this, only a commit that is already in flight can get a timestamp at or below `ts`.
     txn.maxTs.raise(ts);
     const bound = txn.guarded.oldestStartTs(ts);
     for (const peer of peers) {
@@ -73,12 +73,12 @@ export class SafeTsAdvancer {
     }
     this.#wanted.delete(id);
     let oldest = this.#brakes.get(id);
-    // There may be a million locks: as long as this one is there, nothing has to be looked for.
+    // There may be a million locks, so skip the scan while the same lock still blocks the region.
     if (oldest !== undefined && oldest.startTs <= peer.safeTs.value && mayStillWrite(peer.data, oldest)) return;
     try {
       oldest = oldestWritingLock(peer.data, {}, bound);
     } catch {
-      // Somebody keeps raw data in the lock family: then nobody keeps transactions here.
+      // The lock column family holds raw data, so this region has no transactions.
       oldest = undefined;
     }
     if (oldest === undefined) this.#brakes.delete(id);

@@ -2,27 +2,31 @@ import type { Clock, Timer } from '@tikv-client/runtime';
 import type { RegionPeer } from '../region/region-peer.js';
 import { borderOf } from '../region/split-region.js';
 
-/** Where the keys of a region are: raw ones in one family, transactional ones in the other (and their long values in the first). */
+/**
+ * The column families that are counted. Raw keys are in `default`. Transactional keys are in `write`, with only their
+ * long values in `default`.
+ */
 const countedFamilies = ['default', 'write'] as const;
 
-/** A split waits so long for each request that the one before has turned away, and no longer than TiKV takes to look at sizes, ms. */
+/** A split is delayed by this many ms per request rejected since the last one, up to TiKV's split check interval. */
 const pausePerRefusalMs = 1;
 const longestPauseMs = 10_000;
 
 /**
- * Splits regions with too many keys in half, on the store that leads them. At once, but where a client has thousands of requests made for
- * one state of a region: each split would turn all of them away, and let only a few more through before the next.
+ * Splits a region in half when it has too many keys, on the store that leads it. The split is immediate unless requests
+ * have been rejected for a stale epoch. A client may have thousands of requests in flight for one epoch. Without a
+ * delay, each split would reject all of them and let only a few through before the next.
  */
 export class SizeSplits {
   readonly #maxKeys: number | undefined;
   readonly #clock: Clock;
   readonly #split: (regionId: bigint, middleOf: (peer: RegionPeer) => Uint8Array | undefined) => void;
-  /** Regions that are about to split; those that pause before it, with their timers. */
+  /** Regions that are about to split, with the timer of each delayed split. */
   readonly #due = new Map<bigint, Timer | undefined>();
-  /** Requests that each region has refused for their epoch since it last split here. */
+  /** The number of requests that each region has rejected for a stale epoch since it last split here. */
   readonly #refusals = new Map<bigint, number>();
 
-  /** `maxKeys` undefined: regions stay as they are. `split` may find that the region is led elsewhere by now. */
+  /** An undefined `maxKeys` disables splitting. `split` must check that this store still leads the region. */
   constructor(
     maxKeys: number | undefined,
     clock: Clock,
@@ -33,28 +37,28 @@ export class SizeSplits {
     this.#split = split;
   }
 
-  /** The region has turned a request away that was made for another epoch. */
+  /** Counts a request that the region rejected for a stale epoch. */
   refused({ region: { id } }: RegionPeer): void {
     if (this.#maxKeys !== undefined) this.#refusals.set(id, (this.#refusals.get(id) ?? 0) + 1);
   }
 
-  /** To be called after a write or a split, and when a peer comes to lead. */
+  /** Call after a write or a split, and when a peer becomes the leader. */
   check(peer: RegionPeer): void {
     const { region } = peer;
     if (this.#due.has(region.id) || !this.#isTooLarge(peer)) return;
     const split = (): void => {
       this.#refusals.delete(region.id);
       if (!this.#due.delete(region.id)) return;
-      // During a pause keys may have been deleted, or somebody else has split it.
+      // During the delay, keys may have been deleted or the region may have been split.
       this.#split(region.id, (now) => (this.#isTooLarge(now) ? middleOf(now) : undefined));
     };
     const pauseMs = Math.min(longestPauseMs, (this.#refusals.get(region.id) ?? 0) * pausePerRefusalMs);
     this.#due.set(region.id, pauseMs > 0 ? this.#clock.setTimer(pauseMs, split) : undefined);
-    // Not from within the write that has just been applied.
+    // Do not split from within the apply of the current write.
     if (pauseMs === 0) this.#clock.nextTurn(split);
   }
 
-  /** The store went down. */
+  /** Cancels all pending splits, because the store has stopped. */
   clear(): void {
     for (const timer of this.#due.values()) timer?.cancel();
     this.#due.clear();
@@ -63,14 +67,14 @@ export class SizeSplits {
 
   #isTooLarge({ data }: RegionPeer): boolean {
     const maxKeys = this.#maxKeys;
-    // Counting exactly is work; it waits until the region may have grown too large.
+    // An exact count is expensive, so check a cheap upper bound first.
     if (maxKeys === undefined || !countedFamilies.some((family) => data.countKeysAtMost(family) > maxKeys))
       return false;
     return data.countKeys({}, largerFamily(data)) > maxKeys;
   }
 }
 
-/** A border that halves a region, by the number of its keys; undefined: there is none inside. */
+/** The split key that halves a region by key count, or undefined if there is none inside the region. */
 export function middleOf({ data, region }: RegionPeer): Uint8Array | undefined {
   const family = largerFamily(data);
   let left = Math.floor(data.countKeys({}, family) / 2);

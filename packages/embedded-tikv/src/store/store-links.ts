@@ -5,17 +5,19 @@ import type { RegionPeer } from '../region/region-peer.js';
 import { StoreDisks } from '../region/store-disks.js';
 import type { ReadGuard, ReadIndex } from './replica-reads.js';
 
-/** What links carry messages to: a store, seen from its neighbours. */
+/** A store as other stores see it through the links. */
 export interface LinkedStore {
   readonly id: bigint;
   readonly running: boolean;
-  /** The store's peer of the region; a new empty one if it has none; undefined once a neighbour has taken the region in there. */
+  /** The store's peer of the region, created empty if it is missing. Undefined if the region was merged away there. */
   ensurePeer(region: metapb.Region): RegionPeer | undefined;
-  /** Says as the region's leader how far the replica on `from` has to come to serve a read; undefined while it is not sure to lead. */
+  /** The leader's read index for the replica on store `from`. Undefined while its leadership is unconfirmed. */
   readIndex(regionId: bigint, from: bigint, guard: ReadGuard | undefined): ReadIndex | undefined;
-  /** The region's leader had no transaction at or below `ts` left to come when it had applied the log up to `index`. */
+  /**
+   * Receives a leader's claim that all transactions at or below `ts` are applied once the log is applied to `index`.
+   */
   learnSafeTs(regionId: bigint, ts: bigint, index: number): void;
-  /** A replica of a region that may be led here refused a read for which its safe time stamp was too old. */
+  /** Requests an early advance of the region's safe timestamp, because a replica has rejected a stale read. */
   wantSafeTs(regionId: bigint): void;
 }
 
@@ -25,13 +27,16 @@ export interface ReplicationDelay {
   readonly maxMs: number;
 }
 
-/** The network between stores: direct calls, late when asked for, gone when a store is down or cut off. In order per pair. */
+/**
+ * The network between stores. Messages are direct calls, optionally delayed, and in order for each pair of stores. They
+ * are dropped if either store is stopped or partitioned.
+ */
 export class StoreLinks {
-  /** Stores say it with every message; here everybody knows at once. */
+  /** Real stores attach their disk usage to messages. Here all stores see a change immediately. */
   readonly disks = new StoreDisks();
   readonly #stores = new Map<bigint, LinkedStore>();
   readonly #cutOff = new Set<bigint>();
-  /** Who waits for the end of a store's partition. */
+  /** Listeners that wait for a partition to heal, by store id. */
   readonly #healing = new Map<bigint, Set<() => void>>();
   readonly #slowMs = new Map<bigint, number>();
   /** When the last message of a pair arrives, by `from>to`. */
@@ -63,7 +68,9 @@ export class StoreLinks {
     for (const listener of waiting) listener();
   }
 
-  /** Calls `listener` at the end of the store's partition, in the order of asking. Returns a function that takes that back. */
+  /**
+   * Calls `listener` when the store's partition heals, in registration order. Returns a function that unregisters it.
+   */
   onHealed(storeId: bigint, listener: () => void): () => void {
     const waiting = this.#healing.get(storeId) ?? new Set();
     this.#healing.set(storeId, waiting.add(listener));

@@ -37,9 +37,9 @@ export interface StoreOptions {
   readonly release: Release;
   /** A region with more keys splits in half; undefined: never. */
   readonly splitKeys: number | undefined;
-  /** Labels that PD has of the store. */
+  /** The store's labels, as reported to PD. */
   readonly labels: Readonly<Record<string, string>>;
-  /** How often the safe time stamps of regions led here move, in ms. */
+  /** How often the safe timestamps of regions led here advance, in ms. */
   readonly safeTsIntervalMs: number;
   readonly cdc: { readonly resolvedTsIntervalMs: number; readonly memoryQuotaBytes: number };
   readonly peers: PeerOptions;
@@ -51,28 +51,28 @@ export interface StoreDeps {
   readonly random: Random;
   readonly links: StoreLinks;
   readonly allocId: () => bigint;
-  /** A peer here became or ceased to be leader, or its region changed. */
+  /** Called when a peer here gains or loses leadership, or its region changes. */
   readonly onChanged: (peer: RegionPeer) => void;
-  /** A time stamp from PD; undefined while the store cannot get one. */
+  /** A timestamp from PD, or undefined while the store cannot get one. */
   readonly timestamp: () => bigint | undefined;
   /** The highest timestamp that PD has issued to anyone. Known even while PD is unreachable: it only serves to find violations. */
   readonly highestIssuedTs: () => bigint;
   readonly violations: ViolationLog;
-  /** The safe time stamp of the whole store has moved. */
+  /** Called when the store's safe timestamp may have changed. */
   readonly onSafeTs: (safeTs: bigint) => void;
   /** The cluster's GC safe point; undefined while the store cannot reach PD. */
   readonly gcSafePoint: () => bigint | undefined;
-  /** The cluster's deadlock detector as far as the store can reach it. */
+  /** The cluster's deadlock detector, or undefined while it is unreachable. */
   readonly detector: () => DeadlockDetector | undefined;
 }
 
 /**
- * Peers that notice in one tick that time has passed. With 4,000 regions each does every 32 ticks, two thirds of a second; it takes
- * two such turns to give up a leader.
+ * Maximum number of peers that are ticked per store tick. With 4,000 regions, each peer is ticked every 32 ticks, or
+ * two thirds of a second. Detecting a lost leader takes two such rounds.
  */
 const peersPerTick = 128;
 
-/** One store: its peers, and all that their requests share. It lives on through stops; its front does not. */
+/** One store: its peers, and the state that their requests share. The object survives restarts, unlike its servers. */
 export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost, SafeTsHost {
   readonly storeId: bigint;
   readonly options: StoreOptions;
@@ -89,7 +89,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   readonly #deps: StoreDeps;
   readonly #peers = new Map<bigint, RegionPeer>();
   readonly #due = new InTurn(this.#peers, peersPerTick);
-  /** Regions whose peers here are gone, since neighbours have taken them in. */
+  /** Regions that were merged into a neighbour, whose peers must not be recreated here. */
   readonly #absorbed = new Set<bigint>();
   #latches: KeyLatches;
   #txn: TxnState;
@@ -128,12 +128,12 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     return this.#latches;
   }
 
-  /** What transactions share on this store since it was started. */
+  /** The store's in-memory transaction state. It is replaced when the store stops. */
   get txn(): TxnState {
     return this.#txn;
   }
 
-  /** A time stamp from PD; undefined while the store cannot get one. */
+  /** A timestamp from PD, or undefined while the store cannot get one. */
   timestamp(): bigint | undefined {
     return this.#deps.timestamp();
   }
@@ -150,12 +150,12 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     return this.#startedAtSeconds;
   }
 
-  /** By how much requests are to be delayed, in ms. */
+  /** The delay that a fault adds to requests, in ms. */
   get slowMs(): number {
     return this.#deps.links.slowMs(this.storeId);
   }
 
-  /** What health feedback says: slow score 1 is healthy, 100 as slow as it gets. */
+  /** The next health feedback. The slow score ranges from 1 (healthy) to 100. */
   healthFeedback(): kvrpcpb.HealthFeedback {
     this.#feedbackSequence += 1n;
     const slowScore = Math.min(100, 1 + Math.floor(this.slowMs / 10));
@@ -170,7 +170,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     return this.#peers.get(regionId);
   }
 
-  /** Gives the store a replica of a region as the cluster starts with it. */
+  /** Adds a replica of one of the cluster's initial regions. */
   addPeer(region: metapb.Region): RegionPeer {
     return this.#addPeer({ region, data: emptyData() }, true);
   }
@@ -182,7 +182,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     for (const peer of this.#peers.values()) peer.resume();
   }
 
-  /** All that is not on disk is lost: roles, waiting callers, latches, max_ts and locks in memory. */
+  /** Stops the store and drops its volatile state: roles, pending requests, latches, `max_ts` and in-memory locks. */
   stop(): void {
     this.#running = false;
     for (const peer of this.#peers.values()) peer.stop();
@@ -209,7 +209,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     this.gc.tick();
   }
 
-  /** The smallest safe time stamp of the regions here that have one and, where a range is given, meet it; 0: there is none. */
+  /** The smallest non-zero safe timestamp of the regions here, or of those that overlap `range`. 0 if there is none. */
   safeTs(range?: KeySpan): bigint {
     let smallest = 0n;
     for (const peer of this.#peers.values()) {
@@ -221,8 +221,8 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   }
 
   /**
-   * The peer that a request is for, or the region error that it gets: the checks up to the epoch, in TiKV's order. Reads look at
-   * the store first, raw writes at the region. `anyReplica`: it need not lead.
+   * Finds a request's peer, or returns its region error. Runs TiKV's checks up to the epoch check, in TiKV's order:
+   * reads check the store id first, and raw writes the region. With `anyReplica`, the peer need not be the leader.
    */
   locate(
     context: kvrpcpb.Context | undefined,
@@ -263,7 +263,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     peer.split(borders, newIds, done);
   }
 
-  // What neighbours and peers ask.
+  // Called by other stores and by this store's peers.
 
   ensurePeer(region: metapb.Region): RegionPeer | undefined {
     const known = this.#peers.get(region.id);
@@ -278,7 +278,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (peer === undefined || index === undefined) return undefined;
     const locked = guard?.(this.#txn);
     if (locked !== undefined) return { locked };
-    // It would hear of what was committed last only with the next write, or the next beat.
+    // Otherwise the follower would learn the commit index only with the next write or heartbeat.
     peer.replica.tellCommit(from);
     return { index };
   }
@@ -302,7 +302,10 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     for (const { storeId } of peer.region.peers) this.#reach(storeId)?.learnSafeTs(peer.region.id, ts, index);
   }
 
-  /** A stale read at `version` was refused: if it was far ahead, the leader is asked to move on. */
+  /**
+   * Called when a stale read is rejected. If it was far ahead, requests an early safe timestamp advance from the
+   * leader.
+   */
   refusedStale(peer: RegionPeer, version: bigint): void {
     const { leader } = peer.replica;
     if (leader !== undefined && isImpatient(version, peer.safeTs.value))
@@ -351,7 +354,8 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
   born(parent: RegionPeer, children: readonly RegionState[]): void {
     const leads = parent.replica.isLeader;
     if (leads) this.#txn.memoryLocks.split(parent, children);
-    // Followers make their own children when they learn that the split is committed; better before these ask for votes.
+    // Followers create the children when they learn that the split is committed. Send that before the children
+    // campaign.
     if (leads) parent.replica.beat();
     for (const state of children) {
       // A store that was down applies the split late, possibly after a merge has ended the child.
@@ -375,7 +379,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (found) this.#txn.absorbed(peer);
   }
 
-  /** A neighbour has taken the region in for certain: what is left of it here, on a store that did not hear of it, is over. */
+  /** Removes the peer of a region whose merge has committed, even if this store has not applied the merge. */
   retire(regionId: bigint): void {
     const peer = this.#peers.get(regionId);
     this.#absorbed.add(regionId);
@@ -417,7 +421,7 @@ export class Store implements PeerHost<RegionPeer>, LinkedStore, ReplicaReadHost
     if (peer === undefined || !this.#running || !peer.replica.isLeader) return;
     const border = borderIn(peer);
     if (border === undefined) return;
-    // The other part is looked at when it has a leader.
+    // The new region is checked when it elects a leader.
     this.split(peer, [border], () => {
       if (peer.replica.isLeader) this.#sizeSplits.check(peer);
     });

@@ -1,7 +1,7 @@
 /** The TiKV and PD versions that the cluster can imitate, oldest first. */
 export const tikvVersions = ['6.5', '7.1', '7.5', '8.1', '8.5', 'main'] as const;
 
-/** A release series, which stands for its last patch release, or the main branch. */
+/** A release series, meaning its last patch release, or the main branch. */
 export type TikvVersion = (typeof tikvVersions)[number];
 
 /** How one version of TiKV and PD behaves where the versions differ. Stores and PD read this, never the version number. */

@@ -9,9 +9,9 @@ import type { ServedCommand } from '../../command/table.js';
 import type { Store } from '../../store/store.js';
 import { payloadBytes } from './payload-bytes.js';
 
-/** Replies in one frame (`raft.server` calls it the response batch). */
+/** Maximum number of responses in one frame (TiKV's response batch). */
 const maxReplies = 128;
-/** Keys and values in one frame, about: what is more waits for its turn, so that other connections get theirs. */
+/** Approximate limit on key and value bytes per frame, so that large responses do not starve other connections. */
 const maxFrameBytes = 1024 * 1024;
 const feedbackIntervalMs = 1000;
 
@@ -24,8 +24,8 @@ for (const served of servedCommands) {
 }
 
 /**
- * One BatchCommands stream: runs each entry on its own and packs what is answered in one turn of the loop into frames. Answers that
- * are large together leave frame by frame, each when the connection has taken the one before.
+ * One BatchCommands stream. Runs each entry independently, and packs the responses of one event-loop iteration into
+ * frames. If they need several frames, it sends those one by one and respects the stream's backpressure.
  */
 export class BatchStream implements ServerStreamHandlers {
   readonly #store: Store;
@@ -38,10 +38,13 @@ export class BatchStream implements ServerStreamHandlers {
   #congested = false;
   #closed = false;
   #feedbackAt = -Infinity;
-  /** What was asked for by name: the frame has it too, whatever the time, and client-go looks for it only there. */
+  /**
+   * Feedback requested with GetHealthFeedback. It is also attached to the next frame, the only place client-go reads
+   * it.
+   */
   #askedFeedback: kvrpcpb.HealthFeedback | undefined;
 
-  /** @param isReached Where another store passes the stream on: whether it still can. */
+  /** @param isReached For a stream that another store forwards: whether that store can still reach this one. */
   constructor(store: Store, faults: FaultTable, stream: ServerStream, isReached?: () => boolean) {
     this.#store = store;
     this.#faults = faults;
@@ -98,7 +101,7 @@ export class BatchStream implements ServerStreamHandlers {
     const before = this.#faults.take(served.path, storeId, 'request');
     if (before?.action === 'drop') return;
     if (before?.action === 'error') return this.#end(faultStatus(before));
-    // What has arrived is carried out, whether or not somebody still waits for the answer.
+    // A request that has arrived is executed even if the client no longer waits for the response.
     const run = (): void => {
       if (before?.action === 'duplicate') served.handle(this.#store, request, () => undefined);
       served.handle(this.#store, request, (response) => {
@@ -119,7 +122,7 @@ export class BatchStream implements ServerStreamHandlers {
     this.#store.clock.setTimer(ms, act).unref();
   }
 
-  /** TiKV answers an entry that it does not know with an empty one. KvGC fails inside TiKV, which then sends nothing. */
+  /** TiKV sends an empty response for an unknown entry. KvGC fails inside TiKV, which then sends nothing. */
   #replyUnserved(id: BatchId, tag: number, body: Uint8Array): void {
     if (tag === commands.KvGC.batch) return;
     const empty = tag === emptyTag ? tikvpb.BatchCommandsEmptyRequest.decode(body) : undefined;
@@ -151,7 +154,7 @@ export class BatchStream implements ServerStreamHandlers {
     while (!this.#closed && !this.#congested && this.#ready.length > 0) this.#sendFrame();
   }
 
-  /** What is left before the stream ends. */
+  /** Sends all remaining responses, ignoring backpressure, before the stream closes. */
   #flushAll(): void {
     while (!this.#closed && this.#ready.length > 0) this.#sendFrame();
   }

@@ -7,10 +7,10 @@ import type { FlushedFile } from '../../store/flushed-files.js';
 import { middleOf } from '../../store/size-splits.js';
 import type { Store } from '../../store/store.js';
 
-/** Keys of data begin with it in TiKV's engine. */
+/** The first byte of every data key in TiKV's engine. */
 const dataPrefix = 0x7a;
 
-/** The column families of each database; that of region states is not kept here, and has nothing to compact. */
+/** The column families of each database. `raft` (region states) is accepted, but holds nothing here. */
 const families: ReadonlyMap<debugpb.DB, readonly string[]> = new Map([
   [debugpb.DB.KV, ['default', 'write', 'lock', 'raft']],
   [debugpb.DB.RAFT, ['default']],
@@ -21,7 +21,7 @@ const databaseNames: ReadonlyMap<debugpb.DB, string> = new Map([
   [debugpb.DB.RAFT, 'Raft'],
 ]);
 
-/** `debugpb.Debug` of one store, as far as it is about data. What is refused is a status, as TiKV has it. */
+/** The data-related methods of a store's `debugpb.Debug` service. As in TiKV, errors are gRPC statuses. */
 export function debugHandlers(store: Store): Record<string, UnaryHandler> {
   const { Compact, GetMetrics, GetRegionProperties } = debugCommands;
   return {
@@ -31,7 +31,7 @@ export function debugHandlers(store: Store): Record<string, UnaryHandler> {
   };
 }
 
-/** There are no files to compact; what TiKV's filter of the write family drops on the way goes here too. */
+/** There are no files to compact. This only drops the versions that TiKV's write CF compaction filter would drop. */
 async function compact(
   store: Store,
   { db, cf, fromKey, toKey }: debugpb.CompactRequest,
@@ -60,7 +60,7 @@ function metrics(store: Store): debugpb.GetMetricsResponse {
   return debugpb.GetMetricsResponse.fromPartial({ prometheus, storeId: store.storeId });
 }
 
-/** The key without the prefix of data; where it lies when it has another one. Empty: no bound. */
+/** Strips the data prefix. For any other key, returns its position relative to the data keys. Empty means unbounded. */
 function dataKey(key: Uint8Array): Uint8Array | 'before' | 'behind' | undefined {
   const [first] = key;
   if (first === undefined) return undefined;

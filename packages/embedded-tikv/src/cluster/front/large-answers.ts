@@ -1,10 +1,10 @@
 import type { Clock } from '@tikv-client/runtime';
 import { payloadBytes } from './payload-bytes.js';
 
-/** What is shorter leaves at once. */
+/** Responses up to this size are sent immediately. */
 const largeBytes = 64 * 1024;
 
-/** Lets large answers leave one a turn of the event loop: hundreds that are asked for at once would stop all else for seconds. */
+/** Sends one large response per event-loop iteration. Encoding hundreds at once would block the loop for seconds. */
 export class LargeAnswers {
   readonly #clock: Clock;
   #waiting: (() => void)[] = [];
@@ -18,7 +18,7 @@ export class LargeAnswers {
     return payloadBytes(answer) > largeBytes;
   }
 
-  /** Calls `send` in a turn of its own. */
+  /** Calls `send` in a separate event-loop iteration. */
   enqueue(send: () => void): void {
     this.#waiting.push(send);
     if (this.#waiting.length === 1) this.#scheduleNext();

@@ -5,8 +5,8 @@ import { keysOf, peerOfKey } from '../../store/inspect/keys-view.js';
 const maxKeys = 1000;
 
 /**
- * `GET /debug/mvcc?key=TEXT` (or `key_hex=HEX`) `&limit=N`: locks, records and values of the keys from there on as this store has
- * them. Bytes are shown in hex, 64-bit numbers as strings.
+ * Handles `GET /debug/mvcc?key=TEXT&limit=N` (or `key_hex=HEX`). Returns this store's locks, write records and values
+ * for up to N keys, starting at the given key. Bytes are shown in hex, and 64-bit numbers as strings.
  */
 export function mvccPage(store: Store, url: string): HttpResponse {
   const { searchParams } = new URL(url, 'http://store');
@@ -43,7 +43,7 @@ function answer(status: number, body: object): HttpResponse {
   return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(plain(body)) };
 }
 
-/** The same with what JSON knows only. */
+/** Converts bigints and bytes to strings, recursively, so that the value can be serialized as JSON. */
 function plain(value: unknown): unknown {
   if (typeof value === 'bigint') return String(value);
   if (value instanceof Uint8Array) return Buffer.from(value).toString('hex').toUpperCase();

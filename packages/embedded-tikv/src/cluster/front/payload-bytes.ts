@@ -1,4 +1,4 @@
-/** Bytes of all keys and values in a message, however deep: about what it takes on the wire when it is large. */
+/** Total bytes of all keys and values in a message, at any depth. Approximates the wire size of a large message. */
 export function payloadBytes(message: object): number {
   let bytes = 0;
   if (Array.isArray(message)) {

@@ -2,10 +2,10 @@ import type { HttpResponse } from '@tikv-client/transport';
 import type { RegionPeer } from '../../region/region-peer.js';
 import type { Store } from '../../store/store.js';
 
-/** By `metapb.PeerRole`. */
+/** Indexed by `metapb.PeerRole`. */
 const roleNames = ['Voter', 'Learner', 'IncomingVoter', 'DemotingVoter'] as const;
 
-/** `GET /region/{id}` of a status port: the store's replica of the region, in TiKV's form. Ids are numbers, keys lists of bytes. */
+/** Handles `GET /region/{id}`: this store's replica in TiKV's format, with ids as numbers and keys as byte arrays. */
 export function regionStatePage(store: Store, id: bigint): HttpResponse {
   const peer = store.peer(id);
   if (peer === undefined) {
@@ -17,7 +17,7 @@ export function regionStatePage(store: Store, id: bigint): HttpResponse {
     group_state: 'Ordered',
     raft_status: {
       id: Number(peer.peer.id),
-      // Whom it voted for is not kept: the elected leader.
+      // Votes are not recorded, so report the elected leader.
       hard_state: { term: replica.term, vote: Number(peer.leaderPeer?.id ?? 0n), commit: replica.commitIndex },
       soft_state: {
         leader_id: Number(peer.leaderPeer?.id ?? 0n),
@@ -57,7 +57,7 @@ export function regionStatePage(store: Store, id: bigint): HttpResponse {
   return { status: 200, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
 }
 
-/** How far the leader knows each replica to be; only a leader does. */
+/** The replication progress of each voter. Empty unless this replica is the leader. */
 function votersOf({ replica, region }: RegionPeer): Record<string, object> {
   if (!replica.isLeader) return {};
   const voters: Record<string, object> = {};

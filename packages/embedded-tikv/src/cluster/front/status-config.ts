@@ -9,7 +9,7 @@ export interface ConfigFacts {
   readonly enableTtl: boolean;
 }
 
-/** `GET /config`: what clients and suites ask for, in TiKV's form. */
+/** Handles `GET /config`: the settings that clients and test suites read, in TiKV's format. */
 export function readConfig(url: string, store: Store, facts: ConfigFacts): HttpResponse {
   const full = /[?&]full=([^&]*)/.exec(url)?.[1] ?? 'false';
   if (full !== 'true' && full !== 'false') {
@@ -18,7 +18,7 @@ export function readConfig(url: string, store: Store, facts: ConfigFacts): HttpR
   return { status: 200, headers: json, body: JSON.stringify(configOf(store, facts)) };
 }
 
-/** `POST /config`: changes settings until the store restarts; all or, if one of them is refused, none. */
+/** Handles `POST /config`. Changes last until the store restarts. If one change is rejected, none is applied. */
 export function changeConfig({ url, body }: HttpRequest, store: Store, facts: ConfigFacts): HttpResponse {
   const persist = /[?&]persist=([^&]*)/.exec(url)?.[1] ?? 'true';
   if (persist !== 'true' && persist !== 'false') {
@@ -54,7 +54,7 @@ function configOf(store: Store, { apiVersion, enableTtl }: ConfigFacts): Record<
   };
 }
 
-/** A flat object; anything else is the text of the error, as serde's and TiKV's are printed. */
+/** Parses a flat JSON object. For anything else, returns the error text in the format of serde and TiKV. */
 function decode(body: Uint8Array): [name: string, value: string][] | string {
   let parsed: unknown;
   try {
@@ -72,7 +72,7 @@ function decode(body: Uint8Array): [name: string, value: string][] | string {
   return changes;
 }
 
-/** What carries the change out, or why it cannot be. Names may be written with hyphens or underscores. */
+/** Returns a function that applies the change, or an error text. Names may use hyphens or underscores. */
 function changeOf(store: Store, facts: ConfigFacts, name: string, value: string): (() => void) | string {
   const fields = name.replaceAll('-', '_').split('.');
   const [section = '', field, ...rest] = fields;
@@ -96,7 +96,7 @@ const units: readonly (readonly [name: string, ms: number])[] = [
   ['ms', 1],
 ];
 
-/** `1h30m`, `1s`, `20ms`; undefined: no duration. */
+/** Parses a duration such as `1h30m`, `1s` or `20ms`. Returns undefined if the text is invalid. */
 function durationMs(text: string): number | undefined {
   if (!/^(\d+(\.\d+)?(d|h|ms|m|s))+$/.test(text)) return undefined;
   let ms = 0;

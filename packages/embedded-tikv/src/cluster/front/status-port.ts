@@ -4,7 +4,7 @@ import { regionStatePage } from './region-state-page.js';
 import { changeConfig, readConfig } from './status-config.js';
 import type { Store } from '../../store/store.js';
 
-/** TiKV's status port, as far as clients and suites ask it. */
+/** The endpoints of TiKV's status port that clients and test suites use. */
 export function statusHandler(store: Store, apiVersion: 1 | 2, enableTtl: boolean): HttpHandler {
   return (request) => {
     const path = request.url.split('?', 1)[0] ?? '';

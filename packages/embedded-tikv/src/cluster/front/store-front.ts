@@ -8,11 +8,11 @@ import type { FaultTable } from '../../faults/fault-table.js';
 export interface StoreFrontOptions {
   readonly apiVersion: 1 | 2;
   readonly enableTtl: boolean;
-  /** Addresses to bind the n-th time a store comes up somewhere new, from 0. */
+  /** The addresses to bind. `generation` counts how often the store has moved, from 0. */
   readonly addressesOf: (generation: number) => { readonly rpc: string; readonly status: string };
 }
 
-/** The two ports of a store: gRPC and status. They close with the store and come back where they were, if nobody has taken that. */
+/** A store's gRPC and status ports. They close with the store, and reopen at the same addresses if those are free. */
 export class StoreFront {
   readonly #store: Store;
   readonly #listener: Listener;
@@ -20,7 +20,7 @@ export class StoreFront {
   readonly #findNeighbour: FindNeighbour;
   readonly #options: StoreFrontOptions;
   #servers: readonly Server[] = [];
-  /** Closed, and keeping the addresses for the store's return. */
+  /** Closed servers that reserve the addresses until the store restarts. */
   #keeping: readonly Server[] = [];
   #generation = 0;
   #rpcAddress: string | undefined;
@@ -38,7 +38,7 @@ export class StoreFront {
     this.#options = options;
   }
 
-  /** `host:port` of gRPC, once it has been open. */
+  /** `host:port` of gRPC. Empty before the first `open`. */
   get address(): string {
     return this.#rpcAddress ?? '';
   }
@@ -54,7 +54,7 @@ export class StoreFront {
     this.#statusAddress = undefined;
   }
 
-  /** Each comes up next where the other one was. */
+  /** Swaps addresses with `other`, effective at the next `open`. */
   exchange(other: StoreFront): void {
     [this.#rpcAddress, other.#rpcAddress] = [other.#rpcAddress, this.#rpcAddress];
     [this.#statusAddress, other.#statusAddress] = [other.#statusAddress, this.#statusAddress];
@@ -74,7 +74,7 @@ export class StoreFront {
     await this.#release();
   }
 
-  /** `isComingBack`: the addresses are kept for it. */
+  /** With `isComingBack`, the addresses stay reserved for a restart. */
   async close({ isComingBack }: { readonly isComingBack: boolean }): Promise<void> {
     const servers = this.#servers;
     this.#servers = [];
@@ -89,7 +89,7 @@ export class StoreFront {
     await Promise.all(keeping.map((server) => server.close()));
   }
 
-  /** At the address of before; elsewhere if somebody has it now, as a store that is started with another address. */
+  /** Listens at the previous address, or at a new one if another program has taken it. */
   async #listen(handlers: Handlers, before: string | undefined, anew: string): Promise<Server> {
     if (before !== undefined) {
       for (const prepare of [() => undefined, () => this.#release()]) {

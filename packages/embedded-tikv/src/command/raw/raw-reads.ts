@@ -151,8 +151,8 @@ export const rawChecksum: CommandHandler<kvrpcpb.RawChecksumRequest, kvrpcpb.Raw
 };
 
 /**
- * The live value of a key, undefined if there is none. A key outside the region is an error in words, but where there are several
- * versions of a key, which is where the read begins with a seek: then it is a region error.
+ * The live value of a key, or undefined if there is none. A key outside the region gives a string error under API v1.
+ * Under API v2, keys have versions and TiKV's read starts with a seek, so it gives a region error.
  */
 export function pointGet(store: Store, peer: RegionPeer, key: Uint8Array, cf: string): RawValue | Refusal | undefined {
   const family = rawFamily(store.options.mode, cf);
@@ -176,7 +176,7 @@ interface RegionScan {
   readonly reverse: boolean;
 }
 
-/** Visits live pairs from `startKey` on, clipped to the region; refuses a start that is not in the region. */
+/** Visits live pairs from `startKey` on, clipped to the region. Rejects a start key outside the region. */
 function eachLive(
   store: Store,
   peer: RegionPeer,
@@ -190,7 +190,7 @@ function eachLive(
   let left = scan.limit;
   if (left === 0) return undefined;
   if (!containsSeek(peer.readable, startKey)) return byRegion(regionErrors.keyNotInRegion(startKey, peer.region));
-  // Backwards, `startKey` is the upper bound, and an empty one is below all keys, not above.
+  // In a reverse scan `startKey` is the upper bound, and an empty one sorts below all keys.
   if (reverse && startKey.length === 0) return undefined;
   const range = reverse
     ? { start: higherStart(endKey, peer.readable.startKey), end: startKey }
@@ -217,7 +217,7 @@ function scanInto(
   });
 }
 
-/** TiKV's test of batch scan ranges: an empty end stands for the next range's start. */
+/** TiKV's check of batch scan ranges, in which an empty end means the next range's start. */
 function areInverted(ranges: readonly kvrpcpb.KeyRange[], reverse: boolean): boolean {
   return ranges.some(({ startKey, endKey }, i) => {
     const end = endKey.length === 0 ? (ranges[i + 1]?.startKey ?? empty) : endKey;

@@ -6,8 +6,9 @@ const timestampBytes = 8;
 const [put, del, rollback] = Buffer.from('PDR');
 
 /**
- * Why a real store panics after it has applied a raw write. TiKV's resolved-timestamp worker takes every change of the column
- * families `lock` and `write` for a transaction's, skips values that it cannot parse, and asserts the rest.
+ * Returns why a real store would panic after applying this raw write, if it would. TiKV's resolved-timestamp worker
+ * treats every change to the `lock` and `write` column families as transactional. It skips values that it cannot parse,
+ * and makes assertions about the rest.
  */
 export function rawWritePanic({ operations }: WriteBatch): string | undefined {
   let rows: Set<string> | undefined;

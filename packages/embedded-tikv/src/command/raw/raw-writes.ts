@@ -121,7 +121,7 @@ export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.Ra
   if (typeof family !== 'string') return refuse(family);
   const busy = checkBusy(store, context);
   if (busy !== undefined) return refuse(busy);
-  // The request's bytes are views into its frame, and this may have to wait.
+  // Copy the bytes: they are views into the request's frame, and the command may have to wait.
   const ownKey = Buffer.from(key);
   const expected = request.previousNotExist ? undefined : Buffer.from(request.previousValue);
   const swapped = Buffer.from(value);
@@ -161,7 +161,7 @@ export const rawCompareAndSwap: CommandHandler<kvrpcpb.RawCASRequest, kvrpcpb.Ra
   });
 };
 
-/** The checks of a raw write before any region is looked at; the family to write to if they pass. */
+/** Runs the checks of a raw write that precede the region lookup. Returns the column family if they pass. */
 function prepare(
   store: Store,
   context: kvrpcpb.Context | undefined,
@@ -172,7 +172,7 @@ function prepare(
   command: string,
 ): string | Refusal {
   const { mode } = store.options;
-  // Atomic writes take another way through TiKV, which has no limit on the size of keys.
+  // Atomic writes take a different path through TiKV, which does not limit key size.
   const refused =
     checkRawKeys(mode, context, keys, forCas ? 'raw_atomic_store' : command) ??
     (forCas ? undefined : checkKeySizes(keys));
@@ -181,7 +181,7 @@ function prepare(
   return rawFamily(mode, cf);
 }
 
-/** Under API v2 a raw write has a timestamp, but for the deletion of a range. */
+/** Under API v2 every raw write except a range deletion has a timestamp. */
 type Stamp = 'timestamp' | 'withoutTimestamp';
 
 interface Answer {
@@ -229,7 +229,7 @@ function propose(
   else done(unsynced);
 }
 
-/** The timestamp of a raw write must be above what others have read here, which a new leader has to find out first. */
+/** A raw write's timestamp must exceed all earlier reads, so a new leader must sync its `max_ts` first. */
 function maxTsError(store: Store, peer: RegionPeer): errorpb.Error | undefined {
   if (store.options.mode !== 'V2' || store.txn.isMaxTsSynced(peer)) return undefined;
   return regionErrors.maxTimestampNotSynced(peer.region.id, 0n);

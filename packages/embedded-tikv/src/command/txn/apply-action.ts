@@ -8,8 +8,9 @@ import type { Store } from '../../store/store.js';
 import { keyText } from '../../store/txn/key-text.js';
 
 /**
- * Makes real what an action decided: locks go into memory or into the log, readers meet guarded locks until the write is applied.
- * The caller holds the latches of its keys. `lost` instead of `done`: the outcome cannot be known here, nobody is to be answered.
+ * Applies an action's result. Locks go into memory or into the log, and guarded locks block readers until the write is
+ * applied. The caller holds the latches of the keys. If the outcome is unknown, calls `lost` instead of `done`, and no
+ * response may be sent.
  */
 export function applyAction(
   store: Store,
@@ -46,12 +47,12 @@ export function applyAction(
       over(false);
       lost();
     },
-    // A split must not hand a lock that this write has ended to the new region.
+    // A split must not copy a lock that this write has removed to the new region.
     () => leaving?.(true),
   );
 }
 
-/** Wakes who waits for these locks. The latches in what comes back have new owners. */
+/** Wakes the waiters for these locks. Returns the keys whose latches were handed over to a waiter. */
 export function wakeWaiters(store: Store, released: readonly ReleasedLock[]): ReadonlySet<string> | undefined {
   const { waits } = store.txn;
   if (waits.size === 0 || released.length === 0) return undefined;

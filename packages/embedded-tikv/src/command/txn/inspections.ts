@@ -9,7 +9,7 @@ import { raiseMaxTs } from './raise-max-ts.js';
 import { scanLimitPanic } from './request-panics.js';
 import { keyOutside, seekOutside, tryRead, viewOf } from './txn-request.js';
 
-/** What looks at locks and versions rather than at data. */
+/** Handles `KvScanLock`: lists the locks in a range. */
 export const kvScanLock: CommandHandler<kvrpcpb.ScanLockRequest, kvrpcpb.ScanLockResponse> = (
   store,
   request,

@@ -46,7 +46,7 @@ function failedResult(): kvrpcpb.PessimisticLockKeyResult {
   return kvrpcpb.PessimisticLockKeyResult.fromPartial({ type: PessimisticLockKeyResultType.LockResultFailed });
 }
 
-/** One request for locks, from its first try to its reply; between tries it waits for others' locks. */
+/** One lock request, from its first attempt to its response. Between attempts it waits for conflicting locks. */
 class LockAttempt {
   readonly #store: Store;
   readonly #request: Request;
@@ -73,7 +73,7 @@ class LockAttempt {
     this.#store.latches.acquire(this.#keys.map(keyText), (release) => this.#run(release));
   }
 
-  /** The latches are held. */
+  /** The caller must hold the latches. */
   #run(release: ReleaseLatches): void {
     readRegion(
       this.#store,
@@ -97,7 +97,7 @@ class LockAttempt {
   #waitOrApply(peer: RegionPeer, result: ActionResult<Response>, release: ReleaseLatches): void {
     const store = this.#store;
     if (result.wait !== undefined && this.#request.waitTimeout >= 0n && !store.txn.waits.isFull) {
-      // Before the latches are given back: the lock cannot go away unnoticed.
+      // Start waiting before releasing the latches, so that the lock's release cannot be missed.
       this.#wait(result.wait);
       release();
       return;
@@ -172,17 +172,17 @@ class LockAttempt {
     this.#refuse(byKey(conflict));
   }
 
-  /** Refuses a request that would close a cycle of waiting; else the cluster knows now for whom it waits. */
+  /** Rejects the request if waiting would deadlock. Otherwise registers its wait-for edges with the detector. */
   #detect(key: Uint8Array, record: LockRecord): Refusal | undefined {
     const { isFirstLock, startVersion: waiter, context } = this.#request;
     if (isFirstLock) return undefined;
     const resourceGroupTag = context?.resourceGroupTag.slice() ?? new Uint8Array();
     for (const { startTs: holder } of holdersOf(record)) {
-      // Who waits for a lock of its own waits in vain, but for nobody else.
+      // A transaction that waits for its own lock times out, and adds no wait-for edge.
       if (holder === waiter) continue;
       const found = this.#store.txn.detector?.detect({ waiter, holder, key, resourceGroupTag });
       if (found === undefined) continue;
-      // It does not come to wait for the others.
+      // The request will not wait, so remove the edges to the other holders.
       this.#forget(key, record);
       return byKey(keyErrors.deadlock(found));
     }
@@ -201,7 +201,7 @@ class LockAttempt {
   }
 }
 
-/** Whether the request looks at data, so that nobody may write below its time stamp any more. */
+/** Whether the request reads data, in which case no later commit may fall below its timestamp. */
 function reads(request: Request): boolean {
   if (request.returnValues || request.checkExistence) return true;
   return request.mutations.some((mutation) => mutation.assertion === kvrpcpb.Assertion.NotExist);

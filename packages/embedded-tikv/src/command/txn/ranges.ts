@@ -8,8 +8,8 @@ import { columnFamilies, refuseBatch, tombstoneFamily } from '../../region/regio
 import { RegionPeer } from '../../region/region-peer.js';
 
 /**
- * Deletes a range in all families, whatever locks there are; its bounds are user keys, which the store keeps encoded. So an empty end
- * is the lowest key, and no range ends there. `notifyOnly` goes through the log and deletes nothing.
+ * Deletes a range in all column families, ignoring locks. The bounds are user keys and are encoded first, so an empty
+ * end is the lowest key and not an open bound. With `notifyOnly`, the command goes through the log but deletes nothing.
  */
 export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.DeleteRangeResponse> = (
   store,
@@ -43,8 +43,8 @@ export const kvDeleteRange: CommandHandler<kvrpcpb.DeleteRangeRequest, kvrpcpb.D
 };
 
 /**
- * Deletes a range on this store alone, past regions and logs: everybody has to agree that nobody wants it any more. Its bounds
- * are keys as transactions have them.
+ * Deletes a range on this store only, bypassing regions and their logs. The caller must ensure that the range is no
+ * longer in use. The bounds are transactional user keys.
  */
 export const unsafeDestroyRange: CommandHandler<
   kvrpcpb.UnsafeDestroyRangeRequest,

@@ -9,8 +9,8 @@ import { raiseMaxTs } from './raise-max-ts.js';
 import { scopeOf } from './txn-request.js';
 
 /**
- * How far the region's log is: who has applied as much may read at `start_ts`. As any read it raises `max_ts`, and commits under way
- * in its ranges stand in its way.
+ * Returns the region's commit index. A replica that has applied up to it may read at `start_ts`. Like any read, it
+ * raises `max_ts` and is blocked by in-flight commits in its ranges.
  */
 export const readIndex: CommandHandler<kvrpcpb.ReadIndexRequest, kvrpcpb.ReadIndexResponse> = (
   store,
@@ -40,6 +40,6 @@ function lockedBy(store: Store, { context, startTs, ranges }: kvrpcpb.ReadIndexR
   return undefined;
 }
 
-/** The reply has no error: it has the lock. */
+/** The response has no key error field, so a conflict is reported in `locked`. */
 export const inLocked: Telling<kvrpcpb.ReadIndexRequest, kvrpcpb.ReadIndexResponse> = (refusal, request) =>
   refusal.by === 'key' ? { locked: refusal.error.locked } : inRegionError(refusal, request);

@@ -34,7 +34,7 @@ export const kvGet: CommandHandler<kvrpcpb.GetRequest, kvrpcpb.GetResponse> = (s
     store,
     context,
     (peer) => {
-      // Who does not look at locks first begins with a seek among the records.
+      // An RC read skips the lock lookup, and starts with a seek in the write column family.
       const isSeek = context?.isolationLevel === kvrpcpb.IsolationLevel.RC;
       const outside = isSeek ? seekOutside(peer, key) : keyOutside(peer, key);
       if (outside === undefined) tryRead(() => get(viewOf(store, peer), asDecoded(store, request)), done, refuse);
@@ -122,7 +122,7 @@ export const kvScan: CommandHandler<kvrpcpb.ScanRequest, kvrpcpb.ScanResponse> =
       const outside =
         rangeOutside(peer, request) ??
         byPanic(scanLimitPanic(request.limit)) ??
-        // The first seek; for no rows there is none. An empty start is the lowest key, also in a reverse scan.
+        // Check the first seek, which a limit of 0 skips. An empty start is the lowest key, even in a reverse scan.
         (request.limit > 0 && (reverse || request.startKey.length > 0)
           ? seekOutside(peer, request.startKey)
           : undefined);

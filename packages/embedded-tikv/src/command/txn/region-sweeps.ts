@@ -33,7 +33,7 @@ const resolveKeys = txnWrite<Resolve, kvrpcpb.ResolveLockResponse>({
   },
 });
 
-/** The keys given, or all locks that one transaction or several have in the region, a batch at a time. */
+/** Resolves the given keys, or else all locks of the given transactions in the region, in batches. */
 export const kvResolveLock: CommandHandler<Resolve, kvrpcpb.ResolveLockResponse> = (store, request, done, refuse) => {
   if (request.keys.length > 0) return resolveKeys(store, request, done, refuse);
   const accept = resolvableBy(request);
@@ -72,7 +72,7 @@ const rollBackKeys = txnWrite<PessimisticRollback, kvrpcpb.PessimisticRollbackRe
   act: (request, store, peer) => pessimisticRollback(viewOf(store, peer), request),
 });
 
-/** The keys given. Without keys, newer versions release all of the transaction's locks in the region, a batch at a time. */
+/** Rolls back the given keys. Without keys, newer versions release all of the transaction's locks in the region. */
 export const kvPessimisticRollback: CommandHandler<PessimisticRollback, kvrpcpb.PessimisticRollbackResponse> = (
   store,
   request,
@@ -100,12 +100,12 @@ export const kvPessimisticRollback: CommandHandler<PessimisticRollback, kvrpcpb.
 
 interface Sweep {
   readonly find: (peer: RegionPeer, range: EngineRange) => FoundLocks;
-  /** Deals with what was found, then asks to go on: from a key of it that was too much, or after all of it. */
+  /** Processes a batch, then calls `next` with the first unprocessed key, or with undefined if it processed all. */
   readonly run: (found: FoundLocks['locks'], next: (from: Uint8Array | undefined) => void) => void;
   readonly end: () => void;
 }
 
-/** Goes through the locks of a region. Each batch is found without latches, and looked at again under them. */
+/** Iterates over a region's locks in batches. Each batch is found without latches, and rechecked under them. */
 function sweep(
   store: Store,
   { context }: { readonly context: kvrpcpb.Context | undefined },
@@ -120,7 +120,7 @@ function sweep(
       run(locks, (from) => {
         const goOn = from === undefined ? next : encodeBytes(from);
         if (goOn === undefined) end();
-        // A region of many locks must not become a deep stack.
+        // Yield, so that a region with many locks does not overflow the stack.
         else store.clock.nextTurn(() => step(goOn));
       });
     };

@@ -37,7 +37,7 @@ function writesKeyTwice(mutations: readonly kvrpcpb.Mutation[]): boolean {
 /** At 48 bytes a row this is 48 GiB. Where a real store fails depends on its machine. */
 const maxScanLimit = 2 ** 30;
 
-/** A real store allocates room for `limit` rows before it scans, and aborts if it cannot. */
+/** A real store allocates memory for `limit` rows before it scans, and aborts if it cannot. */
 export function scanLimitPanic(limit: number): string | undefined {
   return limit < maxScanLimit ? undefined : `memory allocation for a limit of ${limit} rows failed`;
 }

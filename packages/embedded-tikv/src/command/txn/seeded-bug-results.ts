@@ -5,11 +5,9 @@ import { decodeLockRecord, encodeLockRecord } from '@tikv-client/percolator';
 import type { ActionResult, LockRecord, MvccView } from '@tikv-client/percolator';
 import type { Store } from '../../store/store.js';
 
-/*
- * The bugs of `TxnSeededBugs` that change what an action decides. Without such a bug they hand on what they get.
- */
+/** The `TxnSeededBugs` that alter an action's result. Each function returns its input unless its bug is enabled. */
 
-/** `rollbackRecordNotWritten`: of a rollback, only the locks go. */
+/** `rollbackRecordNotWritten`: a rollback deletes the locks but writes no rollback record. */
 export function withoutRecords<Res>(store: Store, result: ActionResult<Res>): ActionResult<Res> {
   if (store.txn.options.seededBugs.rollbackRecordNotWritten !== true) return result;
   const batch = new WriteBatch();
@@ -29,7 +27,7 @@ export function withoutRecordsOfRollback<Res>(
   return startVersion > 0n && commitVersion === 0n ? withoutRecords(store, result) : result;
 }
 
-/** `expiredLockRolledBackAfterPrimaryCommitted`: a commit is told as a rollback. */
+/** `expiredLockRolledBackAfterPrimaryCommitted`: a commit is reported as a rollback. */
 export function forgottenCommit(
   store: Store,
   result: ActionResult<kvrpcpb.CheckTxnStatusResponse>,
@@ -39,7 +37,7 @@ export function forgottenCommit(
   return { ...result, reply: { ...result.reply, commitVersion: 0n, action: kvrpcpb.Action.LockNotExistRollback } };
 }
 
-/** `minCommitTsIgnored`: a commit sees locks that nobody has pushed. */
+/** `minCommitTsIgnored`: a commit sees every lock with a `min_commit_ts` of 0. */
 export function allCommits(store: Store, view: MvccView): MvccView {
   if (store.txn.options.seededBugs.minCommitTsIgnored !== true) return view;
   const { reader } = view;

@@ -5,14 +5,14 @@ import type { CommandHandler } from '../read-region.js';
 import { byPanic, otherRefusal } from '../refusal.js';
 import { waitForEntry } from '../../store/txn/deadlock/deadlock-detector.js';
 
-/** Commands that ask a store, not a region. */
+/** Lists the lock waiters of the whole store. Like the other commands in this file, it needs no region. */
 export const getLockWaitInfo: CommandHandler<kvrpcpb.GetLockWaitInfoRequest, kvrpcpb.GetLockWaitInfoResponse> = (
   store,
   _request,
   done,
 ) => {
   const entries = [...store.txn.waits.all()].map(({ waiter: { startTs, key, resourceGroupTag }, lock }) =>
-    // The lock info of shared locks has no start timestamp of its own.
+    // The lock info of shared locks has no start timestamp.
     waitForEntry({ waiter: startTs, holder: lock.kind === 'shared' ? 0n : lock.startTs, key, resourceGroupTag }),
   );
   done({ regionError: undefined, error: '', entries });
@@ -31,7 +31,7 @@ export const broadcastTxnStatus: CommandHandler<
   done({});
 };
 
-/** Below this time stamp nothing changes any more in the regions asked for, as far as this store knows. 0: not known. */
+/** The store's safe timestamp for the requested range, below which no data can change. 0 means unknown. */
 export const getStoreSafeTs: CommandHandler<kvrpcpb.StoreSafeTSRequest, kvrpcpb.StoreSafeTSResponse> = (
   store,
   { keyRange },

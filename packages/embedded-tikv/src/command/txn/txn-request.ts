@@ -21,12 +21,12 @@ type Context = kvrpcpb.Context | undefined;
 
 const empty = new Uint8Array();
 
-/** The error of a request that is none of this store's API version, or whose keys are not. */
+/** Rejects a request whose API version or key mode does not match the store's. */
 export function refusedMode(store: Store, context: Context, target: TxnTarget, command: string): Refusal | undefined {
   return checkTxnKeyMode(store.options.mode, context?.apiVersion ?? 0, target, command);
 }
 
-/** The error of a write whose keys are too long; the limit is on encoded keys. */
+/** Rejects a write with a key that is too long. The limit applies to the encoded key. */
 export function refusedSize(keys: readonly Uint8Array[]): Refusal | undefined {
   for (const key of keys) {
     const size = Math.floor(key.length / 8 + 1) * 9;
@@ -41,19 +41,19 @@ export function raiseForRead(store: Store, command: MaxTsCommand, ts: bigint, co
   return isStaleRead(context, ts) ? undefined : raiseMaxTs(store, command, ts, context);
 }
 
-/** What a read may see, as its context says. */
+/** The visibility rules of a read, taken from its context. */
 export function scopeOf(context: Context, version: bigint): ReadScope {
   return {
     version,
     isolation: context?.isolationLevel ?? kvrpcpb.IsolationLevel.SI,
     bypass: context?.resolvedLocks ?? [],
-    // Locks whose writes are under way cannot be read through.
+    // A read cannot see through the locks of in-flight writes.
     access: [],
     replicaRead: context?.replicaRead ?? false,
   };
 }
 
-/** The error of a read of keys that meets an async or one-phase commit under way. */
+/** Rejects a read of keys that an in-flight async or one-phase commit has locked. */
 export function guardedConflict(
   store: Store,
   context: Context,
@@ -65,7 +65,7 @@ export function guardedConflict(
   return byKey(guarded.conflict(keys, scopeOf(context, version)));
 }
 
-/** What a read brings along that a replica may serve; undefined if it is the leader's. `conflict`: of the locks of writes under way. */
+/** The inputs of a replica read, or undefined for a leader read. `conflict` checks the locks of in-flight writes. */
 export function replicaQuery(
   context: Context,
   version: bigint,
@@ -73,7 +73,7 @@ export function replicaQuery(
 ): ReplicaQuery | undefined {
   if (!isReplicaRequest(context)) return undefined;
   if ((context?.isolationLevel ?? kvrpcpb.IsolationLevel.SI) !== kvrpcpb.IsolationLevel.SI) return { version };
-  // Locks that the reader says it knows block it all the same: the leader does not ask what it knows.
+  // Resolved locks block the read too, because a read index request does not carry them to the leader.
   const scope = { ...scopeOf(context, version), bypass: [] };
   const guard: ReadGuard = (leader) => {
     // TiKV leaves max_ts alone even when a leader serves a stale read above its safe timestamp, so a commit can land below that read.
@@ -84,14 +84,14 @@ export function replicaQuery(
   return { version, guard };
 }
 
-/** What actions see of a leader. */
+/** The leader's data and in-memory locks, as actions read them. */
 export function viewOf(store: Store, peer: RegionPeer): MvccView {
   return { reader: peer.data, memoryLocks: store.txn.memoryLocks.view(peer) };
 }
 
 /**
- * Runs what looks at locks and records. Raw commands can write to their families too: what cannot be read there is an error of the
- * request, and not of the store or of all others in the stream.
+ * Runs code that decodes locks and write records. Raw commands can write to those column families too, so undecodable
+ * data must fail only this request, not the store or the rest of the stream.
  */
 export function tryRead<Result>(read: () => Result, done: (result: Result) => void, refuse: Refuse): void {
   let result: Result;
@@ -104,7 +104,7 @@ export function tryRead<Result>(read: () => Result, done: (result: Result) => vo
   done(result);
 }
 
-/** The error of a request for a key that the region does not hold. */
+/** Rejects a key that the region does not contain. */
 export function keyOutside(peer: RegionPeer, key: Uint8Array): Refusal | undefined {
   const span = peer.userSpan;
   if (span === undefined ? containsKey(peer.readable, encodeBytes(key)) : containsKey(span, key)) return undefined;
@@ -119,13 +119,13 @@ export function keysOutside(peer: RegionPeer, keys: readonly Uint8Array[]): Refu
   return undefined;
 }
 
-/** The region error of a read that begins with a seek to a key (raw) beyond the region; its upper border still belongs to it. */
+/** Rejects a seek to a user key outside the region with a region error. Seeking to the region's end key is allowed. */
 export function seekOutside({ readable, region }: RegionPeer, key: Uint8Array): Refusal | undefined {
   const at = encodeBytes(key);
   return containsSeek(readable, at) ? undefined : byRegion(regionErrors.keyNotInRegion(at, region));
 }
 
-/** The error of a scan whose bounds reach beyond the region: an empty start is the lowest key, an empty end is open. */
+/** Rejects a scan whose bounds exceed the region. An empty start is the lowest key, and an empty end is unbounded. */
 export function rangeOutside(peer: RegionPeer, request: kvrpcpb.ScanRequest): Refusal | undefined {
   const { startKey, endKey } = peer.readable;
   const from = encodeBytes(request.startKey);

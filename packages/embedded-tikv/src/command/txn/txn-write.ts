@@ -19,21 +19,21 @@ interface TxnRequest {
   readonly context: kvrpcpb.Context | undefined;
 }
 
-/** A command that reads its keys and then writes, with their latches held all the way. */
+/** A command that reads its keys and then writes, holding their latches throughout. */
 export interface TxnWrite<Req extends TxnRequest, Res> {
-  /** TiKV's name for the command; given for those whose API version and keys are checked. */
+  /** TiKV's name for the command. Set only for commands whose API version and keys are checked. */
   readonly checkedAs?: string | undefined;
   readonly keys: (request: Req) => readonly Uint8Array[];
   /** For a command that raises `max_ts`: its name, and the timestamp that a request reads at (0 if it reads nothing). */
   readonly reads?: { readonly as: MaxTsCommand; readonly at: (request: Req) => bigint } | undefined;
   /** Why a real store panics on the request, whatever its data. */
   readonly panic?: ((request: Req, release: Release) => string | undefined) | undefined;
-  /** On which disks it may write, by what the request allows. @default those that are almost full too */
+  /** Maps the request's `disk_full_opt` to the effective one. @default AllowedOnAlmostFull */
   readonly diskFullOpt?: ((asked: kvrpcpb.DiskFullOpt) => kvrpcpb.DiskFullOpt) | undefined;
-  /** Why the region cannot take the request now. */
+  /** An extra check that runs on the leader, under the latches. */
   readonly refusedBy?: ((request: Req, txn: TxnState, peer: RegionPeer) => Refusal | undefined) | undefined;
   readonly act: (request: Req, store: Store, peer: RegionPeer) => ActionResult<Res>;
-  /** Its writes have been applied. */
+  /** Called after the command's writes have been applied. */
   readonly applied?: ((request: Req, reply: Res, txn: TxnState) => void) | undefined;
 }
 

@@ -115,7 +115,7 @@ function prewriteAsDecoded(release: Release, request: kvrpcpb.PrewriteRequest): 
   };
 }
 
-/** How TiKV reads what locks and flushes ask for. */
+/** TiKV's reading of `disk_full_opt` for locks and flushes: only `AllowedOnAlmostFull` is honoured. */
 export function onlyAlmostFull(asked: kvrpcpb.DiskFullOpt): kvrpcpb.DiskFullOpt {
   return asked === AllowedOnAlmostFull ? asked : NotAllowedOnFull;
 }

@@ -1,7 +1,7 @@
 import { pick } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** A store has more to do than it can, and refuses what comes. */
+/** A store is overloaded, and rejects requests with `ServerIsBusy`. */
 export const busyStore: TikvFault<'busy-store', { readonly storeId: bigint }> = {
   name: 'busy-store',
   draw: (random, { storeIds }) => ({ storeId: pick(random, storeIds, 'storeIds') }),

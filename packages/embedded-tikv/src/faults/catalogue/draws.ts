@@ -6,7 +6,7 @@ export function pick<T>(random: Random, from: readonly T[], what: string): T {
   return one;
 }
 
-/** A whole number between two, both included. */
+/** A random integer from `from` to `to`, inclusive. */
 export function between(random: Random, from: number, to: number): number {
   return from + random.below(to - from + 1);
 }

@@ -5,7 +5,7 @@ import type { TikvFault } from './tikv-fault.js';
 
 const full = diskUsages.filter((usage) => usage !== 'normal');
 
-/** A store has little room left on its disk, or none, and refuses writes. */
+/** A store's disk is almost or already full, so it rejects writes. */
 export const fullDisk: TikvFault<'full-disk', { readonly storeId: bigint; readonly usage: DiskUsage }> = {
   name: 'full-disk',
   draw: (random, { storeIds }) => ({

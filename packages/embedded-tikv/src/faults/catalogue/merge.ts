@@ -1,7 +1,7 @@
 import { pick } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** The region that holds a key becomes a part of its neighbour. Refused where there is none. */
+/** Merges the region that contains a key into an adjacent region. Fails if there is none. */
 export const merge: TikvFault<'merge', { readonly key: Uint8Array }> = {
   name: 'merge',
   lasts: false,

@@ -1,7 +1,7 @@
 import { pick } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** A store that runs on and reaches nobody. */
+/** A store keeps running, but is partitioned from the other stores, PD and clients. */
 export const partitionStore: TikvFault<'partition-store', { readonly storeId: bigint }> = {
   name: 'partition-store',
   draw: (random, { storeIds }) => ({ storeId: pick(random, storeIds, 'storeIds') }),

@@ -1,6 +1,6 @@
 import type { TikvFault } from './tikv-fault.js';
 
-/** PD hears nothing of the stores, and so tells clients of regions and leaders as they were. */
+/** PD receives no heartbeats, so it gives clients outdated regions and leaders. */
 export const pdFreezeHeartbeats: TikvFault<'pd-freeze-heartbeats', object> = {
   name: 'pd-freeze-heartbeats',
   draw: () => ({}),

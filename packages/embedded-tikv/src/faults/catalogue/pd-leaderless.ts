@@ -1,6 +1,6 @@
 import type { TikvFault } from './tikv-fault.js';
 
-/** PD's members run and none leads: no timestamps, no regions. */
+/** PD's members keep running without a leader, so clients get no timestamps or regions. */
 export const pdLeaderless: TikvFault<'pd-leaderless', object> = {
   name: 'pd-leaderless',
   draw: () => ({}),

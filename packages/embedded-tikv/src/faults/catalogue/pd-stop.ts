@@ -1,6 +1,6 @@
 import type { TikvFault } from './tikv-fault.js';
 
-/** A PD member is gone, and returns. */
+/** A PD member stops, and restarts when the fault is undone. */
 export const pdStop: TikvFault<'pd-stop', { readonly index: number }> = {
   name: 'pd-stop',
   draw: (random, { pds }) => ({ index: random.below(pds) }),

@@ -1,6 +1,6 @@
 import type { TikvFault } from './tikv-fault.js';
 
-/** Another PD member leads: the named one, else the next that runs. */
+/** PD's leadership moves to the named member, or else to the next running one. */
 export const pdTransferLeader: TikvFault<'pd-transfer-leader', { readonly to: string | undefined }> = {
   name: 'pd-transfer-leader',
   lasts: false,

@@ -11,7 +11,7 @@ const words: Readonly<Record<Fault['action'], string>> = {
   error: 'fail',
 };
 
-/** What happens to requests or replies of one RPC, a few times. */
+/** A fault that affects a few requests or responses of one RPC. */
 function rpcFault<Action extends Fault['action']>(action: Action): TikvFault<`rpc-${Action}`, Details> {
   return {
     name: `rpc-${action}`,

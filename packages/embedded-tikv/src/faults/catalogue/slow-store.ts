@@ -1,7 +1,7 @@
 import { between, pick } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** Everything that reaches or leaves a store takes longer. */
+/** Every message to or from a store is delayed. */
 export const slowStore: TikvFault<'slow-store', { readonly storeId: bigint; readonly ms: number }> = {
   name: 'slow-store',
   draw: (random, { storeIds }) => ({ storeId: pick(random, storeIds, 'storeIds'), ms: between(random, 5, 200) }),

@@ -1,7 +1,7 @@
 import { pick } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** Splits the region that holds a key, at that key. Refused where the key is a border already. */
+/** Splits the region that contains a key, at that key. Does nothing if the key is already a boundary. */
 export const split: TikvFault<'split', { readonly key: Uint8Array }> = {
   name: 'split',
   lasts: false,

@@ -1,7 +1,7 @@
 import { pick } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** A store is gone, and returns with its data. */
+/** A store stops, and restarts with its data when the fault is undone. */
 export const stopStore: TikvFault<'stop-store', { readonly storeId: bigint }> = {
   name: 'stop-store',
   draw: (random, { storeIds }) => ({ storeId: pick(random, storeIds, 'storeIds') }),

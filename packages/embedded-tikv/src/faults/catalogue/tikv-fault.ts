@@ -62,7 +62,7 @@ export interface TikvFault<Name extends string, Details extends object> extends 
   Details
 > {
   readonly name: Name;
-  /** False: it is over at once, and there is nothing to take back. @default true */
+  /** False for an instantaneous fault, which has nothing to undo. @default true */
   readonly lasts?: false;
   read(fields: FaultFields): Details;
 }

@@ -2,13 +2,13 @@ import { pick } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
 interface Details {
-  /** In the region whose leader moves. */
+  /** A key in the region whose leader moves. */
   readonly key: Uint8Array;
-  /** Where to, if that store has a replica that can lead; else to another one. */
+  /** The preferred target. Another store is used if this one has no replica that can lead. */
   readonly storeId: bigint | undefined;
 }
 
-/** Moves the leader of the region that holds a key. Refused when no other replica can take over yet. */
+/** Moves the leader of the region that contains a key. Fails if no other replica can take over yet. */
 export const transferLeader: TikvFault<'transfer-leader', Details> = {
   name: 'transfer-leader',
   lasts: false,

@@ -1,7 +1,7 @@
 import { between } from './draws.js';
 import type { TikvFault } from './tikv-fault.js';
 
-/** PD gives timestamps that it has given already. It goes on from there: there is nothing to undo. */
+/** PD's clock steps back, so it reissues earlier timestamps. It continues from there, so there is nothing to undo. */
 export const tsoStepBack: TikvFault<'tso-step-back', { readonly ms: number }> = {
   name: 'tso-step-back',
   lasts: false,

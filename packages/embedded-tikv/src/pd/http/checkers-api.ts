@@ -9,7 +9,7 @@ function status({ state, params }: HttpCall) {
   return v1(200, { paused: state.now() < (state.checkersPausedUntil.get(name) ?? 0) });
 }
 
-/** `{"delay": SECONDS}`; 0 lets it go on. */
+/** Pauses a checker. The body is `{"delay": SECONDS}`, and 0 resumes it. */
 function pause({ state, params, request }: HttpCall) {
   let body: unknown;
   try {
@@ -30,7 +30,7 @@ function unknown() {
   return v1(500, '[PD:checker:ErrCheckerNotFound]checker not found');
 }
 
-/** PD's checkers, which importers let rest. Here there is nothing for them to do, and so nothing that rests. */
+/** Routes for PD's checkers, which importers pause. No checkers run here, so a pause is only recorded. */
 export const checkerRoutes: readonly Route[] = [
   { path: '/pd/api/v1/checker/{name}', methods: { GET: status, POST: pause }, needsCluster: true },
 ];

@@ -11,7 +11,7 @@ function base64(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('base64');
 }
 
-/** etcd's JSON gateway for one call: bytes in base64, 64-bit numbers as strings, zeros left out. */
+/** The range call of etcd's JSON gateway. Bytes are base64, 64-bit numbers are strings, and zero values are omitted. */
 function range({ state, request }: HttpCall) {
   const body = parseJsonObject(request.body);
   const key = bytesOf(body, 'key');
@@ -46,7 +46,7 @@ function bytesOf(body: Readonly<Record<string, unknown>> | undefined, name: stri
   return typeof text === 'string' ? Uint8Array.from(Buffer.from(text, 'base64')) : undefined;
 }
 
-/** What PD counts about itself, in Prometheus' text format. */
+/** PD's metrics in the Prometheus text format. */
 function metrics(state: PdState): string {
   const rows: readonly (readonly [name: string, help: string, value: number])[] = [
     ['pd_cluster_regions', 'Regions PD knows.', state.regions.size],
@@ -57,7 +57,7 @@ function metrics(state: PdState): string {
   return rows.map(([name, help, value]) => `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${name} ${value}\n`).join('');
 }
 
-/** What etcd, which shares PD's port, serves at the root. */
+/** The root-level routes of PD's embedded etcd, which shares PD's port. */
 export const etcdRoutes: readonly Route[] = [
   { path: '/version', methods: { GET: () => json(200, { etcdserver: '3.5.15', etcdcluster: '3.5.0' }) }, local: true },
   { path: '/health', methods: { GET: () => json(200, { health: 'true', reason: '' }) }, local: true },

@@ -11,7 +11,7 @@ export function goBytes(bytes: bigint): string {
   return `${Number(size.toPrecision(4))}${byteUnits[unit] ?? ''}`;
 }
 
-/** A span in whole nanoseconds as Go's Duration shows it (`1h2m3.5s`, `150ms`, `0s`). */
+/** Formats nanoseconds like Go's `time.Duration` (`1h2m3.5s`, `150ms`, `0s`). */
 export function goDuration(nanoseconds: bigint): string {
   if (nanoseconds < 1_000_000_000n) {
     return subSecond(nanoseconds);
@@ -41,7 +41,7 @@ function fraction(part: bigint, digits: number): string {
   return part === 0n ? '' : `.${part.toString().padStart(digits, '0').replace(/0+$/, '')}`;
 }
 
-/** Unix nanoseconds as RFC 3339 in UTC with as many decimals as there are. */
+/** Formats Unix nanoseconds as RFC 3339 in UTC, without trailing zeros in the fraction. */
 export function goTime(nanoseconds: bigint): string {
   const seconds = Number(nanoseconds / 1_000_000_000n);
   const [year, month, day] = civilDate(Math.floor(seconds / 86_400));

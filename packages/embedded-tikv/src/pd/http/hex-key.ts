@@ -1,4 +1,4 @@
-/** A key given as hex digits, or Go's error text. */
+/** Decodes a hex key, or returns Go's error text. */
 export function decodeHexKey(digits: string): Uint8Array | string {
   for (const char of digits) {
     if (!/^[0-9A-Fa-f]$/.test(char)) {

@@ -8,12 +8,12 @@ const v1Headers = {
   'Access-Control-Allow-Headers': 'accept, content-type, authorization',
 } as const;
 
-/** An answer of `/pd/api/v1`: two spaces of indentation and a newline at the end. */
+/** A response of `/pd/api/v1`: indented by two spaces, with a trailing newline. */
 export function v1(status: number, value: JsonValue, headers: Readonly<Record<string, string>> = {}): HttpResponse {
   return { status, headers: { ...v1Headers, ...headers }, body: `${writeJson(value, 2)}\n` };
 }
 
-/** An answer of `/pd/api/v2`: four spaces. */
+/** A response of `/pd/api/v2`: indented by four spaces. */
 export function v2(status: number, value: JsonValue): HttpResponse {
   const compact = typeof value === 'string';
   return {
@@ -23,7 +23,7 @@ export function v2(status: number, value: JsonValue): HttpResponse {
   };
 }
 
-/** Regions come compact and under a type that is not JSON's. */
+/** A response with regions, which PD sends as compact JSON with a binary content type. */
 export function regionData(value: JsonValue): HttpResponse {
   return {
     status: 200,

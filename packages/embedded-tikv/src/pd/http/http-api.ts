@@ -22,7 +22,7 @@ const commonRoutes: readonly Route[] = [
   ...etcdRoutes,
 ];
 
-/** How long a request waits for a leader before it is refused, and how often it looks. */
+/** How long a request waits for a leader before it fails, and how often it polls. */
 const leaderWaitMs = 3000;
 const leaderPollMs = 50;
 /** PD's `wait-region-split-timeout`. */
@@ -31,8 +31,8 @@ const splitWaitMs = 30_000;
 type HttpApiContext = Pick<MemberContext, 'state' | 'member' | 'clock' | 'operator'>;
 
 /**
- * PD's HTTP API as one member serves it. A member that does not lead forwards to the one that does; since all of them share
- * their state here, it answers in its place.
+ * PD's HTTP API on one member. A real follower forwards requests to the leader. Here all members share one state, so a
+ * follower responds directly.
  */
 export function createHttpApi({ state, member, clock, operator }: HttpApiContext): HttpHandler {
   const splitAt = async (borders: readonly Uint8Array[]): Promise<void> => {

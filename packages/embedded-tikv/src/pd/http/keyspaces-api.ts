@@ -18,7 +18,7 @@ function keyspaceJson(keyspace: KeyspaceRecord): JsonValue {
   };
 }
 
-/** Runs `body`; what PD refuses is a 500 with the text, for whatever reason. */
+/** Responds with the keyspace that `body` returns. Like PD, reports every error as a 500 with its text. */
 function answer(body: () => KeyspaceRecord): HttpResponse {
   try {
     return v2(200, keyspaceJson(body()));
@@ -30,7 +30,7 @@ function answer(body: () => KeyspaceRecord): HttpResponse {
   }
 }
 
-/** Runs `run` with the object in the body, or answers that there is none. */
+/** Calls `run` with the JSON object in the body, or responds with 400 if the body is not one. */
 function withObject(
   { request }: HttpCall,
   run: (body: Readonly<Record<string, unknown>>) => HttpResponse | Promise<HttpResponse>,
@@ -63,7 +63,7 @@ function badBody(reason: string): HttpResponse {
   return { status: 400, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body };
 }
 
-/** The string members of an object, `null` kept; a text when there is a member of another kind. */
+/** The string and `null` members of an object, or an error text if a member has another type. */
 function stringsOf(value: unknown): Record<string, string | null> | string {
   const out: Record<string, string | null> = {};
   for (const [name, member] of Object.entries(typeof value === 'object' && value !== null ? value : {})) {
@@ -157,7 +157,7 @@ function patchConfig(call: HttpCall) {
   });
 }
 
-/** What a keyspace gets at its creation only. */
+/** Names the setting in `patch` that can be set only at creation, if there is one. */
 function unchangeable(patch: Readonly<Record<string, string | null>>): string | undefined {
   if (patch['gc_management_type'] === 'keyspace_level') {
     return 'keyspace level GC';

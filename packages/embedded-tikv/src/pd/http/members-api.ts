@@ -76,7 +76,7 @@ function clusterStatus({ state }: HttpCall) {
   });
 }
 
-/** The strings in it are what PD sends, booleans included. */
+/** The replication config. PD sends its booleans as strings. */
 function replication({ state }: HttpCall) {
   return v1(200, {
     'max-replicas': state.maxReplicas,

@@ -7,7 +7,7 @@ import { regionJson, sizeInMib } from './region-json.js';
 import type { HttpCall, Route } from './route-table.js';
 import type { RegionReport } from '../placement-driver-link.js';
 
-/** Regions a scan returns when it names no limit, and the most it returns. */
+/** The default and maximum number of regions that a scan returns. */
 const defaultScanLimit = 16;
 const maxScanLimit = 10_240;
 
@@ -19,7 +19,7 @@ function allRegions({ state }: HttpCall) {
   return list(state.regions.all());
 }
 
-/** A key as sent: raw bytes, or hex digits with `format=hex`; a text is the error. */
+/** Decodes a key from raw bytes, or from hex digits with `format=hex`. A string result is an error text. */
 function keyOf(bytes: Uint8Array, format: string): Uint8Array | string {
   return format === 'hex' ? decodeHexKey(Buffer.from(bytes).toString()) : bytes;
 }
@@ -124,7 +124,7 @@ function stats({ state, query }: HttpCall) {
   });
 }
 
-/** The regions as PD knows them. */
+/** Routes for querying regions. */
 export const regionRoutes: readonly Route[] = [
   { path: '/pd/api/v1/regions', methods: { GET: allRegions }, needsCluster: true },
   { path: '/pd/api/v1/regions/key', methods: { GET: scan }, needsCluster: true },

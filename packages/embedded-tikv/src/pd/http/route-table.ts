@@ -2,12 +2,12 @@ import type { HttpQuery, HttpRequest, HttpResponse, RoutePath } from '@tikv-clie
 import type { PdMember } from '../state/members.js';
 import type { PdState } from '../state/pd-state.js';
 
-/** What an endpoint gets to see. */
+/** The inputs of an endpoint. */
 export interface HttpCall {
   readonly state: PdState;
-  /** The member that was asked. */
+  /** The member that received the request. */
   readonly member: PdMember;
-  /** Splits regions at these borders; resolves when that is done, or when it takes too long. */
+  /** Splits regions at these keys. Resolves when that has finished or timed out. */
   readonly splitAt: (borders: readonly Uint8Array[]) => Promise<void>;
   readonly request: HttpRequest;
   /** Values of the `{name}` parts of the path, still percent-encoded. */
@@ -20,8 +20,8 @@ export type Endpoint = (call: HttpCall) => HttpResponse | Promise<HttpResponse>;
 /** One row: a path, and the methods it takes. */
 export interface Route extends RoutePath {
   readonly methods: Readonly<Record<string, Endpoint>>;
-  /** Answers without a leader, from any member. */
+  /** Any member serves the route, even without a leader. */
   readonly local?: boolean | undefined;
-  /** Answers only once the cluster has its first store and region. */
+  /** The route fails until the cluster is bootstrapped. */
   readonly needsCluster?: boolean | undefined;
 }

@@ -9,7 +9,7 @@ import type { StoreRecord } from '../state/store-table.js';
 
 const million = 1_000_000n;
 
-/** Go leaves out what is zero. */
+/** Omits zero values, like Go's `omitempty`. */
 function unlessZero<T extends bigint | number | string | boolean>(value: T): T | undefined {
   return value === 0 || value === 0n || value === '' || value === false ? undefined : value;
 }
@@ -52,7 +52,7 @@ function statusJson(record: StoreRecord, state: PdState): JsonValue {
     leader_size: led.reduce((sum, report) => sum + sizeInMib(report), 0n),
     region_count: held.length,
     region_weight: 1,
-    // PD's own formula weighs free space too; no client computes with it.
+    // PD's formula also weighs free space, but no client uses the value.
     region_score: Number(heldSize),
     region_size: heldSize,
     pending_peer_count: unlessZero(pending.length),
@@ -94,7 +94,7 @@ function oneStore({ state, params }: HttpCall) {
     : v1(200, describe(record, state));
 }
 
-/** The stores as PD knows them. */
+/** Routes for querying stores. */
 export const storeRoutes: readonly Route[] = [
   { path: '/pd/api/v1/stores', methods: { GET: allStores }, needsCluster: true },
   { path: '/pd/api/v1/store/{id}', methods: { GET: oneStore }, needsCluster: true },

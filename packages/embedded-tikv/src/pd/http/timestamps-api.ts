@@ -7,7 +7,7 @@ import { gcWorker, nullKeyspaceId } from '../state/gc-states.js';
 import type { PdState } from '../state/pd-state.js';
 import { unknownResolvedTs } from '../state/resolved-timestamps.js';
 
-/** Stores that lead a region: of the others nothing can be said. */
+/** The stores that lead a region. The resolved timestamp of any other store is unknown. */
 function leadingStores(state: PdState): ReadonlySet<bigint> {
   const leading = new Set<bigint>();
   for (const { leader } of state.regions.all()) {
@@ -90,7 +90,7 @@ function deleteSafePoint({ state, params }: HttpCall) {
   return v1(200, 'Delete service GC safepoint successfully.');
 }
 
-/** Resolved time stamps and GC safe points. */
+/** Routes for resolved timestamps and GC safe points. */
 export const timestampRoutes: readonly Route[] = [
   { path: '/pd/api/v1/min-resolved-ts', methods: { GET: minResolvedTs }, needsCluster: true },
   { path: '/pd/api/v1/min-resolved-ts/{id}', methods: { GET: storeMinResolvedTs }, needsCluster: true },

@@ -4,7 +4,7 @@ import type { MemberContext } from './member-context.js';
 import type { PdMember } from '../state/members.js';
 import type { PdState } from '../state/pd-state.js';
 
-/** Who may answer: `any` member, the `leader` alone, or a `follower` too when the caller allows it. */
+/** Which members serve a method: `any`, only the `leader`, or also a `follower` if the caller allows it. */
 export type ServedBy = 'any' | 'leader' | 'follower';
 
 export function notLeader(): StatusError {
@@ -20,7 +20,7 @@ function header(metadata: Metadata, name: string): string {
   return typeof found === 'string' ? found : '';
 }
 
-/** The member that is to answer: the one named by `pd-forwarded-host`, else the one that was asked. */
+/** The member that must respond: the one named by `pd-forwarded-host`, or else the one that received the call. */
 function answering(context: MemberContext, metadata: Metadata): PdMember {
   const host = header(metadata, 'pd-forwarded-host').replace(/^https?:\/\//, '');
   if (host === '' || host === context.member.address) {
@@ -34,14 +34,14 @@ function answering(context: MemberContext, metadata: Metadata): PdMember {
   throw new StatusError(StatusCode.UNAVAILABLE, text);
 }
 
-/** True when the member asked (or the one it forwards to) leads. */
+/** Whether the member that received the call, or the one it forwards to, is the leader. */
 export function servedByLeader(context: MemberContext, metadata: Metadata): boolean {
   return context.state.members.isLeader(answering(context, metadata));
 }
 
 /**
- * Refuses the call as PD does: first by role, then by cluster id. Returns true when a follower answers in its own name,
- * which for some calls reads differently.
+ * Rejects the call as PD does, checking the member's role and then the cluster id. Returns true if a follower serves
+ * the call itself, which changes the response of some methods.
  */
 export function admit(context: MemberContext, servedBy: ServedBy, clusterId: bigint, metadata: Metadata): boolean {
   if (servedBy === 'any') {
@@ -52,7 +52,7 @@ export function admit(context: MemberContext, servedBy: ServedBy, clusterId: big
     if (servedBy === 'leader' || !context.state.release.followersServeRegions) {
       throw notLeader();
     }
-    // What counts is that it is there: Go clients send it without a value.
+    // Only the header's presence counts, because Go clients send it without a value.
     if (!metadata.some(([name]) => name === 'pd-allow-follower-handle')) {
       throw new StatusError(StatusCode.UNAVAILABLE, 'not leader and follower handling not allowed');
     }

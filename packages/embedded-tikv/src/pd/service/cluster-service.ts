@@ -7,9 +7,9 @@ import type { MethodRules } from './unary-method.js';
 import { urlOf } from '../state/members.js';
 import type { PdMember } from '../state/members.js';
 
-/** Asked before a client knows who leads and which cluster it talks to. */
+/** For methods that a client calls before it knows the leader and the cluster id. */
 const openToAll: MethodRules = { servedBy: 'any', needsCluster: false };
-/** Ids handed out in one call. */
+/** Maximum number of ids that one call allocates. */
 const maxIds = 100_000;
 
 function memberOf(member: PdMember): pdpb.Member {
@@ -17,7 +17,7 @@ function memberOf(member: PdMember): pdpb.Member {
   return pdpb.Member.fromPartial({ name: member.name, memberId: member.memberId, peerUrls: urls, clientUrls: urls });
 }
 
-/** The cluster itself: members, bootstrap state, ids, settings. */
+/** Handlers for members, bootstrap state, id allocation and cluster settings. */
 export function clusterHandlers(context: MemberContext): Handlers {
   const { state } = context;
   return {
@@ -50,7 +50,7 @@ export function clusterHandlers(context: MemberContext): Handlers {
         if (count > maxIds) {
           throw new HeaderError(pdpb.ErrorType.UNKNOWN, `at most ${maxIds} ids can be allocated at once, got ${count}`);
         }
-        // The last of them, from which the caller counts back.
+        // The response has the last id, from which the caller counts back.
         const id = state.allocId(count) + BigInt(count - 1);
         return { header, id, count: count > 1 ? count : 0 };
       }),

@@ -33,7 +33,7 @@ const sortOrders: readonly ((a: MetaKeyValue, b: MetaKeyValue) => number)[] = [
   (a, b) => Buffer.compare(a.value, b.value),
 ];
 
-/** etcd's KV over PD's meta storage: enough for clients that keep safe points there. One revision, no leases. */
+/** etcd's KV API over PD's meta storage, sufficient for clients that keep safe points there. No history or leases. */
 class EtcdKv {
   readonly #meta: MetaKv;
   readonly #header: () => etcdserverpb.ResponseHeader;
@@ -102,7 +102,7 @@ class EtcdKv {
     if (Math.max(compare.length, success.length, failure.length) > maxTxnOps) {
       throw refused('too many operations in txn request');
     }
-    // Everything is looked at before anything is done.
+    // Validate all operations before applying any.
     for (const op of [...success, ...failure]) {
       checkOp(op);
     }
@@ -126,7 +126,7 @@ class EtcdKv {
     }
   }
 
-  /** A key that is not there compares as version and revisions 0; a value comparison never holds for it. */
+  /** A missing key has version and revisions 0, and fails every value comparison. */
   #holds(condition: etcdserverpb.Compare): boolean {
     checkKey(condition.key);
     const { kvs } = this.#meta.range(condition.key, condition.rangeEnd);
@@ -200,7 +200,7 @@ function memberOf(member: PdMember): etcdserverpb.Member {
   return { ID: memberId, name, peerURLs: urls, clientURLs: urls, isLearner: false };
 }
 
-/** etcd's v3 KV and its list of members on PD's port, served by every member. */
+/** etcd's v3 KV API and `MemberList`, which every member serves on its PD port. */
 export function etcdHandlers({ state, member }: MemberContext): Handlers {
   const header = (): etcdserverpb.ResponseHeader => ({
     clusterId: state.clusterId,
@@ -229,7 +229,7 @@ export function etcdHandlers({ state, member }: MemberContext): Handlers {
       [kvMethods.Put.path]: method(kvMethods.Put, (request) => kv.put(request)),
       [kvMethods.DeleteRange.path]: method(kvMethods.DeleteRange, (request) => kv.deleteRange(request)),
       [kvMethods.Txn.path]: method(kvMethods.Txn, (request) => kv.txn(request)),
-      // Transaction clients bring their endpoints up to date with it before anything else.
+      // Transactional clients call this first, to refresh their endpoints.
       [clusterMethods.MemberList.path]: method(clusterMethods.MemberList, () => ({
         header: header(),
         members: state.members.all.map(memberOf),

@@ -13,7 +13,7 @@ interface KeyspaceChoice {
   readonly keyspace: pdpb.KeyspaceScope['keyspace'];
 }
 
-/** Without a scope: the unified GC. With a scope that names no id: keyspace 0, whose number is not on the wire. */
+/** No scope means the unified GC. A scope without an id means keyspace 0, because protobuf omits a zero. */
 function keyspaceOf(scope: KeyspaceChoice | undefined): number {
   if (scope === undefined) {
     return nullKeyspaceId;
@@ -36,7 +36,7 @@ function stateInfo(gc: GcState, withBarriers: boolean, now: number): pdpb.GCStat
   };
 }
 
-/** The calls of older clients report what is refused as a gRPC status, not in the header. */
+/** The legacy methods report errors as a gRPC status, not in the response header. */
 function orStatus<T>(run: () => T): T {
   try {
     return run();
@@ -48,7 +48,7 @@ function orStatus<T>(run: () => T): T {
   }
 }
 
-/** Calls about GC states: txn and GC safe points and barriers. */
+/** Handlers for GC states: txn safe points, GC safe points and barriers. */
 function stateCalls(context: MemberContext): Record<string, UnaryHandler> {
   const { gc, now } = context.state;
   return {
@@ -137,7 +137,7 @@ function stateCalls(context: MemberContext): Record<string, UnaryHandler> {
   };
 }
 
-/** Calls of clients from before GC states. */
+/** Handlers for the legacy methods, which predate GC states. */
 function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
   const { gc, legacySafePoints, release, now } = context.state;
   const secondsLeft = (least: ServiceSafePoint) => least.expiredAt - BigInt(Math.floor(now() / 1000));
@@ -224,7 +224,7 @@ function olderCalls(context: MemberContext): Record<string, UnaryHandler> {
   };
 }
 
-/** GC: states with barriers, and the safe points of older clients on top of them. */
+/** All GC handlers: GC states with barriers, and the legacy safe point methods. */
 export function gcHandlers(context: MemberContext): Handlers {
   const header = okHeader(context.state.clusterId);
   return {

@@ -64,7 +64,7 @@ function store(meta: MetaKv, request: pdpb.StoreGlobalConfigRequest): void {
   }
 }
 
-/** The store of shared settings. Every member serves it, without a header. */
+/** Handlers for the global config. Every member serves it, and its responses have no header. */
 export function globalConfigHandlers({ state }: MemberContext): Handlers {
   const { meta } = state;
   return {

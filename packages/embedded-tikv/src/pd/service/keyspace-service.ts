@@ -24,7 +24,7 @@ function metaOf(keyspace: KeyspaceRecord): keyspacepb.KeyspaceMeta {
   });
 }
 
-/** Reading keyspaces and changing their state. */
+/** Handlers that read keyspaces and change their state. */
 export function keyspaceHandlers(context: MemberContext): Handlers {
   const { state } = context;
   const { keyspaces } = state;
@@ -67,7 +67,7 @@ export function keyspaceHandlers(context: MemberContext): Handlers {
       ),
     },
     stream: {
-      // Starts with what is there and then stays quiet: later changes are not pushed.
+      // Sends the current keyspaces once. Later changes are not pushed.
       [keyspaceMethods.WatchKeyspaces.path]: (stream, call) => ({
         onMessage(bytes) {
           failStream(stream, () => {

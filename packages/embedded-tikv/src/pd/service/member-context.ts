@@ -4,7 +4,7 @@ import type { PdMember } from '../state/members.js';
 import type { PdState } from '../state/pd-state.js';
 import type { OperatorLog } from '../state/operator-log.js';
 
-/** What the services of one member work with. */
+/** The dependencies of one member's services. */
 export interface MemberContext {
   readonly state: PdState;
   readonly member: PdMember;

@@ -12,7 +12,7 @@ import { resourceManagerHandlers } from './resource-manager-service.js';
 import { storeHandlers } from './store-service.js';
 import { tsoHandlers } from './tso-service.js';
 
-/** Everything one PD member serves on its port. `health`: handlers of the gRPC health service. */
+/** All handlers on one PD member's port. `health` is the gRPC health service. */
 export function memberHandlers(context: MemberContext, http: HttpHandler, health: Handlers): Handlers {
   const services = [
     clusterHandlers,

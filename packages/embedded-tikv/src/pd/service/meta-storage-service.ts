@@ -12,7 +12,7 @@ function full(kv: MetaKeyValue): meta_storagepb.KeyValue {
   return { ...kv, lease: 0n };
 }
 
-/** Get, Put and Delete answer with keys and values alone. */
+/** Get, Put and Delete return keys and values without revisions. */
 function bare({ key, value }: MetaKeyValue): meta_storagepb.KeyValue {
   return { key, value, createRevision: 0n, modRevision: 0n, version: 0n, lease: 0n };
 }
@@ -21,7 +21,7 @@ function eventOf({ type, kv, previous }: MetaEvent): meta_storagepb.Event {
   return { type: type === 'put' ? 0 : 1, kv: full(kv), prevKv: previous && bare(previous) };
 }
 
-/** PD's key-value storage as `MetaStorage` shows it. Only the leader serves it; the cluster id is not checked. */
+/** The `MetaStorage` service, PD's key-value storage. Only the leader serves it, and the cluster id is not checked. */
 export function metaStorageHandlers(context: MemberContext): Handlers {
   const { state } = context;
   const { meta } = state;
@@ -65,7 +65,7 @@ export function metaStorageHandlers(context: MemberContext): Handlers {
   };
 }
 
-/** Stays open; sends the changes of the range as they happen. */
+/** Streams the changes of a range as they happen. */
 function watch(context: MemberContext, header: () => meta_storagepb.ResponseHeader): StreamHandler {
   const { meta } = context.state;
   return (stream, call) => {

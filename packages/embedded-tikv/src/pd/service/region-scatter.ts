@@ -3,13 +3,13 @@ import type { MemberContext } from './member-context.js';
 import type { RegionReport } from '../placement-driver-link.js';
 
 /**
- * Scatters regions: since every store holds every region, only leaders move, each to the peer's store that leads least if
- * that makes the spread smaller. Returns the ids of regions PD does not know; when it knows none of them, the whole call fails.
+ * Scatters regions. Replicas never move here, so this only transfers each leader to the replica's store with the fewest
+ * leaders, if that improves the balance. Returns the ids of unknown regions, and throws if all are unknown.
  */
 export function scatter(context: MemberContext, regionIds: readonly bigint[]): bigint[] {
   const failed: bigint[] = [];
   if (!regionIds.some((id) => context.state.regions.byId(id) !== undefined)) {
-    // PD forgets to put the id into its text.
+    // Real PD leaves the `%v` in this text unfilled.
     const text = '[PD:region:ErrRegionNotFound]region %v not found';
     throw new StatusError(
       StatusCode.UNKNOWN,

@@ -17,7 +17,7 @@ function downPeers(report: RegionReport): pdpb.PeerStats[] {
   return report.downPeers.map((peer) => ({ peer, downSeconds: 0n }));
 }
 
-/** A region inside a list. Lists name a leader always, an empty one when there is none. */
+/** A region as a list entry. Entries always have a leader field, which is an empty peer if there is no leader. */
 function listed(report: RegionReport): pdpb.Region {
   return { ...found(report), leader: report.leader ?? noPeer() };
 }
@@ -36,7 +36,9 @@ function noPeer(): metapb.Peer {
   return { id: 0n, storeId: 0n, role: 0, isWitness: false };
 }
 
-/** A region asked for by key or id. The leader knows for certain when there is none; a follower may lag behind it. */
+/**
+ * The response to a lookup by key or id. If there is no such region, a follower returns an error, as it may be lagging.
+ */
 function single(report: RegionReport | undefined, { header, follower }: PdCall): pdpb.GetRegionResponse {
   if (report !== undefined) {
     return { header, ...found(report) };
@@ -113,7 +115,7 @@ function queryRegions(
   return { header, keyIdMap, prevKeyIdMap, regionsById };
 }
 
-/** Every member answers from what it knows; without a leader nobody keeps a follower up to date. */
+/** Any member serves it. Without a leader, followers are not kept up to date, so they report `REGION_NOT_FOUND`. */
 function queryRegion({ state }: MemberContext): StreamHandler {
   return (stream): ServerStreamHandlers => ({
     onMessage(bytes) {
@@ -141,7 +143,7 @@ function queryRegion({ state }: MemberContext): StreamHandler {
   });
 }
 
-/** Finding, splitting and scattering regions. */
+/** Handlers that find, split and scatter regions. */
 export function regionHandlers(context: MemberContext): Handlers {
   const { state, operator, operators, clock } = context;
   const split = (keys: readonly Uint8Array[], deadline: number) =>

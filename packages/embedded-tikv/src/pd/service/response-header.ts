@@ -1,7 +1,7 @@
 import { pdpb } from '@tikv-client/kvproto';
 import { PdStateError } from '../state/pd-error.js';
 
-/** An error that travels in the header of an answer whose gRPC status is OK. */
+/** An error that is reported in the response header, with gRPC status OK. */
 export class HeaderError extends Error {
   override readonly name = 'HeaderError';
   readonly type: pdpb.ErrorType;
@@ -24,7 +24,7 @@ export function okHeader(clusterId: bigint): pdpb.ResponseHeader {
   return { clusterId, error: undefined };
 }
 
-/** The header for what a handler threw; `undefined` when it is not for the header but for the gRPC status. */
+/** The response header for a handler's error, or undefined if the error must become a gRPC status. */
 export function errorHeader(
   clusterId: bigint,
   thrown: unknown,

@@ -20,7 +20,7 @@ function statsOf({ store, stats }: StoreRecord, regionCount: number): pdpb.Store
   });
 }
 
-/** Finding stores. */
+/** Handlers that look up stores. */
 export function storeHandlers(context: MemberContext): Handlers {
   const { stores } = context.state;
   return {

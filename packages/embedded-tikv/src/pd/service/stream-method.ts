@@ -12,7 +12,7 @@ function statusOf(thrown: unknown): Status {
   return { code: StatusCode.UNKNOWN, message: thrown instanceof Error ? thrown.message : String(thrown) };
 }
 
-/** Runs the handling of one message; what it throws ends the stream with that status. */
+/** Runs the handler of one message. If it throws, closes the stream with the error's status. */
 export function failStream(stream: ServerStream, handle: () => void): void {
   try {
     handle();

@@ -53,7 +53,7 @@ function tso(context: MemberContext): StreamHandler {
   });
 }
 
-/** Time stamps: the oracle's own and the external one. */
+/** Handlers for the TSO and the external timestamp. */
 export function tsoHandlers(context: MemberContext): Handlers {
   const { state } = context;
   return {

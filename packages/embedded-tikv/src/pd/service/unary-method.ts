@@ -15,35 +15,35 @@ interface WithResponseHeader {
   header: pdpb.ResponseHeader | undefined;
 }
 
-/** What a method gets to see of its call. */
+/** The call context that a method receives. */
 export interface PdCall {
   readonly header: pdpb.ResponseHeader;
-  /** A follower answers in its own name. */
+  /** Whether a follower serves the call itself, without forwarding it. */
   readonly follower: boolean;
   readonly call: ServerCall;
 }
 
 export interface MethodRules {
   readonly servedBy: ServedBy;
-  /** Answers NOT_BOOTSTRAPPED in the header until the cluster has its first store and region. */
+  /** The method reports NOT_BOOTSTRAPPED in the header until the cluster has its first store and region. */
   readonly needsCluster: boolean;
-  /** The type in the header for an error of PD's state. @default UNKNOWN */
+  /** Maps a `PdStateError` to the error type in the header. @default UNKNOWN */
   readonly errorType?: (error: PdStateError) => pdpb.ErrorType;
 }
 
-/** Read by leader, and by followers that may. */
+/** Served by the leader, and by followers if the caller allows it. */
 export const regionRead: MethodRules = { servedBy: 'follower', needsCluster: true };
 export const leaderOnly: MethodRules = { servedBy: 'leader', needsCluster: true };
 export const leaderEarly: MethodRules = { servedBy: 'leader', needsCluster: false };
 
-/** An answer of nothing but its header. */
+/** A response that has only a header. */
 function withHeader<Res extends WithResponseHeader>(response: Codec<Res>, header: pdpb.ResponseHeader): Res {
   const answer = response.decode(new Uint8Array(0));
   answer.header = header;
   return answer;
 }
 
-/** Decodes, admits, runs and encodes one unary method; errors of PD's own go into the header of the answer. */
+/** Builds a unary handler that decodes, admits, runs and encodes. PD's own errors go into the response header. */
 export function unaryMethod<Req extends WithRequestHeader, Res extends WithResponseHeader>(
   context: MemberContext,
   rules: MethodRules,

@@ -6,22 +6,22 @@ import { TxnSafePoints } from './txn-safe-points.js';
 
 /** Scope of the unified (cluster-wide) GC. */
 export const nullKeyspaceId = 0xff_ff_ff_ff;
-/** Name under which TiDB's GC worker moves the txn safe point through the calls of older PDs. */
+/** The service id under which TiDB's GC worker advances the txn safe point through the legacy methods. */
 export const gcWorker = 'gc_worker';
-/** "Never" as a time to live in seconds and as an expiry. */
+/** The TTL in seconds, and the expiry time, that mean "never expires". */
 export const forever = 2n ** 63n - 1n;
 const maxKeyspaceId = 0xff_ff_ff;
 
 export interface GcBarrier {
   readonly id: string;
   readonly ts: bigint;
-  /** Milliseconds since the Unix epoch; absent: never. */
+  /** Milliseconds since the Unix epoch, or undefined if the barrier never expires. */
   readonly expiresAt: number | undefined;
 }
 
 export interface GcState {
   readonly keyspaceId: number;
-  /** The keyspace runs a GC of its own. */
+  /** Whether the keyspace has keyspace-level GC. */
   readonly isKeyspaceLevel: boolean;
   readonly txnSafePoint: bigint;
   readonly gcSafePoint: bigint;
@@ -31,12 +31,12 @@ export interface GcState {
 export interface TxnSafePointMove {
   readonly before: bigint;
   readonly after: bigint;
-  /** What kept it from reaching the target. */
+  /** The barrier that kept the safe point below the target. */
   readonly blocker: GcBarrier | undefined;
   readonly blockerDescription: string;
 }
 
-/** A service's safe point as older clients see it: `expiredAt` in Unix seconds. */
+/** A service safe point as the legacy methods report it. `expiredAt` is in Unix seconds. */
 export interface ServiceSafePoint {
   readonly serviceId: string;
   readonly expiredAt: bigint;
@@ -52,11 +52,11 @@ interface Scope {
 export interface GcStatesOptions {
   /** Barriers per scope. @default 10000 */
   readonly maxBarriers?: number | undefined;
-  /** Where the txn safe points lie. @default a store of its own */
+  /** Stores the txn safe points. @default a new `MetaKv` */
   readonly meta?: MetaKv | undefined;
 }
 
-/** Seconds left to a barrier, rounded down; `FOREVER` without an expiry. `now`: milliseconds. */
+/** A barrier's remaining seconds, rounded down, or `forever` if it never expires. `now` is in milliseconds. */
 export function barrierTtl(barrier: GcBarrier, now: number): bigint {
   return barrier.expiresAt === undefined ? forever : BigInt(Math.max(0, Math.floor((barrier.expiresAt - now) / 1000)));
 }
@@ -75,9 +75,13 @@ function expired(barrier: GcBarrier, now: number): boolean {
 }
 
 /**
- * GC states: for the unified GC and for each keyspace that manages its own, a txn safe point (no reads below it), a GC
- * safe point (no versions kept below it; never above the former) and the barriers that hold the txn safe point back. The
- * service safe points of older PDs are the same barriers under their old names. Times are milliseconds since the epoch.
+ * The GC states of the unified GC and of each keyspace with keyspace-level GC. Each state has:
+ *
+ * - a txn safe point, below which reads are not allowed
+ * - a GC safe point, below which old versions are removed, and which never exceeds the txn safe point
+ * - barriers, which hold the txn safe point back. The legacy methods call them service safe points.
+ *
+ * Times are milliseconds since the Unix epoch.
  */
 export class GcStates {
   readonly #keyspaces: KeyspaceTable;
@@ -85,7 +89,7 @@ export class GcStates {
   readonly #global = new Map<string, GcBarrier>();
   readonly #txnSafePoints: TxnSafePoints;
   readonly #maxBarriers: number;
-  /** As of so many changes of keyspaces. */
+  /** Cached result of `gcSafePoints`, valid while the keyspace table's change count equals `changes`. */
   #points: { readonly changes: number; readonly safePoints: GcSafePoints } | undefined;
 
   constructor(keyspaces: KeyspaceTable, options: GcStatesOptions = {}) {
@@ -99,7 +103,7 @@ export class GcStates {
     return this.#show(this.#redirect(keyspaceId, true));
   }
 
-  /** The GC safe points of all: the same object as long as none has changed. */
+  /** The GC safe points of all scopes. Returns the same object until one changes. */
   gcSafePoints(): GcSafePoints {
     const { changes } = this.#keyspaces;
     if (this.#points?.changes === changes) return this.#points.safePoints;
@@ -118,7 +122,7 @@ export class GcStates {
     return [this.#show(nullKeyspaceId), ...enabled.map((keyspace) => this.#show(keyspace.id))];
   }
 
-  /** Whether the keyspace's config asks for a GC of its own. */
+  /** Whether the keyspace's config enables keyspace-level GC. */
   isKeyspaceLevel(keyspaceId: number): boolean {
     return (
       keyspaceId <= maxKeyspaceId && this.#keyspaces.byId(keyspaceId).config['gc_management_type'] === 'keyspace_level'
@@ -146,7 +150,7 @@ export class GcStates {
       [this.#global, 'GlobalGCBarrier'],
     ] as const) {
       for (const barrier of barriers.values()) {
-        // Once taken for expired a barrier must stay so, even if the clock goes back.
+        // Delete it, so that an expired barrier stays expired even if the clock goes back.
         if (expired(barrier, now)) {
           barriers.delete(barrier.id);
         } else if (barrier.ts < reached) {
@@ -201,8 +205,8 @@ export class GcStates {
   }
 
   /**
-   * The call of older clients: a smaller value leaves the safe point where it is. They know no txn safe point, so theirs
-   * drags it along, as a PD of their age would have let them. Returns the safe point that is now in force.
+   * The legacy update, which ignores a smaller value. Legacy clients do not know the txn safe point, so this advances
+   * it too instead of failing. Returns the resulting GC safe point.
    */
   updateGcSafePoint(keyspaceId: number, target: bigint): bigint {
     const scope = this.#scope(this.#redirect(keyspaceId, false));
@@ -214,7 +218,7 @@ export class GcStates {
     return scope.gcSafePoint;
   }
 
-  /** `ttlSeconds`: above 0, `FOREVER` for never. */
+  /** `ttlSeconds` must be positive. Pass `forever` for a barrier that never expires. */
   setBarrier(keyspaceId: number, id: string, ts: bigint, ttlSeconds: bigint, now: number): GcBarrier {
     if (ttlSeconds <= 0n) {
       throw invalidArgument('ttl', ttlSeconds);
@@ -261,8 +265,9 @@ export class GcStates {
   }
 
   /**
-   * The call of older clients: sets the safe point of a service for `ttlSeconds` (0 and below: deletes it) and returns the
-   * smallest one. One before the smallest is not taken. `gc_worker`, whose is forever, moves the txn safe point.
+   * The legacy update of a service safe point. Sets it for `ttlSeconds`, or deletes it if that is 0 or less, and
+   * returns the minimum. A value below the minimum is ignored. Updating `gc_worker`, whose TTL must be `forever`,
+   * advances the txn safe point.
    */
   updateServiceSafePoint(
     keyspaceId: number,
@@ -305,7 +310,7 @@ export class GcStates {
     if (!barriers.has(id) && barriers.size >= this.#maxBarriers) {
       throw new PdStateError('', `no more than ${this.#maxBarriers} GC barriers are kept`);
     }
-    // What ends beyond the range of exact milliseconds never ends.
+    // An expiry too distant to represent exactly in milliseconds means never.
     const expiresAt = ttlSeconds > 1_000_000_000_000n ? undefined : now + Number(ttlSeconds) * 1000;
     const barrier: GcBarrier = { id, ts, expiresAt };
     barriers.set(id, barrier);
@@ -344,7 +349,10 @@ export class GcStates {
     return scope;
   }
 
-  /** Ids beyond the keyspaces mean the unified GC, and so do keyspaces without a GC of their own where users may ask. */
+  /**
+   * Maps a keyspace to its GC scope. Out-of-range ids mean the unified GC. So does a keyspace without keyspace-level GC
+   * if `userCall` is true. Otherwise such a keyspace is an error.
+   */
   #redirect(keyspaceId: number, userCall: boolean): number {
     if (keyspaceId > maxKeyspaceId) {
       return nullKeyspaceId;

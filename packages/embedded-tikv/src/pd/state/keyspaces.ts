@@ -21,7 +21,7 @@ const maxKeyspaceId = 0xff_ff_ff;
 const defaultKeyspaceName = 'DEFAULT';
 const namePattern = /^[-A-Za-z0-9_]{1,20}$/;
 
-/** Legal changes of a keyspace's state; staying is always legal. */
+/** Allowed changes of a keyspace's state. Setting the current state again is always allowed. */
 const stateTransitions: Readonly<Record<KeyspaceStateName, readonly KeyspaceStateName[]>> = {
   ENABLED: ['DISABLED'],
   DISABLED: ['ENABLED', 'ARCHIVED'],
@@ -37,7 +37,7 @@ export function keyspaceBorders(id: number, release: Release): Uint8Array[] {
   });
 }
 
-/** The keyspaces of the cluster. DEFAULT (id 0) is there from the start. */
+/** The keyspaces of the cluster. DEFAULT (id 0) always exists. */
 export class KeyspaceTable {
   readonly #byId = new Map<number, KeyspaceRecord>();
   readonly #release: Release;
@@ -57,7 +57,7 @@ export class KeyspaceTable {
     });
   }
 
-  /** How often a keyspace was made or changed. */
+  /** How many times a keyspace has been created or changed. */
   get changes(): number {
     return this.#changes;
   }
@@ -104,7 +104,7 @@ export class KeyspaceTable {
     return found;
   }
 
-  /** From `startId` on, by id. `limit` 0: all. */
+  /** Keyspaces from `startId` on, in id order. A `limit` of 0 means all. */
   list(startId: number, limit: number): KeyspaceRecord[] {
     const found = [...this.#byId.values()].filter((keyspace) => keyspace.id >= startId).sort((a, b) => a.id - b.id);
     return limit > 0 ? found.slice(0, limit) : found;

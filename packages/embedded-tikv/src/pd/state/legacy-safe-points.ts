@@ -9,7 +9,7 @@ const noEnd = new Uint8Array(0);
 /**
  * The service safe points of a PD without GC states (up to 8.5), kept where that PD keeps them in its etcd.
  *
- * They are only advice. `gc_worker` is a service like any other, and a collector learns the minimum when it moves that service.
+ * They are only advisory. `gc_worker` is an ordinary service, and a collector learns the minimum by updating it.
  * `UpdateGCSafePoint` neither reads nor moves them. Times are Unix seconds.
  */
 export class LegacySafePoints {

@@ -2,9 +2,9 @@
 export interface PdMember {
   readonly name: string;
   readonly memberId: bigint;
-  /** `host:port` its clients dial; the bound port once it listens. */
+  /** The `host:port` that clients dial. Has the bound port once the member listens. */
   address: string;
-  /** Its URLs say https. @default false */
+  /** Whether its URLs use https. @default false */
   readonly tls?: boolean | undefined;
   running: boolean;
 }
@@ -14,7 +14,7 @@ export function urlOf({ tls, address }: PdMember): string {
   return `${tls === true ? 'https' : 'http'}://${address}`;
 }
 
-/** Which members there are, which of them run, and which one leads. */
+/** PD's members, their running state and their leader. */
 export class MemberTable {
   readonly all: readonly PdMember[];
   #leader: PdMember | undefined;
@@ -29,7 +29,7 @@ export class MemberTable {
     this.#onLeaderChange = onLeaderChange;
   }
 
-  /** `undefined` while the cluster is kept leaderless or less than a majority runs. */
+  /** `undefined` while the cluster is forced leaderless or lacks a quorum. */
   get leader(): PdMember | undefined {
     return this.#leaderless ? undefined : this.#leader;
   }
@@ -47,7 +47,7 @@ export class MemberTable {
     this.settle();
   }
 
-  /** Moves leadership to the named member, else to the next running one after the leader. No move without a target. */
+  /** Moves leadership to the named member, or else to the next running one. Returns whether it moved. */
   transferLeader(name: string | undefined): boolean {
     const from = this.#leader === undefined ? -1 : this.all.indexOf(this.#leader);
     const order = this.all.map((_, step) => this.all[(from + 1 + step) % this.all.length]);
@@ -60,7 +60,7 @@ export class MemberTable {
     return true;
   }
 
-  /** Call after members started or stopped: a leader that is gone is replaced, if a majority is left to elect one. */
+  /** Call after members start or stop. Replaces a stopped leader if a quorum is still running. */
   settle(): void {
     if (!this.#hasMajority()) {
       this.#leader = undefined;

@@ -1,4 +1,4 @@
-/** A key of the meta storage with etcd's bookkeeping. */
+/** A key-value pair in the meta storage, with etcd's revisions and version. */
 export interface MetaKeyValue {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
@@ -15,17 +15,17 @@ export interface MetaEvent {
 
 export interface MetaRange {
   readonly kvs: readonly MetaKeyValue[];
-  /** Matches, whatever the limit. */
+  /** Total number of matches, regardless of the limit. */
   readonly count: number;
 }
 
-/** Thrown by a put that would exceed the space the store may take. */
+/** Thrown by a put that would exceed `maxBytes`. */
 export class MetaSpaceError extends Error {
   override readonly name = 'MetaSpaceError';
 }
 
 export interface MetaKvOptions {
-  /** Sum of key and value lengths. @default 64 MiB */
+  /** Limit on the sum of key and value lengths. @default 64 MiB */
   readonly maxBytes?: number | undefined;
   /** Changes kept for watchers that start in the past. @default 1024 */
   readonly maxHistory?: number | undefined;
@@ -33,7 +33,10 @@ export interface MetaKvOptions {
 
 type Watcher = (events: readonly MetaEvent[], revision: bigint) => void;
 
-/** Whether the key is in the range as etcd writes it: no end: one key; end `\0`: all from the key on; else [key, end). */
+/**
+ * Whether the key is in an etcd range. An empty end selects one key, `\0` all keys from `start`, and any other end
+ * `[start, end)`.
+ */
 function inMetaRange(key: Uint8Array, start: Uint8Array, end: Uint8Array): boolean {
   if (end.length === 0) {
     return Buffer.compare(key, start) === 0;
@@ -42,7 +45,7 @@ function inMetaRange(key: Uint8Array, start: Uint8Array, end: Uint8Array): boole
   return end.length === 1 && end[0] === 0 ? fromStart : fromStart && Buffer.compare(key, end) < 0;
 }
 
-/** The small key-value store inside PD: what etcd's KV and MetaStorage show. Only the newest revision is kept. */
+/** PD's key-value store, which backs etcd's KV API and MetaStorage. Only the newest revision of a key is kept. */
 export class MetaKv {
   readonly #items = new Map<string, MetaKeyValue>();
   readonly #watchers = new Set<Watcher>();
@@ -51,7 +54,7 @@ export class MetaKv {
   readonly #maxHistory: number;
   #bytes = 0;
   #revision = 1n;
-  /** First revision that the history still has in full. */
+  /** The first revision whose events are all still in the history. */
   #historyFrom = 2n;
 
   constructor(options: MetaKvOptions = {}) {
@@ -67,7 +70,7 @@ export class MetaKv {
     return this.#items.size;
   }
 
-  /** In key order. `limit` 0: all. */
+  /** The pairs of a range in key order. A `limit` of 0 means all. */
   range(start: Uint8Array, end: Uint8Array, limit = 0): MetaRange {
     if (end.length === 0) {
       const one = this.#items.get(nameOf(start));
@@ -79,7 +82,7 @@ export class MetaKv {
     return { kvs: limit > 0 ? kvs.slice(0, limit) : kvs, count: kvs.length };
   }
 
-  /** Returns what was there before. Throws a `MetaSpaceError` when full. */
+  /** Returns the previous pair. Throws a `MetaSpaceError` when full. */
   put(key: Uint8Array, value: Uint8Array): MetaKeyValue | undefined {
     const previous = this.#items.get(nameOf(key));
     const grown =
@@ -90,7 +93,7 @@ export class MetaKv {
     this.#bytes = grown;
     this.#revision += 1n;
     const kv: MetaKeyValue = {
-      // The bytes come out of a request's buffer, which is not ours to keep.
+      // Copy the bytes, because they are views into a request's buffer.
       key: Uint8Array.from(key),
       value: Uint8Array.from(value),
       createRevision: previous?.createRevision ?? this.#revision,
@@ -102,7 +105,7 @@ export class MetaKv {
     return previous;
   }
 
-  /** Returns what was deleted, in key order. */
+  /** Returns the deleted pairs, in key order. */
   delete(start: Uint8Array, end: Uint8Array): readonly MetaKeyValue[] {
     const { kvs } = this.range(start, end);
     if (kvs.length === 0) {
@@ -126,8 +129,9 @@ export class MetaKv {
   }
 
   /**
-   * Calls `watcher` with the changes of the range, past ones from `startRevision` on at once (0: only later ones). Returns
-   * a function that ends the watch, or the first revision still known when the asked one is gone.
+   * Calls `watcher` with changes to the range. Past changes from `startRevision` on are replayed synchronously, and 0
+   * means only future ones. Returns a function that cancels the watch or, if `startRevision` has been compacted, the
+   * oldest available revision.
    */
   watch(
     start: Uint8Array,

@@ -1,16 +1,16 @@
-/** What PD did with a region last. */
+/** The last operator that PD ran on a region. */
 export interface FinishedOperator {
   readonly regionId: bigint;
   readonly description: string;
   readonly kind: string;
 }
 
-/** The last operator of each region, for those who poll until theirs is done. Every operator here is done at once. */
+/** The last operator of each region, for clients that poll for its completion. Operators here complete immediately. */
 export class OperatorLog {
   readonly #last = new Map<bigint, FinishedOperator>();
   readonly #limit: number;
 
-  /** `limit`: regions remembered, the oldest are forgotten first. */
+  /** `limit` is the number of regions to remember. The oldest are evicted first. */
   constructor(limit = 1024) {
     this.#limit = limit;
   }

@@ -28,7 +28,7 @@ export interface PdStateOptions {
   readonly splitReportDelayMs: number;
 }
 
-/** Everything the members know together. On a real PD it lies in etcd and in the leader; here all members share it. */
+/** The state of PD. A real PD keeps it in etcd and in the leader's memory. Here all members share one instance. */
 export class PdState {
   readonly release: Release;
   readonly clusterId: bigint;
@@ -49,7 +49,7 @@ export class PdState {
   readonly resourceGroups: ResourceGroups;
   /** By name, in milliseconds since the Unix epoch. */
   readonly checkersPausedUntil = new Map<string, number>();
-  /** Set by clients, 0 before. Never decreases, never beyond the oracle. */
+  /** Set by clients, initially 0. It never decreases and never exceeds the TSO. */
   externalTimestamp = 0n;
   /** Milliseconds since the Unix epoch. */
   bootstrappedAt: number | undefined;
@@ -96,7 +96,7 @@ export class PdState {
     this.gc.collectBelow(this.legacySafePoints?.advance(target, this.unixSeconds()) ?? target, this.now());
   }
 
-  /** First of `count` new ids in a row. */
+  /** Allocates `count` consecutive ids and returns the first. */
   allocId(count = 1): bigint {
     const first = this.#nextId;
     this.#nextId += BigInt(count);
@@ -129,7 +129,7 @@ export class PdState {
     this.splitReports.put(report);
   }
 
-  /** A new time stamp for PD's own use. */
+  /** A new timestamp for PD's internal use. */
   freshTimestamp(): bigint {
     return composeTimestamp(this.oracle.next(1) ?? this.oracle.last());
   }

@@ -1,7 +1,7 @@
 import type { metapb } from '@tikv-client/kvproto';
 import type { RegionReport } from '../placement-driver-link.js';
 
-/** Why a report was not taken over. */
+/** Why a report was rejected. */
 export type StaleReason = 'invalid' | 'olderThanOverlap' | 'olderEpoch' | 'olderTerm';
 
 export interface KeyRange {
@@ -27,9 +27,9 @@ function startsBefore(region: metapb.Region, end: Uint8Array): boolean {
 }
 
 /**
- * PD's picture of the regions, built from what their leaders report: by id and in key order, never with two regions over
- * one key. A report wins over every region it overlaps unless its epoch is older than theirs; gaps are possible (a region
- * whose neighbour has shrunk is unknown until its own leader reports).
+ * PD's view of the regions, built from their leaders' reports and indexed by id and by key. Regions never overlap: a
+ * report replaces every region it overlaps, unless its epoch is older than theirs. Gaps are possible. After a region
+ * shrinks, the range it gave up is unknown until that range's leader reports.
  */
 export class RegionTree {
   readonly #byId = new Map<bigint, RegionReport>();
@@ -49,7 +49,7 @@ export class RegionTree {
     return this.#byId.get(id);
   }
 
-  /** Takes the report over, dropping the regions it replaces; the reason when it is stale. */
+  /** Applies the report and drops the regions it replaces. If the report is stale, returns the reason instead. */
   put(report: RegionReport): StaleReason | undefined {
     const region = report.region;
     const bounded = region.endKey.length > 0;
@@ -119,8 +119,8 @@ export class RegionTree {
   }
 
   /**
-   * Scans several ranges, which come in order and do not overlap; a region that spans two of them is listed once.
-   * `undefined` when `complete` is asked for and a key of the ranges has no region (up to the point where `limit` stops).
+   * Scans several sorted, disjoint ranges. A region that spans two of them is listed once. With `complete`, returns
+   * `undefined` if some key in the ranges has no region, up to the point where `limit` stops the scan.
    */
   batchScan(ranges: readonly KeyRange[], limit: number, complete: boolean): RegionReport[] | undefined {
     const found: RegionReport[] = [];
@@ -182,7 +182,7 @@ export class RegionTree {
       }
     }
     if (known !== undefined) {
-      // A region that moved away from its old range altogether (its old place is not among the overlaps).
+      // Remove the region's old entry if its new range does not overlap the old one.
       const at = this.#sorted.indexOf(known);
       if (at >= 0) {
         this.#sorted.splice(at, 1);

@@ -1,7 +1,7 @@
-/** What PD has for a store of which there is nothing to be known. */
+/** The value that PD reports for a store whose resolved timestamp is unknown. */
 export const unknownResolvedTs = 2n ** 64n - 1n;
 
-/** The time stamps up to which stores have said that all transactions are over, and the cluster's, which never goes back. */
+/** The resolved timestamp that each store has reported, and the cluster's, which never decreases. */
 export class ResolvedTimestamps {
   readonly #stores = new Map<bigint, bigint>();
   #cluster = 0n;
@@ -10,12 +10,14 @@ export class ResolvedTimestamps {
     this.#stores.set(storeId, ts);
   }
 
-  /** 0: it has said nothing yet. */
+  /** 0 if the store has not reported yet. */
   ofStore(storeId: bigint): bigint {
     return this.#stores.get(storeId) ?? 0n;
   }
 
-  /** The smallest of the stores given, which are those that lead anything; the last one before as long as any of them is behind it. */
+  /**
+   * The minimum over the given stores, which are those that lead a region, or the previous result if that is higher.
+   */
   ofCluster(storeIds: Iterable<bigint>): bigint {
     let smallest = unknownResolvedTs;
     for (const id of storeIds) {

@@ -3,7 +3,7 @@ import type { Release } from '../../version/release.js';
 import type { MetaKv } from './meta-kv.js';
 import { TokenSlots } from './token-slots.js';
 
-/** PD refuses a change of resource groups in these words. */
+/** A rejected resource group request. The message is PD's error text. */
 export class ResourceGroupError extends Error {
   override readonly name = 'ResourceGroupError';
 }
@@ -23,7 +23,10 @@ interface Group {
 
 const noLimits: resource_manager.TokenLimitSettings = { fillRate: unlimited, burstLimit: -1n, maxTokens: 0 };
 
-/** The resource groups of every keyspace, with the token buckets that meter them. Settings lie in PD's own store, where they are watched. */
+/**
+ * The resource groups of every keyspace, with their token buckets. Settings are in PD's meta storage, where clients
+ * watch them.
+ */
 export class ResourceGroups {
   readonly #meta: MetaKv;
   readonly #groups = new Map<string, Group>();
@@ -59,7 +62,7 @@ export class ResourceGroups {
     return shown(this.#demand(keyspaceId, name));
   }
 
-  /** Takes the place of one that is there already. */
+  /** Adds a group, replacing any with the same name. */
   add(settings: resource_manager.ResourceGroup): void {
     check(settings);
     const keyspaceId = keyspaceOf(settings.keyspaceId);
@@ -94,7 +97,10 @@ export class ResourceGroups {
     this.#meta.delete(Buffer.from(path), new Uint8Array(0));
   }
 
-  /** Counts what a client has used, and grants it more. Undefined: there is no such group, or it was background work. */
+  /**
+   * Records a client's consumption and grants it more tokens. Returns undefined for an unknown group or background
+   * work.
+   */
   acquire(
     request: resource_manager.TokenBucketRequest,
     client: { readonly id: bigint; readonly periodMs: number },
@@ -159,7 +165,7 @@ export class ResourceGroups {
     return limits.burstLimit < 0n && !this.#release.hasModeratedBursts ? noLimits : limits;
   }
 
-  /** Where PD keeps the settings, and clients watch them. */
+  /** The meta storage key of a group's settings. */
   #pathOf(keyspaceId: number, name: string): string {
     return keyspaceId === nullKeyspaceId || !this.#release.hasKeyspaceResourceGroups
       ? `resource_group/settings/${name}`
@@ -185,7 +191,7 @@ function unitCosts({ hasBatchUnitCosts }: Release): Record<string, number> {
   };
 }
 
-/** Without a keyspace: what lies in none. */
+/** The keyspace id of a request, or the null keyspace if it has none. */
 export function keyspaceOf(id: resource_manager.KeyspaceIDValue | undefined): number {
   return id?.keyspace?.$case === 'value' ? id.keyspace.value : nullKeyspaceId;
 }

@@ -19,7 +19,7 @@ export type StoreStateName = 'Up' | 'Disconnected' | 'Down' | 'Offline' | 'Tombs
 const offlineState = 1;
 const tombstoneState = 2;
 
-/** What PD calls the store's state at wall time `now` (milliseconds). */
+/** The store's state name at wall time `now`, in milliseconds. */
 export function storeStateName(record: StoreRecord, now: number): StoreStateName {
   if (record.store.state === tombstoneState) {
     return 'Tombstone';
@@ -59,7 +59,7 @@ export class StoreTable {
   }
 }
 
-/** Unix seconds: the store's own word, else what its statistics say. */
+/** The store's start time in Unix seconds, from its metadata or else from its statistics. */
 function startOf(store: metapb.Store, stats: StoreStats | undefined, known: StoreRecord | undefined): bigint {
   if (store.startTimestamp !== 0n) {
     return store.startTimestamp;

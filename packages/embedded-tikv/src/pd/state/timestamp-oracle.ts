@@ -1,10 +1,10 @@
-/** Bits of a time stamp below its physical part. */
+/** Number of bits in a timestamp's logical part. */
 const logicalBits = 18;
 const logicalLimit = 2 ** logicalBits;
 /** PD's `tso-update-physical-interval`. */
 const tickMs = 50;
 
-/** `physical` in milliseconds since the Unix epoch; composed, a time stamp is `physical << 18 | logical`. */
+/** `physical` is in milliseconds since the Unix epoch. The composed timestamp is `physical << 18 | logical`. */
 export interface Timestamp {
   readonly physical: number;
   readonly logical: number;

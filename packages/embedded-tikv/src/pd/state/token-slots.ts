@@ -1,34 +1,34 @@
 import type { resource_manager } from '@tikv-client/kvproto';
 
-/** What one client is granted: tokens at once, or over `trickleMs`. */
+/** The tokens granted to one client, available immediately or spread over `trickleMs`. */
 export interface TokenGrant {
   readonly tokens: number;
-  /** 0: all may be spent now. */
+  /** 0 if all tokens may be spent immediately. */
   readonly trickleMs: number;
   readonly burstLimit: bigint;
 }
 
-/** A client's part of a bucket. */
+/** A client's share of a bucket. */
 interface Slot {
-  /** Below zero: lent against what the next seconds bring. */
+  /** Negative if the client has borrowed against future refills. */
   tokens: number;
   askedAt: number;
-  /** It has needed something the last time: only such clients share the rate. */
+  /** Whether the client's last request needed tokens. Only active clients share the fill rate. */
   isActive: boolean;
 }
 
-/** PD: a bucket with a limit begins with so much, for whoever comes first, so that nobody starts by waiting. */
+/** As in PD, the first client of a limited bucket starts with this many tokens, so that it does not have to wait. */
 const openingTokens = 100_000;
-/** Of a moderated group: what it may take beyond its rate, a second. */
+/** Tokens per second by which a moderated group may exceed its fill rate. */
 const moderatedExtra = 10_000;
-/** Clients that have not asked for so long have no part any more. Milliseconds. */
+/** A client loses its slot after this many milliseconds without a request. */
 const forgetAfterMs = 600_000;
 
 type Settings = Pick<resource_manager.TokenLimitSettings, 'fillRate' | 'burstLimit'>;
 
 /**
- * The token bucket of a resource group as PD shares it out: every client that has asked lately has an even part of the rate, may
- * save up to its part of the burst limit, and may borrow what the next seconds bring in.
+ * The token bucket of a resource group, divided among clients as PD does it. Each active client gets an equal share of
+ * the fill rate, can accumulate up to its share of the burst limit, and can borrow against future refills.
  */
 export class TokenSlots {
   readonly #slots = new Map<bigint, Slot>();
@@ -39,7 +39,7 @@ export class TokenSlots {
     this.#settings = settings;
   }
 
-  /** Debts are forgiven: they were made under other rules. */
+  /** Applies new settings, and cancels debts incurred under the old ones. */
   configure(settings: Settings): void {
     this.#settings = settings;
     for (const slot of this.#slots.values()) slot.tokens = Math.max(0, slot.tokens);
@@ -80,8 +80,8 @@ export class TokenSlots {
 }
 
 /**
- * Takes what is there, and borrows the rest: as long as the debt is small at `speeds` times the rate, then slower, until the period is
- * full or the debt as large as it may be.
+ * Grants the available tokens and borrows the rest. Borrowing starts at `speeds` times the fill rate and slows as the
+ * debt grows, until the period is used up or the debt reaches its limit.
  */
 function lend(
   slot: Slot,
@@ -108,7 +108,7 @@ function lend(
     missing -= borrowed;
     spentMs += borrowed / perMs;
   }
-  // Whoever is deep in debt gets half of the rate all the same: nobody is to stand still.
+  // A client that is deep in debt still gets half the fill rate, so that it never stalls.
   const least = Math.min(wanted, (rate * periodMs) / 2000);
   const tokens = Math.max(wanted - missing, least);
   debt += tokens - (wanted - missing);

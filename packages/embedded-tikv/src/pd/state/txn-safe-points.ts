@@ -14,7 +14,7 @@ export class TxnSafePoints {
     this.#meta = meta;
   }
 
-  /** `keyspaceId` undefined: that of the unified GC. 0 when none was ever set. */
+  /** The txn safe point of a keyspace, or of the unified GC if `keyspaceId` is undefined. 0 if it was never set. */
   get(keyspaceId: number | undefined): bigint {
     const key = keyOf(keyspaceId);
     const text = Buffer.from(this.#meta.range(key, new Uint8Array(0)).kvs[0]?.value ?? new Uint8Array(0)).toString();

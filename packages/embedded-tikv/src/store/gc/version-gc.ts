@@ -4,7 +4,7 @@ import type { Clock } from '@tikv-client/runtime';
 import type { RegionPeer } from '../../region/region-peer.js';
 import { collectTombstones } from './collect-tombstones.js';
 
-/** How often TiKV asks PD for the safe point. */
+/** How often TiKV polls PD for the safe point. */
 const pollIntervalMs = 10_000;
 /** Records examined in one step. */
 const stepRecords = 512;

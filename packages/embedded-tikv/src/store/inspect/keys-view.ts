@@ -24,7 +24,7 @@ export interface MvccLockState {
   readonly regionId: bigint;
 }
 
-/** What a replica has of keys from `from` (raw) on, at most `limit`. */
+/** A replica's state of at most `limit` keys, starting at the user key `from`. */
 export function keysOf(store: Store, peer: RegionPeer, from: Uint8Array, limit: number): MvccKeyState[] {
   const view = { reader: peer.data, memoryLocks: store.txn.memoryLocks.view(peer) };
   return keysAndLocks(view, { start: encodeBytes(from) }, limit).map((found) => ({
@@ -35,7 +35,7 @@ export function keysOf(store: Store, peer: RegionPeer, from: Uint8Array, limit: 
   }));
 }
 
-/** What a replica has of one key. */
+/** A replica's state of one key. */
 export function keyOf(store: Store, peer: RegionPeer, key: Uint8Array): MvccKeyState {
   const [found] = keysOf(store, peer, key, 1);
   if (found !== undefined && Buffer.compare(found.key, key) === 0) return found;
@@ -44,7 +44,7 @@ export function keyOf(store: Store, peer: RegionPeer, key: Uint8Array): MvccKeyS
   return { key, ...nothing, regionId: region.id, storeId: store.storeId, isLeader: replica.isLeader };
 }
 
-/** The locks of a leader's region, those in memory too, and each of those that share a key. */
+/** The locks of a leader's region, including in-memory ones. A shared lock has one entry per holder. */
 export function locksOf(store: Store, peer: RegionPeer): MvccLockState[] {
   const memoryLocks = store.txn.memoryLocks.view(peer);
   return findAllLocks({ reader: peer.data, memoryLocks }, {}, () => true, 0).locks.map(({ key, lock, bundle }) => ({
@@ -56,7 +56,7 @@ export function locksOf(store: Store, peer: RegionPeer): MvccLockState[] {
   }));
 }
 
-/** The store's replica of the region that holds a key (raw). */
+/** The store's replica of the region that contains a user key. */
 export function peerOfKey(store: Store, key: Uint8Array): RegionPeer | undefined {
   const encoded = encodeBytes(key);
   for (const peer of store.peers) if (peer.initialized && containsKey(peer.region, encoded)) return peer;

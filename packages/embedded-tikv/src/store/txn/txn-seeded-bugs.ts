@@ -4,9 +4,9 @@ export interface TxnSeededBugs {
   readonly maxTsNotRaisedByRead?: boolean | undefined;
   /** A status check reports a committed transaction as rolled back. */
   readonly expiredLockRolledBackAfterPrimaryCommitted?: boolean | undefined;
-  /** Rolling back leaves no record: what was rolled back can still be prewritten by a late request. */
+  /** A rollback writes no record, so a late prewrite of the rolled-back transaction can still succeed. */
   readonly rollbackRecordNotWritten?: boolean | undefined;
-  /** Reads do not look at the locks of async and one-phase commits that are being written. */
+  /** Reads ignore the locks of in-flight async and one-phase commits. */
   readonly guardedLocksIgnored?: boolean | undefined;
   /** Commands on the same key run at the same time. */
   readonly latchesIgnored?: boolean | undefined;

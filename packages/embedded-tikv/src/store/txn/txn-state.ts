@@ -15,11 +15,11 @@ export interface TxnOptions {
   readonly waitForLockTimeoutMs: number;
   /** Delay until all but the first waiter of a key are woken, in ms. */
   readonly wakeUpDelayMs: number;
-  /** Requests of one store that wait for locks. */
+  /** Maximum number of requests on one store that wait for locks. */
   readonly maxLockWaiters: number;
-  /** Bytes of pessimistic locks that one leader keeps in memory; 0: all are written. */
+  /** Limit on the bytes of one leader's in-memory pessimistic locks. With 0, all are persisted. */
   readonly maxPeerMemoryLockBytes: number;
-  /** The same for a store. */
+  /** The same limit for a store. */
   readonly maxStoreMemoryLockBytes: number;
   /** How far the timestamps of raw writes under API v2 are behind PD's, in ms. */
   readonly rawTimestampLagMs: number;
@@ -28,13 +28,13 @@ export interface TxnOptions {
 
 export interface TxnDeps {
   readonly clock: Clock;
-  /** A time stamp from PD; undefined while it cannot be reached or has no leader. */
+  /** A timestamp from PD, or undefined while PD is unreachable or has no leader. */
   readonly timestamp: () => bigint | undefined;
   /** The cluster's deadlock detector; undefined while the store that has it cannot be reached. */
   readonly detector: () => DeadlockDetector | undefined;
 }
 
-/** What the transactions on one store share beside their data. All of it is gone with a restart. */
+/** The in-memory state that the transactions on one store share. A restart loses all of it. */
 export class TxnState {
   readonly options: TxnOptions;
   readonly maxTs = new MaxTs();
@@ -78,26 +78,26 @@ export class TxnState {
     return this.#deps.detector();
   }
 
-  /** Whether max_ts covers everything that was read from this leader's predecessors. */
+  /** Whether `max_ts` covers all reads that earlier leaders of the region served. */
   isMaxTsSynced(peer: RegionPeer): boolean {
     if (this.options.seededBugs.maxTsSyncNotAwaited === true) return true;
     return this.#sync.isSynced(peer);
   }
 
-  /** The peer leads, or leads no more, or leads in another term. */
+  /** Called when the peer's role or term changes. */
   roleChanged(peer: RegionPeer): void {
     this.memoryLocks.roleChanged(peer);
     if (peer.region.startKey.length === 0) this.ownDetector.clear();
     if (peer.replica.isLeader) this.syncMaxTs(peer);
   }
 
-  /** The region has keys now whose readers asked other leaders: max_ts has to cover them, too. */
+  /** Resyncs `max_ts` after a merge, because other leaders served the reads of the absorbed keys. */
   absorbed(peer: RegionPeer): void {
     this.#sync.forget(peer);
     if (peer.replica.isLeader) this.syncMaxTs(peer);
   }
 
-  /** Asks PD for a time stamp for a new leader; to be tried again until it has got one. */
+  /** Raises `max_ts` to a PD timestamp for a new leader. Call it again until PD has provided one. */
   syncMaxTs(peer: RegionPeer): void {
     if (this.#sync.isSynced(peer) || this.options.seededBugs.maxTsSyncNotAwaited === true) return;
     const ts = this.#deps.timestamp();

@@ -5,8 +5,8 @@ import { compareKeys } from '../../../region/region-range.js';
 import { keyText } from '../key-text.js';
 
 /**
- * Locks of async and one-phase commits whose writes are under way, for the whole store: readers meet them from the moment that
- * their commit time stamp was fixed. Keys are raw.
+ * The store's locks of in-flight async and one-phase commits. They block readers from the moment the commit timestamp
+ * is chosen until the write is applied. Keys are user keys.
  */
 export class GuardedLocks {
   readonly #locks = new Map<string, GuardedLock>();
@@ -26,12 +26,12 @@ export class GuardedLocks {
   remove(locks: readonly GuardedLock[]): void {
     for (const lock of locks) {
       const text = keyText(lock.key);
-      // Under the latches of its command the entry is still this one, unless the store has lost everything meanwhile.
+      // The command's latches keep other commands from replacing the entry, unless the store was reset meanwhile.
       if (this.#locks.get(text) === lock) this.#locks.delete(text);
     }
   }
 
-  /** The error that a read of these keys gets. */
+  /** The conflict error for a read of these keys, if any. */
   conflict(keys: readonly Uint8Array[], scope: ReadScope): kvrpcpb.KeyError | undefined {
     for (const key of keys) {
       const found = this.#locks.get(keyText(key));
@@ -41,7 +41,7 @@ export class GuardedLocks {
     return undefined;
   }
 
-  /** The error that a read of a range gets; an empty end is open. */
+  /** The conflict error for a read of a range, if any. An empty end is unbounded. */
   conflictInRange(start: Uint8Array, end: Uint8Array, scope: ReadScope): kvrpcpb.KeyError | undefined {
     for (const { key, lock } of this.#locks.values()) {
       const error = isInside(key, start, end) ? readConflict(lock, key, scope) : undefined;
@@ -50,7 +50,7 @@ export class GuardedLocks {
     return undefined;
   }
 
-  /** The error of a scan for locks up to `maxVersion`, which no kind of lock escapes. */
+  /** The error for a lock scan up to `maxVersion`, if any. Every kind of lock blocks it. */
   lockedInRange(start: Uint8Array, end: Uint8Array, maxVersion: bigint): kvrpcpb.KeyError | undefined {
     for (const { key, lock } of this.#locks.values()) {
       if (lock.startTs <= maxVersion && isInside(key, start, end)) return keyErrors.locked(lockInfoOf(key, lock));
@@ -58,7 +58,7 @@ export class GuardedLocks {
     return undefined;
   }
 
-  /** The smallest start time stamp of them all, or `bound` if that is smaller. */
+  /** The smallest start timestamp of the locks, or `bound` if that is smaller. */
   oldestStartTs(bound: bigint): bigint {
     let oldest = bound;
     for (const { lock } of this.#locks.values()) if (lock.startTs < oldest) oldest = lock.startTs;

@@ -1,8 +1,8 @@
 import type { RegionPeer } from '../../../region/region-peer.js';
 
 /**
- * In which term each leader here last made sure that max_ts covers everything its predecessors let others read. A split leaves
- * the region that keeps its id as it is; regions that it makes begin with a term of their own.
+ * The term in which each leader on this store last synced `max_ts`, so that it covers all reads served by earlier
+ * leaders. After a split, the region that keeps its id stays synced, and the new regions sync in their own first term.
  */
 export class MaxTsSync {
   readonly #terms = new Map<bigint, number>();

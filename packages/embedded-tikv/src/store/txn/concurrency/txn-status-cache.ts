@@ -5,7 +5,7 @@ interface Known {
   readonly at: number;
 }
 
-/** Transactions that this store has lately seen committed, by start_ts. Forgets the oldest beyond its bound. */
+/** Recently committed transactions seen by this store, by `start_ts`. Evicts the oldest entries when full. */
 export class TxnStatusCache {
   readonly #now: () => number;
   readonly #maxEntries: number;
@@ -22,14 +22,14 @@ export class TxnStatusCache {
     const at = this.#now();
     this.#known.delete(startTs);
     this.#known.set(startTs, { commitTs, at });
-    // Entries lie in the order of their times, so those that go are the first ones.
+    // Entries are in time order, so the ones to evict come first.
     for (const [oldest, { at: since }] of this.#known) {
       if (this.#known.size <= this.#maxEntries && at - since <= keepMs) return;
       this.#known.delete(oldest);
     }
   }
 
-  /** The commit time stamp, undefined if it is not known here. */
+  /** The commit timestamp, or undefined if it is not cached. */
   commitTs(startTs: bigint): bigint | undefined {
     const known = this.#known.get(startTs);
     return known === undefined || this.#now() - known.at > keepMs ? undefined : known.commitTs;

@@ -3,11 +3,11 @@ import { fingerprint64 } from './fingerprint64.js';
 
 /** A transaction that waits for the lock of another. */
 export interface WaitEdge {
-  /** `start_ts` of who waits. */
+  /** `start_ts` of the waiting transaction. */
   readonly waiter: bigint;
-  /** `start_ts` of who has the lock. */
+  /** `start_ts` of the transaction that holds the lock. */
   readonly holder: bigint;
-  /** The key, raw. */
+  /** The user key. */
   readonly key: Uint8Array;
   readonly resourceGroupTag: Uint8Array;
 }
@@ -17,13 +17,13 @@ interface KnownEdge extends WaitEdge {
 }
 
 export interface DeadlockDetectorOptions {
-  /** How long an edge counts, in ms: whoever waits longer has timed out. */
+  /** The lifetime of an edge, in ms. A waiter has timed out by then. */
   readonly edgeTtlMs: number;
-  /** Edges beyond which no new ones are taken: cycles among those end by timeout. */
+  /** Maximum number of edges. Further edges are not recorded, so their deadlocks end by timeout. */
   readonly maxEdges: number;
 }
 
-/** Who waits for whom in the whole cluster. It lives on the leader of the first region and dies with that leadership. */
+/** The cluster's wait-for graph. It runs on the leader of the first region, and is reset when that leader changes. */
 export class DeadlockDetector {
   readonly #options: DeadlockDetectorOptions;
   readonly #now: () => number;
@@ -41,7 +41,7 @@ export class DeadlockDetector {
     return this.#size;
   }
 
-  /** Notes a new edge, or tells the cycle that it would close; then it is not noted. */
+  /** Records an edge, unless it would close a cycle. In that case returns the deadlock. */
   detect(edge: WaitEdge): kvrpcpb.Deadlock | undefined {
     const chain = this.#pathBetween(edge.holder, edge.waiter);
     if (chain === undefined) {
@@ -59,7 +59,7 @@ export class DeadlockDetector {
     };
   }
 
-  /** The waiter waits for this lock no more. */
+  /** Removes the edge of a waiter that no longer waits for this lock. */
   forget(waiter: bigint, holder: bigint, key: Uint8Array): void {
     const known = this.#edges.get(waiter);
     if (known === undefined) return;
@@ -85,12 +85,12 @@ export class DeadlockDetector {
     this.#size += 1;
   }
 
-  /** Edges that lead from one transaction to another; empty when they are the same. Breadth first, so it is a shortest chain. */
+  /** A shortest path between two transactions, found breadth first. Empty if they are the same. */
   #pathBetween(from: bigint, to: bigint): WaitEdge[] | undefined {
     if (from === to) return [];
     const reachedBy = new Map<bigint, KnownEdge | undefined>([[from, undefined]]);
     const fresh = (edge: KnownEdge): boolean => this.#isFresh(edge);
-    // A map can grow while it is walked.
+    // Map iteration also visits entries that are added during the loop.
     for (const [txn] of reachedBy) {
       const known = this.#edges.get(txn);
       if (known === undefined) continue;

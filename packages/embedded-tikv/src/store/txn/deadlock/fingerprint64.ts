@@ -1,5 +1,5 @@
-/*
- * FarmHash's stable 64-bit fingerprint, as TiKV names keys in deadlock reports. Arithmetic is modulo 2^64.
+/**
+ * FarmHash's stable 64-bit fingerprint, which identifies keys in TiKV's deadlock reports. Arithmetic is modulo 2^64.
  */
 const k0 = 0xc3a5c85c97cb3127n;
 const k1 = 0xb492b66fbe98f273n;

@@ -2,24 +2,24 @@ import type { Lock, LockView } from '@tikv-client/percolator';
 import { compareKeys } from '../../../region/region-range.js';
 import { keyText } from '../key-text.js';
 
-/** Roughly what a lock takes besides its keys. */
+/** The approximate size of a lock, excluding its key and primary key. */
 const fixedBytes = 96;
 
-/** A pessimistic lock that only the leader's memory has. */
+/** A pessimistic lock that exists only in the leader's memory. */
 export interface MemoryLock {
   readonly key: Uint8Array;
   readonly lock: Lock;
   readonly bytes: number;
-  /** A write that ends or replaces it is under way. */
+  /** Whether a write that removes or replaces the lock is in flight. */
   leaving: boolean;
 }
 
-/** Bytes that all tables of a store take. */
+/** The bytes used by all lock tables of a store. */
 export interface MemoryBudget {
   used: number;
 }
 
-/** The pessimistic locks in memory of one leader. Keys are raw. */
+/** One leader's in-memory pessimistic locks, by user key. */
 export class MemoryLockTable implements LockView {
   readonly #locks = new Map<string, MemoryLock>();
   readonly #budget: MemoryBudget;
@@ -57,7 +57,7 @@ export class MemoryLockTable implements LockView {
     return this.#locks.get(keyText(key));
   }
 
-  /** Keeps copies: requests' bytes are views into frames. */
+  /** Stores copies, because a request's bytes are views into its frame. */
   put(key: Uint8Array, lock: Lock): void {
     const own = new Uint8Array(key);
     const primary = new Uint8Array(lock.primary);
@@ -70,7 +70,7 @@ export class MemoryLockTable implements LockView {
     this.#locks.set(text, entry);
   }
 
-  /** Removes this very entry; one that has taken its place stays. */
+  /** Removes this entry, unless another has replaced it. */
   remove(entry: MemoryLock): void {
     const text = keyText(entry.key);
     if (this.#locks.get(text) !== entry) return;

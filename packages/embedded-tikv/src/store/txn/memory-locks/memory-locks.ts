@@ -9,9 +9,9 @@ import { lockBytes, MemoryLockTable } from './memory-lock-table.js';
 import type { MemoryLock } from './memory-lock-table.js';
 
 export interface MemoryLockLimits {
-  /** Bytes of the locks of one leader; beyond, locks are written. */
+  /** Limit on the bytes of one leader's in-memory locks. Further locks are persisted. */
   readonly maxPeerBytes: number;
-  /** The same for all leaders of a store. */
+  /** The same limit for all leaders of a store. */
   readonly maxStoreBytes: number;
 }
 
@@ -20,10 +20,10 @@ interface Tenure {
   readonly table: MemoryLockTable;
 }
 
-/** Term in which a region that a split has made gets its first leader. */
+/** The term in which a region created by a split elects its first leader. */
 const firstTerm = 6;
 
-/** The pessimistic locks in memory of the leaders on one store. What a leader has is gone with its term. */
+/** The in-memory pessimistic locks of the leaders on one store. A leader's locks are lost when its term ends. */
 export class MemoryLocks {
   readonly #limits: MemoryLockLimits;
   readonly #tenures = new Map<bigint, Tenure>();
@@ -37,7 +37,7 @@ export class MemoryLocks {
     return this.#budget.used;
   }
 
-  /** What commands of this leader see; undefined when there is nothing. */
+  /** The locks that this leader's commands see, or undefined if there are none. */
   view(peer: RegionPeer): LockView | undefined {
     const table = this.#current(peer);
     return table === undefined || table.size === 0 ? undefined : table;
@@ -47,7 +47,7 @@ export class MemoryLocks {
     return this.#current(peer)?.size ?? 0;
   }
 
-  /** Keeps the locks in memory; false if they have to be written, as there is no room. */
+  /** Stores the locks in memory. Returns false if that would exceed a limit, in which case they must be persisted. */
   acquire(peer: RegionPeer, locks: readonly AcquiredLock[]): boolean {
     let bytes = 0;
     for (const { key, lock } of locks) bytes += lockBytes(key, lock);
@@ -63,8 +63,8 @@ export class MemoryLocks {
   }
 
   /**
-   * Marks the locks that a write of the lock family ends, so that nobody writes them down meanwhile. What comes back says how
-   * the write went: applied, or not.
+   * Marks the locks that a batch removes or replaces, so that they are not persisted while it is in flight. Call the
+   * returned function with whether the batch was applied.
    */
   leaving(peer: RegionPeer, batch: WriteBatch): ((applied: boolean) => void) | undefined {
     const table = this.#current(peer);
@@ -92,7 +92,7 @@ export class MemoryLocks {
     };
   }
 
-  /** Puts all locks of a leader into a batch, before it hands over. */
+  /** Adds all of a leader's in-memory locks to a batch, before a leader transfer or a freeze. */
   writeAll(peer: RegionPeer, batch: WriteBatch): void {
     const table = this.#current(peer);
     if (table === undefined) return;
@@ -101,7 +101,7 @@ export class MemoryLocks {
     }
   }
 
-  /** Moves the locks of a leader's region to the regions that a split has made of it. */
+  /** Moves a leader's locks to the regions that a split has created. */
   split(parent: RegionPeer, children: readonly RegionState[]): void {
     const table = this.#current(parent);
     if (table === undefined) return;
@@ -112,7 +112,8 @@ export class MemoryLocks {
       table.remove(entry);
       let tenure = this.#tenures.get(child.region.id);
       if (tenure === undefined) {
-        // Good for the leader of the first term only: any other may have let somebody else have the key.
+        // Valid only in the first term. By a later term, another leader may have granted the key to another
+        // transaction.
         tenure = { term: firstTerm, table: new MemoryLockTable(this.#budget) };
         this.#tenures.set(child.region.id, tenure);
       }
@@ -120,7 +121,7 @@ export class MemoryLocks {
     }
   }
 
-  /** The peer's role or term is another. */
+  /** Drops the peer's locks if it is no longer the leader of their term. */
   roleChanged(peer: RegionPeer): void {
     const tenure = this.#tenures.get(peer.region.id);
     if (tenure === undefined || tenure.term > peer.replica.term) return;
@@ -144,7 +145,7 @@ function entryAt(table: MemoryLockTable, encoded: Uint8Array): MemoryLock | unde
   try {
     return table.entry(decodeBytes(encoded).value);
   } catch {
-    // A raw key in the lock family is not ours.
+    // A raw key in the lock column family has no in-memory lock.
     return undefined;
   }
 }

@@ -3,57 +3,59 @@ import type { Clock, Timer } from '@tikv-client/runtime';
 import { keyText } from '../key-text.js';
 
 export interface LockWaitOptions {
-  /** Longest wait, and the one that requests get that name none, in ms (`pessimistic-txn.wait-for-lock-timeout`). */
+  /** The maximum and default wait, in ms (`pessimistic-txn.wait-for-lock-timeout`). */
   readonly timeoutMs: number;
-  /** How long after the first waiter of a key the others are woken, in ms (`wake-up-delay-duration`). */
+  /** Delay between waking a key's first waiter and waking the others, in ms (`wake-up-delay-duration`). */
   readonly wakeUpDelayMs: number;
-  /** Waiting requests on one store; beyond, a request gets its lock error at once. */
+  /** Maximum number of waiting requests on one store. Further requests get their lock error immediately. */
   readonly maxWaiters: number;
 }
 
-/** What ends a wait. */
+/** How a wait ended. */
 export type WaitOutcome =
-  /** The lock is gone: the client has to look at the key again, at a later time stamp. */
+  /** The lock was released. The client must retry with a later timestamp. */
   | { readonly kind: 'woken'; readonly by: ReleasedLock }
-  /** The request runs again. `holding`: the latch of the key is its own already and has to be released by it. */
+  /** The request runs again. With `holding`, it already holds the key's latch and must release it. */
   | { readonly kind: 'resumed'; readonly holding: boolean }
   | {
       readonly kind: 'timedOut';
       readonly lock: LockRecord;
-      /** 0: nobody else has taken the lock meanwhile. */ readonly changedMsAgo: number;
+      /** 0 if the lock's holder has not changed. */ readonly changedMsAgo: number;
     };
 
 export interface Waiter {
   readonly startTs: bigint;
-  /** Raw; the waiter's own copy. */
+  /** The user key. The waiter owns this copy. */
   readonly key: Uint8Array;
-  /** May lock over newer versions, so it is run again when the lock is gone (`wake_up_mode` ForceLock). */
+  /**
+   * The request may lock despite newer versions, so it runs again when the lock is released (`wake_up_mode` ForceLock).
+   */
   readonly force: boolean;
-  /** Wants a lock that others may have too. */
+  /** Whether the request is for a shared lock. */
   readonly shared: boolean;
   /** Monotonic ms. */
   readonly deadline: number;
   readonly resourceGroupTag: Uint8Array;
   readonly end: (outcome: WaitOutcome) => void;
-  /** The waiter's lock has another owner now. True: it has been told something else and waits no more. */
+  /** Called when the lock has a new holder. Returns true if the waiter has responded and no longer waits. */
   readonly holderChanged: (before: LockRecord, now: LockRecord) => boolean;
 }
 
 interface Waiting extends Waiter {
   readonly sequence: number;
   readonly timer: Timer;
-  /** What it waits for, as far as it is known. */
+  /** The last known lock that blocks the waiter. */
   lock: LockRecord;
   changedAt: number | undefined;
 }
 
 interface Queue {
-  /** By `start_ts`, equal ones in the order of their arrival. */
+  /** Sorted by `start_ts`, and then by arrival. */
   readonly waiting: Waiting[];
   sweep: { readonly timer: Timer; readonly by: ReleasedLock; readonly sequence: number } | undefined;
 }
 
-/** Pessimistic lock requests that wait for somebody else's lock, by key, for the whole store. */
+/** The store's pessimistic lock requests that wait for another transaction's lock, by key. */
 export class LockWaits {
   readonly #clock: Clock;
   #options: LockWaitOptions;
@@ -70,7 +72,7 @@ export class LockWaits {
     return this.#options;
   }
 
-  /** Changes the options for what comes from now on. */
+  /** Changes the options for future waits and wake-ups. */
   tune(change: Partial<LockWaitOptions>): void {
     this.#options = { ...this.#options, ...change };
   }
@@ -83,7 +85,7 @@ export class LockWaits {
     return this.#size >= this.#options.maxWaiters;
   }
 
-  /** When a request that may wait `timeoutMs` (0: as long as the store lets it) gives up. */
+  /** The monotonic deadline of a request that may wait `timeoutMs`. 0 means the store's maximum. */
   deadlineOf(timeoutMs: bigint): number {
     const { timeoutMs: longest } = this.#options;
     const wanted = timeoutMs <= 0n || timeoutMs > BigInt(longest) ? longest : Number(timeoutMs);
@@ -110,7 +112,8 @@ export class LockWaits {
   }
 
   /**
-   * A lock of a key is gone. True: a waiter took over the latch of the key, which the caller holds, and is going to release it.
+   * Wakes the waiters of a released lock. The caller holds the key's latch. Returns true if a waiter took over that
+   * latch and will release it.
    */
   released(by: ReleasedLock): boolean {
     if (this.#size === 0) return false;
@@ -124,7 +127,7 @@ export class LockWaits {
       return true;
     }
     first.end({ kind: 'woken', by });
-    // Those next in line who want to share the key with it need not come one by one.
+    // If the first waiter wants a shared lock, wake the shared waiters directly behind it too.
     for (let next = queue.waiting[0]; first.shared && next?.shared === true && !next.force; next = queue.waiting[0]) {
       this.#remove(text, queue, next);
       next.end({ kind: 'woken', by });
@@ -133,14 +136,14 @@ export class LockWaits {
     return false;
   }
 
-  /** Somebody took the lock of a key; those who wait for it now wait for the new owner. */
+  /** Called when a transaction locks a key. The key's waiters then wait for the new holder. */
   acquired(key: Uint8Array, lock: LockRecord): void {
     if (this.#size === 0) return;
     const text = keyText(key);
     const queue = this.#queues.get(text);
     if (queue === undefined) return;
     const now = this.#clock.monotonic();
-    // Some leave the queue meanwhile.
+    // Iterate over a copy, because waiters may leave the queue.
     for (const waiting of queue.waiting.slice()) {
       const before = waiting.lock;
       if (ownerOf(before) === ownerOf(lock)) continue;
@@ -157,7 +160,7 @@ export class LockWaits {
     }
   }
 
-  /** Forgets everybody without a word. */
+  /** Drops all waiters without calling back. */
   clear(): void {
     for (const { waiting, sweep } of this.#queues.values()) {
       sweep?.timer.cancel();
@@ -176,7 +179,7 @@ export class LockWaits {
     queue.sweep = { timer, by, sequence: this.#sequence };
   }
 
-  /** Wakes those who waited when the first was woken; a request that is run again is the last. */
+  /** Wakes the waiters that were queued when the first was woken, stopping after one that runs again. */
   #sweep(text: string, queue: Queue): void {
     const { sweep } = queue;
     queue.sweep = undefined;
@@ -212,7 +215,7 @@ export class LockWaits {
   }
 }
 
-/** Whose lock it is; who shares a key is nobody in particular. */
+/** The `start_ts` of the lock's holder, or 0 for a shared lock. */
 function ownerOf(lock: LockRecord): bigint {
   return lock.kind === 'shared' ? 0n : lock.startTs;
 }
