@@ -27,10 +27,10 @@ export interface AttemptContext {
   readonly fields: ContextFields | undefined;
 }
 
-/** The way of a request to the leader. */
+/** The request source prefix of a request to the leader. */
 export const leaderWay = 'leader_';
 
-/** `leader_`, `stale_follower_`: stores tell by it what their metrics are about. */
+/** The request source prefix, such as `leader_` or `stale_follower_`, by which stores label their metrics. */
 export function wayTo(region: Region, { index, staleRead }: Target): string {
   return `${staleRead === true ? 'stale_' : ''}${index === region.leader ? leaderWay : 'follower_'}`;
 }
@@ -85,7 +85,7 @@ export class Contexts {
       regionEpoch: region.epoch,
       peer: replica.peer,
       maxExecutionDurationMs: BigInt(Math.ceil(attempt.maxExecutionDurationMs)),
-      // A caller that has sent the same in another request says so too.
+      // The caller also marks a retry, if it has sent the same data in an earlier call.
       isRetryRequest: attempt.retry || attempt.fields?.isRetryRequest === true,
       replicaRead: attempt.replicaRead,
       staleRead: attempt.staleRead,

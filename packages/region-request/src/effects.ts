@@ -11,9 +11,12 @@ import { cachedRegion } from './lookup.js';
 import type { RequesterParts } from './requester-parts.js';
 import type { SendOptions } from './send-options.js';
 
-/** Remembers what an answer without a region error says about its region. `values`: the answer, if values were asked for. */
+/**
+ * Updates the cached region after a response without a region error. `values` is the response, if the request read
+ * values.
+ */
 export function learnFromAnswer(cache: RegionCache, region: Region, target: Target, values: object | undefined): void {
-  // A write or leader read that another replica served shows who leads now.
+  // If another replica served a write or a leader read, it is now the leader.
   if (target.index !== region.leader && !target.replicaRead && target.staleRead !== true) {
     cache.updateLeader(region, target.replica.peer.id);
   }
@@ -21,17 +24,17 @@ export function learnFromAnswer(cache: RegionCache, region: Region, target: Targ
   if (values !== undefined) region.valueBytes = learntFrom(values, region.valueBytes);
 }
 
-/** How a call goes on after a region error. */
+/** How a call continues after a region error. */
 export interface AfterRegionError {
   readonly action: Verdict['action'];
-  /** To be slept first. */
+  /** The backoff to sleep first. */
   readonly backoff: BackoffKind | undefined;
   readonly reason: RegionError;
 }
 
 /**
- * Judges a region error and carries out what follows for selector, cache and connections. `address`: where the attempt went, for the
- * store may have moved meanwhile.
+ * Classifies a region error, and applies its effects to the selector, the cache and the connections. `address` is where
+ * the attempt was sent, which may no longer be the store's address.
  */
 export async function settleRegionError(
   parts: RequesterParts,
@@ -55,12 +58,15 @@ export async function settleRegionError(
   return { action, backoff: goesOn ? undefined : backoffKinds.regionMiss, reason };
 }
 
-/** Whether the cache knows where to go on. A store's news that leave a gap send us to the placement driver, which may lag. */
+/**
+ * Whether the cache has the key's region. If the regions that the store reported leave a gap, PD must be queried, and
+ * it may lag.
+ */
 function isLocated(cache: RegionCache, { key, before }: SendOptions, startKey: Uint8Array): boolean {
   return cachedRegion(cache, { key: key ?? startKey, before }) !== undefined;
 }
 
-/** Carries out what a region error and its verdict say besides the action: notes for selector, cache and connections. */
+/** Applies a verdict's effects to the selector, the cache and the connections. */
 async function applyEffects(
   { cache, rpc, clock }: RequesterParts,
   one: RegionErrorCase & { readonly verdict: Verdict; readonly reason: RegionError; readonly address: string },
@@ -117,7 +123,7 @@ async function applyEffects(
         cache.stores.check(store);
         break;
       case 'closeAddress':
-        // A store that passed the request on is who it is.
+        // With forwarding, the address belongs to the proxy, and the error is not about that store.
         if (target.proxy === undefined) rpc.closeAddress(address, Infinity);
         break;
     }

@@ -3,26 +3,30 @@ import { PlainAbortSignal, shareSignal } from '@tikv-client/runtime';
 import type { Timer } from '@tikv-client/runtime';
 import type { RequesterParts } from './requester-parts.js';
 
-/** An attempt at a store that has let others run out. */
+/** An attempt on a store whose earlier attempts have timed out. */
 export interface WatchedAttempt {
   readonly region: Region;
   readonly storeId: bigint;
-  /** The call has been somewhere before: then the first question is asked at once. */
+  /** Whether this is a retry. PD is then queried immediately. */
   readonly isRetry: boolean;
-  /** The store that the call has left for before. It has come back, so the placement driver is behind with that one. */
+  /**
+   * The store to which this call last switched. The call has since come back, so PD is out of date if it names that
+   * one.
+   */
   readonly leftFor: bigint | undefined;
-  /** The caller's. */
+  /** The caller's signal. */
   readonly signal: AbortSignal | undefined;
 }
 
 /**
- * Ends an attempt once another store leads its region. From here a store that is busy looks like one that hangs or is cut off; but only
- * the latter is replaced, and the placement driver hears of that. It is asked whenever the usual time of an attempt has passed.
+ * Cancels an attempt once another store leads its region. To the client, a busy store looks like one that hangs or is
+ * partitioned, but only the latter loses its leadership. So this queries PD for the leader after each normal attempt
+ * timeout.
  */
 export class LeaderWatch {
-  /** For the attempt: aborted with the caller's, and when there is a `successor`. */
+  /** The attempt's signal. It is aborted with the caller's, and when there is a `successor`. */
   readonly signal = new PlainAbortSignal();
-  /** The store that leads now, if the attempt was ended for it. */
+  /** The new leader's store, if the attempt was cancelled because of it. */
   successor: bigint | undefined;
   readonly #parts: RequesterParts;
   readonly #attempt: WatchedAttempt;
@@ -41,7 +45,7 @@ export class LeaderWatch {
     this.signal.abort(this.#attempt.signal?.reason);
   }
 
-  /** The attempt is over. */
+  /** Stops watching. */
   end(): void {
     this.#isOver = true;
     this.#timer.cancel();

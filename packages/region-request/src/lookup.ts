@@ -9,7 +9,7 @@ export function cachedRegion(cache: RegionCache, { key, before }: Place, now?: n
   return before === true ? cache.tryLocateEnd(key, now) : cache.tryLocate(key, now);
 }
 
-/** The same, asked for where the cache does not have it. */
+/** Like `cachedRegion`, but queries PD on a cache miss. */
 export async function lookedUpRegion(
   cache: RegionCache,
   { before, ahead }: Place,

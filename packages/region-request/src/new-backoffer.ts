@@ -1,7 +1,7 @@
 import { Backoffer } from '@tikv-client/backoff';
 import type { RequesterParts } from './requester-parts.js';
 
-/** The backoffer of one call. Closing the client ends its sleeps too. */
+/** Creates a call's backoffer. Closing the client also cancels its sleeps. */
 export function newBackoffer(
   parts: RequesterParts,
   deadline: number,

@@ -71,7 +71,7 @@ export function resolveRegionRequesterOptions(options: RegionRequesterOptions): 
 
 /** Upper limit of an attempt's timeout, whatever the deadline. It is client-go's read timeout for raw requests. */
 export const longestAttemptMs = 30_000;
-/** An attempt is not cut shorter than this for the sake of the next one. */
+/** An attempt's timeout is never shortened below this to leave time for a retry. */
 const shortestCutMs = 1000;
 
 /** Computes an attempt's timeout, with `restMs` left until the call's deadline. */

@@ -52,7 +52,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
   #backoffer: Backoffer | undefined;
   #target: Target | undefined;
   #attempt = 0;
-  /** Where the attempt went: the store may have moved meanwhile. */
+  /** The address that the attempt was sent to. The store's address may have changed since. */
   #address = '';
   #startedAt = 0;
   /** Whether an attempt may have been applied without a response. */
@@ -163,7 +163,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
       canFailOver(region, target, this.#options);
     const timeout = this.#failsOver ? failoverMs : fullTimeout;
     this.#earlierOutcomeUnknown = this.#outcomeUnknown;
-    // Without a selector it goes to the leader.
+    // Without a selector, the attempt goes to the leader.
     const isPlain = this.#attempt === 1 && this.#selector === undefined && this.#options.context === undefined;
     const isUsual = isPlain && timeout === contexts.usualMs;
     const context = isUsual ? contexts.usual(region, replica) : this.#contextFor(region, target, timeout);
@@ -239,7 +239,7 @@ export class RegionCall<Req extends RegionRequest, Res extends RegionResponse, T
     return this.#watch.signal;
   }
 
-  /** Whether the attempt was ended because another store leads. */
+  /** Stops the leader watch, and returns whether it cancelled the attempt because of a leader change. */
   #endWatch(): boolean {
     const watch = this.#watch;
     if (watch === undefined) return false;

@@ -17,7 +17,7 @@ export interface RegionResponse {
  */
 export type RequestFor<Req> = Req | ((region: Region, items: number) => Req);
 
-/** What one attempt sends. `isFirst`: nobody else can hold the request yet. */
+/** Builds the request of one attempt. With `isFirst`, nothing else references the request yet, so it is reused. */
 export function requestWith<Req extends RegionRequest>(
   given: RequestFor<Req>,
   context: kvrpcpb.Context,

@@ -7,7 +7,7 @@ import type { RequestCodec } from './request-codec.js';
 import { compileMapper } from './field-mapper.js';
 import type { FieldRules, MapValue, Message } from './field-mapper.js';
 
-/** What is known about one command once it has been sent. */
+/** The compiled mappers of one command. */
 interface CommandMappers {
   readonly request: MapValue | undefined;
   readonly response: MapValue | undefined;
@@ -110,7 +110,7 @@ class TableCodec implements RequestCodec {
     }
   }
 
-  /** Spelt out, because answers have many of them: as a composite each would cost three times as much. */
+  /** Written out because responses contain many pairs, and the generic mapper costs three times as much. */
   #pair({ error, key, value, commitTs }: kvrpcpb.KvPair): kvrpcpb.KvPair {
     return {
       error: error === undefined ? undefined : (this.#composite('keyError')(error, false) as kvrpcpb.KeyError),
@@ -120,7 +120,7 @@ class TableCodec implements RequestCodec {
     };
   }
 
-  /** Composites may hold themselves: what they are mapped by is looked up when it is needed. */
+  /** Compiles the mapper lazily, because a composite message can contain itself. */
   #composite(kind: CompositeKind): MapValue {
     return (value, reverse) => {
       let map = this.#composites.get(kind);
@@ -133,8 +133,8 @@ class TableCodec implements RequestCodec {
   }
 
   /**
-   * What a region error tells is for finding the way, so what cannot be decoded is left out and never an error: regions outside
-   * the keyspace are dropped, a key or border that is none of ours stays as it is.
+   * Decodes the keys in a region error. They serve only for routing, so a decoding failure is never an error. Regions
+   * outside the keyspace are dropped, and an undecodable key or boundary is left unchanged.
    */
   #regionError(error: errorpb.Error): errorpb.Error {
     const { keyNotInRegion, epochNotMatch, bucketVersionNotMatch } = error;
@@ -175,7 +175,7 @@ export function withRange(
   return { ...region, startKey, endKey };
 }
 
-/** Undefined where there is nothing that could be decoded. */
+/** Returns `undefined` if the input is undecodable or outside the keyspace. */
 function tolerant<T>(decode: () => T): T | undefined {
   try {
     return decode();

@@ -1,16 +1,16 @@
 import type { KeyField, KeyKind } from '@tikv-client/kvproto';
 
-/** A message as a mapper sees it: fields by name. */
+/** A message as a record of fields. */
 export type Message = Readonly<Record<string, unknown>>;
 
-/** Returns the value itself, or a changed copy. `reverse`: the request at the top scans backwards. */
+/** Returns the value unchanged, or a mapped copy. `reverse` is set if the enclosing request is a reverse scan. */
 export type MapValue = (value: unknown, reverse: boolean) => unknown;
 
-/** What is to be done with the fields of one message. */
+/** Chooses how to map each kind of key field. */
 export interface FieldRules {
-  /** For a field with a kind of its own; undefined leaves it as it is. */
+  /** The mapper of a single field, or `undefined` to leave it unchanged. */
   value(kind: KeyKind): MapValue | undefined;
-  /** For two borders that are mapped together; undefined leaves them as they are. */
+  /** The mapper of a pair of range boundaries, or `undefined` to leave them unchanged. */
   range(start: KeyKind, end: KeyKind): MapRange | undefined;
 }
 
@@ -32,13 +32,13 @@ interface RangeStep {
 }
 
 /**
- * One function for all key fields of a message, made once and not by looking at paths each time. It copies what it changes
- * and nothing else: messages without keys come back as they are. Undefined when there is nothing to map at all.
+ * Compiles one function that maps all key fields of a message, so that paths are parsed only once. The function copies
+ * only the parts that it changes. Returns `undefined` if there is nothing to map.
  */
 export function compileMapper(fields: readonly KeyField[], rules: FieldRules): MapValue | undefined {
   const steps: FieldStep[] = [];
   const ranges: RangeStep[] = [];
-  /** Fields of nested messages, by the name of the field that holds these. */
+  /** Key fields of nested messages, by the name of the enclosing field. */
   const nested = new Map<string, KeyField[]>();
   for (let i = 0; i < fields.length; i += 1) {
     const { path, kind } = fields[i] as KeyField;
@@ -52,7 +52,7 @@ export function compileMapper(fields: readonly KeyField[], rules: FieldRules): M
     }
     const end = fields[i + 1];
     if ((kind === 'rangeStart' || kind === 'regionStart') && end !== undefined) {
-      // The table has a start just before its end.
+      // The command table lists a start key directly before its end key.
       const map = rules.range(kind, end.kind);
       if (map !== undefined) ranges.push({ start: path, end: end.path, map });
       i += 1;

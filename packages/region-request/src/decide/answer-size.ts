@@ -1,48 +1,51 @@
 import type { AnswerSize } from '@tikv-client/rpc';
 
-/*
- * Stores put into an answer whatever was asked for, and say nothing of its size before. So reads of many values ask for as many
- * as should fit, by what the region has answered with so far (`Region.valueBytes`), and for few where nothing is known.
+/**
+ * A store returns all requested values, and their size is not known in advance. Reads of many values therefore request
+ * as many as should fit, judging by the region's earlier responses (`Region.valueBytes`), and only a few at first.
  */
 
-/** What one answer should have at most: an event loop is busy with it for some milliseconds, and others wait. */
+/** Target size of a response. Decoding it blocks the event loop for a few milliseconds. */
 const answerBytes = 4 * 1024 * 1024;
-/** Values asked for at once where their size is not known. */
+/** Values per request while their size is unknown. */
 const carefulItems = 16;
-/** What such a value is taken for. */
+/** Assumed size of such a value. */
 const unknownBytes = 64 * 1024;
-/** Answers that are expected to be longer travel by themselves. */
+/** Responses that are expected to be larger use a separate connection. */
 const sharedBytes = 256 * 1024;
-/** So many values of 8 MiB, the longest that TiKV takes, fit into what a connection takes by default (256 MiB). */
+/** This many values of 8 MiB, TiKV's maximum, fit in a connection's default receive limit (256 MiB). */
 const safeItems = 30;
 
-/** How many values of a region to ask for at once, of `wanted`. */
+/** How many of `wanted` values to request from a region at once. */
 export function itemsAtOnce(wanted: number, valueBytes: number): number {
   const fitting = valueBytes === 0 ? carefulItems : Math.max(1, Math.floor(answerBytes / valueBytes));
   return Math.min(wanted, fitting);
 }
 
 /**
- * How an answer with so many values travels: `large` where others would have to wait behind it, `unsure` where they would lose theirs
- * if it turned out to be too long.
+ * Classifies the expected response. It is `large` if it would delay other responses on a shared connection, and
+ * `unsure` if it could exceed the receive limit, which would fail the other requests on its stream.
  */
 export function answerSizeOf(items: number, valueBytes: number): AnswerSize {
   if (items * (valueBytes === 0 ? unknownBytes : valueBytes) > sharedBytes) return 'large';
   return items > safeItems ? 'unsure' : 'small';
 }
 
-/** What is known after an answer with `items` values of `bytes` together: larger ones count at once, smaller ones little by little. */
+/**
+ * Updates the value size estimate after a response of `items` values and `bytes` in total. It rises immediately, and
+ * falls gradually.
+ */
 export function learntBytes(valueBytes: number, items: number, bytes: number): number {
   if (items === 0) return valueBytes;
   return Math.max(1, Math.ceil(bytes / items), valueBytes - (valueBytes >>> 2));
 }
 
-/** What is known after an answer with up to `items` values was refused for being longer than `limitBytes`. */
+/** Updates the value size estimate after a response of up to `items` values exceeded `limitBytes`. */
 export function bytesAfterRefusal(valueBytes: number, items: number, limitBytes: number): number {
   return Math.max(2 * valueBytes, Math.ceil(limitBytes / items));
 }
 
-/** The fields that values come in, over all reads. */
+/** The response fields that carry values, across all read commands. */
 interface ValuesInAnswer {
   readonly value?: Uint8Array | undefined;
   readonly values?: readonly Uint8Array[] | undefined;
@@ -50,7 +53,7 @@ interface ValuesInAnswer {
   readonly kvs?: readonly { readonly value: Uint8Array }[] | undefined;
 }
 
-/** `Region.valueBytes` after this answer. */
+/** The new `Region.valueBytes` after this response. */
 export function learntFrom(answer: object, valueBytes: number): number {
   const { value, values, pairs: found, kvs } = answer as ValuesInAnswer;
   if (values !== undefined) {

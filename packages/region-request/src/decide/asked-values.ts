@@ -2,23 +2,23 @@ import { largestAnswerBytes } from '@tikv-client/rpc';
 import type { AnswerSize } from '@tikv-client/rpc';
 import { answerSizeOf, bytesAfterRefusal, itemsAtOnce } from './answer-size.js';
 
-/** What a read of values asks for in its next attempt: how many of them, and over which connection. */
+/** Plans the next attempt of a read: how many values to request, and on which connection. */
 export class AskedValues {
   readonly #wanted: number;
   readonly #allAtOnce: boolean;
   #count = 0;
   #answer: AnswerSize = 'small';
-  /** Which connections have refused an answer to this read for its length. */
+  /** Which connections have rejected a response to this read as too large. */
   #sharedRefused = false;
   #largeRefused = false;
 
-  /** @param allAtOnce Who asks has settled how many they are. */
+  /** @param allAtOnce The caller has fixed the number of values. */
   constructor(wanted: number, allAtOnce: boolean) {
     this.#wanted = wanted;
     this.#allAtOnce = allAtOnce;
   }
 
-  /** For a request that cannot ask for less, after its response was too large for the shared connection. */
+  /** For a request that cannot be split, after its response was too large for the shared connection. */
   static indivisible(): AskedValues {
     return new AskedValues(0, true);
   }
@@ -27,12 +27,12 @@ export class AskedValues {
     return this.#count;
   }
 
-  /** How large the answer is taken to be. */
+  /** The expected size of the response. */
   get answer(): AnswerSize {
     return this.#answer;
   }
 
-  /** Before an attempt at a region whose values have been of `valueBytes`. */
+  /** Plans an attempt on a region whose estimated value size is `valueBytes`. */
   plan(valueBytes: number): void {
     this.#count = this.#allAtOnce ? this.#wanted : itemsAtOnce(this.#wanted, valueBytes);
     if (this.#sharedRefused) this.#answer = 'large';
@@ -40,14 +40,15 @@ export class AskedValues {
   }
 
   /**
-   * After an answer that was longer than its connection takes: asked for in the same way it would be again. Returns what the region's
-   * values have to be taken for, so that fewer are asked for; `elsewhere` if the same goes over the other connection, and
-   * `never` if both have refused it.
+   * Handles a response that exceeded its connection's receive limit, as an identical retry would too. Returns a higher
+   * value size estimate, so that fewer values are requested. Returns `elsewhere` to retry on the other connection, and
+   * `never` if both have rejected the response.
    */
   refused(valueBytes: number): number | 'elsewhere' | 'never' {
     const wasLarge = this.#answer === 'large';
     if (wasLarge && this.#count > 1) return bytesAfterRefusal(valueBytes, this.#count, largestAnswerBytes);
-    // On the shared one it may have been the answer to another; the other one takes less, but nobody waits there.
+    // On the shared connection, the oversized response may have been another call's. The separate connection has a
+    // lower limit, but blocks no other calls.
     if (wasLarge) this.#largeRefused = true;
     else this.#sharedRefused = true;
     return this.#largeRefused && this.#sharedRefused ? 'never' : 'elsewhere';

@@ -3,7 +3,7 @@ import { DeadlineExceededError, ServerError, redactText } from '@tikv-client/err
 import type { RedactMode } from '@tikv-client/errors';
 import type { RpcError } from '@tikv-client/rpc';
 
-/** `last`: what the latest attempt met at `now`, which no backoff has noted. */
+/** Builds a call's timeout error. `last` is the failure of the latest attempt, which no backoff has recorded. */
 export function deadlineError(
   what: string,
   backoffer: Backoffer | undefined,
@@ -14,7 +14,7 @@ export function deadlineError(
   return new DeadlineExceededError({ what, attempts });
 }
 
-/** Of a request that no attempt would heal. */
+/** The error for a request that no retry can fix. */
 export function serverError(command: string, error: RpcError): ServerError {
   const { message, address } = error;
   return new ServerError({ message, command, address }, { cause: error });
@@ -26,7 +26,7 @@ export function tooLargeError(command: string, error: RpcError): ServerError {
   return new ServerError({ message, command, address: error.address }, { cause: error });
 }
 
-/** A store's words may quote keys. */
+/** Redacts a store's error message, which may contain keys. */
 export function redacted(failure: unknown, mode: RedactMode): unknown {
   if (mode === 'off' || !(failure instanceof ServerError)) return failure;
   const { command, address, text } = failure;

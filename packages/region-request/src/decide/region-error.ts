@@ -4,7 +4,7 @@ import type { errorpb } from '@tikv-client/kvproto';
 import type { Region, ReplicaSelector, Target, VerdictFacts } from '@tikv-client/region-cache';
 import { compareEpochs, isEpochStale } from '@tikv-client/region-cache';
 
-/** A region error and the attempt that it answers. */
+/** A region error and the attempt that received it. */
 export interface RegionErrorCase {
   readonly region: Region;
   readonly target: Target;
@@ -12,7 +12,7 @@ export interface RegionErrorCase {
   readonly error: errorpb.Error;
 }
 
-/** What the verdict table wants to know. Changes nothing: what is to be remembered of the error is an effect. */
+/** Collects the inputs of the verdict table. It changes no state: the verdict's effects do that. */
 export function verdictFacts(
   one: RegionErrorCase & {
     readonly kind: RegionErrorKind;
@@ -41,7 +41,7 @@ export function verdictFacts(
   };
 }
 
-/** The error as backoffs record it and callers get it. */
+/** Converts a region error to the `RegionError` that backoffs record and callers receive. */
 export function regionErrorOf(
   region: Region,
   target: Target,
@@ -54,12 +54,12 @@ export function regionErrorOf(
   return new RegionError({ kind, message, regionId: region.id, storeId: target.replica.store.id });
 }
 
-/** The store is busy and does not say for how long. */
+/** Whether the store is busy and gives no estimated wait. */
 export function isPlainlyBusy({ serverIsBusy }: errorpb.Error): boolean {
   return serverIsBusy !== undefined && serverIsBusy.estimatedWaitMs === 0;
 }
 
-/** Region errors whose words name keys; those of the others are about regions, peers and stores. */
+/** Region errors whose messages may contain keys. The others mention only regions, peers and stores. */
 const mayNameKeys: ReadonlySet<RegionErrorKind> = new Set(['keyNotInRegion', 'unknown']);
 
 function leaderHint(region: Region, error: errorpb.Error): VerdictFacts['hint'] {

@@ -2,7 +2,7 @@ import { RegionUnavailableError } from '@tikv-client/errors';
 import type { Region, Replica, ReplicaSelector } from '@tikv-client/region-cache';
 import type { StoreRpc } from '@tikv-client/rpc';
 
-/** Why no replica of a region is left to be asked, store by store, the leader's first. */
+/** Builds the error that explains, for each store, why its replica is unusable. The leader comes first. */
 export function regionUnavailable(
   region: Region,
   selector: ReplicaSelector | undefined,

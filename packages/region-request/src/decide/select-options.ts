@@ -23,7 +23,7 @@ export interface RouteOptions {
   readonly busyThresholdMs?: number | undefined;
 }
 
-/** The region's leader, if that is who serves the call and nothing speaks against its store. */
+/** The region's leader, if the call must go to the leader and its store is healthy. */
 export function leaderTarget(region: Region, options: RouteOptions): Target | undefined {
   const replica = region.leaderReplica;
   if (!region.valid || replica === undefined || !leaderServes(options) || !isHealthy(replica)) return undefined;
@@ -38,12 +38,12 @@ function isHealthy({ store, storeEpoch }: Replica): boolean {
   return store.liveness === 'reachable' && store.state !== 'tombstone' && store.failEpoch === storeEpoch;
 }
 
-/** Another replica can stand in for one that is to serve a read, and nobody for the leader. */
+/** Whether another replica could serve this attempt. That is true of replica reads and stale reads. */
 export function isReplaceable({ replicaRead, staleRead }: Target): boolean {
   return replicaRead || staleRead === true;
 }
 
-/** What the selector has to know of a call. */
+/** The replica selector's options for a call. */
 export function selectOptions(access: 'read' | 'write', options: RouteOptions, forwarding: boolean): SelectOptions {
   if (access === 'write') return { read: false, forwarding };
   const { replicaRead, staleRead, matchLabels, matchStores, busyThresholdMs } = options;

@@ -1,6 +1,6 @@
 import type { RpcError } from '@tikv-client/rpc';
 
-/** gRPC status numbers that decide what follows a failed attempt. */
+/** gRPC status codes that decide how a failed attempt is handled. */
 const cancelled = 1;
 const invalidArgument = 3;
 const deadlineExceeded = 4;
@@ -8,44 +8,47 @@ const permissionDenied = 7;
 const unimplemented = 12;
 const unauthenticated = 16;
 
-/** What a failed attempt without an answer calls for (client-go: locate, onSendFail). */
+/** How to handle an attempt that failed without a response (client-go: locate, onSendFail). */
 export interface SendVerdict {
   /** `undetermined` and `fail` end the call, `retry` probes the store and tries again. */
   readonly action: 'undetermined' | 'fail' | 'retry';
-  /** Close the connections of exactly this pool version before the next attempt; `unconnected`: unless one of them is up. */
+  /**
+   * Whether to close the connections of the attempt's pool version before retrying. `unconnected` closes them only if
+   * none is connected.
+   */
   readonly closePool: 'yes' | 'unconnected' | 'no';
-  /** The time of the attempt ran out, with nothing heard. */
+  /** Whether the attempt timed out without a response. */
   readonly timedOut: boolean;
 }
 
 export interface SendFacts {
-  /** Whether sending the request twice has the effect of sending it once. */
+  /** Whether the request is idempotent. */
   readonly repeatable: boolean;
-  /** Whether the store has answered anything that was sent after this attempt. */
+  /** Whether the store has responded to any request sent after this attempt. */
   readonly storeAnswers: boolean;
   /** How long the attempt waited, ms. */
   readonly waitedMs: number;
-  /** Whether the caller's own time is up, not only that of the attempt. */
+  /** Whether the caller's own timeout has expired, not only the attempt's. */
   readonly callerGaveUp: boolean;
 }
 
-/** A caller in a hurry says nothing about the connection, which others use for what takes longer. */
+/** A caller's timeout shorter than this does not show that the connection is dead, and slower calls still use it. */
 const shortestSilenceMs = 1000;
 
 export function sendVerdict(error: Pick<RpcError, 'status' | 'sent'>, facts: SendFacts): SendVerdict {
   const timedOut = error.status === deadlineExceeded;
   if (!facts.repeatable && error.sent) return { action: 'undetermined', closePool: 'no', timedOut };
   switch (error.status) {
-    // The store refuses such a request however often it is sent.
+    // The store would reject every retry too.
     case invalidArgument:
     case permissionDenied:
     case unimplemented:
     case unauthenticated:
       return { action: 'fail', closePool: 'no', timedOut };
-    // Nobody here cancelled: the connection did.
+    // The caller did not cancel the request, so the connection did.
     case cancelled:
       return { action: 'retry', closePool: 'yes', timedOut };
-    // A connection that is silent while younger requests go unanswered too is given up; a slow request alone is not reason enough.
+    // Close the connection only if later requests got no response either. One slow request is not enough.
     case deadlineExceeded: {
       const silent = error.sent && !facts.storeAnswers;
       const hurried = facts.callerGaveUp && facts.waitedMs < shortestSilenceMs;

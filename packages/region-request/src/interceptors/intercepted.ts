@@ -27,13 +27,13 @@ export function areInterceptors(value: unknown): value is readonly RpcIntercepto
 
 /** Receives an attempt's result, once. `outcomeUnknown` means that a store may have applied it without the caller knowing. */
 export interface InterceptedEnd {
-  /** The interceptors are through. `answer` is theirs if `error` is undefined. */
+  /** The interceptors have finished. If `error` is `undefined`, `response` is their result. */
   settled(error: unknown, answer: unknown, outcomeUnknown: boolean): void;
-  /** Nobody waits for the interceptors of these names any longer. */
+  /** The call has stopped waiting for the named interceptors. */
   abandoned(why: Abandonment, names: readonly string[], outcomeUnknown: boolean): void;
 }
 
-/** One attempt through the onion, the first layer outermost, for as long as its call lasts. */
+/** Runs one attempt through the interceptors, the first outermost, until it finishes or the call is abandoned. */
 export function startIntercepted(
   { rpc, waits }: { readonly rpc: Pick<StoreRpc, 'send'>; readonly waits: InterceptorWaits },
   call: RpcCall,
@@ -57,7 +57,7 @@ export function startIntercepted(
   );
 }
 
-/** Once `wait` is abandoned nothing is sent any more: its caller has been told what became of the call. */
+/** Sends nothing once `wait` is abandoned, because the caller has already received the call's outcome. */
 async function sendThrough(
   rpc: Pick<StoreRpc, 'send'>,
   call: RpcCall,

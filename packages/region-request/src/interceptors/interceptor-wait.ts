@@ -4,7 +4,7 @@ import type { Clock, DeadlineHandle } from '@tikv-client/runtime';
 /** The reason why a call stopped waiting for its interceptors. */
 export type Abandonment = 'deadline' | 'aborted' | 'closed';
 
-/** The store connections end attempts at the deadline, in steps of this many ms; whoever passes their error on goes first. */
+/** The RPC layer times attempts out with this granularity. Waiting this much longer lets its error arrive first. */
 const slackMs = 10;
 
 /**

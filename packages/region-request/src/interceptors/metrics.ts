@@ -8,22 +8,22 @@ import type { Clock } from '@tikv-client/runtime';
 import type { RpcInterceptor } from './intercepted.js';
 import type { RpcCall } from './rpc-call.js';
 
-/** client-go's names and labels; seconds and counts. */
+/** The request metrics, with client-go's names and labels. Durations are in seconds. */
 export interface RequestMetrics {
   /** Measures attempts: `request_seconds`. */
   readonly interceptor: RpcInterceptor;
   readonly onRegionError: (kind: RegionErrorKind, storeId: bigint) => void;
   readonly onBackoff: (kind: BackoffKind, sleptMs: number) => void;
-  /** A call that needed more than one attempt is over. */
+  /** Called when a call that needed more than one attempt has finished. */
   readonly onRetried: (retries: number) => void;
-  /** A stale read is over: whether the first replica served it. */
+  /** Called when a stale read has finished, with whether the first replica served it. */
   readonly onStaleRead: (hit: boolean) => void;
 }
 
 /** Prefix of the metric names. It is client-go's, so that its dashboards also show this client. */
 export const metricPrefix = 'tikv_client_go_';
 const prefix = metricPrefix;
-// client-go's buckets: 0.5 ms doubled 20 times; and its steps of retry times.
+// client-go's buckets: 20 that double from 0.5 ms. The retry buckets below are also client-go's.
 const seconds = {
   unit: 's',
   advice: { explicitBucketBoundaries: Array.from({ length: 20 }, (_, i) => 0.0005 * 2 ** i) },
@@ -32,7 +32,7 @@ const seconds = {
 const bytes = { unit: 'By', advice: { explicitBucketBoundaries: Array.from({ length: 22 }, (_, i) => 64 * 2 ** i) } };
 const retries = { unit: '{retry}', advice: { explicitBucketBoundaries: [1, 2, 3, 4, 8, 16, 32, 64, 128, 256] } };
 
-/** gRPC status numbers that attempts end with. */
+/** Label values for the gRPC status codes of failed attempts. */
 const statusNames: ReadonlyMap<number, string> = new Map([
   [1, 'cancelled'],
   [4, 'deadline_exceeded'],
@@ -125,7 +125,7 @@ export function requestMetrics(meter: Meter, clock: Clock): RequestMetrics {
   };
 }
 
-/** What the store says that the request took there, from its arrival to its answer; 0: it does not say. */
+/** The store's reported time from receiving the request to responding, or 0 if it reports none. */
 function storeNanosOf(answer: unknown): number {
   const { execDetailsV2 } = (answer ?? {}) as { readonly execDetailsV2?: kvrpcpb.ExecDetailsV2 | undefined };
   return Number(execDetailsV2?.timeDetailV2?.totalRpcWallTimeNs ?? 0n);

@@ -25,7 +25,7 @@ export function observeGauges(meter: Meter, { caches, rpc, closing }: GaugeSourc
     instrument.addCallback(callback);
     closing.addEventListener('abort', () => instrument.removeCallback(callback), { once: true });
   };
-  /** What the caches think of a store may differ: the worst counts. */
+  /** Registers a gauge per store. If the caches disagree about a store, it reports the worst value. */
   const ofStores = (name: string, description: string, value: (store: Store) => number): void =>
     gauge(name, description, (observe) => {
       const worst = new Map<bigint, number>();

@@ -15,7 +15,7 @@ export interface RpcTarget {
   readonly crossZone?: boolean | undefined;
 }
 
-/** How interceptors are told of `target`. `zone`: that of the client, empty if it names none. */
+/** Describes `target` for interceptors. `zone` is the client's zone, or empty if it has none. */
 export function rpcTarget({ id, replicas }: Region, { replica, proxy }: Target, zone: string): RpcTarget {
   const { address, labels } = (proxy ?? replica).store;
   const there = zone === '' ? undefined : labels.find(({ key }) => key === 'zone')?.value;
@@ -42,7 +42,7 @@ export interface RpcCall {
   readonly permit?: Permit | undefined;
 }
 
-/** The right to send one attempt: see `Admission`. */
+/** Permission to send one attempt. See `Admission`. */
 export interface Permit {
   /** Resolves when the attempt may start, and rejects to fail the call. `undefined`: it may start immediately. */
   readonly granted: Promise<void> | undefined;

@@ -1,27 +1,27 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
-/** A part of what a store did for a request, in milliseconds since the request began. */
+/** One phase of a store's work for a request. Times are in milliseconds since the request began. */
 export interface StoreSpan {
   readonly name: string;
   readonly startMs: number;
   readonly endMs: number;
-  /** What comes next does not wait for it. */
+  /** Whether it overlaps the next phase. */
   readonly parallel: boolean;
   readonly parts: readonly StoreSpan[];
 }
 
-/** A part as stores tell of it: how long it took, and of what it consisted. */
+/** A phase as a store reports it: a duration and subphases. */
 interface Told {
   readonly name: string;
-  /** 0: it took as long as its parts. */
+  /** 0 means the total of its subphases. */
   readonly nanos: bigint;
   readonly parts?: readonly Told[];
   readonly parallel?: boolean;
 }
 
 /**
- * What a store says of the time that a request took, by client-go's names: one thing after the other, as stores tell durations and not
- * when they began. What took no time is left out.
+ * Converts a store's timing details to spans with client-go's names. Stores report only durations, so the phases are
+ * laid out in sequence. Phases of zero length are omitted.
  */
 export function storeSpan(details: kvrpcpb.ExecDetailsV2 | undefined): StoreSpan | undefined {
   const { timeDetailV2: time, scanDetailV2: scan, writeDetail: write } = details ?? {};
@@ -56,7 +56,7 @@ function writing(write: kvrpcpb.WriteDetail): Told {
       {
         name: 'tikv.PersistLog',
         nanos: write.persistLogNanos,
-        // The others may have a majority before this one has written.
+        // The followers may form a quorum before the leader has persisted the entry.
         parallel: true,
         parts: [
           { name: 'tikv.RaftDBWriteWait', nanos: write.raftDbWriteLeaderWaitNanos },

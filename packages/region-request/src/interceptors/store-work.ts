@@ -47,7 +47,7 @@ export function workOf(details: kvrpcpb.ExecDetailsV2 | undefined): StoreWork {
   };
 }
 
-/** The sums of both; neither is changed. */
+/** Sums two totals without changing them. */
 export function mergeWork(a: StoreWork, b: StoreWork): StoreWork {
   const merged: Record<string, object> = {};
   for (const part of ['scan', 'time', 'write'] as const) {
@@ -94,7 +94,7 @@ function poolWorkOf(task: kvrpcpb.PoolTaskDetails): PoolWork {
   };
 }
 
-/** A time that was not measured is told as 0, and says nothing. */
+/** Stores report an unmeasured time as 0, so that does not count as a sample. */
 function timed(total: bigint, most: bigint, least: bigint, samples: bigint): PoolMeasure {
   return measure(total, most, least, most === 0n ? 0n : samples);
 }

@@ -51,10 +51,10 @@ export interface ShardJob {
   readonly send: (indexes: readonly number[], context: BatchContext) => Promise<unknown>;
 }
 
-/** Open batches whose regions are tried before the cache is asked, which needs each key as text. */
+/** Number of open batches whose regions are checked before the cache, which must convert each key to a string. */
 const nearBatches = 8;
 
-/** After so many items the event loop gets a turn: their requests leave, and other calls go on. */
+/** Yield to the event loop after this many items, so that their requests are sent and other calls can run. */
 const itemsPerTurn = 4096;
 
 interface OpenBatch {
@@ -64,8 +64,8 @@ interface OpenBatch {
 }
 
 /**
- * Runs a job to its end. The first failure stops it, ends the batches under way (unless they are independent) and is thrown
- * once they are over.
+ * Runs a job. Unless its batches are independent, the first failure stops it and cancels those in flight. That failure
+ * is thrown once all batches have finished.
  */
 export async function runShards(job: ShardJob, parts: RequesterParts): Promise<void> {
   job.signal?.throwIfAborted();
@@ -84,7 +84,10 @@ export async function runShards(job: ShardJob, parts: RequesterParts): Promise<v
 class ShardRun {
   readonly #job: ShardJob;
   readonly #parts: RequesterParts;
-  /** Ends all batches: at the first failure, and when the caller's signal says so. Independent ones know that signal alone. */
+  /**
+   * Cancels all batches at the first failure or when the caller aborts. Independent batches use only the caller's
+   * signal.
+   */
   readonly #abort: PlainAbortSignal | undefined;
   readonly #signal: AbortSignal | undefined;
   readonly #concurrency: number;
@@ -120,7 +123,10 @@ class ShardRun {
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  /** Walks through all items, or those of `part`, and hands every batch on as soon as it is full, and the rest at the end. */
+  /**
+   * Groups all items, or those of `part`, by region. Passes each batch to `full` once it is full, and the rest at the
+   * end.
+   */
   async #group(
     part: readonly number[] | undefined,
     full: (region: Region, indexes: number[]) => Promise<void> | undefined,
@@ -206,7 +212,7 @@ class ShardRun {
     return this.#failure !== undefined && this.#abort !== undefined;
   }
 
-  /** One batch to its end. What has to be grouped anew goes on in the same slot, however often a region splits. */
+  /** Sends one batch. Regrouped items stay in the same concurrency slot, however often a region splits. */
   async #runBatch(region: Region, indexes: number[]): Promise<void> {
     const { deadline, send, readsValues } = this.#job;
     let backoffer: Backoffer | undefined;
@@ -225,7 +231,8 @@ class ShardRun {
       const outcome = (await send(part, context)) as Regroup | undefined;
       if (outcome !== regroup) continue;
       const queueUp = (other: Region, indexes: number[]): undefined => void queue.push({ region: other, indexes });
-      // A hundred batches that wait for the placement driver together do not wait a hundred times as long.
+      // Use this batch's own backoffer. A hundred batches that wait for PD would exhaust a shared budget a hundred
+      // times as fast.
       await this.#group(part, queueUp, own);
     }
   }
@@ -238,13 +245,13 @@ class ShardRun {
 
   #fail(error: unknown): void {
     if (this.#failure !== undefined) return;
-    // The others end with the abort; what the caller sees is the first failure, or its own reason.
+    // The abort fails the other batches. The caller gets the first failure, or its own abort reason.
     this.#failure = { error: this.#job.signal?.aborted === true ? this.#job.signal.reason : error };
     this.#abort?.abort(error);
   }
 }
 
-/** The batch among these whose region holds the key. */
+/** The batch among `near` whose region contains the key. */
 function batchOf(near: readonly OpenBatch[], key: Uint8Array): OpenBatch | undefined {
   for (const batch of near) if (batch.region.valid && batch.region.holds(key)) return batch;
   return undefined;
