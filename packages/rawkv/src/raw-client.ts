@@ -99,7 +99,15 @@ export class RawClient {
     };
   }
 
-  /** Reads a key. Resolves to `undefined` if it is absent or expired, and to an empty array for an empty value. */
+  /**
+   * Reads a key. Resolves to `undefined` if it is absent or expired, and to an empty array for an empty value.
+   *
+   * @example
+   * ```ts
+   * const value = await client.raw.get('greeting', { timeoutMs: 1000 });
+   * if (value !== undefined) console.log(new TextDecoder().decode(value));
+   * ```
+   */
   get(key: Bytes, options?: RawReadOptions): Promise<Uint8Array | undefined> {
     return new Promise((resolve, reject) => {
       const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
@@ -116,13 +124,29 @@ export class RawClient {
     });
   }
 
-  /** Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones. */
+  /**
+   * Reads several keys. The values are in the order of `keys`, with `undefined` for absent ones.
+   *
+   * @example
+   * ```ts
+   * const [alice, bob] = await client.raw.batchGet(['user/alice', 'user/bob']);
+   * ```
+   */
   async batchGet(keys: readonly Bytes[], options?: RawReadOptions): Promise<(Uint8Array | undefined)[]> {
     const wanted = packKeys(keys, this.#options.maxKeyBytes);
     const route = toRoute(options);
     return this.#batches.get(wanted, this.#family(options), route, this.#limits(options, readOptionNames));
   }
 
+  /**
+   * Writes a value, replacing any earlier one.
+   *
+   * @example
+   * ```ts
+   * await client.raw.put('greeting', 'hello');
+   * await client.raw.put('session/1', 'alice', { ttlSeconds: 60 }); // needs API v1ttl or v2
+   * ```
+   */
   put(key: Bytes, value: Bytes, options?: RawPutOptions): Promise<void> {
     return new Promise((resolve, reject) => {
       const { maxKeyBytes, maxEntryBytes, ttl, atomic } = this.#options;
@@ -144,6 +168,14 @@ export class RawClient {
   /**
    * Writes several pairs. If a key occurs twice, the last pair wins. Only the pairs of one request are written
    * atomically, so a failed call may have written some pairs.
+   *
+   * @example
+   * ```ts
+   * await client.raw.batchPut([
+   *   { key: 'user/alice', value: 'admin' },
+   *   { key: 'user/bob', value: 'guest' },
+   * ]);
+   * ```
    */
   async batchPut(pairs: readonly RawPutPair[], options?: RawPutOptions): Promise<void> {
     const ttl = toTtl(options?.ttlSeconds, 'ttlSeconds', this.#options.ttl);
@@ -152,7 +184,14 @@ export class RawClient {
     await this.#batches.put(packed, cf, this.#limits(options, putOptionNames));
   }
 
-  /** Deletes `key`, whether or not it exists. */
+  /**
+   * Deletes `key`, whether or not it exists.
+   *
+   * @example
+   * ```ts
+   * await client.raw.delete('greeting');
+   * ```
+   */
   delete(key: Bytes, options?: RawCallOptions): Promise<void> {
     return new Promise((resolve, reject) => {
       const bytes = toKey(key, 'key', this.#options.maxKeyBytes);
@@ -164,6 +203,7 @@ export class RawClient {
     });
   }
 
+  /** Deletes several keys. Only the keys of one request are deleted atomically. */
   async batchDelete(keys: readonly Bytes[], options?: RawCallOptions): Promise<void> {
     const doomed = packKeys(keys, this.#options.maxKeyBytes);
     await this.#batches.delete(doomed, this.#family(options, 'delete'), this.#limits(options, callOptionNames));
@@ -181,7 +221,14 @@ export class RawClient {
     });
   }
 
-  /** Reads the first `limit` pairs of the range, in ascending key order. */
+  /**
+   * Reads the first `limit` pairs of the range, in ascending key order.
+   *
+   * @example
+   * ```ts
+   * const pairs = await client.raw.scan({ start: 'user/a', end: 'user/n' }, { limit: 100 });
+   * ```
+   */
   async scan(range: RawRange, options?: RawScanOptions): Promise<RawPair[]> {
     return scanAll(
       this.#requester,
@@ -218,6 +265,13 @@ export class RawClient {
   /**
    * Iterates over the range in ascending key order, fetching one page ahead. Regions are read in sequence, so the
    * result is not a snapshot. `timeoutMs` applies to each page. Leaving the loop cancels the request in flight.
+   *
+   * @example
+   * ```ts
+   * for await (const { key, value } of client.raw.scanIterator({ prefix: 'user/' })) {
+   *   console.log(key, value);
+   * }
+   * ```
    */
   scanIterator(range: RawRange, options?: RawIterateOptions): AsyncIterableIterator<RawPair> {
     return this.#iterate(this.#plan(range, options, false), options);
@@ -243,6 +297,12 @@ export class RawClient {
   /**
    * Atomically sets `key` to `swap.value` if its value is `swap.previous`. Needs `atomic: true`. An attempt that may
    * have been applied is not repeated, and the call rejects with `UndeterminedError`.
+   *
+   * @example
+   * ```ts
+   * // Succeeds only if the key is absent.
+   * const { swapped } = await client.raw.compareAndSwap('owner', { previous: undefined, value: 'alice' });
+   * ```
    */
   compareAndSwap(key: Bytes, swap: RawCompareAndSwap, options?: RawPutOptions): Promise<RawCompareAndSwapResult> {
     return new Promise((resolve, reject) => {
@@ -250,7 +310,7 @@ export class RawClient {
       this.#demandAtomic('compareAndSwap');
       const bytes = toKey(key, 'key', maxKeyBytes);
       checkNames(swap, 'swap', swapNames);
-      // Left out by mistake it would mean "must be absent".
+      // Require the field, because omitting it by mistake would mean "must be absent".
       if (!('previous' in swap))
         throw new InvalidArgumentError('swap.previous', 'set, to undefined if the key must be absent');
       const request: kvrpcpb.RawCASRequest = {
@@ -306,7 +366,7 @@ export class RawClient {
     };
     return this.#updates.update(
       {
-        // What is written in different ways is not written together.
+        // Only updates with the same TTL and column family are merged.
         name: `${ttlSeconds}/${columnFamily}/${Buffer.from(bytes).toString('latin1')}`,
         read: async (its) => this.get(bytes, within(its)),
         swap: async (previous, value, its) =>
@@ -324,7 +384,13 @@ export class RawClient {
 
   /**
    * Atomically adds `by` to the decimal integer in `key`, and resolves to the sum. An absent key counts as 0. It works
-   * like `update`. After an `UndeterminedError`, the increment was applied once or not at all.
+   * like `update`, and needs `atomic: true`. After an `UndeterminedError`, the increment was applied once or not at
+   * all.
+   *
+   * @example
+   * ```ts
+   * const visits = await client.raw.increment('visits'); // 1n the first time
+   * ```
    */
   async increment(key: Bytes, by: number | bigint = 1n, options?: RawPutOptions): Promise<bigint> {
     this.#demandAtomic('increment');
@@ -402,7 +468,7 @@ export class RawClient {
   }
 
   #iterate(plan: ScanPlan, options: RawIterateOptions | undefined): AsyncIterableIterator<RawPair> {
-    // Refused here and not at the first step of the loop.
+    // Validate the options now, not in the first iteration.
     this.#limits(options, scanOptionNames);
     const limits = (): CallLimits => this.#limits(options, scanOptionNames);
     const most = toMostPairs(options);

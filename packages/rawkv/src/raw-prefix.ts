@@ -67,7 +67,7 @@ export class RawPrefix<V, K extends string | TupleKey = string> extends PrefixVi
       storedKey,
       (value) => {
         const changed = change(this.decodeValueAt(key, storedKey, value));
-        // As JSON a promise would be an empty object.
+        // The JSON codec would encode a promise as an empty object.
         if (changed instanceof Promise) throw new InvalidArgumentError('change', 'a synchronous function');
         return changed === undefined ? undefined : this.encodeValue(changed);
       },

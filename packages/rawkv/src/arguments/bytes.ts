@@ -5,45 +5,45 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 /** A key or value: bytes, or a string that is encoded as UTF-8. A string with a lone surrogate is rejected. */
 export type Bytes = Uint8Array | string;
 
-/** The bytes of an argument as they are; `field` names it in the error. For whoever copies them at once. */
+/** An argument's bytes without a copy, for callers that copy them immediately. Errors name `field`. */
 function bytesOf(value: unknown, field: string): Uint8Array {
   if (types.isUint8Array(value)) return value;
   if (typeof value === 'string') {
     if (!isWellFormed(value)) throw new InvalidArgumentError(field, 'well-formed Unicode', 'a lone surrogate');
     return Buffer.from(value, 'utf8');
   }
-  // Of what is no object only the type: it may be a secret.
+  // For a primitive, report only the type: the value may be a secret.
   if (typeof value === 'object') throw InvalidArgumentError.of(field, 'a Uint8Array or a string', value);
   throw new InvalidArgumentError(field, 'a Uint8Array or a string', typeof value);
 }
 
-/** A copy of the bytes of an argument, which the caller may change as soon as the call has begun. */
+/** Copies an argument's bytes, so that the caller may change them once the call has begun. */
 export function toBytes(value: unknown, field: string): Uint8Array {
-  // Out of Node's pool: several times cheaper than an array of its own, and no caller gets to see it.
+  // Node's pool is several times cheaper than a separate array, and this copy is never returned to a caller.
   return types.isUint8Array(value) ? Buffer.from(value) : bytesOf(value, field);
 }
 
-/** Whether an argument is a key as bytes that can be stored. */
+/** Whether an argument is a byte array of a valid key length. */
 export function isKey(value: unknown, maxBytes: number): value is Uint8Array {
   return types.isUint8Array(value) && value.length > 0 && value.length <= maxBytes;
 }
 
-/** The bytes of a key that can be stored, 1 to `maxBytes` bytes, as they are. */
+/** Validates a key of 1 to `maxBytes` bytes, without copying it. */
 export function keyOf(value: unknown, field: string, maxBytes: number): Uint8Array {
   return fittingKey(bytesOf(value, field), field, maxBytes);
 }
 
-/** The bytes of a value that fits into one raft entry with its key, as they are. */
+/** Validates that a value fits in one Raft entry with its key, without copying it. */
 export function valueOf(value: unknown, field: string, keyBytes: number, maxEntryBytes: number): Uint8Array {
   return fittingValue(bytesOf(value, field), field, keyBytes, maxEntryBytes);
 }
 
-/** A copy of a key that can be stored. */
+/** Validates and copies a key. */
 export function toKey(value: unknown, field: string, maxBytes: number): Uint8Array {
   return fittingKey(toBytes(value, field), field, maxBytes);
 }
 
-/** A copy of a value that fits. */
+/** Validates and copies a value. */
 export function toValue(value: unknown, field: string, keyBytes: number, maxEntryBytes: number): Uint8Array {
   return fittingValue(toBytes(value, field), field, keyBytes, maxEntryBytes);
 }

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 import type { RawScanOptions, RawPutOptions } from './raw-types.js';
 
-/** Names that a method takes in its options. */
+/** The option names that a method accepts. */
 export type OptionNames = ReadonlySet<keyof RawScanOptions | keyof RawPutOptions>;
 
 const ofRange = ['signal', 'timeoutMs'] as const;
@@ -15,15 +15,15 @@ export const readOptionNames: OptionNames = new Set(ofRead);
 export const scanOptionNames: OptionNames = new Set([...ofRead, 'keyOnly', 'limit'] as const);
 
 /**
- * Refuses what is no options object, and names that the method does not know: a misspelt `ttlSeconds` would keep a value for
- * ever without a word.
+ * Rejects options that are not an object, and unknown option names. Otherwise a misspelt `ttlSeconds` would silently
+ * store a value forever.
  */
 export function checkOptions(options: unknown, names: OptionNames): void {
   if (options === undefined) return;
   checkNames(options, 'options', names);
 }
 
-/** Refuses an object with fields that nobody will look at; `field` names it. */
+/** Rejects an object with unknown fields. Errors name `field`. */
 export function checkNames(value: unknown, field: string, names: ReadonlySet<string>): asserts value is object {
   if (!isRecord(value)) throw InvalidArgumentError.of(field, `an object with ${[...names].join(', ')}`, value);
   for (const name of Object.keys(value)) {

@@ -4,7 +4,7 @@ import { checkNames } from './call-options.js';
 
 const pairNames: ReadonlySet<string> = new Set(['key', 'value', 'ttlSeconds'] satisfies (keyof RawPutPair)[]);
 
-/** Without `Object.keys` for each of perhaps a million pairs. */
+/** Validates a pair's field names. It avoids `Object.keys`, because a batch may have a million pairs. */
 export function checkPair(pair: unknown, index: number): asserts pair is object {
   if (typeof pair !== 'object' || pair === null) {
     throw new InvalidArgumentError(

@@ -13,13 +13,13 @@ export type RawRange =
 
 export interface KeyBounds {
   readonly start: Uint8Array;
-  /** Empty: no end. */
+  /** Empty for an open end. */
   readonly end: Uint8Array;
 }
 
 const none = new Uint8Array(0);
 
-/** `field` is what errors call the range. */
+/** Validates a `RawRange` and converts it to byte bounds. Errors name `field`. */
 export function toRange(range: unknown, field = 'range'): KeyBounds {
   if (!isRecord(range)) throw InvalidArgumentError.of(field, 'an object with start and end, or with prefix', range);
   const names = Object.keys(range);
@@ -40,7 +40,7 @@ export function toRange(range: unknown, field = 'range'): KeyBounds {
   return { start, end };
 }
 
-/** Whether a range holds no key at all. */
+/** Whether a range contains no keys. */
 export function isEmptyRange({ start, end }: KeyBounds): boolean {
   return end.length > 0 && Buffer.compare(start, end) >= 0;
 }
@@ -52,7 +52,7 @@ export function successor(key: Uint8Array): Uint8Array {
   return next;
 }
 
-/** The nearer of two ends; empty means no end. */
+/** The lower of two end keys. An empty one is unbounded. */
 export function earlierEnd(a: Uint8Array, b: Uint8Array): Uint8Array {
   if (a.length === 0) return b;
   if (b.length === 0) return a;

@@ -2,7 +2,7 @@ import { InvalidArgumentError, isRecord } from '@tikv-client/errors';
 import type { SendOptions } from '@tikv-client/region-request';
 import type { RawReadOptions } from './raw-types.js';
 
-/** Who may answer a read. */
+/** The options that select the replica for a read. */
 export type RawRoute = Required<Pick<SendOptions, 'replicaRead' | 'matchLabels'>>;
 
 const toLeader: RawRoute = { replicaRead: undefined, matchLabels: undefined };

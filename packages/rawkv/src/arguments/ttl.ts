@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@tikv-client/errors';
 
 const largest = 2n ** 64n - 1n;
 
-/** Seconds to live as the wire has them; 0 is for ever, which is also what undefined means. */
+/** Validates a TTL and converts it to the protocol's seconds. 0 and `undefined` mean no expiry. */
 export function toTtl(value: unknown, field: string, enabled: boolean): bigint {
   if (value === undefined) return 0n;
   const seconds = typeof value === 'number' && Number.isSafeInteger(value) ? BigInt(value) : value;

@@ -2,8 +2,8 @@ import { copyBytes, equalBytes } from '@tikv-client/codec';
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * Gives each requested key its pair of a batch get's answer: stores answer in the order of the request and leave absent keys
- * out. An answer in another order is found by key.
+ * Matches the pairs of a batch get's response to the requested keys. Stores respond in request order and omit absent
+ * keys. A response in any other order is matched by key.
  */
 export function alignPairs(
   keys: readonly Uint8Array[],
@@ -32,7 +32,7 @@ function assignByKey(
   const byKey = new Map(pairs.map((pair) => [text(pair.key), pair]));
   for (const [position, key] of keys.entries()) {
     const pair = byKey.get(text(key));
-    // A key may have been asked for twice: neither caller's value changes with the other.
+    // A key may have been requested twice, and each result needs its own copy.
     if (pair !== undefined) assign(position, { ...pair, value: copyBytes(pair.value) });
   }
 }

@@ -13,7 +13,7 @@ import { PackedPair } from './packed-pair.js';
 
 type Items = Pick<ShardJob, 'count' | 'key' | 'bytes' | 'skip' | 'maxItems' | 'readsValues' | 'send'>;
 
-/** Calls with many keys: one request for those of a region, as far as its limits of count and bytes allow, several at a time. */
+/** Runs multi-key calls. It sends one request per region, within the count and size limits, and several in parallel. */
 export class RawBatches {
   readonly #requester: RegionRequester;
   readonly #options: ResolvedRawClientOptions;
@@ -26,7 +26,7 @@ export class RawBatches {
   /** Values in the order of `keys`; undefined for those that are absent. */
   async get(keys: ByteList, cf: string, route: RawRoute, limits: CallLimits): Promise<(Uint8Array | undefined)[]> {
     const values = emptyList(keys.length);
-    // What `key` has made waits here for its request, which takes it along: as objects, all keys would be many times their bytes.
+    // Keeps each key view only until its request is built. A view object takes many times the memory of the key.
     const made = emptyList(keys.length);
     const take = (index: number): Uint8Array => {
       const key = made[index] ?? keys.at(index);
@@ -44,7 +44,7 @@ export class RawBatches {
         return this.#requester.sendToRegion(
           commands.RawBatchGet,
           { context: undefined, keys: asked, cf },
-          // Spelt out: of objects put together by spreads every field is looked up by its name.
+          // Written out, because V8 reads the fields of an object built by a spread more slowly.
           {
             region,
             deadline,
@@ -78,7 +78,7 @@ export class RawBatches {
       send: async (indexes, context) => {
         const request = (): kvrpcpb.RawBatchPutRequest => ({
           context: undefined,
-          // Made when they are looked at: a request may wait behind others, and as objects its pairs are many times their bytes.
+          // Built lazily, because a request may be queued, and pair objects take many times the memory of their bytes.
           get pairs() {
             return indexes.map((index) => new PackedPair(keys.at(index), values.at(index)));
           },
@@ -126,7 +126,7 @@ export class RawBatches {
   }
 }
 
-/** Places for so many arrays. `Array.from({ length })` costs ten times as much. */
+/** A list of `length` empty slots. `Array.from({ length })` costs ten times as much. */
 function emptyList(length: number): (Uint8Array | undefined)[] {
   const list: (Uint8Array | undefined)[] = [];
   for (let index = 0; index < length; index += 1) list.push(undefined);

@@ -4,8 +4,8 @@ const largestChunk = 1024 * 1024;
 const stride = 3;
 
 /**
- * Copies of many byte strings, packed into a few large buffers: a million short ones cost their bytes and twelve more each, where
- * an object for each would cost over a hundred.
+ * Copies of many byte strings, packed into a few large buffers. Each costs twelve bytes of overhead, whereas an object
+ * would cost over a hundred.
  */
 export class ByteList {
   readonly #places: Uint32Array;
@@ -13,7 +13,7 @@ export class ByteList {
   #used = 0;
   #length = 0;
 
-  /** Room for `capacity` items. */
+  /** Creates a list for at most `capacity` items. */
   constructor(capacity: number) {
     this.#places = new Uint32Array(capacity * stride);
   }
@@ -27,8 +27,7 @@ export class ByteList {
     let chunk = this.#chunks.at(-1);
     if (chunk === undefined || chunk.length - this.#used < size) {
       const wanted = Math.min(largestChunk, Math.max(smallestChunk, 2 * (chunk?.length ?? 0)));
-      // What is longer than a chunk has one of its own.
-      // No Buffer: a part of one takes several times as long to make.
+      // An oversized item gets a dedicated chunk. Not a `Buffer`, whose `subarray` is several times slower.
       chunk = new Uint8Array(Math.max(wanted, size));
       this.#chunks.push(chunk);
       this.#used = 0;
@@ -42,7 +41,7 @@ export class ByteList {
     this.#length += 1;
   }
 
-  /** The bytes of one item, which are the list's own. Throws `RangeError` after the end. */
+  /** A view of one item, not a copy. Throws `RangeError` for an index past the end. */
   at(index: number): Uint8Array {
     const at = index * stride;
     const chunk = this.#chunks[this.#places[at] ?? -1];

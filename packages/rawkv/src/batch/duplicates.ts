@@ -1,6 +1,7 @@
 /**
- * Marks all but the last occurrence of each key, in memory of a few bytes per key. Batches of one call travel side by side,
- * so an earlier copy could overtake the last one; leaving it out keeps "the last one wins" true. Undefined: no duplicates.
+ * Marks all but the last occurrence of each key, using a few bytes per key. A call's batches run in parallel, so an
+ * earlier pair could be applied after the last one unless it is omitted. Returns `undefined` if there are no
+ * duplicates.
  */
 export function earlierDuplicates(count: number, key: (index: number) => Uint8Array): Uint8Array | undefined {
   if (isAscending(count, key)) return undefined;

@@ -11,22 +11,22 @@ import { earlierDuplicates } from './duplicates.js';
 export interface PackedPairs {
   readonly keys: ByteList;
   readonly values: ByteList;
-  /** Seconds that each lives; undefined: all live for ever. */
+  /** Each pair's TTL in seconds, or `undefined` if none expires. */
   readonly ttls: readonly bigint[] | undefined;
-  /** Whether a later pair has the same key; undefined: none has. */
+  /** Whether a later pair has the same key. `undefined` if there are no duplicates. */
   readonly isOverwritten: ((index: number) => boolean) | undefined;
 }
 
 type Limits = Pick<ResolvedRawClientOptions, 'maxKeyBytes' | 'maxEntryBytes' | 'ttl'>;
 
-/** `commonTtl`: of pairs that say nothing. Throws `InvalidArgumentError`. */
+/** Validates and copies the pairs. `commonTtl` applies to those without a TTL. Throws `InvalidArgumentError`. */
 export function packPairs(pairs: readonly RawPutPair[], commonTtl: bigint, limits: Limits): PackedPairs {
   const { maxKeyBytes, maxEntryBytes, ttl } = limits;
   const given = toList(pairs, 'pairs');
   const keys = new ByteList(given.length);
   const values = new ByteList(given.length);
   const ttls: bigint[] = [];
-  // `entries` visits holes too, which forEach would pass over.
+  // `entries` also visits holes, which `forEach` would skip.
   for (const [i, one] of given.entries()) {
     checkPair(one, i);
     const pair: Partial<RawPutPair> = one;
@@ -50,7 +50,7 @@ export function packKeys(keys: readonly Bytes[], maxKeyBytes: number): ByteList 
   const copies = new ByteList(given.length);
   for (let i = 0; i < given.length; i += 1) {
     const key = given[i];
-    // A name is made only for the error that it stands in.
+    // Build the field name only when it may be needed for an error.
     copies.push(isKey(key, maxKeyBytes) ? key : keyOf(key, `keys[${i}]`, maxKeyBytes));
   }
   return copies;

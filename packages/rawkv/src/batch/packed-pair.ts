@@ -1,8 +1,9 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * A pair of a request that writes many. Made by a class: object literals of one place that have once lived for long are from then on
- * put by V8 where only a full collection finds them, and there a million dead pairs keep their bytes.
+ * A pair of a batch put. It is a class to avoid V8's pretenuring: once an object literal's instances have been
+ * long-lived, V8 allocates later ones in the old generation. A million dead pairs would then stay in memory until a
+ * full collection.
  */
 export class PackedPair implements kvrpcpb.KvPair {
   readonly error = undefined;

@@ -5,7 +5,7 @@ import type { ScanPlan } from './scan-plan.js';
 import { scanAll } from './scanner.js';
 import type { PageLimits } from './scanner.js';
 
-/** At most `limit` pairs for each of the plans, `concurrency` of them at a time. The first failure ends the others. */
+/** Reads at most `limit` pairs for each plan, `concurrency` plans at a time. The first failure cancels the others. */
 export async function scanEach(
   requester: RegionRequester,
   plans: readonly ScanPlan[],

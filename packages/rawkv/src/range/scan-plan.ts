@@ -14,7 +14,7 @@ export interface ScanPlan {
   readonly route: RawRoute;
 }
 
-/** Throws `InvalidArgumentError`, as the others here. */
+/** Validates a scan's arguments. Throws `InvalidArgumentError`, like the other functions in this file. */
 export function toScanPlan(
   range: RawRange,
   options: RawIterateOptions | undefined,
@@ -24,7 +24,7 @@ export function toScanPlan(
     maxKeyBytes,
     family,
   }: {
-    /** What errors call the range. @default 'range' */
+    /** The range's name in errors. @default 'range' */
     readonly field: string | undefined;
     readonly reverse: boolean;
     readonly maxKeyBytes: number;
@@ -34,12 +34,12 @@ export function toScanPlan(
   const { start, end } = toRange(range, field);
   const keyOnly: unknown = options?.keyOnly ?? false;
   if (typeof keyOnly !== 'boolean') throw new InvalidArgumentError('keyOnly', 'a boolean', typeof keyOnly);
-  // TiKV takes an empty upper bound of a reverse scan for "nothing". Nothing lies above a key longer than any and full of 0xff.
+  // TiKV treats a reverse scan with an empty upper bound as empty, so use a key that sorts above every valid key.
   const last = reverse && end.length === 0 ? new Uint8Array(maxKeyBytes + 1).fill(0xff) : end;
   return { range: { start, end: last }, reverse, keyOnly, columnFamily: family, route: toRoute(options) };
 }
 
-/** How many pairs a scan returns at most. */
+/** Validates the `limit` of a scan. */
 export function toScanLimit(options: RawScanOptions | undefined, maxScanLimit: number): number {
   const limit: unknown = options?.limit ?? maxScanLimit;
   if (typeof limit !== 'number' || !Number.isInteger(limit) || limit < 1 || limit > maxScanLimit) {
@@ -48,7 +48,7 @@ export function toScanLimit(options: RawScanOptions | undefined, maxScanLimit: n
   return limit;
 }
 
-/** The same of an iterator, which may go on to the end of its range. */
+/** Validates the `limit` of an iterator, which is unlimited by default. */
 export function toMostPairs(options: RawIterateOptions | undefined): number {
   const most: unknown = options?.limit ?? Infinity;
   if (typeof most !== 'number' || !(most === Infinity || Number.isInteger(most)) || most < 1) {

@@ -16,13 +16,15 @@ export interface PageLimits {
   readonly signal: AbortSignal | undefined;
 }
 
-/** What one request brought, and where the next one starts (the upper bound for descending scans); undefined: all done. */
+/**
+ * The pairs of one request, and the next cursor: an upper bound in a reverse scan, and `undefined` after the last page.
+ */
 export interface Page {
   readonly pairs: readonly RawPair[];
   readonly next: Uint8Array | undefined;
 }
 
-/** How many pairs an iteration asks for at once, and how many it has at most. */
+/** An iterator's page size and total limit, in pairs. */
 export interface IterationSize {
   readonly pagePairs: number;
   readonly most: number;
@@ -31,13 +33,13 @@ export interface IterationSize {
 /** The limit of a request has 32 bits. */
 const maxRequestLimit = 2 ** 32 - 1;
 
-/** Where a scan starts; undefined when there is nothing to scan. */
+/** The initial cursor, or `undefined` for an empty range. */
 function firstCursor({ range, reverse }: ScanPlan): Uint8Array | undefined {
   if (isEmptyRange(range)) return undefined;
   return reverse ? range.end : range.start;
 }
 
-/** Asks the region at `cursor` for at most `wanted` pairs. */
+/** Fetches at most `wanted` pairs from the region at `cursor`. */
 async function fetchPage(
   requester: RegionRequester,
   plan: ScanPlan,
@@ -48,9 +50,9 @@ async function fetchPage(
   const limit = Math.min(wanted, maxRequestLimit);
   const { range, reverse, keyOnly, columnFamily, route } = plan;
   const operation = reverse ? 'raw reverseScan' : 'raw scan';
-  // Whoever has come to a second page most likely goes on.
+  // A scan that reaches its second page will probably continue, so prefetch the following regions.
   const ahead = !reverse && cursor !== range.start;
-  // Keys alone are short.
+  // Responses without values are small.
   const items = keyOnly ? undefined : limit;
   const { deadline, signal } = limits;
   const { replicaRead, matchLabels } = route;
@@ -81,7 +83,7 @@ async function fetchPage(
       const pairs = response.kvs.map(toPair);
       const last = pairs.at(-1);
       if (last !== undefined && pairs.length >= (keyOnly ? limit : items)) {
-        // The pair is the reader's, to change too.
+        // Copy the key, because the caller may change the pair.
         return { pairs, next: reverse ? copyBytes(last.key) : successor(last.key) };
       }
       return { pairs, next: reverse ? belowRegion(range.start, region) : behindRegion(range.end, region) };
@@ -107,8 +109,8 @@ export async function scanAll(
 }
 
 /**
- * All pairs of a range, one page ahead of the consumer. Leaving the loop ends the request under way. `limits` is asked anew
- * for every page, since the consumer's own time does not count.
+ * Iterates over a range, fetching one page ahead. Leaving the loop cancels the request in flight. `limits` is called
+ * for each page, so that the consumer's time does not count towards the timeout.
  */
 export function iterate(
   requester: RegionRequester,
@@ -134,7 +136,7 @@ async function* pages(
     const { deadline, signal } = limits();
     const either = followSignals(signal, abort.signal);
     const page = fetchPage(requester, plan, cursor, Math.min(pagePairs, left), { deadline, signal: either.signal });
-    // The consumer sees the failure when it gets there, or never when it leaves before.
+    // This also handles a rejection, which the consumer sees only if it reaches this page.
     page.then(either.release, either.release);
     return page;
   };

@@ -5,20 +5,20 @@ import type { KeyBounds } from '../arguments/range.js';
 import { isEmptyRange } from '../arguments/range.js';
 import { behindRegion, partInRegion } from './walk.js';
 
-/** Requests that touch a whole region may take as long as a call may. */
+/** Attempt timeout of requests that process a whole region. It equals the default timeout of a call. */
 const wholeRegionMs = 30_000;
 
-/** A request for each region that a range meets. */
+/** A request to send to each region that a range overlaps. */
 export interface Sweep<Req extends RegionRequest, Res extends RegionResponse> {
   readonly command: Command<Req, Res>;
-  /** The call, as errors and spans name it. */
+  /** The call's name in errors and spans. */
   readonly operation: string;
   readonly request: (part: KeyBounds) => Req;
-  /** Takes an answer; what it throws ends the sweep. */
+  /** Handles a response. An exception stops the sweep. */
   readonly read: (response: Res) => void;
 }
 
-/** Goes through a range region by region in ascending order; stops at the first failure. */
+/** Visits a range's regions in ascending order, and stops at the first failure. */
 export async function sweep<Req extends RegionRequest, Res extends RegionResponse>(
   requester: RegionRequester,
   bounds: KeyBounds,

@@ -6,13 +6,13 @@ export function partInRegion(cursor: Uint8Array, end: Uint8Array, region: { read
   return { start: cursor, end: earlierEnd(end, region.endKey) };
 }
 
-/** Where a walk goes on after a region; undefined when the range ends with it. */
+/** The key at which a scan continues after a region, or `undefined` if the range ends in that region. */
 export function behindRegion(end: Uint8Array, region: { readonly endKey: Uint8Array }): Uint8Array | undefined {
   if (region.endKey.length === 0) return undefined;
   return end.length > 0 && Buffer.compare(region.endKey, end) >= 0 ? undefined : region.endKey;
 }
 
-/** Where a descending walk goes on below a region: its start is the next upper bound. */
+/** The upper bound at which a reverse scan continues after a region, or `undefined` if the range starts in it. */
 export function belowRegion(start: Uint8Array, region: { readonly startKey: Uint8Array }): Uint8Array | undefined {
   if (region.startKey.length === 0) return undefined;
   return Buffer.compare(region.startKey, start) <= 0 ? undefined : region.startKey;

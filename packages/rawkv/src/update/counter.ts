@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@tikv-client/errors';
 
-/** The number that a counter holds, as decimal digits; an absent one holds 0. */
+/** Parses a counter's decimal value. An absent key counts as 0. */
 export function readCounter(value: Uint8Array | undefined): bigint {
   if (value === undefined) return 0n;
   const text = Buffer.from(value).toString('latin1');
@@ -12,7 +12,7 @@ export function writeCounter(count: bigint): Uint8Array {
   return Buffer.from(count.toString(), 'latin1');
 }
 
-/** How much a counter goes up; negative: down. */
+/** Validates an increment, which may be negative. */
 export function toStep(by: unknown): bigint {
   if (typeof by === 'bigint') return by;
   if (typeof by === 'number' && Number.isSafeInteger(by)) return BigInt(by);

@@ -4,22 +4,22 @@ import type { CallLimits, Clock } from '@tikv-client/runtime';
 import { waitWithin } from '@tikv-client/runtime';
 import type { RawCompareAndSwapResult } from '../arguments/raw-types.js';
 
-/** Makes the new value of a key from its value; undefined leaves it as it is. */
+/** Computes a key's new value from its current one. Returning `undefined` leaves it unchanged. */
 export type Change = (value: Uint8Array | undefined) => Uint8Array | undefined;
 
-/** One key, read and swapped without regard to others. */
+/** The read and compare-and-swap operations of one key. */
 export interface UpdatedKey {
-  /** Updates of one name are merged. */
+  /** Updates with the same name are merged. */
   readonly name: string;
   read(limits: CallLimits): Promise<Uint8Array | undefined>;
   swap(previous: Uint8Array | undefined, value: Uint8Array, limits: CallLimits): Promise<RawCompareAndSwapResult>;
 }
 
-/** One caller. */
+/** One caller's pending update. */
 interface Update {
   readonly change: Change;
   readonly deadline: number;
-  /** `sent`: part of a swap whose outcome is not known yet. */
+  /** `sent` means that it is part of a swap whose outcome is not known yet. */
   state: 'waiting' | 'sent' | 'over';
   readonly resolve: (value: Uint8Array | undefined) => void;
   readonly reject: (reason: unknown) => void;
@@ -28,8 +28,8 @@ interface Update {
 const operation = 'raw update';
 
 /**
- * Read, change and compare-and-swap, with the callers of one key merged: while one swap is on its way the others gather, and the next
- * carries the changes of all of them. So callers of one process never get into each other's way.
+ * Runs read-modify-write loops with compare-and-swap, merging the updates of one key. Updates that arrive while a swap
+ * is in flight are batched into the next one, so callers of one client never conflict with each other.
  */
 export class MergedUpdates {
   readonly #clock: Clock;
@@ -39,7 +39,10 @@ export class MergedUpdates {
     this.#clock = clock;
   }
 
-  /** Resolves to the value after this change. A swap of unknown outcome ends all who took part with `UndeterminedError`. */
+  /**
+   * Resolves to the value after this change. If a swap's outcome is unknown, all its updates reject with
+   * `UndeterminedError`.
+   */
   update(key: UpdatedKey, change: Change, limits: CallLimits): Promise<Uint8Array | undefined> {
     limits.signal?.throwIfAborted();
     const { promise, resolve, reject } = settleable<Uint8Array | undefined>();
@@ -59,12 +62,12 @@ export class MergedUpdates {
 
   async #run(key: UpdatedKey, queue: Update[]): Promise<void> {
     let value: Uint8Array | undefined;
-    /** `old`: left by the last swap, and perhaps changed by another process since. */
+    /** `old` means that the last swap wrote the value, and another process may have changed it since. */
     let known: 'no' | 'old' | 'fresh' = 'no';
     for (;;) {
       const batch = queue.splice(0).filter(isLive);
       if (batch.length === 0) break;
-      // Whose time is up sooner is told by its own clock.
+      // Use the latest deadline. Each caller's own timer enforces an earlier one.
       const limits = { deadline: Math.max(...batch.map(({ deadline }) => deadline)), signal: undefined };
       try {
         if (known === 'no') {
@@ -88,7 +91,7 @@ export class MergedUpdates {
       } catch (error) {
         known = 'no';
         const undetermined = error instanceof UndeterminedError;
-        // Everybody gets an error of his own.
+        // Each caller gets a separate `UndeterminedError`.
         for (const one of batch) one.reject(undetermined ? new UndeterminedError(operation, { cause: error }) : error);
       }
     }
@@ -96,7 +99,7 @@ export class MergedUpdates {
   }
 }
 
-/** The changes one after the other. One that throws fails alone. */
+/** Applies the changes in order. An exception fails only its own update. */
 function apply(
   batch: readonly Update[],
   value: Uint8Array | undefined,
