@@ -7,8 +7,8 @@ import { openLog } from './open-log.js';
 
 /**
  * Calls `work` with the I/O of a command. Its output is masked and escaped for a terminal, and it has a log if
- * `--log-file` is set. The log records the command line and the exit code. `work` calls `logCommand` once it has read
- * the login's password, which the command line may repeat.
+ * `--log-file` is set. The log records the command line and the exit code. `work` calls `logCommand` only after it has
+ * read the login's password, so that the password is masked in the logged command line.
  */
 export async function withCommandIo(
   { definition, config, replay, log: settings }: ParsedCommand,

@@ -7,7 +7,7 @@ export type Source = (typeof sources)[number];
 
 /** The unparsed values of each source. */
 export interface Given {
-  /** By the key of their setting. */
+  /** The flags' values, by the key of their setting. */
   readonly flags: Readonly<Record<string, unknown>>;
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** The configuration file, as nested tables. */

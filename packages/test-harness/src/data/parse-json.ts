@@ -12,7 +12,7 @@ export function parseJson(text: string): unknown {
   return JSON.parse(text);
 }
 
-/** `CommaExpected` as `comma expected`. */
+/** Converts an error code such as `CommaExpected` to `comma expected`. */
 export function wordsOf({ error }: ParseError): string {
   return printParseErrorCode(error)
     .replaceAll(/(?!^)[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)

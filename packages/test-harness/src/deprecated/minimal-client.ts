@@ -67,7 +67,7 @@ function completeRaw(raw: MinimalRawTarget): RawTarget {
     batchGet: (keys) => raw.batchGet(keys),
     batchPut: (pairs) => raw.batchPut(pairs),
     deleteRange: (start, end) => raw.deleteRange(start, end),
-    // `deleteRange` cannot stand in: histories do not record it, so its effect would be reported as a lost write.
+    // `deleteRange` is not a substitute: histories do not record it, so its effect would be reported as a lost write.
     delete: (key) => raw.delete?.(key) ?? Promise.reject(new Error('this target does not implement delete')),
     reverseScan: (start, end, limit) => raw.reverseScan?.(start, end, limit) ?? scanBackwards(raw, start, end, limit),
   };

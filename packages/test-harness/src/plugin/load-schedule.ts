@@ -112,7 +112,10 @@ function permissionsIn(allow: unknown): readonly Permission[] {
   }
 }
 
-/** Turns a problem with the file into a ModuleLoadError. `lineOf` is for work that counts the lines of the converted text. */
+/**
+ * Converts a problem with the file to a ModuleLoadError. Pass `lineOf` if `work` reports line numbers of the converted
+ * schedule.
+ */
 function loading<Result>(path: string, work: () => Result, lineOf?: ScheduleFile['lineOf']): Result {
   try {
     return work();

@@ -1,8 +1,8 @@
 import { maskSecrets } from '@tikv-client/sql-session/internal';
 
 /**
- * Control characters other than tab and line feed, characters that reorder text, and what XML 1.0 forbids besides:
- * lone surrogates, U+FFFE and U+FFFF.
+ * Matches control characters other than tab and line feed, bidirectional controls, and the other characters that XML
+ * 1.0 forbids: lone surrogates, U+FFFE and U+FFFF.
  */
 const unprintable = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069\p{Cs}\ufffe\uffff]/gu;
 

@@ -6,7 +6,7 @@ import { answerOf, onOneLine, sourceLines, statementsBeforeFailure } from './fai
 
 /** The number of failures that are shown with their statements. */
 const maxTraces = 3;
-/** The number of tests shown individually that failed for the same reason before any statement. */
+/** Of the tests that failed for the same reason before their first statement, this many are shown individually. */
 const maxIdenticalFailures = 3;
 const maxListLength = 200;
 const maxRemarks = 20;

@@ -21,8 +21,8 @@ export function selectWorkloads(
 }
 
 /**
- * Whether a workload may open a change feed without being asked for by name. Under API v1, a raw write by any program
- * to a watched region crashes a real store, and the harness cannot know what else uses the cluster.
+ * Whether a workload may open a change feed although the user did not select it by name. Under API v1, a raw write by
+ * any program to a watched region crashes a real store, and the harness cannot know what else uses the cluster.
  */
 export function isFeedSafe(options: Parameters<typeof selectWorkloads>[0]): boolean {
   return options.etcd === undefined && (!isReal(options) || apiVersionOf(options) === 2);

@@ -6,7 +6,7 @@ import type { Job } from '../../run/tests/job.js';
 import type { TestRunResult } from '../../run/tests/run-result.js';
 import type { Baseline } from '../plan/baseline.js';
 
-/** How often tests with changed results are rerun, to tell real changes from values that differ in every run. */
+/** How often tests with changed results are rerun, to distinguish real changes from values that differ in every run. */
 const confirmationRounds = 4;
 
 export interface ComparisonOptions {

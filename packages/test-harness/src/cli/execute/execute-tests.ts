@@ -106,7 +106,7 @@ function observed(job: Job, progress: TestProgress, jobOf: Map<string, Job>, io:
   return wrapped;
 }
 
-/** What `--verbose` and `--show-sql` print after each test. */
+/** The lines that `--verbose` and `--show-sql` print after each test. */
 function detailLines(test: TestResult, { verbose = false, showSql = false }: Outputs): string[] {
   if (!verbose && !showSql) return [];
   return [testLine(test), ...(showSql ? statementLines(test) : []), ...(verbose ? printedLines(test) : [])];

@@ -43,7 +43,7 @@ async function openAndProbe(options: SqlServerOptions): Promise<SqlServer> {
   }
 }
 
-/** Says why a login failed and what to do about it. */
+/** Explains why a login failed and what to do about it. */
 export function describeLoginError(
   { errno, serverMessage }: Pick<SqlError, 'errno' | 'serverMessage'>,
   { options, isExplicit }: Pick<SqlTarget, 'options' | 'isExplicit'>,

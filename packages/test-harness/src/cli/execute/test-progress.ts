@@ -4,7 +4,7 @@ import { shorten } from '@tikv-client/sql-test/internal';
 import { printable } from '../../report/printable.js';
 import { testLine } from '../../report/test-summary.js';
 
-/** Where progress goes. */
+/** The destination of progress output. */
 export interface ProgressOutput {
   readonly printStatus: (line: string) => void;
   /** The stream behind `printStatus`. On a terminal, one status line is rewritten in place. */
@@ -12,7 +12,7 @@ export interface ProgressOutput {
 }
 
 const terminalIntervalMs = 200;
-/** Elsewhere, the status is printed after this long without another line. */
+/** Without a terminal, the status is printed after this long without other output. */
 const maxSilenceMs = 5000;
 
 /** Shows the progress of a test run: a status line on a terminal, and elsewhere a line per test and during long tests. */

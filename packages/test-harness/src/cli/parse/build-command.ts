@@ -6,7 +6,7 @@ import type { CommandDefinition } from '../command.js';
 /** The subcommand that a command line names, with its flags as they were written. */
 export interface MatchedCommand {
   readonly definition: CommandDefinition;
-  /** By the key of their setting. */
+  /** The flags' values, by the key of their setting. */
   readonly flags: Readonly<Record<string, unknown>>;
   readonly args: readonly string[];
   readonly configFile: string | undefined;

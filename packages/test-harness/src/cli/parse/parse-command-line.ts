@@ -16,7 +16,7 @@ import { buildCommand } from './build-command.js';
 import type { MatchedCommand } from './build-command.js';
 import { hasAmbiguousFlag, loadPositionals } from './load-positionals.js';
 
-/** The text that `--help` or `--version` asked for. */
+/** The output of `--help` or `--version`. */
 export interface HelpRequest {
   readonly kind: 'help';
   readonly text: string;

@@ -70,7 +70,7 @@ export function planSqlServer(
   };
 }
 
-/** Plans a SQL server or reads a recording. Throws UsageError for TiKV and etcd, naming `what` needs SQL. */
+/** Plans a SQL server or reads a recording. For TiKV and etcd it throws UsageError, saying that `what` needs SQL. */
 export function planSqlTarget(choice: ServerChoice, config: ServerConfig, what: string): SqlTarget | ReplayTarget {
   if (choice.kind === 'sql') return planSqlServer(choice, config);
   if (choice.kind !== 'replay')

@@ -46,7 +46,7 @@ export interface SqlTestsOptions extends Pick<SqlTests, 'target' | 'tests' | 'sc
   readonly extraTimeMs?: number | undefined;
 }
 
-/** Plans SQL tests. On a recording they get its seed and scale, because it has responses for no others. */
+/** Plans SQL tests. On a recording they use its seed and scale, because other values would send other statements. */
 export function planSqlTests(
   config: TestsConfig,
   { target, tests, scale, findings, extraTimeMs = 0 }: SqlTestsOptions,

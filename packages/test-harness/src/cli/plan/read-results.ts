@@ -16,7 +16,7 @@ export function readResult(file: string, prefix: string): object | undefined {
   }
 }
 
-/** The result of a test run, or undefined if it is something else. Secrets that an older version stored are masked. */
+/** Returns `result` if it is from a test run, and otherwise undefined. Masks secrets that an older version stored. */
 export function asTestRun(result: Partial<TestRunResult> | undefined): TestRunResult | undefined {
   if (result?.kind !== 'tests' || result.format !== 1 || !Array.isArray(result.tests)) return undefined;
   const run = result as TestRunResult;

@@ -3,7 +3,7 @@ import { smallestOf } from '../../plugin/load-schedule.js';
 import type { ScheduleModule } from '../../plugin/load-schedule.js';
 import type { Findings } from './plan.js';
 
-/** What `run` prints about schedule files besides their verdicts: the files that it wrote, and how to run them. */
+/** The extra output of `run` for schedule files: the files that it wrote, and how to run them. */
 export function scheduleFindings(
   schedules: readonly ScheduleModule[],
   {
@@ -27,7 +27,7 @@ export function scheduleFindings(
   };
 }
 
-/** The lines of each paste that were not used, and whether it was reproduced if it received results. */
+/** Lists the unused lines of each paste. If results were written into it, also reports whether it was reproduced. */
 function describePastes(schedules: readonly ScheduleModule[]): string {
   return schedules
     .flatMap(({ path, unused, comparison }) =>

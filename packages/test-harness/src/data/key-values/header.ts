@@ -1,7 +1,7 @@
 // The header of a CSV or TSV file, and the lines above it.
 import { RecordError } from './record-error.js';
 
-/** The places of the key and the value in a row. */
+/** The indexes of the key and the value in a row. */
 export interface Columns {
   readonly key: number;
   readonly value: number;
@@ -12,7 +12,7 @@ export interface Columns {
 /** The layout of a file is detected in this many bytes at its start. */
 const sampleBytes = 64 * 2 ** 10;
 
-/** The same bytes, with a first chunk that holds at least `sampleBytes` of them, or all. */
+/** Rechunks a stream so that its first chunk has at least `sampleBytes` bytes, or the whole stream if it is shorter. */
 export async function* withSampleFirst(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
   let head: Buffer | undefined = Buffer.alloc(0);
   for await (const chunk of chunks) {

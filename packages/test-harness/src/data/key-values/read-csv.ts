@@ -43,11 +43,11 @@ async function* readQuoted(
 interface Dialect {
   readonly delimiter: string;
   readonly hasSeparatorLine: boolean;
-  /** Whether the header has spaces after its separators, which then are not part of any field. */
+  /** Whether to trim spaces after separators. It is set if the header has such spaces. */
   readonly ltrim?: boolean;
 }
 
-/** Excel's line that names the separator. */
+/** Excel's `sep=` line, which specifies the separator. */
 const separatorLine = /^sep=(.)(?=[\r\n])/i;
 
 function dialectOf(file: string, text: string, separators: readonly string[]): Dialect {
@@ -98,7 +98,7 @@ class CsvRecords {
   readonly #hasSeparatorLine: boolean;
   #pairs: Pair[] = [];
   #columns: Columns | undefined;
-  /** Where the next record starts. */
+  /** The line at which the next record starts. */
   #line = 1;
 
   constructor(file: string, { hasSeparatorLine, ...dialect }: Dialect) {

@@ -41,7 +41,7 @@ export class PythonProcess {
   readonly #child: ChildProcess;
   readonly #connection: MessageConnection;
   readonly #clock: Clock;
-  /** Rejects when the process ends. */
+  /** Rejects when the process exits. */
   readonly #ended: Promise<never>;
   #output = '';
   #closing = false;
@@ -105,7 +105,7 @@ export class PythonProcess {
     return Promise.race([this.#connection.sendRequest<T>(method, parameters), this.#ended]);
   }
 
-  /** What was printed since the last call. */
+  /** Returns the process's output since the last call. */
   async takeOutput(): Promise<string> {
     // Output written before a response or an exit is already in the pipes. One notification is read per event-loop
     // iteration, and a handler sends five.

@@ -279,7 +279,7 @@ function failureOf(file: string, { failure, state, phase: last }: HandlerOutcome
   return { kind: 'assertion', message, steps: [step], expected: 'Completed', actual: state ?? 'None' };
 }
 
-/** The innermost line of the file in what faulthandler printed. */
+/** Finds the innermost frame in this file in faulthandler's traceback. */
 function placeIn(file: string, traceback: string): string {
   const name = file.split('/').at(-1) ?? file;
   const frames = [...traceback.matchAll(/File "([^"]+)", line (\d+)/g)];

@@ -47,7 +47,7 @@ export function pythonJob({ path, found }: PythonFile, options: PythonJobOptions
   };
 }
 
-/** `LostUpdate` of `test_stock.py` works in `th_stocklostupdate_k3x9q0ab`. */
+/** Builds the base of a handler's schema name. `LostUpdate` in `test_stock.py` gets `th_stocklostupdate_k3x9q0ab`. */
 function nameOf(path: string, handler: string): string {
   const file = path.split('/').at(-1) ?? path;
   return `${file.replace(/\.py$/, '').replace(/^test_/, '')}-${handler}`;
