@@ -83,7 +83,7 @@ export interface TestContext {
    * order.
    */
   afterwards(statement: string): void;
-  /** Gives the test its whole timeout again, from now. A test that repeats its work calls it before each round. */
+  /** Restarts the test's timeout from now. A test that repeats its work calls it before each round. */
   restartTimeout(): void;
   /** Stops the test and reports it as skipped. */
   skip(reason: string): never;

@@ -1,6 +1,6 @@
 import { defineTest } from '../../suite/test.js';
 
-/** Each statement with the character set and the collation that the schema has after it. */
+/** Each clause, with the schema's expected character set and collation afterwards. */
 const changes: readonly (readonly [clause: string, charset: string, collation: string])[] = [
   ['CHARACTER SET utf8mb4', 'utf8mb4', ''],
   ['COLLATE utf8mb4_unicode_ci', 'utf8mb4', 'utf8mb4_unicode_ci'],
@@ -28,7 +28,7 @@ export const alterDatabase = [
           await A.query(`${verb} ${t.schema} ${clause}`);
           const [row] = (await A.query(defaults)).rows;
           t.expect.equal(row?.charset, charset, `character set after ${verb} ${clause}`);
-          // The default collation of a character set is the server's own business.
+          // The default collation of a character set differs between servers, so it is not checked.
           if (collation !== '') t.expect.equal(row?.collation_name, collation, `collation after ${verb} ${clause}`);
         }
       }

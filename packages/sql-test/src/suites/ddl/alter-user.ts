@@ -21,7 +21,7 @@ const changes: readonly Change[] = [
     clause: 'PASSWORD EXPIRE DEFAULT',
     answers: {
       ...everywhere(/^(?!.*PASSWORD EXPIRE (NEVER|INTERVAL))/s),
-      // MySQL 9.6 stores the default, and goes on showing the interval until FLUSH PRIVILEGES.
+      // MySQL 9.6 stores the default, but keeps showing the interval until FLUSH PRIVILEGES.
       mysql: /PASSWORD EXPIRE (DEFAULT|INTERVAL 90 DAY)/,
     },
   },
@@ -68,7 +68,7 @@ export const alterUser = [
     id: 'D20',
     suite: 'ddl',
     title: 'ALTER USER changes passwords, locks, expiry, TLS and limits, where the server supports them',
-    // Passwords are kept with a salt.
+    // Password hashes are salted, so they differ between runs.
     tags: ['user', 'exclusive', 'nondeterministic'],
     run: async (t) => {
       const { A } = await t.sessions('A');

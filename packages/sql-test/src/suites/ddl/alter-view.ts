@@ -3,7 +3,7 @@ import { defineTest } from '../../suite/test.js';
 
 type Rows = readonly (readonly SqlValue[])[];
 
-/** What the view is made of each time, and the rows that it shows then. */
+/** The successive definitions of the view, each with its expected rows. */
 const definitions: readonly (readonly [what: string, query: string, rows: Rows])[] = [
   [
     'two columns',

@@ -4,7 +4,7 @@ import type { TestContext } from '../../suite/test.js';
 
 const keys = 60;
 
-/** Changes of the table while others write, with what undoes each, so that the next one meets the table as it was. */
+/** The schema changes that run, in this order, while other sessions write. */
 const changes = [
   'ADD INDEX by_amount (amount)',
   "ADD COLUMN note VARCHAR(10) NOT NULL DEFAULT 'x'",
@@ -26,7 +26,7 @@ function writesOf(t: TestContext, writer: number, count: number): string[] {
   });
 }
 
-/** What the writes leave, by key. */
+/** Computes the expected amount of each key after these writes. */
 function modelOf(writes: readonly string[]): Map<number, number> {
   const model = new Map<number, number>();
   for (const write of writes) {

@@ -60,7 +60,7 @@ export const specializedObjects = [
     tags: ['user', 'exclusive'],
     run: async (t) => {
       const { A } = await t.sessions('A');
-      // A user needs a name of its own, too.
+      // Users are global, so the name must be as unique as the schema's.
       const user = `'${t.schema}'@'%'`;
       const right = `GRANT SELECT ON ${t.schema}.* TO ${t.schema}@%`;
       const grants = async (): Promise<string[]> => {

@@ -15,7 +15,7 @@ export async function columnNames(session: Session, table: string): Promise<SqlV
   return rows.map((row) => row.name ?? null);
 }
 
-/** `name(column,column)` of each index, sorted, with a star where it is unique. */
+/** Returns each index as `name(column,column)`, sorted. A unique index has `*` after its name. */
 export async function indexes(session: Session, table: string): Promise<string[]> {
   const { rows } = await session.query(
     `SELECT index_name AS name, column_name AS part, non_unique AS twice FROM information_schema.statistics

@@ -9,7 +9,10 @@ const suite = 'import';
 const tags = ['import-into'];
 const needs = ['import-into'] as const;
 
-/** Some versions of TiDB keep a table closed (8258) until they have cleaned up after the job that filled it. */
+/**
+ * Waits until the table is readable. Some TiDB versions return error 8258 until they have cleaned up after the import
+ * job.
+ */
 export async function waitUntilOpen(t: TestContext, session: Session, { table }: ImportJob): Promise<void> {
   const [name = ''] = /`[^`]+`$/.exec(table) ?? [];
   for (;;) {
@@ -23,7 +26,7 @@ export async function waitUntilOpen(t: TestContext, session: Session, { table }:
   }
 }
 
-/** Imports and expects the job to finish with so many rows. */
+/** Runs an import and expects the job to finish with `rows` imported rows. */
 export async function importRows(
   t: TestContext,
   session: Session,
@@ -36,7 +39,7 @@ export async function importRows(
   return job;
 }
 
-/** Starts an import in the background, and expects it to fail with a reason and without a row. */
+/** Starts a detached import, and expects it to fail with a message and leave the table empty. */
 export async function expectFailedImport(
   t: TestContext,
   session: Session,
@@ -257,7 +260,7 @@ export const importInto = [
       await importRows(t, A, `IMPORT INTO people (name) FROM '${path}'`, 3);
       const { rows } = await A.query(all);
       t.expect.equal(rows.map((row) => String(row.name)).toSorted(), ['Ann', 'Bob', 'Cem'], 'names');
-      // They need not follow each other: each thread takes a range of them.
+      // The ids need not be consecutive, because each import thread reserves a range.
       t.expect.equal(new Set(rows.map((row) => row.id)).size, 3, 'distinct keys');
     },
   }),

@@ -10,7 +10,7 @@ const tags = ['import-into', 'large'];
 const needs = ['import-into'] as const;
 const makePeople = 'CREATE TABLE people (id INT PRIMARY KEY, name VARCHAR(50), age INT)';
 
-/** Every row is there once, and the ages add up. */
+/** Checks the row count, the range of ids and the sum of the ages. */
 async function expectPeople(t: TestContext, session: Session, rows: number, ages: number): Promise<void> {
   const totals = await session.query('SELECT COUNT(*), MIN(id), MAX(id), SUM(age) FROM people');
   t.expect.rows(totals, [[rows, 1, rows, String(ages)]], 'count, first and last key, sum of ages');

@@ -16,7 +16,7 @@ async function* csv(rows: readonly (readonly Field[])[]): AsyncGenerator<Uint8Ar
   yield* delimitedText(rows);
 }
 
-/** LOAD DATA of comma-separated lines; `into` begins with the table's name. */
+/** Runs LOAD DATA on comma-separated lines. `into` is the table's name, optionally followed by a column list. */
 function load(session: Session, into: string, content: AsyncIterable<Uint8Array>, how = ''): Promise<SqlResult> {
   const [table = '', ...columns] = into.split(' ');
   const fields = `FIELDS TERMINATED BY ',' OPTIONALLY ENCLOSED BY '"' LINES TERMINATED BY '\\n'`;
@@ -67,7 +67,7 @@ export const loadData = [
       await A.query("CREATE TABLE people (id INT PRIMARY KEY, name VARCHAR(20) DEFAULT 'nobody', age INT DEFAULT 7)");
       await load(A, 'people', file('1,,\n2,\\N,\\N\n3\n'));
       const rows = await A.query('SELECT * FROM people ORDER BY id');
-      // A field that is missing at the end of its line.
+      // The servers differ on fields that are missing at the end of a line.
       const missing = t.perProduct({ tidb: [3, null, null], mysql: [3, '', 0], mariadb: [3, '', 0] });
       t.expect.rows(rows, [[1, '', 0], [2, null, null], missing], 'rows');
     },

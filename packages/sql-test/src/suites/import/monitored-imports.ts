@@ -16,7 +16,7 @@ async function startImport(session: Session, table: string, path: string): Promi
   return importJobOf(rows[0] ?? {});
 }
 
-/** Looks on until the jobs have ended; their rows may only grow. Returns the last look. */
+/** Polls until the jobs complete, and checks that their row counts never decrease. Returns their final state. */
 async function follow(t: TestContext, monitor: Session, ids: readonly number[]): Promise<readonly ImportJob[]> {
   let polls = 0;
   let last: readonly ImportJob[] = [];

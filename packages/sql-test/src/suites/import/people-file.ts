@@ -6,13 +6,13 @@ import type { TestContext } from '../../suite/test.js';
 
 export interface PeopleFile {
   readonly path: string;
-  /** What the table has to add up to. */
+  /** The sum of all ages in the file. */
   readonly ages: number;
 }
 
 const simple = ({ id, name, age }: Person): Field[] => [id, name, age];
 
-/** Writes a file of made-up people for the server, a line for each; by default with id, name and age. */
+/** Writes a CSV file of generated people that the server can read. The default fields are id, name and age. */
 export async function writePeople(
   t: TestContext,
   rows: number,
@@ -37,7 +37,7 @@ export async function writePeople(
   return { path, ages };
 }
 
-/** A file with these rows, written as CSV. */
+/** Writes these rows to a CSV file and returns its path. */
 export function writeRows(
   t: TestContext,
   rows: readonly (readonly Field[])[],

@@ -9,7 +9,7 @@ import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface InterleavingTestOptions extends ScheduleSource {
   readonly orders: number;
-  /** The text, if the caller has already parsed it. */
+  /** The parsed schedule, if the caller already has it. */
   readonly parsed?: Schedule | undefined;
   /** Receives the smallest failing schedule. */
   readonly write: (text: string) => void;

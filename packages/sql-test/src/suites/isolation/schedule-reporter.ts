@@ -4,7 +4,7 @@ import type { RunScheduleOptions, ScheduleError } from '@tikv-client/sql-schedul
 import { ExpectationError } from '../../suite/expectations.js';
 import type { TestContext } from '../../suite/test.js';
 
-/** Where a schedule comes from, and what it may do. */
+/** A schedule's source file and permissions. */
 export interface ScheduleSource {
   /** What the schedule may change outside its own schemas. Default: nothing. */
   readonly allow?: readonly Permission[] | undefined;
@@ -13,7 +13,7 @@ export interface ScheduleSource {
   readonly lineOf?: ((line: number) => number) | undefined;
 }
 
-/** Whether other tests would notice the schedule, so that it must run alone. */
+/** Whether the schedule would affect other tests, so that it must run alone. */
 export function isExclusive(schedule: Schedule, { allow }: ScheduleSource): boolean {
   return schedule.needs.includes('global-read-lock') || planSandbox(schedule, { allow }).isExclusive;
 }
@@ -47,7 +47,7 @@ export class ScheduleReporter {
     };
   }
 
-  /** From here on the file has the lines of the schedule itself. */
+  /** Stops mapping line numbers, because the file now contains the converted schedule. */
   fileWasRewritten(): void {
     this.#source = { ...this.#source, lineOf: undefined };
   }
@@ -60,7 +60,7 @@ export class ScheduleReporter {
     return this.#source.lineOf?.(line) ?? line;
   }
 
-  /** `remark` follows the line number in the message. */
+  /** Builds the test failure for a schedule error. `remark` follows the line number in the message. */
   failure(
     { line, text = '', expected, actual, explanation, sent }: Omit<ScheduleError, keyof Error | 'found'>,
     remark = '',

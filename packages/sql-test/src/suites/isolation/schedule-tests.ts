@@ -10,7 +10,7 @@ import type { ScheduleSource } from './schedule-reporter.js';
 
 export interface ScheduleTestOptions extends ScheduleSource {
   readonly suite: string;
-  /** The text, if the caller has already parsed it. */
+  /** The parsed schedule, if the caller already has it. */
   readonly parsed?: Schedule | undefined;
   /**
    * Receives the text with results filled in for lines that had none. `isComplete` is false if the run stopped early.
@@ -126,7 +126,7 @@ async function inNewSchema<Result>(
   return work(database);
 }
 
-/** Unknown, global and read-only variables. */
+/** The error numbers for an unknown, a global and a read-only variable. */
 const notOfSessions: ReadonlySet<number> = new Set([1193, 1229, 1238]);
 
 /** Runs a schedule once. `when` is set for a rerun of a just-recorded schedule, where a mismatch indicates a race. */

@@ -16,7 +16,7 @@ export const scaleBasic = [
       const half = Math.floor(rows / 2);
       t.expect.affected(await A.query(`UPDATE items SET amount = 0 WHERE id <= ${half}`), half, 'the update');
       t.expect.affected(await A.query(`DELETE FROM items WHERE id > ${rows - 10}`), 10, 'the delete');
-      // What is left of the upper half is a row of numbers from half + 1 to rows - 10.
+      // The remaining non-zero amounts are the integers from half + 1 to rows - 10.
       const left = rows - 10;
       const sum = (left * (left + 1) - half * (half + 1)) / 2;
       const totals = await A.query('SELECT COUNT(*), SUM(amount), MIN(id), MAX(id) FROM items');

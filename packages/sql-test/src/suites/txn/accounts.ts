@@ -1,6 +1,6 @@
 import type { Session } from '@tikv-client/sql-session';
 
-/** Makes `accounts (id, balance)` with one account for each balance, numbered from 1. */
+/** Creates `accounts (id, balance)` with one account for each balance, numbered from 1. */
 export async function makeAccounts(session: Session, balances: readonly number[]): Promise<void> {
   await session.query('CREATE TABLE accounts (id INT PRIMARY KEY, balance INT NOT NULL)');
   await session.query(

@@ -1,19 +1,22 @@
 import type { Session, SqlValue } from '@tikv-client/sql-session';
 import type { TestContext } from '../../suite/test.js';
 
-/** An anomaly of Adya's hierarchy, as two sessions on accounts 1 and 2 with balances 10 and 20 can provoke it. */
+/**
+ * An anomaly of Adya's hierarchy, with a two-session schedule that provokes it. Accounts 1 and 2 start with balances 10
+ * and 20.
+ */
 interface Anomaly {
   readonly name: 'G0' | 'G1a' | 'G1b' | 'G1c' | 'G2-item';
-  /** Performs the schedule, and returns the balances that were read on the way. */
+  /** Runs the schedule and returns the balances that it read. */
   readonly play: (t: TestContext, A: Session, B: Session) => Promise<SqlValue[]>;
-  /** What is read when the anomaly happens, and when it is prevented. */
+  /** The balances that are read if the anomaly occurs. `prevented` has those for the other case. */
   readonly happens: readonly SqlValue[];
   readonly prevented: readonly SqlValue[];
 }
 
 const write = (id: number, balance: number): string => `UPDATE accounts SET balance = ${balance} WHERE id = ${id}`;
 
-/** Its balance, or how many rows there were instead of one. */
+/** Returns an account's balance, or the row count as text if there is not exactly one row. */
 async function balance(session: Session, id: number): Promise<SqlValue> {
   const { rows } = await session.query(`SELECT balance FROM accounts WHERE id = ${id}`);
   return rows.length === 1 ? (rows[0]?.balance ?? null) : `${rows.length} rows`;
@@ -29,7 +32,7 @@ async function commit(...sessions: readonly Session[]): Promise<void> {
 
 export const anomalies: readonly Anomaly[] = [
   {
-    // Dirty write: what stays is a mixture of two transactions.
+    // Dirty write: the final state mixes the writes of two transactions.
     name: 'G0',
     play: async (t, A, B) => {
       await begin(A, B);
@@ -75,7 +78,7 @@ export const anomalies: readonly Anomaly[] = [
     prevented: [10, 11],
   },
   {
-    // Circular information flow: each saw what the other wrote.
+    // Circular information flow: each transaction saw the other's write.
     name: 'G1c',
     play: async (_, A, B) => {
       await begin(A, B);
@@ -89,7 +92,7 @@ export const anomalies: readonly Anomaly[] = [
     prevented: [20, 10],
   },
   {
-    // Write skew: each read what the other was about to write, and both committed.
+    // Write skew: each transaction read the row that the other then wrote, and both committed.
     name: 'G2-item',
     play: async (_, A, B) => {
       await begin(A, B);
@@ -101,7 +104,7 @@ export const anomalies: readonly Anomaly[] = [
       return [...seen, await balance(A, 1), await balance(A, 2)];
     },
     happens: [10, 20, 10, 20, 11, 21],
-    // Only SERIALIZABLE does, by ending one of the two.
+    // Only SERIALIZABLE prevents this, by aborting one of the transactions.
     prevented: [],
   },
 ];

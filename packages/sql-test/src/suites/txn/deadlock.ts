@@ -4,11 +4,11 @@ import type { TestContext } from '../../suite/test.js';
 
 export interface Wish {
   readonly session: Session;
-  /** Asks for what the other session holds. */
+  /** A statement that requests the lock that the other session holds. */
   readonly statement: string;
 }
 
-/** Closes a circle of two sessions that wait for each other: the server ends one transaction, and the other one goes on. */
+/** Causes a deadlock between two sessions, and checks that the server aborts exactly one of the transactions. */
 export async function closeCircle(
   t: TestContext,
   first: Wish,

@@ -101,7 +101,7 @@ export const transactionPerformance = [
       t.expect.rows(lengths, expected, 'lengths and last characters');
       const longer = A.query("INSERT INTO texts (id, body) VALUES (11, REPEAT('x', 1001))");
       await t.expect.rejects(longer, 1406, 'one character too many');
-      // TiDB takes rows of up to 6 MiB; the others keep what fits into a packet.
+      // TiDB limits a row to 6 MiB. MySQL and MariaDB accept any row that fits in a packet.
       const huge = A.query("INSERT INTO texts (id, large) VALUES (12, REPEAT('x', 7000000))");
       if (t.server.product === 'tidb') await t.expect.rejects(huge, 8025, 'a row of 7 MB');
       else t.expect.affected(await huge, 1, 'a row of 7 MB');

@@ -6,7 +6,7 @@ const tags = ['snapshot'];
 
 const makeDocument = 'CREATE TABLE documents (id INT PRIMARY KEY, body VARCHAR(20), version INT NOT NULL)';
 
-/** An update that only works on the version that was read. */
+/** Builds an UPDATE that applies only if the row still has this version. */
 function rewrite(body: string, version: number): string {
   return `UPDATE documents SET body = '${body}', version = ${version + 1} WHERE id = 1 AND version = ${version}`;
 }
