@@ -1,4 +1,4 @@
-/** DDL beside open transactions. */
+/** Schedules that run DDL while transactions are open. */
 export const schemaChanges = {
   'failed-ddl-still-commits': `
     # A failed CREATE TABLE inside a transaction commits what came before

@@ -19,7 +19,7 @@ export interface Assigned {
   readonly candidates: readonly Candidate[];
   readonly ignored: readonly Ignored[];
   readonly warnings: readonly Note[];
-  /** The lines of output and of remarks that no statement has among its `reported` results. */
+  /** The line numbers of output and remarks that are not among any statement's `reported` results. */
   readonly unread: readonly number[];
 }
 
@@ -32,21 +32,27 @@ export function assignSessions(tokens: readonly Token[]): Assigned {
 
 const howToName =
   'name its session as the rest of the report does, as in /* t1 */ BEGIN; or with -- session 1 above it';
-/** "The final state is:", "Finally, check the table". A further word, such as "expected" or a product, may change the meaning. */
+/**
+ * Matches an introduction such as "The final state is:" or "Finally, check the table". Any other word, such as
+ * "expected" or a product name, prevents a match, because it may change the meaning.
+ */
 const finalResult =
   /^\W*(?:(?:the|check) )*(?:final(?:ly)?|afterwards|(?:in|at) the end)(?:[ ,]+(?:check|the|result|state|table|rows|data|is|are|has))*\W*$/i;
 
 const reasons = { comment: 'a comment', remark: 'a remark', prose: 'prose', shell: 'a shell command' };
 
-/** Any words behind a statement may be its result. A step number is not, but a bare number behind a query may be. */
+/**
+ * Whether a trailing remark may be the statement's result. Any words may be, except a step number. A bare number may be
+ * the result of a query.
+ */
 function mayBeResult(remark: string, sql: string): boolean {
   const rest = remark.replace(/\bstep\W*\d+/i, '');
   return /\p{L}/u.test(rest) || (/\d/.test(rest) && /^select\b/i.test(sql));
 }
 
-/** What an unlabelled statement belongs to. */
+/** The context that determines the session of an unlabelled statement. */
 type Scope =
-  /** `mention` is a line directly above that speaks of a session. */
+  /** `mention` is the number of a line directly above that refers to a session without naming it. */
   | { readonly type: 'setup'; readonly mention?: number | undefined }
   | { readonly type: 'heading'; readonly session: string }
   | { readonly type: 'label'; readonly session: string }
@@ -61,13 +67,13 @@ class Assigner {
   readonly unread: number[] = [];
   /** Each session's last statement, by its name in lower case. */
   readonly #latest = new Map<string, Assigner['candidates'][number]>();
-  /** Names such as `t1` that are tables in this report, and never start a transaction as a heading. */
+  /** Names such as `t1` that this report uses for tables, and never as a heading above transaction control. */
   readonly #tableNames: ReadonlySet<string>;
   /** The first spelling of each name, by its lower case. */
   readonly #spellings = new Map<string, string>();
   #scope: Scope = { type: 'setup' };
   #section: Section = 'steps';
-  /** The line of the first section of results, or of the version, below the steps. */
+  /** The line at which the first results or version section after the steps starts. */
   #endOfSteps: number | undefined;
   #hasSteps = false;
   #block = 0;
@@ -140,7 +146,7 @@ class Assigner {
     if (this.#isFenced) this.#headingsInBlock++;
   }
 
-  /** Whether the current step number has been used. If not, it is for the heading that follows it. */
+  /** Whether a statement has used the current step number. If not, the number applies to the next heading. */
   #isBelowStatement(): boolean {
     return this.candidates.at(-1)?.step === this.#step;
   }
@@ -148,7 +154,8 @@ class Assigner {
   #boundary(kind: 'open' | 'close' | 'table'): void {
     this.#block++;
     this.#isFenced = kind === 'open';
-    // A heading above a block, or alone in it, also covers later blocks. Labels inside a block end with it.
+    // A heading above a block, or alone in it, also covers later blocks. Labels inside a block apply only to that
+    // block.
     if (kind === 'table') this.#endScope('it follows a table');
     else if (kind === 'close' && (this.#scope.type === 'label' || this.#headingsInBlock > 1))
       this.#endScope('the block above it has ended');
@@ -219,8 +226,8 @@ class Assigner {
   }
 
   /**
-   * The session for a query without one, if every session would get the same rows and the report leaves no doubt
-   * about when the query runs: it directly follows the steps, or is introduced as their final result.
+   * Picks a session for an unlabelled query, if every session would get the same rows and its position is unambiguous.
+   * The query must directly follow the steps, or be introduced as their final result.
    */
   #anySessionFor({ line, sql }: Statement): string | undefined {
     const last = this.candidates.at(-1);

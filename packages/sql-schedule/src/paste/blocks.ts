@@ -6,7 +6,7 @@ export interface Block {
   readonly kind: 'plain' | 'prose' | 'fenced' | 'table' | 'html-comment';
   /** The first word of a fence's info string, in lower case. */
   readonly language: string;
-  /** Without the fences. A table starts with its header and its rule. */
+  /** The lines, without the fences. A table starts with its header row and delimiter row. */
   readonly lines: readonly SourceLine[];
 }
 
@@ -63,7 +63,7 @@ function isRule(text: string): boolean {
   return /^[\s:|-]+$/.test(text) && text.includes('|') && text.includes('-');
 }
 
-/** The index of the first line from `from` on whose trimmed text passes the test, or the number of lines. */
+/** Returns the index of the first line at or after `from` whose trimmed text passes `test`, or `lines.length`. */
 export function findFrom(lines: readonly SourceLine[], from: number, test: (text: string) => boolean): number {
   let at = from;
   while (at < lines.length && !test(lines[at]?.text.trim() ?? '')) at++;

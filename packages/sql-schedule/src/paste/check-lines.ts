@@ -12,7 +12,7 @@ const scenario =
 /** A remark on the statement above it, which can be neither a step nor a label. */
 const saysWhomItBlocks = /^-- this (?:un)?blocks \w+(?: \w)?$/;
 
-/** The rejection of a line that names a session or nearly matches a label. */
+/** The error for a line that names a session or resembles a label, but is not a label. */
 export function notALabel(line: number, text: string): ScheduleSyntaxError {
   return new ScheduleSyntaxError(
     line,
@@ -20,7 +20,7 @@ export function notALabel(line: number, text: string): ScheduleSyntaxError {
   );
 }
 
-/** The start of a line, for a message. */
+/** Truncates a line for use in a message. */
 export function shortened(text: string): string {
   return text.length > 80 ? `${text.slice(0, 80)}…` : text;
 }
@@ -36,8 +36,8 @@ export function spanOf(steps: readonly Step[], tokens: readonly Token[]): Span {
 }
 
 /**
- * Throws at the first line that names a session or nearly matches a label, and is not used as a label. `all`
- * also has the statements that do not run.
+ * Throws at the first line that names a session or resembles a label, but is not used as a label. Unlike `steps`, `all`
+ * includes the statements that do not run.
  */
 export function checkLines(steps: readonly Step[], tokens: readonly Token[], all: readonly Step[]): void {
   const span = spanOf(steps, tokens);
@@ -47,7 +47,7 @@ export function checkLines(steps: readonly Step[], tokens: readonly Token[], all
   );
   const first = tokens.find((token) => token.type === 'heading' && token.line >= span.line);
   const allowsAnyWord = first?.type === 'heading' && first.line === span.line && first.mayBeComment === true;
-  /** The last line above the steps that would be rejected among them. */
+  /** The last line before the steps that would be rejected if it were between them. */
   let introduction: { readonly line: number; readonly text: string } | undefined;
   for (const [at, token] of tokens.entries()) {
     const { line } = token;
@@ -56,7 +56,7 @@ export function checkLines(steps: readonly Step[], tokens: readonly Token[], all
       if ((token.mayBeComment === true && !allowsAnyWord) || hasMisspeltLabel(token.session))
         throw notALabel(line, token.text ?? token.session);
       const next = tokens[at + 1];
-      // An empty label may stand for steps that are listed elsewhere.
+      // A label without statements may refer to steps that are listed elsewhere.
       const isAboveLabel = next?.type === 'heading' && next.text !== undefined && next.mayBeComment !== true;
       const isEmpty = isAboveLabel && next.session.toLowerCase() !== token.session.toLowerCase();
       if (isEmpty && token.text !== undefined && line > span.line && names.isIn(token.text))

@@ -1,4 +1,4 @@
-// Looks for signs that the steps are not the whole story of a report.
+// Looks for signs that steps of a report are missing or misplaced.
 import { ScheduleSyntaxError } from '../syntax/parse-schedule.js';
 import { prerequisiteIn } from './labels.js';
 import { isSession } from './model.js';
@@ -13,7 +13,7 @@ import {
   sqlShape,
 } from './sql-shape.js';
 
-/** Rejects steps that would run as something other than what the reporter did. Returns warnings for lesser doubts. */
+/** Rejects steps that would not reproduce the reporter's actions. Returns warnings for less serious problems. */
 export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): Note[] {
   const setup = steps.filter(({ session }) => session === 'setup');
   const sessions = steps.filter(({ session }) => isSession(session));
@@ -31,7 +31,10 @@ export function checkSteps(steps: readonly Step[], tokens: readonly Token[]): No
   return [...unseen, ...serial, ...isolationInProse(steps, tokens)];
 }
 
-/** "Run these concurrently", about sessions that are listed one after the other, leaves their order open. */
+/**
+ * Detects "Run these concurrently" in a report that lists its sessions serially, which leaves their interleaving
+ * unknown.
+ */
 function checkConcurrency(steps: readonly Step[], tokens: readonly Token[]): Note[] {
   if (steps.some(({ step }) => step !== undefined)) return [];
   const switches = steps.filter(({ session }, at) => at > 0 && session !== steps[at - 1]?.session);
@@ -79,7 +82,7 @@ function rejectOpenTransaction(setup: readonly Step[]): void {
     );
 }
 
-/** Beside `t1`, the names `tl` and `1t` are typing errors. */
+/** Rejects probable typos, such as `tl` or `1t` in a report that also has `t1`. */
 function rejectMistypedNames(steps: readonly Step[]): void {
   const names = new Map(steps.map(({ session }) => [session.toLowerCase(), session]));
   for (const { line, session } of steps) {
@@ -95,7 +98,7 @@ function rejectMistypedNames(steps: readonly Step[]): void {
   }
 }
 
-/** `s1` and `session1` may be one session or two. */
+/** Rejects pairs of names such as `s1` and `session1`, which may mean one session or two. */
 function rejectAliases(steps: readonly Step[]): void {
   const seen = new Map<string, Step>();
   for (const one of steps) {
@@ -118,8 +121,10 @@ function rejectAliases(steps: readonly Step[]): void {
 }
 
 /**
- * Rejects a CREATE TABLE that starts another test. Either the setup's table still exists, or a statement without a
- * session's label creates one while two sessions have finished above it and two start below it.
+ * Rejects a CREATE TABLE that starts a second scenario. There are two signs:
+ *
+ * - It creates a table that the setup created and that still exists.
+ * - It has no session label, two sessions have finished before it, and two sessions run after it.
  */
 export function rejectSecondScenario(steps: readonly Candidate[]): void {
   const isStep = ({ session }: Step): boolean => isSession(session) && session !== 'init';
@@ -166,7 +171,7 @@ function rejectUnmetPrerequisite(steps: readonly Step[]): void {
   }
 }
 
-/** "Then run `commit` in session 1" is a step, and skipping it would change the test. */
+/** Rejects prose that contains a step, such as "Then run `commit` in session 1". Skipping it would change the test. */
 function rejectStepsInProse(steps: readonly Step[], tokens: readonly Token[]): void {
   let keys: string | undefined;
   const start = Math.min(

@@ -9,7 +9,7 @@ const programs =
   /^(?:go|golang|java|kotlin|scala|py|python|js|javascript|ts|typescript|rust|c|cpp|c\+\+|csharp|ruby|php|perl|lua|diff)$/;
 const configuration = /^(?:toml|ya?ml|ini|cnf|conf|json|xml|properties)$/;
 const shells = /^(?:sh|bash|zsh|shell|console)$/;
-/** Signs of a file that is not SQL, by what it is. */
+/** Patterns that identify a block as something other than SQL, each with its description. */
 const signs: readonly (readonly [what: string, line: RegExp])[] = [
   ['program code', /^(?:package \w+$|func \w|def \w+\(|import [("\w.]+$|#include |public (?:class|static) )/],
   ['version information', /^Release Version:/],

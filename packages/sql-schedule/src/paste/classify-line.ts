@@ -5,7 +5,7 @@ import { remarkMarker } from './mentions.js';
 import type { Section } from './model.js';
 import { hasTerminator, sqlShape, startsSql } from './sql-shape.js';
 
-/** What a line is, judged without its neighbours. */
+/** The classification of a line in isolation. */
 export type LineClass =
   | { readonly type: 'blank' | 'comment' | 'remark' | 'prose' | 'shell' | 'columns' | 'unknown' }
   | ({ readonly type: 'sql' } & Prefix)
@@ -47,7 +47,7 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
   if (prefix.label !== undefined && rest !== '' && !isComment && !isProse)
     return { type: saysItWaits(rest) ? 'comment' : isSentence(rest) && rest.endsWith(':') ? 'prose' : 'unknown' };
   const heading = headingIn(text, isComment);
-  // `/* session 2, then come back */` would be a label in front of a statement, but is not one on its own.
+  // `/* session 2, then come back */` is a label in front of a statement, but not alone on a line.
   if (prefix.label !== undefined && rest === '' && (!isComment || /^\/\* *\w+ *\*\/$/.test(text)))
     return { type: 'heading', session: prefix.label, step: prefix.step, extra: heading?.extra };
   if (heading !== undefined) return { type: 'heading', ...heading };
@@ -66,11 +66,11 @@ export function classifyLine(text: string, isProse: boolean): LineClass {
 function isStatement({ label, hasPrompt, rest }: Prefix): boolean {
   if (hasPrompt || startsSql(rest) || /^(?:exit|quit);?$/i.test(rest)) return true;
   if (label === undefined || rest === '') return false;
-  // The schedule syntax, or a statement that the server has to judge.
+  // Accept the schedule syntax, and any terminated statement. The server validates it.
   return label === 'needs' || /^(?:\[[a-z ]+\]|=> )/.test(rest) || (hasTerminator(rest) && rest.endsWith(';'));
 }
 
-/** `` `begin`; `` as `begin;`. Backticks later in a line quote identifiers. */
+/** Unwraps a Markdown code span around a leading statement. Backticks later in the line quote identifiers, and stay. */
 export function withoutCodeSpan(text: string): string {
   return text.replace(/^(`+)(.+)\1(?=\s*(?:;|$|--|\(|#))/, (whole, _, code: string) =>
     startsSql(code.replace(/`.*/, '')) || splitPrefix(code).hasPrompt ? code.replaceAll(/;` *`/g, '; ').trim() : whole,
@@ -91,13 +91,13 @@ function isMistypedSql({ rest }: Prefix): boolean {
   return rest.endsWith(';') && /[=(*]|^\w+;$|\b(?:from|into|table)\b/i.test(rest) && !/\b(?:the|is|are)\b/i.test(rest);
 }
 
-/** Whether a line among SQL is certainly written for people. */
+/** Whether a line in a SQL block is certainly prose. */
 export function isSentence(text: string): boolean {
   const bare = hideQuoted(text.replace(/^[*_>(]+/, '').replaceAll(/(?<=\w)'(?=\w)/g, ''));
   if (/^(?:https?:\/\/|!?\[.*\]\(|[^\p{ASCII}])/u.test(bare)) return !bare.includes(';');
   if (!/^(?:[A-Z][a-z]|I |TiDB|[A-Z]+ [A-Z]?[a-z]+ )/.test(bare) || /[;,(]$|[=*]/.test(bare.replace(/\*+$/, '')))
     return false;
-  // `Alice update t` lacks a colon, and `Updat t` a letter.
+  // Mistyped SQL is not prose: `Alice update t` lacks a colon, and `Updat t` lacks a letter.
   if (sqlShape(bare.replace(/^\S+ /, '')) === 'whole') return false;
   return /[.:?!)]\**$|^[\w ]+: \S/.test(bare) || bare.split(' ').length > 3;
 }

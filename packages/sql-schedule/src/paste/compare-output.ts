@@ -7,7 +7,7 @@ import { isSession } from './model.js';
 import type { Reading, ReportedResult, Step } from './model.js';
 import { isPlainRead } from './sql-shape.js';
 
-/** A result of the reporter's, in the words of the schedule syntax. */
+/** Formats a reported result in schedule syntax. */
 export function describeReported(result: ReportedResult): string {
   if (result.type === 'waits') return 'waits';
   if (result.type === 'error') return `error ${result.code}`;
@@ -37,7 +37,7 @@ export function compareOutput({ steps, uncompared }: Reading, recorded: Schedule
     for (const reported of step.reported) {
       const written = reported.type === 'waits' ? first : last;
       if (written === undefined && !isComplete) continue;
-      // No result is written for a BEGIN or a COMMIT that succeeds, and that it does shows nothing.
+      // A successful BEGIN or COMMIT has no recorded result, and its success is no evidence of a reproduction.
       if (written === undefined && reported.type === 'changed' && reported.rows === 0) continue;
       compared++;
       const actual = written ?? [{ type: 'done' }];
@@ -72,12 +72,12 @@ export function compareOutput({ steps, uncompared }: Reading, recorded: Schedule
 }
 
 interface Results {
-  /** What the statement did at once, which may be to wait. */
+  /** The statement's immediate result, which may be a wait. */
   readonly first: readonly Expectation[] | undefined;
   last: readonly Expectation[] | undefined;
 }
 
-/** By statement, in order. The result of a statement that waited is on a later line. */
+/** Returns the results of each statement, in order. A statement that waited has its final result on a later line. */
 function resultsOf({ lines }: Schedule): Results[] {
   const results: Results[] = [];
   const latest = new Map<string, Results>();
@@ -112,7 +112,9 @@ function agrees(reported: ReportedResult, actual: Expectation, { sql }: Step): b
   return unmatched.length === 0;
 }
 
-/** A recorded result has `$schema` for the name of the test's schema, which the reporter called something else. */
+/**
+ * Compares two cells. `$schema` in a recorded result matches any name, because the reporter used a different schema.
+ */
 function isSameCell(reported: string, actual: string): boolean {
   if (!actual.includes('$schema')) return normalized(reported) === normalized(actual);
   const parts = actual.split('$schema').map((part) => part.replaceAll(/\W/g, String.raw`\$&`));
@@ -124,7 +126,7 @@ function asPrinted({ kind, text }: Literal): string {
   return kind === 'text' ? unquote(text).trim() : text;
 }
 
-/** A client prints bytes as hexadecimal or as text, and `2.50` is `2.5`. */
+/** Normalizes a cell, because clients print bytes as hexadecimal or as text, and `2.50` equals `2.5`. */
 function normalized(cell: string): string {
   if (/^0x(?:[\da-f]{2})*$/i.test(cell)) return Buffer.from(cell.slice(2), 'hex').toString('latin1');
   return /^-?\d+\.\d+$/.test(cell) ? cell.replace(/\.?0+$/, '') : cell;

@@ -13,7 +13,7 @@ const detail =
 export function deadlockLogAt(lines: readonly SourceLine[], at: number): number {
   if (!firstLine.test(lines[at]?.text ?? '')) return 0;
   let end = at + 1;
-  // Reporters shorten the log, so its last line cannot be relied on. It ends at the first line that it cannot contain.
+  // Reporters truncate the log, so its usual last line may be missing. Stop at the first line that is not log output.
   while (end < lines.length) {
     const text = lines[end]?.text ?? '';
     if (thread.test(text)) end = endOfQuotedStatement(lines, end + 1);

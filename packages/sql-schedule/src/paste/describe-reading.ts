@@ -4,7 +4,7 @@ import { describeReported } from './compare-output.js';
 import { isSession } from './model.js';
 import type { Reading } from './model.js';
 
-/** The lines of a dry run: what would run, in which order, and what a paste has besides. */
+/** Formats a dry run: the statements in execution order, and a paste's ignored lines and warnings. */
 export function describeReading(schedule: Schedule, reading: Reading | undefined): string[] {
   const steps = reading?.steps.filter(({ session }) => isSession(session)) ?? [];
   const describe = ({ number, text, variants }: Omit<Schedule['setup'][number], 'sql'>): string => {

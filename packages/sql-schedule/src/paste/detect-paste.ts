@@ -6,8 +6,8 @@ import { splitPrefix } from './labels.js';
 import { continuesStatement, sqlShape } from './sql-shape.js';
 
 /**
- * Whether text that is not a valid schedule should be read as a paste. If not, the error of the schedule syntax is the
- * helpful one.
+ * Whether text that is not a valid schedule should be read as a paste. If not, the schedule's syntax error is more
+ * helpful.
  */
 export function hasPasteLayout(text: string): boolean {
   const lines = text.split('\n').map((line) => line.trim());
@@ -22,7 +22,7 @@ export function hasPasteLayout(text: string): boolean {
   });
 }
 
-/** Bodies of stored routines have semicolons of their own. */
+/** Matches text with several statements. Stored programs are exempt, because their bodies contain semicolons. */
 const severalStatements = /^(?!\s*create\s.*\b(?:procedure|function|trigger|event)\b).*(?:;\s*\S|\\g\s*;?\s*$)/is;
 
 /** Whether a valid schedule is really a paste. A file with expected results never is. */

@@ -9,13 +9,13 @@ import { createdTable, endsTransaction, fingerprint, isPlainRead, isVersionQuery
 export interface Unique {
   readonly steps: readonly Candidate[];
   readonly ignored: readonly Ignored[];
-  /** The lines of output that was dropped with its statement, and that no step has too. */
+  /** The line numbers of output that was dropped with a repeated statement, and that no remaining step has. */
   readonly unread: readonly number[];
 }
 
-/** Keeps each step once, with the output of its repetition. The steps end with the first one that has a `doubt`. */
+/** Keeps each step once, and attaches the output of its repetition. Stops after the first step that has a `doubt`. */
 export function dropRepetitions(candidates: readonly Candidate[]): Unique {
-  // Some templates ask for the results before the steps.
+  // Some issue templates put the results before the steps.
   const hasSteps = candidates.some(({ section, session }) => !isResult(section) && isSession(session));
   const stepsFirst = candidates.toSorted((a, b) => Number(isResult(a.section)) - Number(isResult(b.section)));
   const all = hasSteps ? stepsFirst : candidates;
@@ -100,7 +100,9 @@ function isSame(first: Candidate, again: Candidate | undefined): boolean {
   );
 }
 
-/** The places in `kept` of the statements from `all[at]` on, if they repeat everything, with or without the setup. */
+/**
+ * If the statements from `all[at]` on repeat all of `kept`, with or without the setup, returns their indexes in `kept`.
+ */
 function wholeRepetition(
   kept: readonly Candidate[],
   firstSession: number,
@@ -132,7 +134,10 @@ function wholeRepetition(
   return undefined;
 }
 
-/** A terminal is often copied twice around a statement that waits: first without its output, and later with it. */
+/**
+ * Returns the index of the blocked step that `next` repeats, or -1. Reporters often copy a blocked statement twice:
+ * first without its output, and later with it.
+ */
 function placeOfWaiting(kept: readonly Candidate[], next: Candidate): number {
   if (!next.reported.some(({ type }) => type !== 'waits') || isPlainRead(next.sql)) return -1;
   const place = kept.findLastIndex(({ session }) => session === next.session);
@@ -148,7 +153,7 @@ function placeOfWaiting(kept: readonly Candidate[], next: Candidate): number {
   return first.reported.length > 0 || (before?.reported.length ?? 0) > 0 ? place : -1;
 }
 
-/** The places of the steps that an excerpt quotes, in order. Undefined if it has a statement that is not a step. */
+/** Returns the indexes of the steps that an excerpt quotes. Undefined if it has a statement that is not a step. */
 function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): number[] | 'ambiguous' | undefined {
   let place = -1;
   const earliest = excerpt.map((one) => (place = kept.findIndex((step, at) => at > place && isSame(step, one))));
@@ -158,7 +163,7 @@ function placesOf(excerpt: readonly Candidate[], kept: readonly Candidate[]): nu
     .toReversed()
     .map((one) => (place = kept.findLastIndex((step, at) => at < place && isSame(step, one))));
   if (latest.toReversed().join() !== earliest.join()) return 'ambiguous';
-  // Queries alone may be a look at the final state, which an earlier step with the same text did not see.
+  // An excerpt of only queries may read the final state, which an earlier step with the same text did not see.
   const later = kept.slice((earliest.at(-1) ?? 0) + 1);
   const isNamed = excerpt.every((one) => one.isNamed);
   const isFinal = later.every(({ sql }) => isPlainRead(sql) || (isNamed && endsTransaction(sql)));

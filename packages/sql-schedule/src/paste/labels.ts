@@ -20,7 +20,7 @@ const notNames =
 const introducesCode =
   /^(?:result|output|note|step\d*|case\d*|example|sql|query|then|now|next|expected|actual|error|schema|mysql|mariadb|tidb)$/i;
 
-/** `Session 1` as a name of the schedule syntax. */
+/** Converts a name such as `Session 1` to a session name in schedule syntax. */
 export function sessionName(text: string): string {
   const [, ordinal, kind] = /^(\w+) (session|connection|terminal|client)$/i.exec(text) ?? [];
   const place = Number.parseInt(ordinal ?? '', 10) || ordinals.indexOf(ordinal?.toLowerCase() ?? '') + 1;
@@ -31,7 +31,7 @@ export function sessionName(text: string): string {
 const wholeName = new RegExp(`^${anyName}$`, 'i');
 const wholeShortName = new RegExp(`^${shortName}$`, 'i');
 
-/** Whether a text is a session's name and could hardly be anything else. */
+/** Whether a text is almost certainly a session's name. */
 export function isSessionName(text: string): boolean {
   return wholeName.test(text) || /^[A-Z]$/.test(text);
 }
@@ -122,11 +122,13 @@ const oneClause = new RegExp(
 const anyMention = new RegExp(String.raw`(?<![\w.])(?:${longName}|${ordinalName})`, 'i');
 const unnamedSession =
   /\b(?:another|other|new|separate|different|second|both|each|either|one) (?:\w+ )?(?:session|connection|terminal|client|window|shell|one)s?\b|另一个|另外/i;
-/** Words that start another clause or report what happened to a session, which does not say who runs the block below. */
+/**
+ * Words that start another clause or describe an outcome. Such a sentence does not identify the next block's session.
+ */
 const outcome =
   /\b(?:and|then|so|but|not|is|was|gets|got|should|will|would|still|while|after|before|until|when|once|blocks|blocked|unblock\w*|waits?|waiting|hangs|resume\w*|return\w*|sees?|fails|holds|has)\b/i;
 
-/** In "Read the row inserted in session 2", the session is not the place of the block below. */
+/** In "Read the row inserted in session 2", the session belongs to "inserted" and not to the next block. */
 const placeOfSomethingElse = / (?:\w+ed|taken|written|made|held|set|done|left|away)$/i;
 
 /** A line without its comment marker, Markdown emphasis, rules and list marker. */
@@ -178,7 +180,7 @@ export function wordHeadingIn(text: string): string | undefined {
   return word === undefined || notNames.test(word) ? undefined : word;
 }
 
-/** Whether a text speaks of a session without naming it: "in another terminal". */
+/** Whether a text refers to a session without naming it, as in "in another terminal". */
 export function hintsAtSession(text: string): boolean {
   return unnamedSession.test(text) || /\b(?:switch(?:ing)? back|back (?:in|to) the first)\b/i.test(text);
 }
@@ -195,7 +197,7 @@ export interface TrailingLabel {
   readonly remark: string;
 }
 
-/** The session at the start of the comment behind a statement. */
+/** Parses the session at the start of a statement's trailing comment. */
 export function trailingLabelIn(comment: string): TrailingLabel | undefined {
   const [, name, rest = ''] = trailingName.exec(comment) ?? /^([A-Z])((?:[,.:].*)?)$/.exec(comment) ?? [];
   if (name === undefined) return undefined;
@@ -205,7 +207,7 @@ export function trailingLabelIn(comment: string): TrailingLabel | undefined {
   return { session: sessionName(name), form: remark === '' ? 'alone' : isSeparated ? 'remarked' : 'sentence', remark };
 }
 
-/** Whether a remark states that its statement waited. "Should block" is a wish, and does not count. */
+/** Whether a remark states that its statement waited. "Should block" is only an expectation, and does not count. */
 export function saysItWaits(remark: string): boolean {
   return /^(?:[([] ?)?(?:is |it )?(?:block(?:s|ed|ing)?|wait(?:s|ing)?|hangs?|stuck)(?: here)?[.!]*(?: ?[)\]])?$/i.test(
     remark,
@@ -214,7 +216,7 @@ export function saysItWaits(remark: string): boolean {
 
 const prerequisite = new RegExp(String.raw`\b(?:after|once|when) (${longName})`, 'i');
 
-/** The session that a remark says must have acted before: "run this after session 2". */
+/** Returns the session that must act first according to a remark, as in "run this after session 2". */
 export function prerequisiteIn(remark: string): string | undefined {
   const name = prerequisite.exec(remark)?.[1];
   return name === undefined ? undefined : sessionName(name);

@@ -5,7 +5,7 @@ import { noun, ordinalName, undecorated } from './labels.js';
 export const remarkMarker = '-- remark:';
 
 const nouns = ['session', 'client', 'connection', 'terminal', 'window', 'thread', 'transaction', 'conn', 'txn'];
-/** Ordinary words that are close to one of the nouns. */
+/** Ordinary words within a small edit distance of one of the nouns. */
 const otherWords = /^(?:version|section|lesson|mission|collection|correction|tax|coin|cons?|threat|spread)$/;
 const numbered = new RegExp(
   String.raw`(?<![\w.])(?:${noun}s?(?:(?: no\.?| number)?[ _#-]*\d| ["'(]\w["')]|[ _-](?:two|three|four|one(?! \w+(?<!s)\b))\b)|(?:session|client)[b-f]\b|(?:2nd|3rd|second|third) ${noun}\b|switch(?:ing)? ${noun}s?\b|${ordinalName})`,
@@ -24,7 +24,7 @@ function isWithin(edits: number, a: string, b: string): boolean {
   return skips.some(([inA, inB]) => isWithin(edits - 1, a.slice(inA), b.slice(inB)));
 }
 
-/** Whether a text has a misspelt word for a session in front of a number or a last letter: `sesion 2`, `Cleint B`. */
+/** Whether a text has a misspelt session noun before a number or a final letter, as in `sesion 2` or `Cleint B`. */
 export function hasMisspeltLabel(text: string): boolean {
   return [...text.toLowerCase().matchAll(/\b([a-z]{3,13})(?:[ _#-]*\d|[ _-][a-z]\W*$)/g)].some(
     ([, word = '']) =>
@@ -36,7 +36,7 @@ export function hasMisspeltLabel(text: string): boolean {
 
 const wholeNoun = new RegExp(`^${noun}s?$`);
 
-/** Whether a text names a session, or nearly matches a label, in any paste. */
+/** Whether a text names a session or resembles a label, regardless of the names that the paste uses. */
 export function mentionsAnySession(text: string): boolean {
   const { rest } = undecorated(text);
   const bare = rest.replace(/ ?[:.]$/, '');
@@ -53,9 +53,9 @@ export function mentionsAnySession(text: string): boolean {
 export class SessionNames {
   /** In lower case. */
   readonly #names: ReadonlySet<string>;
-  /** The names without their numbers, so that `db3` is found beside `db1`. */
+  /** The names without their numbers, so that `db3` is recognized in a paste that has `db1`. */
   readonly #stems: ReadonlySet<string>;
-  /** The sessions that are called by a letter, such as `B` or `ClientB`. */
+  /** The letters of sessions with names such as `B` or `ClientB`. */
   readonly #letters: ReadonlySet<string>;
   readonly #tables: ReadonlySet<string>;
 
@@ -79,7 +79,7 @@ export class SessionNames {
 
   #isName(word: string, next: string | undefined): boolean {
     const name = word.toLowerCase();
-    // `A` is also an article, which no verb follows.
+    // `A` may be an article. It counts as a name only before a verb or at the end of the text.
     if (this.#letters.has(name))
       return (
         name !== 'a' || next === undefined || /^(?:\w*[^s]s|\w+ed|will|can|should|must|now|then|and|to)$/.test(next)
@@ -89,7 +89,7 @@ export class SessionNames {
     return !this.#tables.has(name) && (this.#stems.has(stem) || /^(?:[TSs]|con)\d\d?$/.test(word));
   }
 
-  /** `T 2` and `alcie`, alone on a line. */
+  /** Whether the whole line is a near miss of a name, such as `T 2` or `alcie`. */
   #isNearName(text: string): boolean {
     const name = text.toLowerCase().replaceAll(/\W/g, '');
     if (this.#names.has(name)) return true;

@@ -5,7 +5,7 @@ export interface SourceLine {
   readonly text: string;
 }
 
-/** What a section of a bug report is about. Text under any other heading counts as `steps`. */
+/** The kind of a bug report's section. Text under any other heading counts as `steps`. */
 export type Section = 'steps' | 'expected' | 'actual' | 'version';
 
 export function isResult(section: Section): boolean {
@@ -46,7 +46,7 @@ export interface Statement {
   readonly step?: number | undefined;
 }
 
-/** What every layout is reduced to, in the order of the file. */
+/** The common representation of all layouts. Tokens are in file order. */
 export type Token = { readonly line: number } & (
   | ({ readonly type: 'statement' } & Statement)
   /** Names the session of the statements below it. */
@@ -89,7 +89,7 @@ export interface Step {
 /** A step that may still turn out to repeat another one, or to have no session. */
 export interface Candidate extends Step {
   readonly section: Section;
-  /** Counts fenced blocks, tables, sections and the text between them. */
+  /** The number of its block. Each fenced block, table, section and stretch of text between them is one block. */
   readonly block: number;
   /** Whether its own line, its column or a heading directly above it names its session. */
   readonly isNamed: boolean;
@@ -117,7 +117,7 @@ export interface Reading {
   readonly warnings: readonly Note[];
 }
 
-/** Labels of the schedule syntax that are not sessions. */
+/** Whether a label names a session, and is not a keyword of the schedule syntax. */
 export function isSession(name: string): boolean {
   return !['setup', 'finally', 'always', 'needs'].includes(name);
 }

@@ -43,7 +43,10 @@ function numberOf(one: Step | undefined): number {
   return one?.step ?? 0;
 }
 
-/** `-- 3` and `-- (3)` are step numbers if they count 1, 2, 3, … and are not only behind queries, as results would be. */
+/**
+ * Treats remarks such as `-- 3` and `-- (3)` as step numbers if they form the sequence 1, 2, 3, … Numbers that follow
+ * only queries are results instead.
+ */
 function withBareNumbers(steps: readonly Step[]): readonly Step[] {
   if (steps.some(({ step }) => step !== undefined)) return steps;
   const read = steps.map((one): Step => {

@@ -39,7 +39,7 @@ export function readLines(lines: readonly SourceLine[], options: LineOptions): T
   return new LineReader(lines, options).read();
 }
 
-/** Non-breaking and other Unicode spaces as plain ones, and no zero-width characters, outside quotes. */
+/** Replaces Unicode spaces with plain ones and removes zero-width characters, except inside quotes. */
 export function withPlainSpaces(text: string): string {
   if (!/[^\S\t ]|[\u200B\u2060]/.test(text)) return text;
   return text.replaceAll(
@@ -63,14 +63,14 @@ class LineReader {
   readonly #tokens: Token[] = [];
   /** The index of a title such as "How to repeat:" that no statement precedes, or -1. */
   readonly #startOfSteps: number;
-  /** The index of the statement that `#mayNameSession` found last, which keeps long prose linear. */
+  /** Caches the index of the statement that `#mayNameSession` found last, so that long prose takes linear time. */
   #nextStatement = 0;
   /** The index of the next empty line or delimiter that `#isProseAfterAll` found last, for the same reason. */
   #endOfParagraph = -1;
   /** The index of the line that may be the caption of a code block, or -1. */
   readonly #captionAt: number;
   #hasStatement = false;
-  /** Counted here too, because one line can hold enough of them to exhaust the heap. */
+  /** The statement count. It is checked here too, because one line can hold enough statements to exhaust the heap. */
   #statements = 0;
   #delimiter = ';';
   /** The statement that has no delimiter yet. */
@@ -168,7 +168,7 @@ class LineReader {
     } else {
       // An error above `reap` belongs to the statement that the connection has sent.
       if (directive.isReap === true) this.#emitAnnounced();
-      // Without dashes, a command goes on until its semicolon.
+      // Without leading dashes, a command continues until its semicolon.
       const last = text.startsWith('--') ? at : findFrom(this.#lines, at, (next) => next.includes(';'));
       const length = last === this.#lines.length ? 1 : last - at + 1;
       this.#ignore(at, length, directive.reason, directive.mayBeResult);
@@ -249,7 +249,7 @@ class LineReader {
     }
   }
 
-  /** Whether a line that is not a well-formed sentence is prose all the same. */
+  /** Whether a line is prose although it is not a well-formed sentence. */
   #isLooseProse(at: number): boolean {
     const { line, text } = this.#lines[at] as SourceLine;
     if (splitPrefix(text).label !== undefined) return false;
@@ -261,7 +261,10 @@ class LineReader {
     return isUnfinished && above.line === line - 1 && /^[a-z ]+\.$/.test(text) && sqlShape(text) === 'none';
   }
 
-  /** Whether a line is between statements, and the one below it has no label: "now bob does this". */
+  /**
+   * Whether a line may name the next statement's session, as in "now bob does this". It must be between statements, and
+   * the next one must be unlabelled.
+   */
   #mayNameSession(at: number): boolean {
     if (!this.#hasStatement) return false;
     if (this.#nextStatement <= at)
@@ -270,7 +273,9 @@ class LineReader {
     return next !== undefined && splitPrefix(next.text).label === undefined;
   }
 
-  /** "Create table" between code blocks is a title, unless its paragraph goes on to a semicolon. */
+  /**
+   * Whether SQL-like text between code blocks is prose. "Create table" is a title unless its paragraph has a semicolon.
+   */
   #isProseAfterAll({ label, hasPrompt, rest }: Prefix, at: number): boolean {
     if (!this.#options.isProse || label !== undefined || hasPrompt || sqlShape(rest) === 'whole') return false;
     if (this.#endOfParagraph < at)
@@ -389,7 +394,10 @@ class LineReader {
   }
 }
 
-/** A page of a bug tracker has fields and a description above its steps, and few of those lines are sentences. */
+/**
+ * Returns the index of the steps' title, or -1. A bug tracker's page has fields and a description above it, and few of
+ * those lines are sentences.
+ */
 function startOfSteps(lines: readonly SourceLine[]): number {
   for (const [at, { text }] of lines.entries()) {
     const found = classifyLine(text, false);
@@ -409,7 +417,10 @@ function notSql(line: number, text: string, isProse: boolean): ScheduleSyntaxErr
   );
 }
 
-/** In Markdown, `#` would start a section. A comment that may name a session would be rejected, or become a label. */
+/**
+ * Suggests how to mark a line as not SQL. `#` does not always work: in Markdown it starts a section, and a comment that
+ * may name a session is rejected or becomes a label.
+ */
 function howToSkip(text: string, isProse: boolean): string {
   return `put ${isProse || /\d/.test(text) || mentionsAnySession(text) ? `"${remarkMarker}"` : '#'} in front of it`;
 }

@@ -56,7 +56,7 @@ export function readPaste(paste: string): Reading {
   };
 }
 
-/** Leaving the client closes the connection. A later statement of that session runs on a new one. */
+/** Converts `exit` to a reconnect, because any later statement of that session ran on a new connection. */
 function withExitAsEvent(step: Step): Step[] {
   if (!/^(?:exit|quit|\\q)$/i.test(step.sql)) return [step];
   return isSession(step.session) ? [{ ...step, sql: '[reconnect]' }] : [];

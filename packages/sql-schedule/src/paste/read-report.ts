@@ -42,7 +42,7 @@ export function readReport(source: string): string {
   return readScheduleFile(source).text;
 }
 
-/** The same error, with the line of the file. */
+/** Maps an error's line number to the line in the user's file. */
 export function inFile(error: ScheduleSyntaxError, lineOf: ScheduleFile['lineOf']): ScheduleSyntaxError {
   return new ScheduleSyntaxError(lineOf(error.line), error.message.replace(/^line \d+: /, ''));
 }

@@ -89,7 +89,7 @@ function columnOf(title: string, cells: readonly (readonly string[])[]): Column 
       ? { type: 'sql' }
       : { type: 'session', name: sessionName(title) };
   if (/^(?:session|connection|client|transaction|txn?|thread)$/i.test(title)) return { type: 'names' };
-  // A session's column that holds only mistyped SQL is still a session's.
+  // A column with a session's title belongs to that session even if all of its SQL is mistyped.
   if (named !== undefined && filled.some((cell) => cell.some((text) => text.endsWith(';'))))
     return { type: 'session', name: named };
   const isNumbered = filled.length > 0 && filled.every(([text = '']) => /^(?:t|step ?)?\d+\.?$/i.test(text));

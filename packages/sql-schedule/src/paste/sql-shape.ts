@@ -1,4 +1,4 @@
-// Tells SQL from English by its outline. It does not validate SQL: the server does.
+// Distinguishes SQL from English by its outline. Validating the SQL is left to the server.
 import { hideQuoted, splitComment } from '../syntax/quoted-text.js';
 
 const name = String.raw`[\p{L}\w$.@]+`;
@@ -9,7 +9,7 @@ const priority = '(?:(?:low_priority|high_priority|delayed|quick|ignore) )*';
 const definition = `${modifiers}(?:${object}) \\S`;
 const tables = String.raw`(?:(?:local|no_write_to_binlog) )?tables? ${name}(?:$| ?,| (?:partition|index|with|all|columns|predicate|update|drop|persistent|for|quick|extended)\b)`;
 
-/** By verb, how the rest of a whole statement starts. */
+/** For each verb, a pattern for the text that follows it in a complete statement. */
 const outlines: Readonly<Record<string, string>> = {
   begin: '(?:work|pessimistic|optimistic|transaction)?$|not atomic',
   start: 'transaction(?:$| with | read )|(?:slave|replica)$',
@@ -74,7 +74,7 @@ const opening = new RegExp(
   'iu',
 );
 
-/** Words that English needs and that SQL has no use for. */
+/** Words that are common in English and do not occur in SQL. */
 const english =
   /(?<![\w.@$])(?:the|this|that|these|those|should|will|would|we|you|are|was|were|does|did|has|have|but|which|please|again|both|it|below|above|following|statement(?! \w+ ?=)|blocked|blocks|hangs|fails|failed|succeeds|works|returned|returns(?! \w*(?:int|char|text|decimal|double|bool|date))|is(?! (?:not|null|true|false|unknown)\b))(?![\w.(])/i;
 
@@ -103,7 +103,7 @@ function outlineOf(text: string): { readonly outline: string; readonly isTermina
 /**
  * - `whole`: the text starts with what can be a whole statement.
  * - `opening`: it can be the first line of a statement.
- * - `verb`: it starts with an SQL verb, but reads like English or like nothing.
+ * - `verb`: it starts with an SQL verb, but is English or unrecognizable.
  * - `none`: it does not start with an SQL verb.
  */
 export function sqlShape(text: string): 'whole' | 'opening' | 'verb' | 'none' {
@@ -114,7 +114,7 @@ export function sqlShape(text: string): 'whole' | 'opening' | 'verb' | 'none' {
   if (startsVersioned(text)) return 'whole';
   const isEnglish = english.test(outline);
   if (isTerminated) return whole.test(rest) || !isEnglish ? 'whole' : 'verb';
-  // The columns of a table can be called anything.
+  // Ignore the column list, because columns can have any name.
   const words = /^(?:create|alter|insert)$/i.test(verb) ? outline.replace(/\(.*/s, '') : outline;
   if (english.test(words) || /[.:?!。：]$|: /.test(words) || /\)[.:]$/.test(outline)) return 'verb';
   if (whole.test(rest)) return 'whole';
@@ -130,7 +130,9 @@ export function readsLikeEnglish(text: string): boolean {
   return !isTerminated && english.test(outline) && !/[=(,]/.test(outline);
 }
 
-/** Whether a text has English words, and no word or sign that a statement or an instruction to run one would have. */
+/**
+ * Whether a text has English words, and no keyword or symbol that suggests a statement or an instruction to run one.
+ */
 export function isPlainEnglish(text: string): boolean {
   const sqlWord =
     /[=*(]|\b(?:select|insert|update|delete|replace|commit|roll|abort|begin|start|create|alter|drop|truncate|kill|(?:set|from|into|where)\b)/i;
@@ -141,7 +143,7 @@ export function hasTerminator(text: string): boolean {
   return outlineOf(text).isTerminated;
 }
 
-/** By the start of a statement, the lines that continue it although they start with an SQL verb. */
+/** Pairs of patterns: the start of a statement, and a line that continues it despite starting with an SQL verb. */
 const clauses: readonly (readonly [statement: RegExp, line: RegExp])[] = [
   [/^(?:insert|replace)\b(?!.*\b(?:values?|select|set)\b)/i, /^(?:select|with|set|table|\()/i],
   [/^(?:update\b(?!.*\bset\b)|load )/i, /^set\b/i],
@@ -155,7 +157,9 @@ const clauses: readonly (readonly [statement: RegExp, line: RegExp])[] = [
   [/(?:[,(=]|\b(?:union|all|distinct|except|intersect|as|for|key|on|in|exists|from|join))$/i, /^/],
 ];
 
-/** Whether a line that starts like a statement is a clause of `sql`, which has no delimiter yet, and may lack its middle. */
+/**
+ * Whether a line that starts like a statement is a clause of the unterminated `sql`. A long `sql` may lack its middle.
+ */
 export function continuesStatement(sql: string, line: string): boolean {
   const { outline } = outlineOf(sql);
   return clauses.some(([statement, clause]) => statement.test(outline) && clause.test(line));
@@ -203,7 +207,7 @@ export function isPlainRead(sql: string): boolean {
   );
 }
 
-/** Whether a query reads tables, and nothing that belongs to its connection. */
+/** Whether a query reads only tables, and no connection state. */
 export function readsOnlyTables(sql: string): boolean {
   const code = hideQuoted(sql);
   return (

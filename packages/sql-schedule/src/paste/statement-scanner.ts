@@ -25,7 +25,7 @@ export class StatementScanner {
   #tail = '';
   /** Caches `#program` until the head grows. */
   #knownProgram: Program | undefined;
-  /** What closes the open quote or comment. */
+  /** The delimiter that closes the open quote or comment. Empty if none is open. */
   #closer = '';
   #parentheses = 0;
   /** The blocks of a stored program that are open at the end of `#earlier`. */

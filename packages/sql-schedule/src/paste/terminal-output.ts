@@ -4,11 +4,11 @@ import { headingIn, splitPrefix } from './labels.js';
 import type { ReportedResult, SourceLine } from './model.js';
 
 export interface Output {
-  /** How many lines it takes. */
+  /** The number of lines. */
   readonly length: number;
   /** Undefined if the lines hold no result, or only a part of one. */
   readonly result: ReportedResult | undefined;
-  /** Whether the line is a message of the client that says nothing about a result. */
+  /** Whether the line is a client message that is unrelated to any result. */
   readonly isChatter?: boolean;
   /** The session that the output names. */
   readonly session?: string | undefined;

@@ -1,6 +1,6 @@
 import type { Reading, SourceLine } from './model.js';
 
-/** A reading in the schedule syntax: one statement or comment per line, each with the line that it came from. */
+/** Converts a reading to schedule syntax: one statement or comment per line, each with its source line number. */
 export function toSchedule({ steps, comments }: Reading): SourceLine[] {
   const lines: SourceLine[] = [];
   let written = 0;

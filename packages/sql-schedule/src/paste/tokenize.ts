@@ -42,14 +42,17 @@ function readBlock(block: Block, isMysqltest: boolean, isAboveCode: boolean): To
   ];
 }
 
-/** The lines of an ignored block that holds words, which must not name a session either. */
+/** Returns the lines of an ignored text block, so that they are also checked for session names. */
 function skippedText({ lines }: Block): Token[] {
   return lines.flatMap(({ line, text }): Token[] =>
     text.includes(remarkMarker) ? [] : [{ type: 'text', kind: 'skipped', line, text: text.trim() }],
   );
 }
 
-/** A mysqltest script starts on the connection `default`. Its first statements are setup until one leaves state there. */
+/**
+ * A mysqltest script starts on the connection `default`. Its statements count as setup until one opens a transaction or
+ * changes connection state.
+ */
 function withDefaultConnection(tokens: readonly Token[]): Token[] {
   const at = tokens.findIndex(
     (token) =>

@@ -1,10 +1,13 @@
-// Finds what a report may say about results, besides the output that belongs to its steps.
+// Finds lines of a report that may state results, apart from the output that is attached to its steps.
 import { isSession } from './model.js';
 import type { Section, Span, Step, Token } from './model.js';
 
 const resultWords =
   /\b(?:return|give|gave|get|got|show|see|saw|read|print|result|output|error|fail|succe|block|wait|hang|stuck|deadlock|time(?:d |s )?out|empty|null\b|(?:is|are|was|were|has|be|now) -?\d)|=/i;
-/** One clause about what should happen. A second one, as in "expected 10, got 11", may say what did. */
+/**
+ * Matches a single clause that states an expectation. A second clause, as in "expected 10, got 11", may state the
+ * actual result.
+ */
 const wish = /^(?!.*(?:[,;(]|[.!] |\b(?:but|and|yet|not|instead|actual\w*|got|however)\b))(?=.*\b(?:should|expect))/i;
 
 /**

@@ -34,7 +34,9 @@ export class BlockerCheck {
     this.#active.add(session);
   }
 
-  /** A lock may be released without a line of its holder: by KILL, or when another blocked statement ends. */
+  /**
+   * Records an event that can release a lock while its holder is idle: a KILL, or another blocked statement completing.
+   */
   noteDisturbance(): void {
     this.#isDisturbed = true;
   }

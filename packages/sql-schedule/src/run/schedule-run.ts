@@ -24,13 +24,13 @@ export interface RunScheduleOptions {
   readonly onCheck?: (() => void) | undefined;
   /** Called for each warning, also in a run that fails later. */
   readonly onWarning?: ((warning: ScheduleWarning) => void) | undefined;
-  /** Receives each statement that the run will undo a change with, for a caller that may abandon the run. */
+  /** Receives each statement that will undo a change, so that a caller that abandons the run can still clean up. */
   readonly onUndo?: ((statement: string) => void) | undefined;
   /** Called for each clean-up step that fails. Such a failure never rejects the run. */
   readonly onCleanupFailure?: ((failure: string) => void) | undefined;
 }
 
-/** A reason to doubt that a line tests what it says. */
+/** A reason to doubt that a line tests its stated expectation. */
 export interface ScheduleWarning {
   /** The line number, starting at 1. */
   readonly line: number;

@@ -20,7 +20,9 @@ import type { FoundAnswer, RunScheduleOptions, ScheduleRun, ScheduleWarning, Sen
 
 /** An unexpected wait that ends within this time is ignored. */
 const transientWaitMs = 500;
-/** How much longer a statement must be silent before a wait is recorded that no lock view confirms. */
+/**
+ * How much longer a statement must stay pending before it is recorded as waiting, if no lock view confirms the wait.
+ */
 const silenceMs = 2_000;
 
 const syntaxError = 1064;
@@ -50,7 +52,7 @@ export class ScheduleRunner {
   readonly #transcript: string[] = [];
   readonly #found: FoundAnswer[] = [];
   readonly #warnings: ScheduleWarning[] = [];
-  /** By line. A line that only has a result refers to the statement that was blocked. */
+  /** The statement sent for each line. A result-only line refers to its blocked statement. */
   readonly #sent = new Map<object, SentStatement>();
   #checks = 0;
   #nameOf: (serverId: number) => string | undefined = () => undefined;

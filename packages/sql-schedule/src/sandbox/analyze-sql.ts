@@ -18,7 +18,10 @@ export interface AnalyzeOptions {
   readonly expectsSyntaxError: boolean;
 }
 
-/** Finds what the statements in a text can do, under every reading that a server may give it. Embedded SQL is only listed. */
+/**
+ * Finds the possible effects of the statements in a text, under every way that a server may parse it. Embedded SQL is
+ * listed but not analyzed.
+ */
 export function analyzeSql(sql: string, options: AnalyzeOptions): Effects {
   const effects = new Effects();
   for (const backslashEscapes of options.mayDisableEscapes && sql.includes('\\') ? [true, false] : [true]) {
@@ -70,7 +73,7 @@ class Analyzer {
     }
     const verb = keyAt(tokens, 0);
     const kind = kindOf(tokens.slice(0, 3).map(({ key }) => key));
-    // A single word names nothing to change. Of such statements, only those that stop the server have any effect.
+    // A single word names no object to change. Of such statements, only those that stop the server have any effect.
     const isBare = tokens.every((token, at) => at === 0 || token.kind === 'number' || /^\$\w+$/.test(token.key));
     if (this.#special(verb, tokens, kind !== undefined && kind !== 'server')) return;
     this.#effects.locksServer ||= /^(?:FLUSH|BACKUP)$/.test(verb) || (verb === 'LOCK' && kind === 'session');
@@ -310,7 +313,7 @@ class Analyzer {
     this.#scan(tokens, { access: 'read' });
   }
 
-  /** A grant on a sandboxed schema applies to its stand-in. */
+  /** A grant on a sandboxed schema applies to its temporary replacement. */
   #grantedSchemas(tokens: readonly Token[]): void {
     for (const use of findSchemaUses(tokens, { access: 'read' })) this.#effects.schemas.push(use);
   }

@@ -25,7 +25,7 @@ export interface EmbeddedSql {
 export class Effects {
   /** The references to schemas. */
   readonly schemas: SchemaUse[] = [];
-  /** What needs a permission. A reason is a complete clause: `GRANT changes accounts or privileges`. */
+  /** The required permissions. Each reason is a complete clause, such as `GRANT changes accounts or privileges`. */
   readonly needs: { readonly permission: Permission; readonly reason: string }[] = [];
   /** The global variables that are set, in lower case. */
   readonly globals: string[] = [];

@@ -26,7 +26,7 @@ interface Use extends SchemaUse {
   readonly line: AnalyzedLine;
 }
 
-/** Unknown database, and dropping one that does not exist. */
+/** The error numbers for an unknown database, and for dropping one that does not exist. */
 const missingSchemaErrors: ReadonlySet<number | string> = new Set([1049, 1008]);
 
 /** Maps every schema that the lines select or could change. `database` is the real name of the test's schema, if it is known. */
@@ -53,7 +53,7 @@ export function mapSchemas(lines: readonly AnalyzedLine[], database: string | un
 
   const creates = (schema: string | undefined, name: string | undefined, line: AnalyzedLine): boolean =>
     line.effects.some(({ created }) => created.some((one) => one.schema === schema && one.name === name));
-  /** `test.t` beside `CREATE TABLE t` is that table, unless the schedule copies from it. */
+  /** In a schedule with `CREATE TABLE t`, `test.t` means that table, unless the schedule copies from it. */
   const namesHomeTable = (uses: readonly Use[]): boolean => {
     const shared = uses.filter(({ object }) => object !== undefined && homeTables.has(object));
     return shared.length > 0 && !shared.some(({ line, access }) => access === 'read' && isCopy(line));

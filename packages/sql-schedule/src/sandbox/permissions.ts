@@ -8,7 +8,7 @@ export type Permission = (typeof permissions)[number];
 
 /**
  * A recording has no state to protect, so replay rejects nothing. Schemas are still mapped, because the recording may
- * contain their stand-ins.
+ * contain the temporary names.
  */
 export const replayPermissions: readonly Permission[] = ['globals', 'accounts', 'files', 'kill', 'server'];
 

@@ -32,7 +32,7 @@ export class Sandbox {
   /** The schema in which sessions start. */
   readonly startDatabase: string;
   readonly #parts: SandboxParts;
-  /** By the lower-case name in the schedule. */
+  /** The real schema names, keyed by their lower-case names in the schedule. */
   readonly #realNames = new Map<string, string>();
   readonly #shownNames = new Map<string, string>();
   readonly #undo: string[] = [];
@@ -73,13 +73,16 @@ export class Sandbox {
       const value = await readGlobal(connection, name, signal);
       if (value !== undefined) this.#undoWith(`SET GLOBAL ${name} = ${value}`);
     }
-    // This fails with 1440 if another client has the id, whose transaction the schedule could otherwise end.
+    // This fails with 1440 if another client uses the id. The schedule could otherwise commit or roll back that
+    // client's transaction.
     for (const xid of xids)
       for (const verb of ['START', 'END', 'ROLLBACK']) await connection.query(`XA ${verb} ${xid}`, { signal });
     this.#undo.push(...xids.map((xid) => `XA ROLLBACK ${xid}`));
   }
 
-  /** The SQL to send for a line. Throws SandboxError if it would kill a connection that `isOwn` does not know. */
+  /**
+   * Returns the SQL to send for a line. Throws SandboxError if it would kill a connection for which `isOwn` is false.
+   */
   statementOf(
     line: QueryLine & { readonly session?: string },
     values: ReadonlyMap<string, SqlValue>,
@@ -98,7 +101,7 @@ export class Sandbox {
     return isUnmapped === true ? written : mapped;
   }
 
-  /** A text from the server, with temporary schemas under the names that the schedule uses for them. */
+  /** Replaces the temporary schema names in a text from the server with the schedule's names for them. */
   readonly shown = (text: string): string => text.replaceAll(/\w+/g, (word) => this.#shownNames.get(word) ?? word);
 
   /** Undoes the changes, last first. Never rejects: it returns the steps that failed. */
@@ -120,7 +123,10 @@ export class Sandbox {
     else await connection.query(statement, { timeoutMs: undoTimeoutMs });
   }
 
-  /** The server releases a prepared transaction a moment after its connection closes. Until then the id is unknown to others. */
+  /**
+   * Rolls back an XA transaction. The server releases it shortly after its connection closes, and until then other
+   * connections cannot see its id.
+   */
   async #rollBack(connection: SqlConnection, statement: string): Promise<void> {
     for (let attempt = 0; attempt < 10; attempt++) {
       try {
@@ -157,7 +163,9 @@ function describeCleanupFailure(statement: string, error: unknown): string {
   return `${statement}: ${error instanceof SqlError ? `error ${error.errno}: ${error.serverMessage}` : String(error)}`;
 }
 
-/** The value as SQL. Undefined if the server has no such variable, so that setting it fails too. */
+/**
+ * Reads a global variable as a SQL literal. Undefined if the server has no such variable, so that setting it fails too.
+ */
 async function readGlobal(
   connection: SqlConnection,
   name: string,

@@ -31,7 +31,9 @@ const sequenceColumns = keywords('NEXTVAL CURRVAL');
 const dataVerbs = keywords('INSERT REPLACE DELETE');
 const schemaColumn = /^(?:\w*schema|\w*schema_name|db|db_name|database_name|database)$/i;
 
-/** Finds the schema qualifiers of one statement, and tells them from table names and aliases that qualify a column. */
+/**
+ * Finds the schema qualifiers of one statement, and distinguishes them from tables and aliases that qualify a column.
+ */
 export function findSchemaUses(tokens: readonly Token[], options: ScanOptions): SchemaUse[] {
   const { access, isExpression = false, rowVariables = [] } = options;
   const uses: SchemaUse[] = [];
@@ -54,7 +56,7 @@ export function findSchemaUses(tokens: readonly Token[], options: ScanOptions): 
       // A stored function can write from inside a query. Those of the system schemas only format and look up values.
       const changes = isSequence || (isCall && !isSystemSchema(first.value));
       const isRead = access === 'read' || (access === 'mixed' && scope.isRead) || !scope.expectsTables;
-      // The server rejects a column whose table the statement does not list, so a qualifier that is no table name is a schema.
+      // The server rejects a column whose table the statement does not list, so any other qualifier must be a schema.
       const isUnlisted = parts.length === 2 && !scope.expectsTables && !isCall && access !== 'read' && !scope.isRead;
       const writes = changes || !isRead || (isUnlisted && !isSystemSchema(first.value));
       if (isSchema) uses.push({ token: first, access: writes ? 'write' : 'read', object: second.value.toLowerCase() });
@@ -112,7 +114,7 @@ export function qualifiedNameAt(tokens: readonly Token[], start: number): Token[
   }
 }
 
-/** Every identifier that could be a table or an alias, with the rows of a trigger. */
+/** Returns every identifier that could be a table or an alias, including a trigger's NEW and OLD. */
 function possibleTableNames(tokens: readonly Token[]): ReadonlySet<string> {
   const names = tokens.filter((token, at) => isIdentifier(token) && keyAt(tokens, at + 1) !== '.');
   return new Set(['new', 'old', ...names.map(({ value }) => value.toLowerCase())]);

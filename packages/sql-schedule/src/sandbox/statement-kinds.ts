@@ -2,7 +2,7 @@ import type { Permission } from './permissions.js';
 import { keywords } from './tokenize.js';
 
 /*
- * The allow-list of statements that need no closer look than a search for schema names. An entry matches the first one to three
+ * The allow-list of statements that only need to be searched for schema names. An entry matches the first one to three
  * keywords of a statement, and the longest match applies. A statement that is neither here nor handled in analyze-sql.ts is rejected.
  */
 

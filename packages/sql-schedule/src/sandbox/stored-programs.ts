@@ -11,7 +11,7 @@ const characteristics = keywords(
 );
 const functionBodies = keywords('RETURN BEGIN IF CASE WHILE LOOP REPEAT FOR :');
 
-/** The index of the keyword that says what CREATE, ALTER or DROP acts on. */
+/** Returns the index of the keyword that names the kind of object in a CREATE, ALTER or DROP. */
 export function objectKindAt(tokens: readonly Token[]): number {
   let at = 1;
   for (;;) {

@@ -4,7 +4,7 @@ export interface Token {
   readonly kind: 'word' | 'name' | 'string' | 'number' | 'variable' | 'mark';
   /** The text without quotes and escapes. */
   readonly value: string;
-  /** What keywords and punctuation are compared with: the upper-case text of a word or mark, and empty otherwise. */
+  /** The text for comparisons with keywords and punctuation: upper case for a word or mark, and empty otherwise. */
   readonly key: string;
   /** The start offset in the text. */
   readonly start: number;

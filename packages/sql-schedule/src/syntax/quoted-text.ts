@@ -16,7 +16,7 @@ export function hideQuoted(text: string): string {
   return hidden + text.slice(hidden.length);
 }
 
-/** The offset behind the mark that closes a string, a quoted name or a comment, or -1. */
+/** Returns the offset after the delimiter that closes a string, a quoted name or a comment, or -1. */
 export function endOfQuoted(text: string, from: number, closer: string): number {
   const hasEscapes = closer === "'" || closer === '"';
   for (let at = from; at < text.length; at++) {
