@@ -26,8 +26,8 @@ export function recordStatement(
 }
 
 /**
- * Matches a statement with the recorded one, in which a mask matches any text. Returns the text behind each mask, or
- * undefined if it is another statement.
+ * Matches a statement against the recorded one, in which a mask matches any text. Returns the text that each mask
+ * matched, or undefined if the statements differ.
  */
 export function hiddenTexts(
   recorded: RecordedStatement,
@@ -64,7 +64,7 @@ function matchMasked(recorded: string, text: string): string[] | undefined {
   return end >= from && text.endsWith(last) ? [...hidden, text.slice(from, end)] : undefined;
 }
 
-/** What replaces a secret in a recorded result. Equal secrets have equal numbers. */
+/** Returns the placeholder for a secret in a recorded result. Equal secrets have equal numbers. */
 export function numberedMask(number: number): string {
   return `${masked}(${number})`;
 }

@@ -50,8 +50,8 @@ export function replayServer(
 }
 
 /**
- * A recording made without lock views marks no waits. A response that is held back during this many polls, while no other
- * response is given, was blocked. Sessions poll every 5 ms.
+ * A recording made without lock views marks no waits. A response counts as blocked if it is withheld for this many
+ * polls while no other response is delivered. Sessions poll every 5 ms.
  */
 const stalledPolls = 1_000;
 

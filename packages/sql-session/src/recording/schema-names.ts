@@ -4,7 +4,10 @@
  */
 const own = /(?<![a-z0-9])th_([a-z0-9]+)_([a-z0-9]{8})(?![a-z0-9])/g;
 const neutral = /(?<![a-z0-9])th_([a-z0-9]+)_~/g;
-/** The sandbox's stand-ins beside a schema that the caller named, such as `schedule_7_1700000000000_1`, without their number. */
+/**
+ * Matches the sandbox's temporary schemas, such as `schedule_7_1700000000000_1`, without their final number. The
+ * sandbox uses such names if the caller chose the name of the test's schema.
+ */
 const standIn = /\bschedule_\d+_\d+(?=_\d+\b)/g;
 const neutralStandIn = 'schedule_~';
 

@@ -1,4 +1,4 @@
-/** What replaces a secret. */
+/** The replacement for a secret. */
 export const masked = '***';
 
 /** A quoted string, which a shortened statement may leave open. */
@@ -31,12 +31,12 @@ const patterns: readonly RegExp[] = [
   String.raw`((?<![\w-])--(?:pas{1,2}w(?:or)?d|pass|pwd)=)([^\s'"]+)`,
 ].map((source) => new RegExp(source, 'gi'));
 
-/** Most text has none of these, and needs no closer look. */
+/** A quick pre-filter. Most text contains none of these, and can skip the patterns. */
 const hint = /identified|pas{1,2}w|--pass|pwd|_key|:\/\/|@(?:tcp|unix)\(/i;
 
 /**
- * Masks the secrets that their context gives away: passwords in account and replication statements, and credentials in
- * URLs. Masking twice gives the same text.
+ * Masks the secrets that can be recognized by their context: passwords in account and replication statements, and
+ * credentials in URLs. It is idempotent.
  *
  * @param replace returns the replacement for a secret, which it receives without quotes
  */
@@ -69,7 +69,7 @@ export function secretPlaceholders(statement: string): ReadonlySet<number> {
 /**
  * Masks the password in a setting that is known to be an address, even if it is not a valid URL.
  *
- * @param instead what replaces the password and the colon before it
+ * @param instead the replacement for the password and the colon before it
  */
 export function maskAddress(address: string, instead = `:${masked}`): string {
   if (address.startsWith('replay:')) return address;

@@ -39,7 +39,7 @@ export class Secrets implements Iterable<string> {
     return new Secrets([...this.#values].filter(isDistinctive));
   }
 
-  /** Masks known values, and secrets that their context gives away. */
+  /** Masks known values, and secrets that can be recognized by their context. */
   mask(text: string): string {
     return this.maskValues(maskSecrets(text));
   }
@@ -54,7 +54,7 @@ export class Secrets implements Iterable<string> {
   /**
    * Masks every string in plain data, and returns a copy.
    *
-   * @param identifiers names of fields that programs read back. Known values stay in those, context still counts.
+   * @param identifiers names of fields that programs read back. In those, secrets are masked only by their context.
    */
   maskFields<Data>(data: Data, identifiers: ReadonlySet<string> = new Set()): Data {
     const visit = (value: unknown, field: string): unknown => {

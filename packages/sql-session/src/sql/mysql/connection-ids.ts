@@ -1,12 +1,12 @@
 import type { SqlValue } from '../connection.js';
 
-/** TiDB's 64-bit ids are odd, so an even number this large is the id of no connection. */
+/** TiDB's 64-bit ids are odd, so an even number this large cannot be a real connection id. */
 const firstHandle = 2 ** 52;
 const maxRemembered = 10_000;
 
 /**
- * Translates between the server's connection ids and `serverId`, which is a number. An id that a number cannot hold exactly,
- * as those of TiDB 6.1 to 7.2, is represented by a handle.
+ * Translates between the server's connection ids and `serverId`, which is a number. An id that a number cannot hold
+ * exactly, as in TiDB 6.1 to 7.2, is represented by a handle.
  */
 export class ConnectionIds {
   readonly #handles = new Map<bigint, number>();
@@ -14,7 +14,7 @@ export class ConnectionIds {
   readonly #isOpen: (serverId: number) => boolean;
   #next = firstHandle;
 
-  /** `isOpen` names the handles that must not be forgotten. */
+  /** `isOpen` identifies the handles that must not be evicted. */
   constructor(isOpen: (serverId: number) => boolean) {
     this.#isOpen = isOpen;
   }

@@ -26,7 +26,7 @@ export interface LockMonitorParts {
   readonly connection: () => Promise<SqlConnection>;
 }
 
-/** Reads from a server's views which sessions wait for which. */
+/** Reads the lock waits between sessions from a server's views. */
 export class LockMonitor {
   readonly #parts: LockMonitorParts;
   #polledAt = -Infinity;
@@ -79,7 +79,7 @@ export class LockMonitor {
   }
 }
 
-/** No rows if this version has no such view, and undefined if the user may not read it. */
+/** Queries a view. Returns no rows if this version lacks the view, and undefined if the user may not read it. */
 async function optionalRows(connection: SqlConnection, query: string): Promise<SqlResult['rows'] | undefined> {
   try {
     return (await connection.query(query)).rows;

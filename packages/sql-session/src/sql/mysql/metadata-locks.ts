@@ -13,7 +13,7 @@ export const metadataLocksQuery = `SELECT t.processlist_id AS owner, l.lock_type
 const [write, lowPriorityWrite, readOnly] = ['SHARED_WRITE', 'SHARED_WRITE_LOW_PRIO', 'SHARED_READ_ONLY'];
 const [upgradable, noWrite, noReadWrite] = ['SHARED_UPGRADABLE', 'SHARED_NO_WRITE', 'SHARED_NO_READ_WRITE'];
 
-/** The lock types from weakest to strongest, each with the types up to itself that it conflicts with. */
+/** The lock types from weakest to strongest. Each lists its conflicts with itself and with weaker types. */
 const lockTypes: readonly (readonly [type: string, conflicts: readonly string[] | 'all'])[] = [
   ['INTENTION_EXCLUSIVE', []],
   ['SHARED', ['INTENTION_EXCLUSIVE']],
@@ -42,7 +42,7 @@ function blocks(other: Lock, request: Lock): boolean {
   return conflicts === 'all' || conflicts.includes(lockTypes[Math.min(held, wanted)]?.[0] ?? '');
 }
 
-/** The connections that hold what `waiter` wants, or that are queued for it in front of it. */
+/** Returns the connections that hold the lock that `waiter` requested, or are queued ahead of it. */
 export function metadataBlockers(locks: SqlResult['rows'], waiter: number): number[] {
   const reached = new Set(locks.filter((lock) => lock['owner'] === waiter && lock['status'] === 'PENDING'));
   for (const request of reached)

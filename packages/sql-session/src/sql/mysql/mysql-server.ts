@@ -98,7 +98,9 @@ export class MysqlServer implements SqlServer {
     return this.close();
   }
 
-  /** The handshake carries 32 bits of the id. TiDB's may have 64, and a proxy in front of it sends an id of its own. */
+  /**
+   * The handshake carries 32 bits of the id. TiDB's ids may have 64, and a proxy in front of TiDB sends a different id.
+   */
   async #serverIdOf(
     { driver, socket }: Awaited<ReturnType<typeof dial>>,
     signal: AbortSignal | undefined,

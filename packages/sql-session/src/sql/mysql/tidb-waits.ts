@@ -9,7 +9,7 @@ export const blockedJobsQuery = `SELECT db_name, table_name, query, session_id F
 
 type Rows = SqlResult['rows'];
 
-/** After this long, DDL counts as a possible wait for a user who may not read the view. */
+/** If the user may not read that view, DDL that has run for this many seconds counts as a possible wait. */
 const silentDdlSeconds = 5;
 
 export function isDdl(statement: unknown): boolean {
