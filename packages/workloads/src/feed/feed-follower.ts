@@ -3,7 +3,7 @@ import { codeOf } from '../target/failure.js';
 import type { FeedTarget } from '../target/feed-target.js';
 import type { FeedCopy } from './feed-copy.js';
 
-/** Starting a feed can time out during a fault. Every other failure ends the follower. */
+/** Starting a feed can time out during a fault. Every other failure stops the follower. */
 const transientCodes: ReadonlySet<string> = new Set(['DEADLINE_EXCEEDED', 'RETRIES_EXHAUSTED', 'TIMESTAMP_FALLBACK']);
 const retryDelayMs = 50;
 /** The follower reopens its feed this often, as a consumer that restarts from a saved timestamp would. */
@@ -16,7 +16,7 @@ export class FeedFollower {
   readonly #copy: FeedCopy;
   readonly #clock: Clock;
   readonly #stop = new AbortController();
-  /** Resolves to the error that ended the follower, if one did. */
+  /** Resolves to the error that stopped the follower, if any. */
   readonly #ended: Promise<{ readonly error: unknown } | undefined>;
   #goal: bigint | undefined;
 

@@ -17,7 +17,7 @@ const maxWriters = 16;
 const maxWritesPerTransaction = 4;
 /** TiKV leaves values above 255 bytes out of its commit events, so some values are longer than that. */
 const longValueBytes = 300;
-/** A feed is about 1 s behind, and 4 s under API v2. The rest is for locks that a fault left behind. */
+/** A feed lags by about 1 s, and by 4 s under API v2. The margin allows for locks that a fault left behind. */
 const catchUpTimeoutMs = 60_000;
 
 /** Transactions put and delete keys, while a consumer keeps a copy of them from a snapshot and the change feed. */

@@ -65,7 +65,10 @@ export class OperationSource {
   }
 }
 
-/** The key of a record: its number scattered over the key space, as YCSB does by default, padded so that all have 23 bytes. */
+/**
+ * Returns a record's key. The record number is hashed, as YCSB does by default, and padded so that every key has 23
+ * bytes.
+ */
 export function recordKey(record: number): Uint8Array {
   return Buffer.from(`user${fnv64(record).toString().padStart(19, '0')}`, 'latin1');
 }
@@ -73,7 +76,7 @@ export function recordKey(record: number): Uint8Array {
 /** The smallest value size that can hold a stamp. */
 export const minValueBytes = 16;
 
-/** A value that no other call writes: a stamp, then filler, `bytes` long. */
+/** Generates a unique value of `bytes` bytes: the stamp followed by filler. */
 export function uniqueValue(stamp: number, bytes: number): Uint8Array {
   const value = Buffer.alloc(bytes, 0x2e);
   value.write(`v${stamp}`, 'latin1');
@@ -81,7 +84,7 @@ export function uniqueValue(stamp: number, bytes: number): Uint8Array {
   return value;
 }
 
-/** Some of the records' keys, spread over all of them. */
+/** Returns the keys of up to 64 evenly spaced records. */
 export function recordKeys(records: number): readonly Uint8Array[] {
   const count = Math.min(records, 64);
   return Array.from({ length: count }, (_, at) => recordKey(Math.floor((at * records) / count)));

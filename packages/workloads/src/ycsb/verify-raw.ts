@@ -10,7 +10,7 @@ export interface VerifyOptions {
   readonly records: number;
   /** The prefix that each record's key has in the recorder. */
   readonly prefix: Uint8Array;
-  /** States per key, see `checkKeyLinearizability`. */
+  /** The limit on the states searched per key. See `checkKeyLinearizability`. */
   readonly maxStates?: number | undefined;
 }
 

@@ -88,7 +88,7 @@ function outcomes(transactions: readonly Transaction[], commits: ReadonlyMap<big
   };
 }
 
-/** Commit timestamps by start timestamp, of everything that was committed on the records. */
+/** Maps start timestamps to commit timestamps, for every transaction that committed a write to the records. */
 async function commitsOf(
   records: number,
   truth: (key: Uint8Array) => Promise<KeyVersions> | undefined,

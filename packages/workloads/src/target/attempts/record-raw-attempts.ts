@@ -4,7 +4,7 @@ import { KnownKeys } from './known-keys.js';
 import { regionErrorKindOf } from './raw-messages.js';
 import type { AttemptCall, AttemptInterceptor, RawRequestMessage, RawResponseMessage } from './raw-messages.js';
 
-/** Completes the history entries of one attempt. `outputOf` extracts each key's output from a response. */
+/** Completes the history entries of one attempt. */
 interface Recording {
   answered(response: RawResponseMessage): void;
   refused(): void;

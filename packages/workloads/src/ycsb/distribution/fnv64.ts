@@ -2,7 +2,10 @@ const offset = 0xcbf29ce484222325n;
 const prime = 0x100000001b3n;
 const mask = 2n ** 64n - 1n;
 
-/** FNV-1a over the eight bytes of a number, lowest first, made non-negative as a signed 64-bit value: how YCSB scatters key numbers. */
+/**
+ * The hash with which YCSB scatters record numbers: FNV-1a over the eight little-endian bytes of `value`. Returns the
+ * absolute value of the signed 64-bit result.
+ */
 export function fnv64(value: number): bigint {
   let rest = BigInt(value);
   let hash = offset;

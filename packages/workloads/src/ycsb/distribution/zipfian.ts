@@ -3,7 +3,10 @@ import type { Random } from '@tikv-client/runtime';
 /** The skew of the YCSB paper. */
 export const ycsbTheta = 0.99;
 
-/** The sum of 1/i^theta for i in (from, to], the normaliser of a zipfian distribution; `from` continues an earlier sum. */
+/**
+ * Returns the sum of 1/i^theta for i in (from, to], which normalizes a zipfian distribution. Pass `from` to extend an
+ * earlier sum.
+ */
 export function zeta(to: number, theta: number, from = 0): number {
   let sum = 0;
   for (let i = from + 1; i <= to; i++) sum += 1 / i ** theta;
@@ -11,8 +14,8 @@ export function zeta(to: number, theta: number, from = 0): number {
 }
 
 /**
- * Numbers in [0, items) where 0 is the most popular, after Gray et al., "Quickly Generating Billion-Record Synthetic Databases"
- * (SIGMOD 1994), as YCSB does it. `items` may grow between draws.
+ * A zipfian distribution over [0, items), in which 0 is the most popular. Like YCSB, it follows Gray et al., "Quickly
+ * Generating Billion-Record Synthetic Databases" (SIGMOD 1994). `items` may grow between samples.
  */
 export class Zipfian {
   readonly #theta: number;
@@ -22,7 +25,7 @@ export class Zipfian {
   #zetan: number;
   #eta: number;
 
-  /** @param zetan the normaliser, where it is known already. */
+  /** @param zetan the normalizer, if it is already known. */
   constructor(items: number, theta: number = ycsbTheta, zetan?: number) {
     this.#theta = theta;
     this.#alpha = 1 / (1 - theta);
