@@ -2,16 +2,19 @@ export interface CsvForm {
   readonly separator: string;
   readonly enclosed: string;
   readonly escape: string;
-  /** A field of these letters alone, outside quotes, is NULL. */
+  /** An unquoted field that equals this text is NULL. */
   readonly nullText: string;
-  /** Undefined: a newline, a carriage return, or both. */
+  /** The line terminator. Undefined accepts LF, CR and CRLF. */
   readonly lineEnd: string | undefined;
   readonly skipRows: number;
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0', b: '\b', Z: '\x1a' };
 
-/** Lines of fields from pieces of text, as TiDB reads CSV: quotes may be doubled or escaped, and hold separators and line ends. */
+/**
+ * Parses chunks of CSV text into rows, as TiDB does. Quotes may be doubled or escaped, and a quoted field may contain
+ * separators and line terminators.
+ */
 export async function* readCsv(pieces: AsyncIterable<string>, form: CsvForm): AsyncGenerator<(string | null)[], void> {
   const { enclosed, escape, separator, lineEnd } = form;
   let rest = '';
@@ -28,7 +31,7 @@ export async function* readCsv(pieces: AsyncIterable<string>, form: CsvForm): As
     raw = '';
     wasQuoted = false;
   };
-  /** Reads on; what may need letters that are still to come stays in `rest`, unless this is the end. */
+  /** Parses one chunk. Unless it is the last, its final characters stay in `rest`, because they need lookahead. */
   function* read(text: string, isEnd: boolean): Generator<(string | null)[], void> {
     const ahead = isEnd ? 0 : Math.max(separator.length, lineEnd?.length ?? 2, 2);
     let at = 0;
@@ -70,7 +73,7 @@ export async function* readCsv(pieces: AsyncIterable<string>, form: CsvForm): As
   }
   for await (const piece of pieces) yield* read(rest + piece, false);
   yield* read(rest, true);
-  // The last line may do without its end.
+  // The last line may lack its terminator.
   if (raw === '' && row.length === 0 && !wasQuoted) return;
   endField();
   if (skipped >= form.skipRows) yield row;

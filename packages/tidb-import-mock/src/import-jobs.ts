@@ -19,20 +19,23 @@ interface Job {
   readonly sourceBytes: number;
   readonly createTime: number;
   status: Status;
-  /** Stays where it was when the job fails or is cancelled. */
+  /** A failed or cancelled job keeps its last phase. */
   phase: '' | 'importing' | 'validating';
   rows: number;
   readBytes: number;
   message: string;
   startTime: number | undefined;
-  /** TiDB writes none for a job that is cancelled. */
+  /** TiDB sets no end time for a cancelled job. */
   endTime: number | undefined;
 }
 
-/** How many rows a job takes before others get their turn. */
+/** The number of rows that a job imports before it yields to the event loop. */
 const rowsPerTurn = 1000;
 
-/** Imports that run, and those that ran. A table gets all rows of a file or none, unless keys come twice. */
+/**
+ * The running and completed import jobs. An import is atomic, except that duplicate keys fail the job after its rows
+ * have been stored.
+ */
 export class ImportJobs {
   readonly #clock: Clock;
   readonly #jobs = new Map<number, Job>();
@@ -41,16 +44,16 @@ export class ImportJobs {
     this.#clock = clock;
   }
 
-  /** Throws ServerError 8258 for a table that is being imported into, which TiDB closes to other statements. */
+  /** Throws ServerError 8258 while an import into the table is running. TiDB blocks access to it during that time. */
   checkOpen(table: Table): void {
     if ([...this.#jobs.values()].some((job) => job.table === table && !hasEnded(job)))
       throw new ServerError(8258, `Table ${table.shape.name} is in mode Import`);
   }
 
-  /** Runs the import to its end, or in the background. Answers with the job. Throws ServerError. */
+  /** Starts an import and returns the job's row. Waits for completion unless it is detached. Throws ServerError. */
   async start(order: ImportOrder, schema: string, table: Table): Promise<ResultSet> {
     const sourceBytes = await sizeOf(order.path);
-    // Another import may have begun meanwhile.
+    // Another import may have started during the await.
     this.checkOpen(table);
     if (sourceBytes === 0)
       throw precheckFailed('No file matched, or the file is empty. Please provide a valid file location.');
@@ -83,7 +86,7 @@ export class ImportJobs {
     return this.#describe([...this.#jobs.values()]);
   }
 
-  /** Throws ServerError for a job that is not there. */
+  /** Returns one job's row. Throws ServerError if the job does not exist. */
   one(id: number): ResultSet {
     return this.#describe([this.#find(id)]);
   }
@@ -121,7 +124,7 @@ export class ImportJobs {
       job.readBytes = job.sourceBytes;
       job.table.take(batch);
       job.phase = 'validating';
-      // What came first of every key is in the table then, and stays.
+      // Duplicate keys fail the checksum. The first row of each key is already in the table, and stays there.
       if (order.checksum && batch.rows.length < job.rows)
         throw new Error(
           `[Lighting:Restore:ErrChecksumMismatch]checksum mismatched remote vs local => (total_kvs: ${batch.rows.length} vs ${job.rows})`,
@@ -225,7 +228,7 @@ function precheckFailed(why: string): ServerError {
   return new ServerError(8173, `PreCheck failed: ${why}`);
 }
 
-/** Throws ServerError where nothing can be read. */
+/** Returns a file's size in bytes. Throws ServerError if the file or its directory is inaccessible. */
 async function sizeOf(path: string): Promise<number> {
   await stat(dirname(path)).catch((cause: unknown) => {
     throw invalidSource(String(cause));
@@ -242,7 +245,7 @@ async function sizeOf(path: string): Promise<number> {
 
 const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
 
-/** `97.66KiB`: four digits at most. */
+/** Formats a size with at most four significant digits, such as `97.66KiB`. */
 function sizeText(bytes: number): string {
   const unit = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(bytes, 1)) / 10));
   return `${Number((bytes / 1024 ** unit).toPrecision(4))}${units[unit]}`;

@@ -7,7 +7,7 @@ import { notServed, ServerError } from './server-error.js';
 import { Batch, Table } from './table.js';
 import { Words } from './words.js';
 
-/** What all sessions of a server see. */
+/** The state that all sessions of a server share. */
 export interface ImportData {
   readonly version: string;
   readonly schemas: Map<string, Map<string, Table>>;
@@ -19,7 +19,7 @@ export interface Done {
   readonly affectedRows: number;
 }
 
-/** One client: what it asks is understood and done here. */
+/** One client's session. It parses and executes that client's statements. */
 export class ImportSession {
   readonly #data: ImportData;
   readonly #id: number;
@@ -31,7 +31,7 @@ export class ImportSession {
     this.#schema = schema;
   }
 
-  /** Throws ServerError: 1105 for what TiDB knows and this server does not. */
+  /** Executes a statement. Throws ServerError, with number 1105 for a TiDB feature that the mock lacks. */
   async perform(statement: string): Promise<ResultSet | Done> {
     const words = new Words(statement);
     const done = (affectedRows = 0): Done => ({ affectedRows });
@@ -58,7 +58,7 @@ export class ImportSession {
     return done();
   }
 
-  /** Throws ServerError for a schema that is not there. */
+  /** Selects the default schema. Throws ServerError if it does not exist. */
   use(schema: string): void {
     if (!this.#data.schemas.has(schema)) throw new ServerError(1049, `Unknown database '${schema}'`);
     this.#schema = schema;

@@ -5,10 +5,10 @@ import type { Value } from './table.js';
 import { parseValue } from './parse-table.js';
 import type { Words } from './words.js';
 
-/** Where a field of the file goes: into a column, or into a variable. */
+/** The destination of a CSV field: a column or a user variable. */
 export type FieldTarget = { readonly column: string } | { readonly variable: string };
 
-/** `column = variable + 1`, or a value of its own. */
+/** A SET clause: `column = @variable + 1`, or `column = constant`. */
 export interface Assignment {
   readonly column: string;
   readonly variable: string | undefined;
@@ -17,12 +17,12 @@ export interface Assignment {
 
 export interface ImportOrder {
   readonly table: string;
-  /** Undefined: the columns of the table. */
+  /** The column list. Undefined means all columns of the table. */
   readonly fields: readonly FieldTarget[] | undefined;
   readonly assignments: readonly Assignment[];
   readonly path: string;
   readonly form: CsvForm;
-  /** Compares what is in the table with what was in the file: `checksum_table`. */
+  /** Whether to verify the table against the file after the import (`checksum_table`). */
   readonly checksum: boolean;
   readonly detached: boolean;
 }
@@ -40,7 +40,7 @@ const textOptions = new Set([
 ]);
 const numberOptions = new Set(['skip_rows', 'thread']);
 const switches = new Set(['detached', 'disable_precheck', 'disable_tikv_import_mode', 'split_file']);
-/** What TiDB knows besides. */
+/** TiDB options that the mock does not support. */
 const otherOptions = new Set(['cloud_storage_uri', 'group_key', 'on_duplicate_key', 'record_errors']);
 const readable = new Set(['.csv', '.gz', '.gzip', '.parquet', '.snappy', '.sql', '.zst', '.zstd']);
 

@@ -31,7 +31,7 @@ export function parseTable(words: Words): TableShape {
   words.end();
   if (ranges !== undefined && key.length > 0 && !key.includes(ranges.column))
     throw new ServerError(1503, "A CLUSTERED INDEX must include all columns in the table's partitioning function");
-  // What is part of the key cannot be NULL.
+  // Primary key columns are implicitly NOT NULL.
   const shaped = columns.map((column) => (key.includes(column.name) ? { ...column, nullable: false } : column));
   return { name, columns: shaped, key, ranges };
 }

@@ -18,7 +18,7 @@ interface WireColumn {
   readonly decimals: number;
 }
 
-/** The server's side of a connection in mysql2, whose types leave it out. */
+/** The server side of a mysql2 connection, which mysql2's types omit. */
 export interface ProtocolConnection extends EventEmitter {
   /** The next packet's sequence number, which each command restarts at 0. mysql2 leaves resetting it to the server. */
   sequenceId: number;
@@ -31,10 +31,11 @@ export interface ProtocolConnection extends EventEmitter {
   writeEof(): void;
 }
 
-// Protocol 4.1 with a schema at the handshake, transactions, authentication by plugin, long passwords and LOCAL files.
+// Capability flags: protocol 4.1, a schema in the handshake, transactions, authentication plugins, long passwords and
+// LOCAL files.
 const capabilities = 0x00000001 | 0x00000008 | 0x00000080 | 0x00000200 | 0x00002000 | 0x00008000 | 0x00080000;
 const utf8mb4 = 45;
-/** The command that pools send before they reuse a connection. */
+/** COM_RESET_CONNECTION, which pools send before they reuse a connection. */
 const resetConnection = 31;
 const wireTypes: Readonly<Record<ResultColumn['kind'], number>> = {
   integer: 3,
@@ -66,7 +67,7 @@ export function serveConnection(
   };
   const onQuery = (statement: string): void => inTurn((known) => known.perform(statement));
   connection.on('query', onQuery);
-  // Where mysql2 sends whatever begins with SET.
+  // mysql2 emits this event for statements that start with SET.
   connection.on('stmt_prepare', onQuery);
   connection.on('init_db', (schema: string) =>
     inTurn(async (known) => {

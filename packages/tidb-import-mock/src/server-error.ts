@@ -14,7 +14,7 @@ export function notServed(what: string): ServerError {
   return new ServerError(1105, `the TiDB import mock does not support ${what}`);
 }
 
-/** For a file that no import may or can read. */
+/** The error for an invalid or inaccessible source path. */
 export function invalidSource(why: string): ServerError {
   return new ServerError(8158, `The URI of data source is invalid. Reason: ${why}. Please provide a valid URI`);
 }

@@ -6,7 +6,7 @@ export type Kind = 'integer' | 'decimal' | 'text' | 'date';
 export interface Column {
   readonly name: string;
   readonly kind: Kind;
-  /** Characters of a text. */
+  /** The maximum number of characters in a text column. */
   readonly length: number;
   readonly nullable: boolean;
   readonly autoIncrement: boolean;
@@ -22,7 +22,7 @@ export interface Partition {
 export interface TableShape {
   readonly name: string;
   readonly columns: readonly Column[];
-  /** Columns of the primary key; may be empty. */
+  /** The columns of the primary key. Empty if the table has none. */
   readonly key: readonly string[];
   readonly ranges: { readonly column: string; readonly partitions: readonly Partition[] } | undefined;
 }
@@ -54,7 +54,7 @@ export interface BatchOptions {
   readonly leavesDuplicatesOut?: boolean;
 }
 
-/** Rows that are checked and collected before a table takes them all at once. */
+/** Rows that are validated first and then added to a table atomically. */
 export class Batch {
   readonly rows: Row[] = [];
   readonly #table: Table;
@@ -66,7 +66,7 @@ export class Batch {
     this.#leavesDuplicatesOut = leavesDuplicatesOut;
   }
 
-  /** A column that is not named takes its default. Throws ServerError. */
+  /** Validates and adds a row. An omitted column gets its default. Throws ServerError. */
   add(values: ReadonlyMap<string, Value>): void {
     const { shape } = this.#table;
     const row = shape.columns.map((column) => {
@@ -127,7 +127,7 @@ export class Table {
     return key.length === 0 ? undefined : key.map((name) => String(row[this.place(name)])).join('-');
   }
 
-  /** Throws ServerError for a column that is not there. */
+  /** Returns a column's index. Throws ServerError if the column does not exist. */
   place(name: string): number {
     const place = this.shape.columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
     if (place < 0) throw new ServerError(1054, `Unknown column '${name}' in 'field list'`);

@@ -1,6 +1,6 @@
 import { ServerError } from './server-error.js';
 
-/** `word`: a keyword or a name. `variable`: without its @. */
+/** A SQL token. A `word` is a keyword or an identifier. The value of a `variable` omits the `@`. */
 export interface Word {
   readonly kind: 'word' | 'quoted' | 'text' | 'number' | 'variable' | 'sign';
   readonly value: string;
@@ -19,7 +19,7 @@ function textOf(literal: string): string {
   });
 }
 
-/** A statement, word by word. */
+/** A cursor over the tokens of one statement. */
 export class Words {
   readonly #words: readonly Word[];
   #next = 0;
@@ -73,7 +73,7 @@ export class Words {
     return word.value;
   }
 
-  /** What `item` reads, between parentheses and commas. */
+  /** Parses a parenthesized, comma-separated list, calling `item` for each element. */
   list<T>(item: () => T): T[] {
     this.expect('(');
     const items = this.commas(item);
@@ -87,7 +87,7 @@ export class Words {
     return items;
   }
 
-  /** Goes past everything up to the parenthesis that closes this one. */
+  /** Skips a parenthesized group, including nested ones. */
   skipParentheses(): void {
     this.expect('(');
     for (let depth = 1; depth > 0; this.#next += 1) {
