@@ -56,7 +56,7 @@ async function run(server: ScriptedServer, more: Partial<PythonJobOptions> = {})
   return dispatchJobs([job], { workers: 4, repeat: 1, signal, onResult: () => undefined });
 }
 
-test('each handler has a schema of its own, and one that hurts the server comes last and alone', async () => {
+test('each handler has a separate schema, and one that injects faults runs last and alone', async () => {
   const faults = new KillSwitch();
   const server = new ScriptedServer(() => (faults.isDown ? failure(2013) : undefined));
   const results = await run(server, { injection: { server, faults } });
@@ -75,14 +75,14 @@ test('each handler has a schema of its own, and one that hurts the server comes 
   );
 });
 
-test('without such faults it is skipped, and the schema of a handler that failed can stay', async () => {
+test('a handler is skipped if its faults are unavailable, and the schema of a failed handler can be kept', async () => {
   const server = new ScriptedServer();
   const results = await run(server, { keepFailedSchemas: true });
   expect(results.at(-1)).toMatchObject({ title: 'Striking', outcome: 'skipped' });
   expect(server.log.join('\n')).not.toContain('DROP DATABASE IF EXISTS th_stockundeclared');
 });
 
-test('files that share a schema take turns', () => {
+test('files that share a schema run one at a time', () => {
   const options = { environment: {}, timeoutMs: 1, selects: () => true, runTag: () => '' };
   const context = { host: null, port: null, username: null, password: null, database: 'shop' };
   const deps = { clock: systemClock, openServer: () => Promise.reject(new Error('no server here')) };

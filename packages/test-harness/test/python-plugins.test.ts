@@ -37,7 +37,7 @@ const verdicts = join(import.meta.dirname, 'plugins/verdicts.py');
 const manual = join(import.meta.dirname, '../../../docs/testing/python-plugins.md');
 
 describe('plugins in Python', () => {
-  test('the example of the manual finds a lost update on what MariaDB answered', async () => {
+  test("the manual's example finds a lost update in a recording of MariaDB", async () => {
     const file = write('lost_update.py', /```python\n(.*?)```/s.exec(readFileSync(manual, 'utf8'))?.[1] ?? '');
     const recorded = readFileSync(join(import.meta.dirname, 'recordings/lost-update.jsonl'), 'utf8');
     const recording = parseRecording(recorded.replaceAll('"lost_update.py', `"${file}`));
@@ -45,7 +45,7 @@ describe('plugins in Python', () => {
     expect(result).toMatchObject({ outcome: 'failed', reason: expect.stringContaining("Ann's change is lost") });
   });
 
-  test('the workflow of the manual goes through its states, and sees a session wait', async () => {
+  test("the manual's workflow runs through its states, and detects a lock wait", async () => {
     const [, , example = ''] = readFileSync(manual, 'utf8').split('```python\n');
     const file = write('shop.py', example.split('```')[0] ?? '');
     const recorded = readFileSync(join(import.meta.dirname, 'recordings/shop.jsonl'), 'utf8');
@@ -59,7 +59,7 @@ describe('plugins in Python', () => {
     expect(waits?.map(({ session }) => session)).toEqual(['conn_1', 'conn_1', 'conn_1']);
   });
 
-  test('a workflow that goes where it may not says from which state', async () => {
+  test('a workflow that makes a forbidden transition reports the state that it came from', async () => {
     const results = await run(join(import.meta.dirname, 'plugins/workflows.py'));
     expect(results.map(({ title, failure, steps }) => [title, failure?.message, steps.at(-2)?.title])).toEqual([
       ['Forbidden', 'returned Error: it may lead to second, not to Completed (in first)', 'first'],
@@ -71,7 +71,7 @@ describe('plugins in Python', () => {
     ]);
   });
 
-  test('every way to end has its own verdict', async () => {
+  test('each way in which a handler can finish has a distinct verdict', async () => {
     const results = await run(verdicts, { selects: (name) => name !== 'Hanging' });
     const table = results.map(
       ({ title, outcome, assertions, reason, failure }) =>
@@ -105,7 +105,7 @@ describe('plugins in Python', () => {
     ]);
   });
 
-  test('nobody takes the answer of a mock for one of a server', async () => {
+  test("a mock's result is labelled, so that it is not mistaken for a server's", async () => {
     const [unanswered] = await run(verdicts, { selects: (name) => name === 'Unanswered' });
     expect(statementsBeforeFailure(unanswered!)).toEqual(['default: SELECT COUNT(*) FROM account => mock result']);
   });
@@ -132,7 +132,7 @@ describe('plugins in Python', () => {
     expect(result).toMatchObject({ outcome: 'passed', cleanupFailures: [expect.stringContaining('schema own')] });
   });
 
-  test('a handler that hangs is ended, and says where it was', async () => {
+  test('a handler that hangs is killed, and its line is reported', async () => {
     const [hung] = await run(verdicts, { selects: (name) => name === 'Hanging', timeoutMs: 6000 });
     expect(hung).toMatchObject({
       outcome: 'failed',
@@ -145,16 +145,16 @@ describe('plugins in Python', () => {
     ['\ndef f(:\n', 'line 2: invalid syntax'],
     ['import os\nos._exit(3)\n', 'python3 exited with code 3 while importing it'],
     ['import sys\nsys.exit(1)\n', 'line 2: SystemExit: 1'],
-  ])('%j is refused in one line', async (text, why) => {
+  ])('%j is rejected with a one-line message', async (text, why) => {
     const file = write('refused.py', text);
     await expect(run(file)).rejects.toMatchObject({ message: `${file} cannot be loaded: ${why}` });
   });
 
-  test('a handler that waits for a lock of its own is ended, and says whose it was', async () => {
+  test("a handler that blocks on its own lock is killed, and the lock's holder is reported", async () => {
     const server = new ScriptedServer((statement) =>
       statement.startsWith('UPDATE') && statement.endsWith('9') ? new Promise(() => {}) : undefined,
     );
-    // The first one is the context's own.
+    // Connection 1 is the context's default connection.
     server.waits = [{ waiter: 3, blockers: [2], kind: 'row' }];
     const file = join(import.meta.dirname, 'plugins/failures.py');
     const [hung] = await run(file, { server, selects: (name) => name === 'Hanging', timeoutMs: 6000 });
@@ -162,7 +162,7 @@ describe('plugins in Python', () => {
     expect(hung?.reason).toBe(`timed out in execute at line 38 after 6000 ms: ${wait}`);
   });
 
-  test('an interruption ends the handler under way, and keeps what others have come to', async () => {
+  test('an interruption stops the running handler, and keeps the results of earlier ones', async () => {
     const interruption = new AbortController();
     const server = new ScriptedServer(() => interruption.abort(new Error('interrupted')));
     const file = write(
@@ -181,14 +181,14 @@ describe('plugins in Python', () => {
     ]);
   });
 
-  test('a file without a handler, and no Python', async () => {
+  test('a file without a handler is rejected, and so is a missing interpreter', async () => {
     await expect(run(write('empty.py', 'x = 1\n'))).rejects.toThrow('empty.py defines no handler: add a subclass');
     await expect(run(verdicts, { python: 'python-of-nowhere' })).rejects.toThrow(
       'python-of-nowhere cannot be started (ENOENT): install Python 3.8 or later',
     );
   });
 
-  test('the module is served whatever the folders around the plugin hold', async () => {
+  test("the plugin imports the harness's module even if its directory has one with the same name", async () => {
     write('own/src/__init__.py', 'here = True\n');
     write('own/src/common/__init__.py', '');
     write('own/src/common/test_rig_python.py', 'raise RuntimeError("not this one")\n');
@@ -207,9 +207,10 @@ describe('plugins in Python', () => {
     expect(await run(file)).toMatchObject([{ outcome: 'passed', assertions: 2 }]);
   });
 
-  test('they run on what a server answered to them, and fail where it was asked nothing of the kind', async () => {
+  test('they replay from a recording, and fail on a statement that it lacks', async () => {
     const file = join(import.meta.dirname, 'plugins/transfers.py');
-    // Recorded in the folder of the file, by `python transfers.py --target … --record …`: sessions are called by the path that was given.
+    // Recorded with `python transfers.py --target … --record …` in the file's directory. Session names contain the path
+    // as it was given.
     const recorded = readFileSync(join(import.meta.dirname, 'recordings/plugins.jsonl'), 'utf8');
     const recording = parseRecording(recorded.replaceAll('"transfers.py', `"${file}`));
     const context = { host: null, port: null, username: null, password: null, database: 'th_transfers_aaaaaaaa' };
@@ -224,7 +225,7 @@ describe('plugins in Python', () => {
     expect(values?.reason).toMatch(/Values\/default: not in the recording: CREATE TABLE account .* \(line 21\)/);
   });
 
-  test('the stubs say what the module has', async () => {
+  test('the type stubs match the module', async () => {
     const shapeOf = async (ending: string): Promise<unknown> => {
       const module = join(import.meta.dirname, `../python/src/common/test_rig_python.${ending}`);
       const { stdout } = await promisify(execFile)('python3', [
@@ -236,7 +237,7 @@ describe('plugins in Python', () => {
     expect(await shapeOf('pyi')).toEqual(await shapeOf('py'));
   });
 
-  test('folders are searched, files taken as they are named', async () => {
+  test('directories are searched, and named files are used regardless of their prefix', async () => {
     const own = join(folder, 'many');
     const files = ['many/b/test_two.py', 'many/test_one.py', 'many/helper.py'].map((name) => write(name, ''));
     write('many/.venv/test_not.py', '');

@@ -10,7 +10,7 @@ import { openTarget } from '../src/cli/execute/open-target.js';
 import { demoOptionsSchema, runDemo } from '../src/index.js';
 import type { DemoInput, DemoResult } from '../src/index.js';
 
-/** One workload, as the program runs it on clusters that it does not own. */
+/** Runs one workload as the CLI does on an external cluster. */
 async function run(input: DemoInput): Promise<DemoResult> {
   return runDemo(demoOptionsSchema.parse(input), {
     clock: systemClock,
@@ -21,7 +21,7 @@ async function run(input: DemoInput): Promise<DemoResult> {
   });
 }
 
-test('the way to a TiKV of somebody else is troubled, the cluster itself is not', { timeout: 60_000 }, async () => {
+test('an external TiKV cluster gets network faults on the path to it', { timeout: 60_000 }, async () => {
   const cluster = await createEmbeddedCluster({ stores: 2, apiVersion: 'v2' });
   try {
     const faults = ['reset-connections', 'lost-answers', 'slow-network'];
@@ -39,14 +39,14 @@ test('the way to a TiKV of somebody else is troubled, the cluster itself is not'
     const [workload] = result.workloads;
     expect(workload!.faults.map(({ error }) => error)).toEqual([undefined, undefined, undefined]);
     expect(workload!.operations).toBeGreaterThan(0);
-    // Connections broke, and calls went on over new ones.
+    // Connections broke, and calls were retried on new ones.
     expect(workload!.attempts.retries).toBeGreaterThan(0);
   } finally {
     await cluster.close();
   }
 });
 
-test('an etcd that was started for it is killed, and keeps what it acknowledged', { timeout: 120_000 }, async () => {
+test('an etcd that the harness started is killed, and keeps its acknowledged writes', { timeout: 120_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'harness-etcd-'));
   const [client, peer] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const isBuilt = process.env['TEST_BUILT_PACKAGES'] === '1';

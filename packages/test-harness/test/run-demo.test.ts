@@ -13,10 +13,13 @@ import type {
   TargetFaults,
 } from '../src/index.js';
 
-/** Ways in which a store can be wrong. */
+/** The bugs that can be seeded in the fake store. */
 type Bug = 'none' | 'loses a write' | 'reads old values' | 'cannot read back A' | 'cannot clean up';
 
-/** A client on a map: each call is one attempt of a few simulated milliseconds, seen by the interceptors as on a real cluster. */
+/**
+ * A client of an in-memory store. Each call is one attempt that takes a few simulated milliseconds, and passes through
+ * the interceptors as on a real cluster.
+ */
 function clientOn(
   store: MemoryTarget,
   clock: SimulatedClock,
@@ -114,7 +117,7 @@ interface Run {
   readonly result: DemoResult;
   readonly store: MemoryTarget;
   readonly transactions: MemoryTxnStore;
-  /** Faults that began, and how many were taken back. */
+  /** The names of the injected faults. `undone` counts those that were healed. */
   readonly begun: readonly string[];
   readonly undone: number;
 }
@@ -177,7 +180,7 @@ describe('the demo', () => {
     );
   });
 
-  test('all six workloads on a correct store: every invariant holds, faults are planned, performed and taken back', async () => {
+  test('all six workloads on a correct store: every invariant holds, and faults are planned, injected and healed', async () => {
     const { result, begun, undone, store } = await run({ durationMs: 500, workloads: letters });
     expect(result).toMatchObject({ ok: true, interrupted: false, failure: undefined });
     expect(result.workloads.map(({ name }) => name)).toEqual(letters);
@@ -193,7 +196,7 @@ describe('the demo', () => {
     expect(store.keys().every((key) => key.startsWith('test/'))).toBe(true);
   });
 
-  test('--operations ends a workload without a duration', async () => {
+  test('--operations limits a workload without a duration', async () => {
     const { result } = await run({ workloads: ['B'], durationMs: undefined, operations: 300 });
     expect(result.workloads).toMatchObject([{ operations: 300 }]);
   });
@@ -201,7 +204,7 @@ describe('the demo', () => {
   test.each<[Bug, string]>([
     ['loses a write', 'acknowledged writes are in the final state or overwritten'],
     ['reads old values', 'the history of every key is linearizable'],
-  ])('a store that %s is found out', async (bug, invariant) => {
+  ])('a store that %s is detected', async (bug, invariant) => {
     const { result } = await run({ workloads: ['A'] }, bug);
     expect(result.ok).toBe(false);
     const broken = result.workloads[0]?.invariants.find(({ name }) => name === invariant);
@@ -209,20 +212,20 @@ describe('the demo', () => {
     expect(broken?.findings.length).toBeGreaterThan(0);
   });
 
-  test('a bounded history judges a part of the keys and says so', async () => {
+  test('a bounded history checks a sample of the keys, and reports that', async () => {
     const { result } = await run({ workloads: ['A'], maxHistory: 1000, durationMs: 4000 });
     expect(result.ok).toBe(true);
     expect(result.workloads[0]?.invariants[1]?.detail).toMatch(/a random \d+ of 100 keys \(\d+ of \d+ attempts\)/);
   });
 
-  test('an interruption ends with what is there', async () => {
+  test('an interruption returns the results so far', async () => {
     const abort = new AbortController();
     abort.abort(new Error('interrupted'));
     const { result } = await run({}, 'none', abort.signal);
     expect(result).toMatchObject({ interrupted: true, workloads: [], failure: undefined });
   });
 
-  test('what cannot be read back was not shown; its counts and the workloads after it are told all the same', async () => {
+  test('data that cannot be read back is inconclusive, and the counts and later workloads are still reported', async () => {
     const { result } = await run({ workloads: ['A', 'B'] }, 'cannot read back A');
     expect(result).toMatchObject({ ok: false, failure: undefined });
     const [first, second] = result.workloads;
@@ -253,7 +256,7 @@ describe('the demo', () => {
 });
 
 describe('transactions in the demo', () => {
-  test('both modes on a correct store: every part holds, in keys of its own', async () => {
+  test('both modes on a correct store: every invariant holds, and each mode uses separate keys', async () => {
     const { result, transactions, store } = await run({
       mode: 'both',
       workloads: ['A', 'E', 'F', 'registers', 'bank', 'append'],
@@ -308,7 +311,7 @@ describe('transactions in the demo', () => {
     ...bankBugs.map(([bug, names]) => [bug, names, true] as const),
     ['drops an acknowledged commit', ['every acknowledged'], false] as const,
     ['runs a commit of unknown outcome again', ['every acknowledged'], false] as const,
-  ])('the bank finds a store that %s: %j, asking it for the truth: %s', async (bug, names, truth) => {
+  ])('the bank detects a store that %s: %j, with ground truth: %s', async (bug, names, truth) => {
     const { result } = await run({ ...small, workloads: ['bank'] }, 'none', undefined, bug, truth);
     expect(result.ok).toBe(false);
     const broken = result.workloads[0]?.invariants.filter((invariant) => invariant.result === 'violated') ?? [];
@@ -336,7 +339,7 @@ describe('transactions in the demo', () => {
     ['registers', 'reads the newest version', 'every read and scan of registers'],
     ['registers', 'checks no conflicts', 'every read and scan of registers'],
     ['registers', 'calls a failure committed', 'every outcome told agrees with the versions in the store'],
-  ])('workload %s finds a store that %s: %s', async (workload, bug, name) => {
+  ])('workload %s detects a store that %s: %s', async (workload, bug, name) => {
     const { result } = await run(
       { ...small, records: 20, operations: 600, workloads: [workload] },
       'none',
@@ -348,7 +351,7 @@ describe('transactions in the demo', () => {
     expect(broken.map((invariant) => invariant.name).join()).toContain(name);
   });
 
-  test('and none of them complains about a store that is right', async () => {
+  test('no workload reports a violation on a correct store', async () => {
     const workloads = ['rw-register', 'set', 'sequential', 'long-fork', 'monotonic', 'counter'];
     const { result } = await run({ ...small, operations: 600, workloads });
     expect(result.workloads.map(({ name }) => name)).toEqual(workloads);
@@ -356,7 +359,7 @@ describe('transactions in the demo', () => {
     expect(result.ok).toBe(true);
   });
 
-  test('without limits the job ends within a minute, however long the workloads take to begin', async () => {
+  test('without limits the demo finishes within a minute, even if the workloads are slow to start', async () => {
     const input = { mode: 'both', durationMs: undefined, concurrency: 2, accounts: 10, records: 10 } as const;
     const lengths = async (preparationMs: number): Promise<readonly number[]> => {
       const { result } = await run(input, 'none', undefined, 'none', true, preparationMs);
@@ -368,7 +371,7 @@ describe('transactions in the demo', () => {
     expect(await lengths(4000)).toEqual([5, 2, 2, 2, 2, 2, 2, 2]);
   });
 
-  test('a full journal judges what it has and says so', async () => {
+  test('a full journal checks the recorded transactions, and reports the rest', async () => {
     const { result } = await run({
       mode: 'txn',
       workloads: ['A'],

@@ -2,7 +2,7 @@ import { describeSeed, runSeed } from '@tikv-client/simulator';
 import { expect, test } from 'vitest';
 import { measureEtcdCluster } from '../src/run/measure-etcd-cluster.js';
 
-test('the part on etcd keeps its promises while the leader is killed and a member is cut off', async () => {
+test("the etcd workload's invariants hold while the leader is killed and partitioned", async () => {
   const seeded = await runSeed(3, {
     name: 'etcd part',
     async run({ clock, network: transport }) {

@@ -5,7 +5,7 @@ import { sqlWorkloads } from '../src/index.js';
 import { measureSqlWorkload } from '../src/run/measure-sql-workload.js';
 import type { WorkloadResult } from '../src/run/result.js';
 
-/** Runs a workload on a server that refuses every insert from the hundredth on. */
+/** Runs a workload on a server that rejects every insert from the hundredth on. */
 async function run(errno: number): Promise<{ result: WorkloadResult; log: readonly string[]; again: number }> {
   const clock = new SimulatedClock();
   let inserts = 0;
@@ -22,9 +22,9 @@ async function run(errno: number): Promise<{ result: WorkloadResult; log: readon
   return { result, log: server.log, again: inserts - 100 };
 }
 
-test('a server that refuses everything has kept no promise', async () => {
+test('a run in which every operation fails is inconclusive', async () => {
   const clock = new SimulatedClock();
-  // The first connection makes the tables, the last one looks what is there.
+  // The first connection creates the tables, and the last one reads the final state.
   const server = new ScriptedServer((_, serverId) => (serverId > 1 && serverId < 6 ? failure(1290) : undefined));
   const options = { clients: 4, seed: 1, prepare: [], faultNames: [], faults: undefined };
   const deps = { clock, signal: new AbortController().signal, onProgress: () => undefined };
@@ -37,7 +37,7 @@ test('a server that refuses everything has kept no promise', async () => {
   ]);
 });
 
-test('what was done before the server could not be used any more is told, and its schema goes', async () => {
+test('the operations before a fatal error are reported, and the schema is dropped', async () => {
   const { result, log, again } = await run(1146);
   expect(result.operations).toBeGreaterThan(99);
   expect(result.invariants).toEqual([
@@ -49,7 +49,7 @@ test('what was done before the server could not be used any more is told, and it
       findings: [],
     },
   ]);
-  // The other clients stopped with the first.
+  // The other clients stopped after the first error.
   expect(again).toBeLessThan(4);
   expect(log.findLast((line) => !line.endsWith('close'))).toMatch(/DROP DATABASE IF EXISTS workload_set_\d+$/);
 });

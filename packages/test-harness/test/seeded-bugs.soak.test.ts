@@ -1,4 +1,4 @@
-// Loaded beforehand: simulated time stands still while a module is read from the disk.
+// Preloaded, because simulated time does not advance while a module is read from disk.
 import 'tikv-client';
 import '@tikv-client/embedded-tikv';
 import '@tikv-client/etcd-client';
@@ -12,7 +12,7 @@ import { demoOptionsSchema, openEmbeddedTarget, runDemo } from '../src/index.js'
 import type { DemoInput, Target } from '../src/index.js';
 import { openEmbeddedEtcdTarget } from '../src/target/etcd/etcd-target.js';
 
-/** Runs a workload on a whole cluster under a schedule of faults, in simulated time. Returns the promises that were not kept. */
+/** Runs a workload on a whole cluster under faults, in simulated time. Returns the invariants that did not hold. */
 async function brokenPromises(input: DemoInput, open: (world: World) => Promise<Target>): Promise<string[]> {
   let broken: string[] | undefined;
   const seeded = await runSeed(1, {
@@ -21,7 +21,7 @@ async function brokenPromises(input: DemoInput, open: (world: World) => Promise<
       const { clock, links } = world;
       links.setDefault({ latency: { kind: 'lognormal', medianMs: 5, sigma: 0.7 } });
       const over = new AbortController();
-      // So that there is always something left to wait for.
+      // Keep a timer pending, so that the simulation never runs out of events.
       const ticking = (async () => {
         while (!over.signal.aborted) await clock.sleep(100);
       })();
@@ -53,16 +53,16 @@ function losingFirstChanges(feed: FeedTarget): FeedTarget {
   return { watch: async (prefix, options) => lossy(await feed.watch(prefix, options)) };
 }
 
-describe('workloads on whole clusters, while faults happen, find a bug that is put in, and nothing without it', () => {
+describe('workloads on whole clusters under faults detect a seeded bug, and pass without it', () => {
   test.each<[string, DemoInput, SeededBugs, string]>([
     [
-      'a store answers from a region that has moved away',
+      'a store serves reads from a region that has moved away',
       { mode: 'raw', workloads: ['registers'], faults: ['split', 'transfer-leader'] },
       { staleRegionReads: true },
       'the history of every key is linearizable',
     ],
     [
-      'a store forgets what was read when it chooses times for commits',
+      'a store does not raise max_ts on reads',
       { mode: 'txn', workloads: ['F'], records: 30 },
       { maxTsNotRaisedByRead: true },
       'every read is the one of its timestamp',
@@ -77,14 +77,14 @@ describe('workloads on whole clusters, while faults happen, find a bug that is p
         );
     const limits = { durationMs: 1500, operations: 2500 };
     expect(await brokenPromises({ ...limits, ...input }, on({}))).toEqual([]);
-    // One run in four meets the second one. Which ones do changes with whatever takes another turn.
+    // About one seed in four exposes the second bug. Any change in scheduling changes which seeds do.
     for (let seed = 1; seed <= 30; seed++) {
       if ((await brokenPromises({ ...limits, ...input, seed }, on(seededBugs))).includes(promise)) return;
     }
     expect.fail('no seed finds it');
   });
 
-  test('TiKV: what was done before timestamps stepped back is read when they have caught up', async () => {
+  test('TiKV: after timestamps step back, the data is read once they have caught up', async () => {
     const open = ({ clock, random, network }: World): Promise<Target> =>
       openEmbeddedTarget({ apiVersion: 1, stores: 3, regions: 4 }, { clock, random: random.fork('cluster'), network });
     const input: DemoInput = { mode: 'txn', faults: ['tso-step-back'], durationMs: 1500, seed: 2 };
@@ -113,7 +113,7 @@ describe('workloads on whole clusters, while faults happen, find a bug that is p
     expect(await brokenPromises(input, on(true))).toContain('every committed write is delivered exactly once');
   });
 
-  test('etcd: a member that lags behind answers without asking the others', async () => {
+  test('etcd: a lagging member serves serializable reads', async () => {
     const on =
       (serializable: boolean) =>
       ({ clock, random, network: transport }: World): Promise<Target> =>

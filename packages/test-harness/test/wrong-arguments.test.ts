@@ -3,7 +3,7 @@ import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import * as harness from '../src/index.js';
 
-/** As a program without types sees the package. */
+/** The package as an untyped program sees it. */
 type Untyped = Readonly<Record<string, (...args: readonly unknown[]) => Promise<Record<string, never>>>>;
 const untyped = harness as unknown as Untyped;
 const server = new ScriptedServer();
@@ -37,12 +37,12 @@ test.each<[string, () => unknown]>([
   ['server must be', () => untyped['recordServer']!(url)],
   ['server must be', () => new harness.SessionPool(url as unknown as ScriptedServer)],
   ['members must be', () => new harness.Coordinator('Ann' as unknown as string[])],
-])('%s, at once', (message, call) => {
+])('%s, thrown synchronously', (message, call) => {
   expect(call).toThrow(InvalidArgumentError);
   expect(call).toThrow(message);
 });
 
-test('a session is asked in text; an address is a text or an object', async () => {
+test('a statement must be a string, and an address a string or an object', async () => {
   await using sessions = await harness.openSessions(server, ['Ann']);
   expect(() => sessions.Ann.start(undefined as unknown as string)).toThrow('statement must be a string');
   await expect(untyped['openSqlServer']!()).rejects.toThrow('address must be a URL such as mysql://');

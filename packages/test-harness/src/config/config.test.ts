@@ -14,7 +14,7 @@ function given(parts: Partial<Given>): Given {
 }
 
 describe('configuration', () => {
-  test('the first source that gives a setting wins, also with the default', () => {
+  test('the first source that has a setting wins, even if its value equals the default', () => {
     const file = { name: 'c.toml', content: parseConfig('c.toml', '[run]\nworkers = 7\nrepeat = 3\nseed = 5\n') };
     const all = given({ flags: { 'run.workers': '4' }, file });
     const { values, written } = resolveConfig(runSettings, all, allSettings);
@@ -53,11 +53,11 @@ describe('configuration', () => {
     ['{"run":{"seed":1,}}', 'c.json: line 1, column 18: property name expected'],
     ['// mine\n{}', 'c.json: line 1, column 1: invalid comment token'],
     ['', 'c.json: line 1, column 1: value expected'],
-  ])('%j is refused where it is wrong', (text, why) => {
+  ])('%j is rejected with the position of the error', (text, why) => {
     expect(() => parseConfig('c.json', text)).toThrow(why);
   });
 
-  test.each(['utf8', 'utf16le'] as const)('a file in %s with a mark, and spaces around a name', async (encoding) => {
+  test.each(['utf8', 'utf16le'] as const)('reads a file in %s with a byte order mark, and trims a host name', async (encoding) => {
     const folder = mkdtempSync(join(tmpdir(), 'harness-config-'));
     const name = join(folder, 'c.json');
     writeFileSync(name, Buffer.from('\ufeff{"server":{"host":" db "}}', encoding));
@@ -74,7 +74,7 @@ describe('configuration', () => {
       { given: true, options: { host: 'db', port: 4001, user: 'u', password: '', database: 'd' } },
     ],
     [
-      'a target, and what it leaves open',
+      'a target, with its omitted parts from the environment',
       {
         flags: { target: 'mysql://me@db/shop' },
         environment: { TIDB_HOST: 'other', TIDB_PASSWORD: 'p', TIDB_USER: 'u' },
@@ -87,7 +87,7 @@ describe('configuration', () => {
       { options: { host: 'db', port: 5, user: 'root' } },
     ],
     [
-      'a host that is stronger than the target',
+      'a host with higher precedence than the target',
       { flags: { 'server.host': '[::1]:7' }, environment: { TIDB_URL: 'tidb://db/x' } },
       { options: { host: '::1', port: 7, database: undefined } },
     ],
@@ -113,11 +113,11 @@ describe('configuration', () => {
     ],
     [{ target: 'tidb://db', 'server.host': 'db' }, '--target and --host both name a server: use only one of them'],
     [{ target: 'replay:' }, '--target: replay: needs a file, as in replay:run.json'],
-  ])('%j is refused', (flags, why) => {
+  ])('%j is rejected', (flags, why) => {
     expect(() => chooseServer(resolveConfig(serverSettings, given({ flags })))).toThrow(why);
   });
 
-  test('what is printed and generated holds no secret, and a generated file reads back', () => {
+  test('printed and generated configurations contain no secret, and a generated file can be read back', () => {
     const all = given({
       flags: { target: 'mysql://me:hunter2@db/shop', 'run.tags': 'a,b', 'run.keepSchemas': true },
       environment: { TIDB_PASSWORD: 'hunter2' },

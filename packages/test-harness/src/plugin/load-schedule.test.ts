@@ -8,7 +8,7 @@ const folder = mkdtempSync(join(tmpdir(), 'harness-schedules-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test.each(['A: SELECT 1 => 1', 'A: SELECT 1\nfinally: SELECT 1 => 1', 'A: SELECT 1\nalways: SELECT 1 => 1'])(
-  'an expectation makes a schedule a test, wherever it stands: %j',
+  'an expectation on any kind of line makes a schedule a test: %j',
   (text) => {
     const path = join(folder, 'one.txt');
     writeFileSync(path, text);

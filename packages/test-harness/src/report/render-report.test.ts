@@ -7,7 +7,7 @@ const assets = { chartScript: 'var uPlot = "</script><script>alert(1)";', chartS
 const hostile = '</script><script>alert("x")</script><!--\u2028&';
 
 describe('report', () => {
-  test('holds table, invariants, faults and data in one page without a single reference to the outside', () => {
+  test('contains the table, invariants, faults and data in one page without external references', () => {
     const page = renderReport(sampleResult(), assets);
     expect(page.startsWith('<!doctype html>')).toBe(true);
     for (const part of [
@@ -27,11 +27,11 @@ describe('report', () => {
       expect(page).toContain(part);
     }
     expect(page).not.toMatch(/\bsrc=|href="[^#]|https?:|@import|url\(/);
-    // The verdict comes first, the long list after it.
+    // The summary comes before the table.
     expect(page.indexOf('Worst stall')).toBeLessThan(page.indexOf('<table'));
   });
 
-  test('text from outside cannot leave its place', () => {
+  test('untrusted text is escaped', () => {
     const invariants = [{ name: hostile, result: 'violated' as const, detail: hostile, findings: [hostile] }];
     const page = renderReport(
       sampleResult({
@@ -106,11 +106,11 @@ describe('report', () => {
       { series: 3, points: [1, 1, 1], lines: 2 },
     ]);
     expect(labels).toContain('1 store 2 stops');
-    // uPlot calls a logarithmic scale distribution 3.
+    // In uPlot, distribution 3 is a logarithmic scale.
     expect(distributions).toEqual([undefined, 3, undefined, 3]);
   });
 
-  test('the data element gives the very result back', () => {
+  test('the data element parses to the original result', () => {
     const result = sampleResult({ target: hostile });
     const [, json = ''] =
       /<script type="application\/json" id="result">(.*?)<\/script>/s.exec(renderReport(result, assets)) ?? [];

@@ -6,7 +6,7 @@ import { formatSummary } from './summary.js';
 const broken = [{ name: 'order', result: 'violated' as const, detail: 'd', findings: ['key "k"\nline two'] }];
 
 describe('summary', () => {
-  test('adds up over workloads, and ends with what matters', () => {
+  test('sums over the workloads, and ends with the verdict', () => {
     const text = formatSummary(
       sampleResult({
         workloads: [
@@ -31,7 +31,7 @@ describe('summary', () => {
     for (const line of text.split('\n')) expect(line.length).toBeLessThanOrEqual(110);
   });
 
-  test('a violation is shown with what was found', () => {
+  test('a violation is shown with its findings', () => {
     const result = sampleResult({ ok: false, workloads: [sampleWorkload({ invariants: broken })] });
     const text = formatSummary(result);
     expect(text).toContain('VIOLATED  raw A: order: d\n      key "k"\n      line two');

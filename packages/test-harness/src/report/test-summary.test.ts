@@ -43,7 +43,7 @@ function run(tests: readonly TestResult[]): TestRunResult {
   };
 }
 
-test('a failure tells what sessions did, so that it can be done again by hand', () => {
+test("a failure lists the sessions' statements, so that it can be repeated by hand", () => {
   const asked = { session: 'A', startedMs: 0, durationMs: 1 };
   const text = formatTestSummary(
     run([
@@ -71,7 +71,7 @@ test('a failure tells what sessions did, so that it can be done again by hand', 
   ]);
 });
 
-test('many statements and many failures are cut short, and it says where the rest is', () => {
+test('long lists of statements and failures are truncated, with a hint on how to see the rest', () => {
   const many = Array.from({ length: 20 }, (_, at) => ({ session: 'A', statement: `SELECT ${at}`, startedMs: at }));
   const text = formatTestSummary(run(['a', 'b', 'c', 'd'].map((id) => failed(id, many))));
   expect(text.match(/8 earlier statements omitted; see --report or --show-sql/g)).toHaveLength(3);
@@ -79,7 +79,7 @@ test('many statements and many failures are cut short, and it says where the res
   expect(text).toContain('for the statements of the other failures, use --report or --show-sql');
 });
 
-test('what fails many tests before they begin is told once', () => {
+test('a failure that many tests share before their first statement is reported once', () => {
   const gone = Array.from({ length: 90 }, (_, at) => failed(`x-${at}`, []));
   const lines = formatTestSummary(
     run([failed('first', [{ session: 'A', statement: 'SELECT 1', startedMs: 0 }]), ...gone]),
@@ -89,7 +89,7 @@ test('what fails many tests before they begin is told once', () => {
   expect(lines).toContain('91 failed');
 });
 
-test('which build of TiDB it is', () => {
+test('describes a TiDB build and its non-default settings', () => {
   const told =
     'Release Version: v8.1.0\nEdition: Community\nGit Commit Hash: 945d07c5d5c7a1ae212f6013adfb187f2de24b23\nStore: tikv';
   expect(buildFacts(told)).toEqual(['commit 945d07c5d5c7', 'store tikv']);
@@ -102,7 +102,7 @@ test('which build of TiDB it is', () => {
   expect(changedSettings(settings)).toEqual(['tidb_txn_mode=', 'transaction_isolation=READ-COMMITTED']);
 });
 
-test('a report has failures first, each before what undoes its test', () => {
+test('the timeline lists failed tests first, and shows each failure before the teardown', () => {
   const statement = { session: 'schema', statement: 'DROP DATABASE th_1', startedMs: 3, durationMs: 1 };
   const failure = { kind: 'assertion', message: 'expected 1 row', steps: [], atMs: 2 } as const;
   const good = { ...failed('good', []), outcome: 'passed', reason: undefined } as const;
@@ -111,7 +111,7 @@ test('a report has failures first, each before what undoes its test', () => {
   expect(sections[0]?.events.map(({ text }) => text)).toEqual(['expected 1 row', 'DROP DATABASE th_1']);
 });
 
-test('what a test noted is in every report', () => {
+test("a test's notes are in every report", () => {
   const noted = run([{ ...failed('x-1', []), notes: ['120 transfers'] }]);
   const reports = [formatTestSummary(noted), renderJunit(noted), JSON.stringify(testTimeline(noted))];
   expect(reports.map((text) => text.includes('120 transfers'))).toEqual([true, true, true]);

@@ -18,7 +18,7 @@ function plan(seed: number, durationMs = 8000): ReturnType<typeof planFaults> {
 }
 
 describe('fault plan', () => {
-  test('every fault is inside the run, in order, and taken back before its end', () => {
+  test('faults are in order, and each is healed before the run ends', () => {
     for (let seed = 0; seed < 50; seed++) {
       const planned = plan(seed);
       expect(planned.map(({ atMs }) => atMs)).toEqual(planned.map(({ atMs }) => atMs).sort((a, b) => a - b));
@@ -28,7 +28,7 @@ describe('fault plan', () => {
     }
   });
 
-  test('the same seed plans the same', () => {
+  test('the same seed gives the same plan', () => {
     const words = (seed: number): string[] => plan(seed).map(({ atMs, action }) => `${atMs} ${action.fault.text}`);
     expect(words(4)).toEqual(words(4));
     expect(words(4)).not.toEqual(words(5));
@@ -40,14 +40,14 @@ describe('fault plan', () => {
   });
 });
 
-describe('the time of a workload', () => {
-  test('is what was asked for', () => {
+describe('the limits of a workload', () => {
+  test('are those requested', () => {
     const progress = { left: 3, done: [], elapsedMs: 0 };
     expect(limitsOf({ durationMs: 60_000 }, progress)).toEqual({ durationMs: 60_000, operations: undefined });
     expect(limitsOf({ operations: 10 }, progress)).toEqual({ durationMs: undefined, operations: 10 });
   });
 
-  test.each([1, 3, 8, 16])('else %i of them end within a minute, however long loading and judging take', (count) => {
+  test.each([1, 3, 8, 16])('otherwise let %i workloads finish within a minute, despite the time for loading and checking', (count) => {
     for (const overheadMs of [100, 1000, 2500]) {
       const done: { seconds: number }[] = [];
       let elapsedMs = 500;

@@ -8,6 +8,6 @@ test.each([
     'cannot connect to etcd at a:1: if it uses TLS, pass its CA certificate with --ca',
   ],
   ['etcdserver: user name is empty', 'etcd at a:1 denied access'],
-])('%s: what to do about it', (why, advice) => {
+])('%s: the message gives advice', (why, advice) => {
   expect(new UnreachableError('etcd', ['a:1'], new Error(why)).message).toContain(advice);
 });

@@ -11,7 +11,7 @@ const { call, folder, write } = programInFolder();
 describe('workloads', () => {
   const resultOf = (): DemoResult => JSON.parse(readFileSync(join(folder, 'w.json'), 'utf8')) as DemoResult;
 
-  test('on a server for SQL, while all connections are reset', async () => {
+  test('on a SQL server, while all connections are reset', async () => {
     await using jobs = await startImportServer();
     const { code, lines } = await call(
       'workload set --duration 1s --faults reset-connections --json @w.json --report @w.html',
@@ -50,7 +50,7 @@ describe('workloads', () => {
     expect(resultOf().workloads.map(({ mode }) => mode)).toEqual(modes);
   });
 
-  test('on members of etcd that run already: below a prefix of its own, which is gone afterwards', async () => {
+  test('on a running etcd cluster use a separate prefix, and delete it afterwards', async () => {
     const { createEtcdCluster } = await import('@tikv-client/etcd-raft');
     const { createEtcdClient } = await import('@tikv-client/etcd-client');
     const cluster = await createEtcdCluster();
@@ -65,7 +65,7 @@ describe('workloads', () => {
     await cluster.close();
   });
 
-  test('tests on a TiKV behind TLS, whose authority --ca names', async () => {
+  test('on a TiKV cluster with TLS, whose CA certificate is passed with --ca', async () => {
     const { createEmbeddedCluster } = await import('@tikv-client/embedded-tikv');
     const { generate } = await import('selfsigned');
     const { cert, private: key } = await generate([{ name: 'commonName', value: 'a cluster' }], {
@@ -105,7 +105,7 @@ describe('workloads', () => {
   });
 });
 
-test('a cluster says where it is until it is stopped', async () => {
+test('the cluster command prints its address and runs until it is stopped', async () => {
   const stop = new AbortController();
   const running = call('cluster etcd --members 1', {}, stop.signal);
   stop.abort();

@@ -121,7 +121,7 @@ describe('flags', () => {
     });
   });
 
-  test('--faults none goes with --pd', async () => {
+  test('--faults none can be combined with --pd', async () => {
     expect(await planDemo('--pd a:2379 --faults none')).toMatchObject({ options: { faults: [] } });
   });
 

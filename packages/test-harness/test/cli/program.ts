@@ -12,13 +12,14 @@ export interface Ended {
 }
 
 export interface Program {
-  /** Of this test file alone; `@` stands for it in words. */
+  /** This test file's temporary directory. `@` in a command line is replaced with its path. */
   readonly folder: string;
   readonly write: (name: string, text: string | Uint8Array) => void;
-  /** What the last call wrote to standard error. */
+  /** The lines that the last call wrote to standard error. */
   readonly said: readonly string[];
   /**
-   * Runs a command line in this process. `CLOSED` stands for a free loopback port, in the words and in error messages.
+   * Runs a command line in this process. `CLOSED` represents a free loopback port, both in the command line and in
+   * error messages.
    */
   readonly call: (
     words: string,
@@ -27,7 +28,7 @@ export interface Program {
   ) => Promise<Ended>;
 }
 
-/** To be called once in a test file: the folder is deleted after its tests. */
+/** Call it once per test file. The directory is deleted after that file's tests. */
 export function programInFolder(): Program {
   const folder = mkdtempSync(join(tmpdir(), 'harness-cli-'));
   afterAll(() => rmSync(folder, { recursive: true }));

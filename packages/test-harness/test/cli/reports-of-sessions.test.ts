@@ -21,7 +21,7 @@ finally: SELECT COUNT(*) FROM t
 describe('a report of two sessions', () => {
   const server = `--target replay:${join(import.meta.dirname, '../recordings/nowait.jsonl')}`;
 
-  test('gets the answers of a server, and is a test from then on', async () => {
+  test("becomes a test once a server's results are written into it", async () => {
     write('nowait.txt', report);
     const asked = await call(`run @nowait.txt ${server}`);
     expect([asked.code, asked.lines]).toEqual([
@@ -38,14 +38,14 @@ describe('a report of two sessions', () => {
       'finally: SELECT COUNT(*) FROM t => 2',
     ]);
     expect(written.replaceAll(/ =>.*/g, '')).toBe(report);
-    // TiDB would answer 3572: what is expected of it stands in the same text.
+    // TiDB would return 3572. An expectation that is already in the file is checked, not overwritten.
     write('nowait.txt', written.replace('=> error 1205', '=> error 3572'));
     const failed = await call(`run @nowait.txt ${server} --write-answers`);
     expect(failed.code).toBe(1);
     expect(failed.lines.join('\n')).toContain('line 9: expected error 3572, got error 1205');
   });
 
-  test('a refused statement of the setup is named by its line', async () => {
+  test('a failed setup statement is reported with its line', async () => {
     write('setup.txt', 'setup: CREATE TABLE t (id INT)\nsetup: INSERT INTO tt VALUES (1)\nA: SELECT 1 => 1\n');
     const jobs = await startImportServer();
     const { code, lines } = await call('run @setup.txt', { TIDB_URL: jobs.url });
@@ -56,7 +56,7 @@ describe('a report of two sessions', () => {
     ]);
   });
 
-  test('what breaks in another order is left as a schedule of its own, with the command for it', async () => {
+  test('a failing interleaving is saved as a separate schedule, with the command that reruns it', async () => {
     const text = `setup: CREATE TABLE t (id INT)
 A: INSERT INTO t VALUES (1)
 B: INSERT INTO t VALUES (2)
@@ -81,7 +81,7 @@ finally: SELECT COUNT(*) FROM t => `;
       'finally: SELECT 1 => 1',
       '--write-answers: cannot be combined with --interleavings',
     ],
-  ])('%s is refused where it shows nothing', async (flags, rule, why) => {
+  ])('%s is rejected if it could check nothing', async (flags, rule, why) => {
     write('orders.txt', `A: SELECT 1\nB: SELECT 1\n${rule}\n`);
     const { code, lines } = await call(`run @orders.txt ${flags}`);
     expect([code, lines]).toEqual([2, [expect.stringContaining(why)]]);
@@ -90,7 +90,7 @@ finally: SELECT COUNT(*) FROM t => `;
   test.each([
     ['A SELECT 1', 'nowait.txt: line 1: a line must start with a session name, as in A: SELECT 1'],
     ['setup: SELECT 1', 'nowait.txt has no session statement, such as "A: SELECT 1"'],
-  ])('%s is refused', async (text, why) => {
+  ])('%s is rejected', async (text, why) => {
     write('nowait.txt', text);
     const { code, lines } = await call(`run @nowait.txt ${server}`);
     expect([code, lines]).toEqual([2, [expect.stringContaining(why)]]);

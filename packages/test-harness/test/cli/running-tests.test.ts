@@ -10,14 +10,14 @@ import { testModule } from './test-module.js';
 
 const { call, folder, write } = programInFolder();
 const recording = join(import.meta.dirname, '../../../sql-test/test/recordings/mariadb-10.11.jsonl');
-/** What Node takes to run the program. */
+/** Node's arguments for running the harness. */
 const ownProgram =
   process.env['TEST_BUILT_PACKAGES'] === '1'
     ? [join(import.meta.dirname, '../../dist/cli/main.js')]
     : ['--conditions=source', '--import', 'tsx', join(import.meta.dirname, '../../src/cli/main.ts')];
 
 describe('running tests', () => {
-  test('suites run on a recording; reports are made of one result, then and later', async () => {
+  test('suites run on a recording, and `report` rebuilds the same reports from the saved result', async () => {
     const { code, lines } = await call(
       `run ddl txn --tests savepoint,D01 --target replay:${recording} --scale 1 --json @r.json --junit @r.xml --report @r.html`,
     );
@@ -31,7 +31,7 @@ describe('running tests', () => {
       expect(readFileSync(join(folder, `again.${kind}`), 'utf8')).toBe(readFileSync(join(folder, `r.${kind}`), 'utf8'));
   });
 
-  test('tests of a module run with its own flags; what failed can be run again alone', async () => {
+  test("a module's tests run with its flags, and the failed ones can be rerun alone", async () => {
     write('own.js', testModule('own-1', 'own-2'));
     await using jobs = await startImportServer();
     const server = { TIDB_URL: jobs.url };
@@ -43,7 +43,7 @@ describe('running tests', () => {
     expect(tests.map(({ id, seed }) => `${id} ${seed}`)).toEqual(['own-2 1', 'own-2 2', 'own-2 3']);
   });
 
-  test('a test breaks every connection when it wants to', async () => {
+  test('a test can inject a fault that resets every connection', async () => {
     write(
       'breaks.js',
       `const test = (id, faults) => ({ id, suite: 'own', title: id, tags: [], needs: [], faults, run: async (t) => {
@@ -62,7 +62,7 @@ describe('running tests', () => {
     expect(code).toBe(0);
   });
 
-  test('a wrong answer is told with the line of the test, in CI as well', async () => {
+  test('a wrong result is reported with the line of the test, also in JUnit XML', async () => {
     write(
       'wrong.js',
       `export const wrong = { id: 'wrong', suite: 'own', title: 'its own', tags: [], needs: [], faults: [], run: async (t) => {
@@ -78,7 +78,7 @@ describe('running tests', () => {
     expect(junit).toMatch(/^A: SELECT VERSION\(\) =>/m);
   });
 
-  test('who forgets an await fails, and the other tests have their verdicts', { timeout: 60_000 }, async () => {
+  test('a test that forgets an await fails, without affecting the other tests', { timeout: 60_000 }, async () => {
     const body = (id: string, work: string): string =>
       `{ id: '${id}', suite: 'own', title: 'its own', tags: [], needs: [], run: async (t) => {
         const { A } = await t.sessions('A');
@@ -94,7 +94,7 @@ describe('running tests', () => {
     ];
     write('strays.js', `export const tests = [${tests.join(', ')}];\n`);
     await using jobs = await startImportServer();
-    // A process of its own: in this one Vitest hears of such errors, too.
+    // Use a separate process, because in this one Vitest would also receive the unhandled errors.
     const flags = ['--target', jobs.url, '--json', join(folder, 'strays.json')];
     const program = spawn(process.execPath, [...ownProgram, 'run', join(folder, 'strays.js'), ...flags]);
     const [code] = (await once(program, 'exit')) as [number];
@@ -110,11 +110,11 @@ describe('running tests', () => {
     });
   });
 
-  test('a run before and one after an upgrade say what changed', async () => {
+  test('comparing runs before and after an upgrade reports the changes', async () => {
     const after = join(import.meta.dirname, '../../../sql-test/test/recordings/mysql-9.6.jsonl');
     const asked = '--tests deadlock,T25,T27 --scale 1';
     expect(await call(`run txn ${asked} --target replay:${recording} --json @before.json`)).toMatchObject({ code: 0 });
-    // It knows which tests, and with what they drew.
+    // The baseline supplies the selection of tests, the seed and the scale.
     const same = await call(`run --compare @before.json --target replay:${recording} --json @same.json`);
     expect([same.code, same.lines.join('\n')]).toEqual([
       0,
@@ -135,13 +135,13 @@ describe('running tests', () => {
     const compared = await call('compare @before.json @after.json');
     expect([compared.code, compared.lines.join('\n')]).toEqual([1, expect.stringContaining(told.join('\n'))]);
     expect(await call('compare @before.json @same.json')).toMatchObject({ code: 0 });
-    // Less than before is what was asked for, and nothing is gone.
+    // Tests that the user deselected are not reported as gone.
     expect(await call(`run --tests T27 --compare @before.json --target replay:${recording}`)).toMatchObject({
       code: 0,
     });
   });
 
-  test('a file of a folder that does not load has failed, and the others have run', async () => {
+  test('a file in a directory that does not load fails, and the other files still run', async () => {
     mkdirSync(join(folder, 'plugins'));
     write('plugins/test_broken.py', 'import nothing_of_this_name\n');
     const work = '    def execute(self, context):\n        return PyState.completed()\n';
@@ -156,7 +156,7 @@ describe('running tests', () => {
     ]);
   });
 
-  test('handlers in Python run on what a server answered before', async () => {
+  test('Python handlers run on a recording', async () => {
     write(
       'rows.py',
       [
@@ -182,7 +182,7 @@ describe('running tests', () => {
     expect([replayed.code, replayed.lines.join()]).toEqual([0, expect.stringContaining('4 assertions held')]);
   });
 
-  test('what TiDB answered is played again without it', async () => {
+  test('a recording of TiDB is replayed without the server', async () => {
     write('one.txt', 'setup: CREATE TABLE t (id INT PRIMARY KEY)\nA: INSERT INTO t VALUES (1) => 1 changed\n');
     const jobs = await startImportServer();
     const real = await call('run @one.txt --record @one.jsonl', { TIDB_URL: jobs.url });
@@ -191,7 +191,7 @@ describe('running tests', () => {
     expect([real.code, replayed.code]).toEqual([0, 0]);
   });
 
-  test('parts share out all tests, in any order', async () => {
+  test('shards and a random order still run every test once', async () => {
     const ids = async (flags: string): Promise<string[]> => {
       await call(`run scale txn --target replay:${recording} --scale 1 --json @s.json ${flags}`);
       const { tests } = JSON.parse(readFileSync(join(folder, 's.json'), 'utf8')) as TestRunResult;
@@ -218,7 +218,7 @@ describe('running tests', () => {
     expect(lines.at(-1)).toContain('OK: 28 found');
   });
 
-  test('a log has every statement on request, in files that follow each other', async () => {
+  test('the log has every statement at debug level, and rotates its files', async () => {
     await using jobs = await startImportServer();
     const { code } = await call(
       'workload set --operations 300 --log-file @log/h.log --log-level debug --log-size 20k',
@@ -245,7 +245,7 @@ describe('running tests', () => {
     });
   });
 
-  test('import jobs are watched to their end', async () => {
+  test('monitor exits when no import job is running', async () => {
     await using jobs = await startImportServer();
     expect(await call('monitor', { TIDB_URL: jobs.url })).toEqual({ code: 0, lines: [] });
   });

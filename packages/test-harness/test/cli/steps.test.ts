@@ -65,7 +65,7 @@ test('the demo prints, logs and writes its results as the other commands do', as
   expect(readFileSync(join(folder, 'd.1.log'), 'utf8')).toContain('"message":"promise"');
 });
 
-test('the demo shows its progress on standard output, and has a default report name that scripts know', async () => {
+test('the demo shows its progress on standard output, and keeps the default report name that scripts rely on', async () => {
   const [stdout, progress] = [new PassThrough(), new PassThrough()];
   const lines: string[] = [];
   const io = {

@@ -1,4 +1,4 @@
-/** A module with tests that hold when `--least` is at most 0. */
+/** The source of a module whose tests pass if `--least` is at most 0. */
 export function testModule(...ids: readonly string[]): string {
   const tests = ids.map(
     (id) => `{ id: '${id}', suite: 'own', title: 'its own', tags: [], needs: [], run: async (t) => {

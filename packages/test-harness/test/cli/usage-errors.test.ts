@@ -126,7 +126,7 @@ describe('bad input is one clear line and exit code 2', () => {
   test.each([
     ['1045', 'Access denied', 'denied the login of root (Access denied): check --user, and --password'],
     ['1049', 'Unknown database', 'has no schema shop: create it, or choose another with --database'],
-  ])('a server that answers %s %s', async (code, message, line) => {
+  ])('a server that responds with %s %s', async (code, message, line) => {
     const { createServer: createSqlServer } = await import('mysql2');
     const server = createSqlServer((connection) => {
       const authCallback = (_: object, done: (error: null, refusal: object) => void): void =>
@@ -151,14 +151,14 @@ describe('bad input is one clear line and exit code 2', () => {
     expect(lines.join()).not.toContain('S3cret');
   });
 
-  test('no empty file is left where a result was asked for', async () => {
+  test('no empty result file is left behind', async () => {
     const { code } = await call(
       'run --target mysql://root@127.0.0.1:CLOSED --json @left.json --junit @left.xml --report @left.html',
     );
     expect([code, readdirSync(folder).filter((name) => name.startsWith('left'))]).toEqual([2, []]);
   });
 
-  test('a server that hangs up at once', async () => {
+  test('a server that closes the connection immediately', async () => {
     const server = createServer((socket) => socket.destroy());
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const { code, lines } = await call(`run --port ${(server.address() as AddressInfo).port}`);

@@ -10,7 +10,7 @@ import { fileWorkload } from './file-workload.js';
 import { KeySample } from './key-sample.js';
 import { readKeyValues } from './read-key-values.js';
 
-/** The file as it arrives, cut at these places. */
+/** Streams the bytes in chunks of `size`. */
 async function* chunksOf(bytes: Uint8Array, size: number): AsyncIterable<Uint8Array> {
   for (let from = 0; from < bytes.length; from += size) yield bytes.subarray(from, from + size);
 }
@@ -77,11 +77,11 @@ describe('files of keys and values', () => {
     ['a.tsv', '\t1', 'line 1, column 1: the key must not be empty'],
     ['a.tsv', '\u00fc\t1\t2', 'line 1, column 4: unexpected second tab'],
     ['a.tsv', String.raw`a${'\t'}\\\x`, 'line 1, column 5: a backslash must start'],
-  ])('%s: %j is refused: %s', async (file, content, message) => {
+  ])('%s: %j is rejected: %s', async (file, content, message) => {
     await expect(recordsOf(file, content)).rejects.toThrow(`${file}: ${message}`);
   });
 
-  test('whatever bytes there are, a tabbed file brings them back, wherever it is cut', async () => {
+  test('a TSV file round-trips arbitrary bytes, at any chunk size', async () => {
     const escape = (text: string): string =>
       text
         .replaceAll('\\', '\\\\')
@@ -117,7 +117,7 @@ describe('files of keys and values', () => {
     expect(await recordsOf('a.csv', text, 4099)).toEqual(records.map((record) => record.join('=')));
   });
 
-  test('a sample stays within its size, and knows the last value of each key in it', () => {
+  test('a sample stays within its size, and keeps the last value of each of its keys', () => {
     const sample = new KeySample(100);
     for (const round of ['old', 'new'])
       for (let at = 0; at < 5000; at++) sample.add(Buffer.from(`key ${at}`), Buffer.from(`${round} ${at}`));
@@ -132,7 +132,7 @@ describe('a workload on a file', () => {
   const folder = mkdtempSync(join(tmpdir(), 'harness-data-'));
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test('finds a record that is lost, and only then', async () => {
+  test('detects a lost record, and passes if none is lost', async () => {
     const file = join(folder, 'a.tsv');
     writeFileSync(file, Array.from({ length: 1500 }, (_, at) => `k${at}\t${at}\n`).join(''));
     const store = new MemoryTarget();

@@ -5,11 +5,11 @@ import { freePorts } from '@tikv-client/simulator';
 import { expect, test } from 'vitest';
 import { startServer } from './started-server.js';
 
-/** Hangs up on the first ones, as MariaDB does while it begins. */
+/** A server that closes its first three connections, as MariaDB does during startup. */
 const late = (port: number): string =>
   `let asked = 0; require('node:net').createServer((one) => ++asked < 4 ? one.destroy() : one.end('hello')).listen(${port}, '127.0.0.1');`;
 
-test('a server that greets is there when it lets somebody in, also after it was killed', async () => {
+test('a server counts as started once it sends its greeting, also after it was killed', async () => {
   const [port = 0] = await freePorts(1);
   const command = `'${process.execPath}' -e "${late(port)}"`;
   await using server = await startServer(command, [`127.0.0.1:${port}`], { greets: true });
