@@ -13,7 +13,7 @@ function rows(values: readonly unknown[]): Partial<SqlResult> {
   return { columns: ['v'], rows: values.map((v) => ({ v })) as SqlResult['rows'] };
 }
 
-/** One run of a test that asks these things of a server that answers so. */
+/** Runs a test that sends each statement in `answers` to a server that returns the given result. */
 async function asked(
   answers: Answers,
   { id = 'x-1', tags = [], ask }: { id?: string; tags?: string[]; ask?: (t: TestContext) => Promise<void> } = {},
@@ -38,7 +38,7 @@ function compare(before: ComparedRun['tests'], now: ComparedRun['tests'], again?
 const refusal = (errno: number, serverMessage = ''): SqlError =>
   new SqlError({ errno, sqlState: 'HY000', serverMessage, statement: '' });
 
-test('rows, counts and errors that are others are told by statement', async () => {
+test('changed rows, counts and errors are reported by statement', async () => {
   const before = await asked({ 'SELECT a ORDER BY v': [1, 2], 'UPDATE a': 1, 'INSERT a': 1, 'SELECT b': [1] });
   const now = await asked({ 'SELECT a ORDER BY v': [2, 1], 'UPDATE a': 2, 'INSERT a': refusal(1062), 'SELECT b': [1] });
   expect(compare([before], [now])).toMatchObject({
@@ -55,7 +55,7 @@ test('rows, counts and errors that are others are told by statement', async () =
   });
 });
 
-test('a difference far down in many rows is one', async () => {
+test('one changed row in a large result is a difference', async () => {
   const many = Array.from({ length: 5000 }, (_, at) => at);
   const [before, same, now] = [
     await asked({ 'SELECT a': many }),
@@ -67,17 +67,17 @@ test('a difference far down in many rows is one', async () => {
 });
 
 test.each<[what: string, before: Answers, now: Answers]>([
-  ['an order that nobody asked for', { 'SELECT v': [1, 2] }, { 'SELECT v': [2, 1] }],
-  ['numbers of connections', { 'SELECT CONNECTION_ID()': [7] }, { 'SELECT CONNECTION_ID()': [8] }],
+  ['row orders without ORDER BY', { 'SELECT v': [1, 2] }, { 'SELECT v': [2, 1] }],
+  ['connection ids', { 'SELECT CONNECTION_ID()': [7] }, { 'SELECT CONNECTION_ID()': [8] }],
   ['times', { 'SELECT NOW(6)': ['10:00'] }, { 'SELECT NOW(6)': ['11:00'] }],
-  ['the text of an error', { INSERT: refusal(1062, 'old') }, { INSERT: refusal(1062, 'new') }],
+  ['error messages', { INSERT: refusal(1062, 'old') }, { INSERT: refusal(1062, 'new') }],
   ['schemas', { 'SELECT DATABASE()': ['th_x1_aaaaaaaa'] }, { 'SELECT DATABASE()': ['th_x1_bbbbbbbb'] }],
-  ['what only one is asked', { 'SELECT 1': [1], 'SELECT 2': [2] }, { 'SELECT 3': [3], 'SELECT 2': [2] }],
-])('%s are no difference', async (_, before, now) => {
+  ['statements that only one run sends', { 'SELECT 1': [1], 'SELECT 2': [2] }, { 'SELECT 3': [3], 'SELECT 2': [2] }],
+])('%s are not differences', async (_, before, now) => {
   expect(compare([await asked(before)], [await asked(now)]).changes).toEqual([]);
 });
 
-test('who asks until an answer comes may ask more often one time than the other', async () => {
+test('a test that polls may repeat a statement more often in one run', async () => {
   const polls = async (answers: readonly number[]): Promise<ComparedRun['tests'][number]> => {
     const left = [...answers];
     const server = new ScriptedServer((statement) => (statement === 'SELECT v' ? rows([left.shift()]) : undefined));
@@ -90,11 +90,11 @@ test('who asks until an answer comes may ask more often one time than the other'
   const once = await polls([0, 1]);
   expect(compare([once], [await polls([0, 0, 0, 1])]).changes).toEqual([]);
   expect(compare([once], [await polls([0, 0, 0, 2])]).changes).toHaveLength(1);
-  // As often: every answer counts, as when a transaction reads twice.
+  // With equal counts every result is compared, as when a transaction reads twice.
   expect(compare([once], [await polls([1, 1])]).changes).toHaveLength(1);
 });
 
-test('what is new in each run is no difference, and is named', async () => {
+test('a result that is new in each run is not a difference, and its test is listed as varying', async () => {
   const [one, two, three] = [
     await asked({ 'SELECT v': [1] }),
     await asked({ 'SELECT v': [2] }),
@@ -115,7 +115,7 @@ test.each<
   ['aaa', 'aabaa', ['a', 'b', '1 of 5']],
   ['a', 'bbbab', ['a', 'b', '4 of 5']],
   ['aaa', 'bcbbb', ['a', 'b']],
-  // A race between two answers does not explain a third.
+  // A race between two results does not explain a third.
   ['abaa', 'ccccc', ['a', 'c']],
   ['abaa', 'abcab', ['a', 'c', '1 of 5']],
   ['ab', 'ccccc', ['a', 'c']],
@@ -123,7 +123,7 @@ test.each<
   ['ab', 'aaaaa', 'same'],
   ['abc', 'defgh', 'new in each run'],
   ['a', 'bcdef', 'new in each run'],
-])('runs answered %s before and %s now: %j', async (before, now, told) => {
+])('runs that returned %s before and %s now: %j', async (before, now, told) => {
   const runs = (answers: string): Promise<ComparedRun['tests'][number]>[] =>
     answers.split('').map((answer) => asked({ 'SELECT v': [answer] }));
   const [first, ...again] = await Promise.all(runs(now));
@@ -135,7 +135,7 @@ test.each<
   );
 });
 
-test('times that a clock gave are no difference, others are', async () => {
+test('times near the current time are not differences, but other times are', async () => {
   const at = async (...values: readonly string[]): Promise<ComparedRun['tests'][number]> =>
     asked({ 'SELECT created_at FROM t': values });
   const { startedAt: now } = await at();
@@ -145,7 +145,7 @@ test('times that a clock gave are no difference, others are', async () => {
   expect(compare([one], [await at(late!, '1999-01-02 00:00:00')]).changes).toHaveLength(1);
 });
 
-test('verdicts, and tests that only one run has', async () => {
+test('changed outcomes, and tests that only one run has, are reported', async () => {
   const passed = await asked({ 'SELECT 1': [1] });
   const failed = await asked({}, { ask: async (t) => t.expect.equal(1, 2, 'one') });
   const others = [
@@ -160,7 +160,7 @@ test('verdicts, and tests that only one run has', async () => {
   });
 });
 
-test('what MariaDB answered once and again is the same; what MySQL answers otherwise is told, waits included', async () => {
+test("two runs on MariaDB are equal, and MySQL's different results are reported, including waits", async () => {
   const run = async (name: Parameters<typeof recordingOf>[0]): Promise<ComparedRun> => {
     const tests = suiteTests.filter(({ id, suite }) => suite === 'txn' || id === 'upsert-succeeds-row-unreadable.RC');
     const server = replayServer(recordingOf(name));

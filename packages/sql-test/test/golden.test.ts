@@ -37,7 +37,7 @@ const server = (name: string) =>
     };
   });
 
-test('answers as written pass, others fail with both', async () => {
+test('matching results pass, and a mismatch fails with the actual result', async () => {
   expect(await runTest(goldenTest({ ...definition, text }), server('Ann'))).toMatchObject({
     outcome: 'passed',
     assertions: 3,
@@ -47,7 +47,7 @@ test('answers as written pass, others fail with both', async () => {
   expect(result.reason).toContain('G1:1 query');
 });
 
-test('rewriting takes what came, and the new text passes', async () => {
+test('rewriting saves the actual results, and the new text passes', async () => {
   let rewritten = '';
   const writes = goldenTest({ ...definition, text, rewrite: (next) => (rewritten = next) });
   expect(await runTest(writes, server('Bob\tby'))).toMatchObject({ outcome: 'passed' });

@@ -7,7 +7,7 @@ import { mutateTest, runTest } from '../src/index.js';
 import { suiteTests } from '../src/suites/index.js';
 
 const imports = suiteTests.filter(({ needs }) => needs.includes('import-into'));
-/** As small as each test allows. */
+/** Scales every test down to its minimum row count. */
 const scale = 1e-9;
 
 describe('on the import-job server', () => {
@@ -30,7 +30,7 @@ describe('on the import-job server', () => {
     expect(result.outcome).toBe('passed');
   });
 
-  test('every one of them notices a wrong answer', async () => {
+  test('every test detects a corrupted response', async () => {
     const blind: string[] = [];
     for (const each of imports) {
       const report = await mutateTest(each, () => server, { untilCaught: true, scale });

@@ -12,7 +12,9 @@ import { ScriptedServer } from '@tikv-client/sql-session/internal';
 import { expect, test } from 'vitest';
 import { defineTest, runTest } from '../src/index.js';
 
-/** Records what `ask` does with a scripted server, and gives the recording as a file would. */
+/**
+ * Records the statements that `work` sends to a scripted server, and round-trips the recording through its file format.
+ */
 async function recordingOf(server: ScriptedServer, ask: (server: SqlServer) => Promise<unknown>): Promise<Recording> {
   const recorded = recordServer(server);
   await ask(recorded.server);
@@ -23,7 +25,7 @@ async function* bytes(text: string): AsyncGenerator<Uint8Array, void> {
   yield Buffer.from(text);
 }
 
-test('every kind of value and answer comes back as it was', async () => {
+test('every kind of value and result field is replayed unchanged', async () => {
   const answer: Partial<SqlResult> = {
     columns: ['big', 'bytes', 'none', 'text', 'money'],
     rows: [{ big: 2n ** 63n, bytes: new Uint8Array([0, 255]), none: null, text: 'ä', money: '1.50' }],
@@ -40,7 +42,7 @@ test('every kind of value and answer comes back as it was', async () => {
   expect(await ask(replayServer(recording))).toEqual(await ask(server));
 });
 
-test('what was not recorded fails by name', async () => {
+test('a statement that was not recorded fails with an error that names it', async () => {
   const recording = await recordingOf(new ScriptedServer(), async (server) =>
     (await server.connect({ name: 'A' })).query('SELECT 1'),
   );
@@ -64,7 +66,7 @@ test('what was not recorded fails by name', async () => {
   });
 });
 
-test('schemas of another run are called as this one calls them', async () => {
+test('recorded schema names are mapped to those of the current run', async () => {
   const ask = (schema: string) => async (server: SqlServer) =>
     (await server.connect({ name: 'A', database: schema })).query(`SHOW TABLES FROM ${schema}_b`);
   const answer = {
@@ -78,7 +80,7 @@ test('schemas of another run are called as this one calls them', async () => {
   });
 });
 
-test('an answer that waited for another session waits again, and is seen waiting', async () => {
+test('a response that waited for another session waits again, and appears in lockWaits', async () => {
   const server = new ScriptedServer((statement) => (statement === 'wants' ? released : undefined));
   let release = (): void => {};
   const released = new Promise<void>((resolve) => {
@@ -103,7 +105,7 @@ test('an answer that waited for another session waits again, and is seen waiting
   expect(order).toEqual(['COMMIT', 'wants']);
 });
 
-test('a wait that ended by itself lasts until somebody has looked', async () => {
+test('a wait that timed out lasts until lockWaits has reported it', async () => {
   const late = new SqlError({ errno: 1205, sqlState: 'HY000', serverMessage: 'Lock wait timeout', statement: 'wants' });
   const server = new ScriptedServer(async () => {
     await looked;
@@ -125,7 +127,7 @@ test('a wait that ended by itself lasts until somebody has looked', async () => 
   expect(await ask(replayServer(recording))).toMatchObject({ errno: 1205 });
 });
 
-test('LOAD DATA with another file is not what was recorded', async () => {
+test('LOAD DATA with a different file does not match the recording', async () => {
   const ask = (text: string) => async (server: SqlServer) =>
     (await server.connect({ name: 'A' })).query('LOAD DATA', { infile: bytes(text) });
   const reading = new ScriptedServer();
@@ -133,7 +135,7 @@ test('LOAD DATA with another file is not what was recorded', async () => {
   await expect(ask('1,3')(replayServer(recording))).rejects.toThrow('the file differs');
 });
 
-test('a damaged file names its line', () => {
+test('the error for a damaged recording names the line', () => {
   const header = '{"format":"tikv-harness recording 1","product":"tidb","version":"8"}';
   expect(parseRecording(`${header}\n`)).toMatchObject({ product: 'tidb', sessions: [] });
   expect(() => parseRecording('hello')).toThrow(RecordingError);

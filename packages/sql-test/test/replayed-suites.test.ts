@@ -6,9 +6,9 @@ import { recordingOf } from './recorded.js';
 
 describe.each([
   ['MariaDB 10.11', 'mariadb-10.11', []],
-  // What has no switch for conflicts has no such level.
+  // MySQL lacks innodb_snapshot_isolation, so it has no SI level.
   ['MySQL 9.6', 'mysql-9.6', ['SI']],
-] as const)('on what %s answered', (_, file, levelsWithout: readonly string[]) => {
+] as const)('on the recording of %s', (_, file, levelsWithout: readonly string[]) => {
   const recording = recordingOf(file);
   const server = replayServer(recording);
   const replayed = suiteTests.filter(
@@ -23,7 +23,7 @@ describe.each([
     expect(result.assertions).toBeGreaterThan(0);
   });
 
-  test('every one of them notices a wrong answer', async () => {
+  test('every test detects a corrupted response', async () => {
     const blind: string[] = [];
     for (const each of replayed) {
       const report = await mutateTest(each, () => replayServer(recording), { untilCaught: true });

@@ -13,7 +13,7 @@ function testOf(run: (t: TestContext) => Promise<void>, more: Partial<TestDefini
   return defineTest({ id: 'X1', suite: 'x', title: 'x', ...more, run });
 }
 
-/** Runs it on simulated time. */
+/** Runs a test body in simulated time. */
 async function run(
   work: (t: TestContext) => Promise<void>,
   { server = new ScriptedServer(), scale }: { server?: ScriptedServer; scale?: number } = {},
@@ -26,14 +26,14 @@ async function run(
   return result;
 }
 
-test('a test that asserts nothing has failed', async () => {
+test('a test without assertions fails', async () => {
   const server = new ScriptedServer();
   const result = await run(async (t) => void (await t.sessions('A')), { server });
   expect(result).toMatchObject({ outcome: 'failed', assertions: 0, failure: { kind: 'assertion' } });
   expect(result.reason).toContain('no assertion');
 });
 
-test('a wrong answer ends the test, and says what, where and in which step', async () => {
+test('a failed assertion stops the test, and reports the values and the step', async () => {
   const result = await run(async (t) => {
     t.expect.equal(1, 1, 'one');
     await t.step('outer', () => t.step('inner', async () => t.expect.equal([1, 'a'], [2, null], 'the rows')));
@@ -50,7 +50,7 @@ test('a wrong answer ends the test, and says what, where and in which step', asy
   });
 });
 
-test('a refusal counts only with the number that was expected', async () => {
+test('a rejection passes only with the expected error number or class', async () => {
   const server = new ScriptedServer((statement) => (statement === 'bad' ? refusal(1062) : undefined));
   const result = await run(
     async (t) => {
@@ -64,7 +64,7 @@ test('a refusal counts only with the number that was expected', async () => {
   expect(result).toMatchObject({ assertions: 2, reason: 'a good statement: expected error 1062, got no error' });
 });
 
-test('whatever happens, sessions end, what was promised is undone last first, and the schema goes', async () => {
+test('a test that throws still closes its sessions, runs its teardown in reverse order and drops its schema', async () => {
   const server = new ScriptedServer();
   const result = await run(
     async (t) => {
@@ -86,7 +86,7 @@ test('whatever happens, sessions end, what was promised is undone last first, an
   ]);
 });
 
-test('an interrupted test has not failed, and leaves nothing on the server', async () => {
+test('an interrupted test is skipped, and leaves nothing on the server', async () => {
   const server = new ScriptedServer();
   const interruption = new AbortController();
   const work = testOf(async (t) => {
@@ -99,7 +99,7 @@ test('an interrupted test has not failed, and leaves nothing on the server', asy
   expect(server.log.slice(-2)).toEqual(['1: DROP DATABASE IF EXISTS th_x1_abcdefgh', '1: close']);
 });
 
-test('a test that never ends is ended, and its signal tells what it waits for', async () => {
+test('a test that hangs times out, and its signal aborts with the reason', async () => {
   let told: unknown;
   const result = await run(async (t) => {
     t.signal.addEventListener('abort', () => (told = t.signal.reason));
@@ -109,7 +109,7 @@ test('a test that never ends is ended, and its signal tells what it waits for', 
   expect(String(told)).toContain('took longer');
 });
 
-test('a test that took too long tells who waited for whom, not what its end let go on', async () => {
+test('a test that times out reports its lock waits as they were before the teardown', async () => {
   const answers: (() => void)[] = [];
   class LockedServer extends ScriptedServer {
     override async kill(serverId: number, what: string): Promise<void> {
@@ -157,7 +157,7 @@ test('a user that may not create the schema is shown the grant, and nothing is d
   expect(result.warnings).toEqual([expect.stringContaining('GRANT ALL ON `th\\_%`.*')]);
 });
 
-test('what the server cannot do is skipped with its name, and so is what the test itself gives up', async () => {
+test('a test is skipped with a reason if the server lacks a capability, or if it skips itself', async () => {
   class PlainServer extends ScriptedServer {
     override has(): boolean {
       return false;
@@ -175,7 +175,7 @@ test('what the server cannot do is skipped with its name, and so is what the tes
   expect(remote.reason).toContain('dataFolder');
 });
 
-test('with fewer rows than it is meant for the result says so, and no test gets fewer than it needs', async () => {
+test('a scaled-down test reports its reduced size, and never gets fewer rows than its minimum', async () => {
   const sizes: number[] = [];
   const work = async (t: TestContext): Promise<void> => {
     sizes.push(t.rows(10), t.rows(1000), t.rows(500, 100));
@@ -186,7 +186,7 @@ test('with fewer rows than it is meant for the result says so, and no test gets 
   expect(sizes).toEqual([1, 100, 100, 10, 1000, 500]);
 });
 
-test('statements are told with their sessions, times and errors', async () => {
+test('statements are recorded with their sessions, results and errors', async () => {
   const server = new ScriptedServer((statement) => (statement === 'bad' ? refusal(1064) : { affectedRows: 2 }));
   const { statements } = await run(
     async (t) => {
@@ -202,7 +202,7 @@ test('statements are told with their sessions, times and errors', async () => {
   ]);
 });
 
-test('a fault that a test leaves is over before its schema is dropped, on a new connection where the old one broke', async () => {
+test('a leftover fault is healed before the schema is dropped, on a new connection if the old one broke', async () => {
   const faults = new KillSwitch();
   const server = new ScriptedServer((statement, serverId) =>
     faults.isDown || (statement.startsWith('DROP') && serverId === 1) ? refusal(2013) : undefined,

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { defineTest, runTest } from '../src/index.js';
 import type { TestResult } from '../src/index.js';
 
-/** Two sessions go through states; the last one is wrong when `sold` is. */
+/** Runs a two-session workflow. Its last state fails unless `sold` is 2. */
 async function run(sold: number): Promise<TestResult> {
   const clock = new SimulatedClock();
   const server = new ScriptedServer((statement) =>
@@ -48,14 +48,14 @@ async function run(sold: number): Promise<TestResult> {
   return result;
 }
 
-test('a workflow is a test: its states are steps, and its end is an assertion', async () => {
+test('the states of a workflow are test steps, and its completion is an assertion', async () => {
   const { outcome, assertions, steps } = await run(2);
   expect([outcome, assertions]).toEqual(['passed', 3]);
   const sale = ['selling: enter', 'selling', 'selling: exit'];
   expect(steps.map(({ title }) => title)).toEqual([...sale, ...sale, 'paying']);
 });
 
-test('it fails in the state in which something was wrong', async () => {
+test('a failure names the state in which it occurred', async () => {
   expect(await run(1)).toMatchObject({
     outcome: 'failed',
     failure: { kind: 'assertion', message: 'what Bob sees: expected [[2]], got [[1]]', steps: ['paying'] },

@@ -6,7 +6,9 @@ import { runSqlWorkload, sqlWorkloads } from '../src/suites/index.js';
 import { runTest } from '../src/index.js';
 import { workloadTests } from '../src/suites/workloads/workload-tests.js';
 
-/** Another server, on which nothing is ever written. `refuses`: it ends everything at the first of these statements. */
+/**
+ * A server of the given product that discards all writes. The statement `fatal` fails with an error that stops the run.
+ */
 function forgetful(product: SqlProduct, refuses?: string): ScriptedServer & SqlServer {
   const server = new ScriptedServer((statement) => {
     if (statement === refuses) return failure(1064);
@@ -18,7 +20,7 @@ function forgetful(product: SqlProduct, refuses?: string): ScriptedServer & SqlS
 test.each<[SqlProduct, string]>([
   ['tidb', "SET SESSION tidb_txn_mode = 'optimistic'"],
   ['mysql', 'SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE'],
-])('on %s what is judged as snapshot isolation runs under it, and nothing else does', async (product, setting) => {
+])('on %s, only workloads that need snapshot isolation enable it', async (product, setting) => {
   const clock = new SimulatedClock();
   const settingsOf = async (id: string): Promise<Set<string>> => {
     const server = forgetful(product, 'BEGIN');
@@ -28,7 +30,7 @@ test.each<[SqlProduct, string]>([
   };
   expect(await settingsOf('workload-append')).toEqual(new Set([setting]));
   expect(await settingsOf('workload-bank')).toEqual(new Set());
-  // Who runs the workload alone chooses the level, and is told what it takes.
+  // A caller that runs the workload directly chooses the level, and the finding suggests the setting.
   const chosen = await clock.runUntil(
     runSqlWorkload(forgetful(product), sqlWorkloads['append']!(), { clock, operations: 20 }),
   );

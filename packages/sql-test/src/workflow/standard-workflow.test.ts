@@ -25,7 +25,7 @@ function answering(version = '10.11.0-MariaDB'): ScriptedServer {
 }
 
 describe('the standard workflow', () => {
-  it('really connects, and says where it failed', async () => {
+  it('connects, and reports the state that failed', async () => {
     const server = answering();
     const run = await runWorkflow(standardWorkflow, { target: server });
     expect(run).toMatchObject({ outcome: 'completed', context: { serverVersion: '10.11.0-MariaDB' } });
@@ -41,7 +41,7 @@ describe('the standard workflow', () => {
     expect(mute).toMatchObject({ state: 'testing_connection', outcome: 'failed' });
   });
 
-  it('is the beginning of others', async () => {
+  it('provides the first states of a custom workflow', async () => {
     interface Shop extends ConnectionContext {
       readonly table: string;
     }
@@ -65,7 +65,7 @@ describe('the standard workflow', () => {
 });
 
 describe('several workflows', () => {
-  it('fail each by itself', async () => {
+  it('fail independently', async () => {
     const { outcome, runs, statuses } = await runTogether(
       eachOf(standardWorkflow, { good: { target: answering() }, bad: { target: new ScriptedServer() } }),
     );

@@ -10,7 +10,7 @@ import { runSqlWorkload } from './run-sql-workload.js';
 import { checkChains } from './sequential.js';
 import { sqlSet } from './set.js';
 
-/** Operations one after the other; `undefined` for an answer that never came. */
+/** Builds a sequential history. An `undefined` output means that no response arrived. */
 function operationsOf<Input, Output>(...list: readonly (readonly [Input, Output | undefined])[]) {
   const recorder = new OperationRecorder<Input, Output>();
   for (const [at, [input, output]] of list.entries()) {
@@ -22,7 +22,7 @@ function operationsOf<Input, Output>(...list: readonly (readonly [Input, Output 
 
 function transactionsOf(...list: readonly (readonly TransactionStep[])[]) {
   const recorder = new TransactionRecorder({ time: () => 0 });
-  // All at once: only what they saw tells their order.
+  // All transactions are concurrent, so only their reads determine their order.
   const begun = list.map((_, at) => recorder.begin(`c${at}`, []));
   for (const [at, recorded] of begun.entries()) recorded.ok({ steps: list[at] });
   return recorder.transactions();
@@ -35,8 +35,8 @@ const balances = (a: number, b: number): TransactionStep[] => [
 const list = (key: string, ...elements: number[]): TransactionStep => ({ op: 'list', key, elements });
 const append = (key: string, element: number): TransactionStep => ({ op: 'append', key, element });
 
-describe('judges of workloads', () => {
-  it('of a bank miss no money and see no debt', () => {
+describe('workload checkers', () => {
+  it('for the bank detect missing money and overdrafts', () => {
     const accounts = { accounts: ['a', 'b'], openingBalance: 100, largestTransfer: 50 };
     const final = new Map([
       ['a', 100],
@@ -54,7 +54,7 @@ describe('judges of workloads', () => {
     ]);
   });
 
-  it('of lists know a lost update, and allow write skew but to who was promised serializability', () => {
+  it('for lists detect a lost update, and allow write skew unless the level is serializable', () => {
     const judge = (...history: readonly TransactionStep[][]): string =>
       checkAppends(transactionsOf(...history)).invariants[0]!.result;
     const skewed = transactionsOf(
@@ -71,14 +71,14 @@ describe('judges of workloads', () => {
     expect(judge([list('x'), append('y', 1)], [list('y'), append('x', 2)], [list('x', 2), list('y', 1)])).toBe('held');
   });
 
-  it('of growth know a long fork', () => {
+  it('for growth detect a long fork', () => {
     const judge = (...history: readonly TransactionStep[][]): string =>
       checkGrowth(transactionsOf([append('x', 1)], [append('y', 1)], ...history)).result;
     expect(judge([list('x', 1), list('y')], [list('x', 1), list('y', 1)], [list('x'), list('y')])).toBe('held');
     expect(judge([list('x', 1), list('y')], [list('x'), list('y', 1)])).toBe('violated');
   });
 
-  it('of sets find what was lost, and what nobody added', () => {
+  it('for sets detect lost elements and elements that were never added', () => {
     const judge = (...calls: readonly (readonly [SetCall, readonly number[] | undefined])[]): readonly string[] =>
       checkSet(operationsOf(...calls)).findings;
     expect(judge([1, []], [2, undefined], ['read', [1]], ['read', [1, 2]])).toEqual([]);
@@ -86,7 +86,7 @@ describe('judges of workloads', () => {
     expect(judge([1, []], ['read', [1, 7]])).toEqual(['1 rows that were never added: 7']);
   });
 
-  it('of counters and chains know what is possible', () => {
+  it('for counters and chains detect impossible reads', () => {
     const judge = (...calls: readonly (readonly [CounterCall, number | undefined])[]): string =>
       checkCounter(operationsOf(...calls)).result;
     expect([
@@ -104,8 +104,8 @@ describe('judges of workloads', () => {
   });
 });
 
-describe('a workload that is run', () => {
-  /** Keeps rows, and forgets the last `loses` of them when it goes down, as it does once. */
+describe('a workload run', () => {
+  /** A server that stores rows, crashes once, and then loses the last `loses` of them. */
   function forgetful(loses: number): ScriptedServer {
     const kept = new Set<number>();
     let asked = 0;
@@ -123,7 +123,7 @@ describe('a workload that is run', () => {
     return server;
   }
 
-  it('finds what a server forgot, and only then', async () => {
+  it('detects rows that the server lost, and passes if none were lost', async () => {
     const clock = new SimulatedClock();
     const run = (loses: number) =>
       clock.runUntil(runSqlWorkload(forgetful(loses), sqlSet(), { clock, operations: 300 }));
@@ -134,7 +134,7 @@ describe('a workload that is run', () => {
     expect(bad?.invariants[0]?.findings[0]).toMatch(/^3 acknowledged rows lost/);
   });
 
-  it('is judged by what was done when somebody ends it early', async () => {
+  it('checks the history so far when it is stopped early', async () => {
     const clock = new SimulatedClock();
     const early = new AbortController();
     const onProgress = (operations: number): void => void (operations === 100 && early.abort());
@@ -144,7 +144,7 @@ describe('a workload that is run', () => {
     expect(result?.operations.done).toBeLessThan(120);
   });
 
-  /** Keeps rows, and reads every seventh time what stood there before. */
+  /** A server that stores registers. With `old`, every seventh read returns the previous value. */
   function registersOf(old: boolean): ScriptedServer {
     const rows = new Map<string, (string | null)[]>();
     let reads = 0;
@@ -166,7 +166,7 @@ describe('a workload that is run', () => {
     });
   }
 
-  it('finds an old value in a register, and swaps what it has seen', async () => {
+  it('detects a stale read of a register, and passes on a correct server', async () => {
     const clock = new SimulatedClock();
     const run = (old: boolean) =>
       clock.runUntil(runSqlWorkload(registersOf(old), sqlRegister(), { clock, operations: 400 }));

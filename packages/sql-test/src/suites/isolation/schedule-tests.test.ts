@@ -18,7 +18,7 @@ const text = `# One number
     when tidb_txn_mode=optimistic => 1`;
 
 describe('the tests of a schedule', () => {
-  it('are played under all that its lines speak of', async () => {
+  it('run under every condition that its lines name', async () => {
     const played: Record<string, readonly [string, string]> = {};
     for (const test of scheduleTests('one', text, { suite: 'schedules' })) {
       const server = new ScriptedServer((sql) => {
@@ -42,7 +42,7 @@ describe('the tests of a schedule', () => {
     });
   });
 
-  it('get the answers so far when a session waits earlier than in the report', async () => {
+  it('save the results so far when a session blocks earlier than in the report', async () => {
     const server = new ScriptedServer((sql, who) => {
       if (sql !== 'lock' || server.log.filter((line) => line.endsWith(': lock')).length === 1) return;
       server.waits = [{ waiter: who, blockers: [holder()], kind: 'row' }];
@@ -62,7 +62,7 @@ describe('the tests of a schedule', () => {
     );
   });
 
-  it('are played many times more where somebody waits, as races go one way for long', async () => {
+  it('are rerun many times if a session waits, because a race can have the same result for many runs', async () => {
     const end = { plays: 0, waits: true };
     const server = new ScriptedServer((sql, who) => {
       if (sql === 'hold') end.plays += 1;
@@ -89,7 +89,7 @@ describe('the tests of a schedule', () => {
     expect([await played(), end.plays]).toEqual([undefined, 2]);
   });
 
-  it('are recorded in a schema like the one that they are played in', async () => {
+  it('are recorded and rerun in schemas with the same options', async () => {
     const server = new ScriptedServer();
     const [test] = scheduleTests('alike', 'A: get', { suite: 'schedules', rewrite: () => {} });
     expect(await runTest(test as Test, server)).toMatchObject({ outcome: 'passed' });

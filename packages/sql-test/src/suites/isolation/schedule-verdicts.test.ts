@@ -29,7 +29,7 @@ async function run(
 describe('the sandbox', () => {
   const foreign = 'setup: USE shop\nsetup: DROP TABLE IF EXISTS jar\nA: DELETE FROM depot.jar\nB: DELETE FROM shop.jar';
 
-  test('sends no foreign schema name, and drops its stand-ins', async () => {
+  test('sends no foreign schema name, and drops its temporary schemas', async () => {
     const server = new ScriptedServer();
     expect(await run(foreign, server)).toMatchObject({ outcome: 'passed' });
     expect(sent(server).join('\n')).not.toMatch(/shop|depot/);
@@ -66,7 +66,7 @@ describe('the sandbox', () => {
     },
   );
 
-  test('replays stand-ins beside a schema of the caller, although their names contain the time', async () => {
+  test("replays temporary schemas next to a caller's schema, although their names contain the time", async () => {
     const text = "A: CREATE DATABASE depot\nA: SHOW CREATE DATABASE depot => 'depot'";
     const recorded = recordServer(new ScriptedServer((sql) => value(sql.split(' ').at(-1) ?? '')));
     const clock = new SimulatedClock();
