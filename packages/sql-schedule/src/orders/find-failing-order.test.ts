@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runSchedule, ScheduleError } from '../run/run-schedule.js';
 import { findFailingOrder } from './find-failing-order.js';
 
-/** One number, which is 10 in every new schema. */
+/** A server with one counter, which starts at 10 in every new schema. */
 function counter(): ScriptedServer {
   let amount = 10;
   return new ScriptedServer((statement) => {
@@ -29,7 +29,7 @@ ${['a', 'b']
 finally: SELECT amount FROM stock => 7
 `.replace('$b - 1', '$b - 2');
 
-test('what breaks side by side is made as small as it gets, and fails again as it is written', async () => {
+test('a failing interleaving is shrunk to a minimal schedule that fails again when it is run', async () => {
   const server = counter();
   const { failure } = await findFailingOrder(
     server,
@@ -44,14 +44,14 @@ test('what breaks side by side is made as small as it gets, and fails again as i
   await expect(again).rejects.toMatchObject({ expected: '7', actual: failure?.actual });
 });
 
-test('what holds in every order is played in all that there are', async () => {
+test('a rule that always holds is checked in every distinct interleaving, up to the limit', async () => {
   const text = buyers((name) => `UPDATE stock SET amount = amount - ${name === 'a' ? 1 : 2}`);
   const short = text.replaceAll(/^.: (?:BEGIN|COMMIT|INSERT.*|SELECT.*)\n/gm, '');
   expect(await findFailingOrder(counter(), short)).toEqual({ orders: 2 });
   expect(await findFailingOrder(counter(), text, { orders: 30 })).toEqual({ orders: 30 });
 });
 
-test('what does not hold in turn either says so', async () => {
+test('a failure that also occurs in serial order is reported as such', async () => {
   const text = buyers(() => 'UPDATE stock SET amount = amount - 5');
   expect((await findFailingOrder(counter(), text)).failure).toMatchObject({ actual: '0', inTurn: true });
 });
@@ -60,6 +60,6 @@ test.each([
   ['A: SELECT 1\nB: SELECT 1', 'interleaving needs a rule to check'],
   ['A: SELECT 1\nfinally: SELECT 1 => 1', 'interleaving needs at least two sessions'],
   ['A: SELECT 1\nB: [drop]\nfinally: SELECT 1 => 1', 'line 2: only plain statements can be interleaved'],
-])('%j is refused', async (text, why) => {
+])('%j is rejected', async (text, why) => {
   await expect(findFailingOrder(counter(), text)).rejects.toThrow(why);
 });

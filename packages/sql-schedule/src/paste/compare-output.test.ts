@@ -31,7 +31,7 @@ test.each([
   expect(verdict(sql, output, recorded)).toBe('Not reproduced: this server differs from the report in 1 of 1 result.');
 });
 
-test('nothing is claimed without evidence', () => {
+test('a report is not called reproduced without output to compare', () => {
   expect(verdict('begin', 'Query OK, 0 rows affected', '')).toMatch(/^Not compared: the report has no/);
   expect(verdict('select 1', `${grid('| 1 | 1 |')}\n90 rows in set`, ' => (1, 1)')).toMatch(/^Not compared/);
   expect(verdict('commit', 'ERROR 9007 (HY000): Write conflict', '', false)).toMatch(/^Not compared: the run stopped/);
@@ -63,7 +63,7 @@ test.each([
   ['output without a statement', `${deleted}\nERROR 1213 (40001): Deadlock\na> select 1;`, 3],
   ['an error in the description', `It fails with error 1213.\n${deleted}\na> select 1;`, 1],
   ['a repetition with other output', `${deleted}\na> select 1;\n## Actual\n${deleted.replace('1', '2')}`, 6],
-])('a result in %s is named as not compared', (_, paste, line) => {
+])('a result in %s is listed as not compared', (_, paste, line) => {
   const recorded = parseSchedule('a: delete from t => 1 changed\na: select 1 => 12');
   expect(compareOutput(readPaste(paste), recorded, true).slice(0, 2)).toEqual([
     expect.stringMatching(/^Partly compared: this server agrees with the report in 1 of 1 result, but/),

@@ -154,7 +154,7 @@ describe('order', () => {
     ]);
   });
 
-  test('numbers that are only behind queries are results', () => {
+  test('numbers that follow only queries are results', () => {
     expect(read('s1> select 2; -- 2', 's2> select 1; -- 1')).toEqual(['1 s1: select 2', '2 s2: select 1']);
   });
 
@@ -351,7 +351,7 @@ describe('layouts', () => {
     ]);
   });
 
-  test('semicolons in strings and routines end nothing', () => {
+  test('semicolons in strings and routines do not terminate a statement', () => {
     expect(
       read(
         'create procedure p() begin',
@@ -371,7 +371,7 @@ describe('layouts', () => {
     ]);
   });
 
-  test('USE and qualified names stay as written, on their own lines, for the sandbox to judge', () => {
+  test('USE and qualified names stay as written, on separate lines, for the sandbox to check', () => {
     expect(read('Some words come first.', '', 'use bank;', 'drop table bank.acct;', '/* a */ begin;')).toEqual([
       '3 setup: use bank',
       '4 setup: drop table bank.acct',
@@ -470,6 +470,6 @@ test.each([
   'first: SELECT 1\nwaiting: SELEC 2',
   's1: UPDATE acct\n  SET cash = 1\nsession1: INSERT INTO acct\n  SELECT 1, 2',
   '/* a */ SELECT 1; => 1\n#| /* a */ SELECT 1;',
-])('the schedule %j is not taken for a paste', (text) => {
+])('the schedule %j is not mistaken for a paste', (text) => {
   expect(readScheduleFile(text)).toMatchObject({ text, paste: undefined });
 });

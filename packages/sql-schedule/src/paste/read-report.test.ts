@@ -12,7 +12,7 @@ const tables = 'create table t (id int primary key, v int);\ninsert into t\n  va
 
 test.each([
   [
-    'prompts and what a terminal answered',
+    'prompts and terminal output',
     `${tables}
 s1> begin;
 Query OK, 0 rows affected (0.00 sec)
@@ -110,9 +110,9 @@ s2: select '\G', id from t where id < 3
 s1: commit
 `;
 
-test('rows with a column a line are an answer', () => {
+test('vertical output is read as a result', () => {
   expect(readReport(vertical)).toBe(verticalRead);
-  // Where somebody left out how many rows there were.
+  // The reporter omitted the row counts.
   expect(readReport(vertical.replaceAll(/^\d+ rows? in set.*\n/gm, '').replace(/^Create Table[^]*?\n\)\n/m, ''))).toBe(
     verticalRead,
   );
@@ -122,11 +122,11 @@ B: begin`),
   ).toBe('A: select 1\nB: begin\n');
 });
 
-test('a session named on a line of its own ends what had no semicolon', () => {
+test('a session label on a separate line terminates a statement without a semicolon', () => {
   expect(readReport('Session 1:\nbegin\nSession 2:\nselect 1')).toBe('Session1: begin\nSession2: select 1\n');
 });
 
-test('a session in the comment behind its statement', () => {
+test('a trailing comment names the session of its statement', () => {
   const report = `create table t (a int); -- init
 begin; -- session 1
       insert into t values (1); --- session 2
@@ -138,7 +138,7 @@ session1: select * from t
 `);
 });
 
-test('a pipe behind a backslash stays in its cell', () => {
+test('an escaped pipe stays in its table cell', () => {
   const table = String.raw`| s1 | s2 |
 |---|---|
 | mysql> select 'a' \|\| 'b'; | |
@@ -146,7 +146,7 @@ test('a pipe behind a backslash stays in its cell', () => {
   expect(readReport(table)).toBe("s1: select 'a' || 'b'\ns2: select 1 | 2\n");
 });
 
-test('what people write around the SQL of an issue', () => {
+test('the prose around the SQL of an issue becomes comments', () => {
   const issue = `Please answer these questions: thanks!
 ### 1. Minimal reproduce step
 \`\`\`sql
@@ -172,13 +172,13 @@ It hangs.`;
   expect(lines).not.toContainEqual(expect.stringContaining('Query OK'));
 });
 
-test('tables that nobody said who made', () => {
+test('unlabelled statements before the first session are setup', () => {
   expect(
     readReport(`${tables}\ns1: begin;\ns2: update t set v = 2 where id = 1;\ns1: select * from t where v = ';'`),
   ).toBe(wanted);
 });
 
-test('a schedule stays as it is, but for several statements in a line', () => {
+test('a schedule is unchanged, unless a line has several statements', () => {
   const schedule = '# title\nA: BEGIN; -- now\n\nB: SELECT 1\n  FROM t';
   expect(readReport(schedule)).toBe(schedule);
   const procedure = 'A: CREATE PROCEDURE p() BEGIN SELECT 1; SELECT 2; END';
@@ -194,6 +194,6 @@ test.each([
   ],
   ['mysql> begin;\nmysql> commit;', 'line 1: this prompt names a program and no session'],
   ['Dear all,\nit hangs', 'line 1: a line must start with a session name'],
-])('%j is refused', (text, why) => {
+])('%j is rejected', (text, why) => {
   expect(() => readReport(text)).toThrow(why);
 });

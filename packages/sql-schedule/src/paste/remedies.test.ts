@@ -1,4 +1,4 @@
-// Every rejection says what to change. Each row makes that change, and checks the reading.
+// Every rejection suggests a change. Each row makes that change, and checks how the paste is then read.
 import { expect, test } from 'vitest';
 import { readScheduleFile } from './read-report.js';
 

@@ -13,8 +13,8 @@ function rows(...list: Readonly<Record<string, SqlValue>>[]): { columns: string[
 }
 
 /**
- * A row that one session locks by `lock` until its `COMMIT`: the others' `lock` waits so long. `fail` is refused, `get` reads how
- * often it was locked.
+ * A server with one row. `lock` locks it until the session's `COMMIT`, and blocks while another session holds it.
+ * `fail` returns error 1213. `get` returns how often the row was locked.
  */
 function lockingServer(): ScriptedServer {
   let holder: number | undefined;
@@ -86,18 +86,18 @@ describe('expectations', () => {
     ['1 changed or 2 changed', { affectedRows: 2 }, true],
     ['error conflict', {}, false],
     ['done', {}, true],
-  ])('%s, answered %o: %s', (text, answer, right) => {
+  ])('%s against the result %o: %s', (text, answer, right) => {
     expect(fits({ ok: true, result: { ...result, ...answer } }, parseExpectations(text), new Map())).toBe(right);
   });
 
-  it('know errors by number and by class', () => {
+  it('match errors by number and by class', () => {
     const refused = { ok: false, error: failure(1213) } as const;
     const judge = (text: string): boolean => fits(refused, parseExpectations(text), new Map());
     expect(['error 1213', 'error conflict', 'error 1205 or error conflict'].map(judge)).toEqual([true, true, true]);
     expect(['error 1205', 'done', '0 changed'].map(judge)).toEqual([false, false, false]);
   });
 
-  it('are said as they are read', () => {
+  it('are formatted in the syntax that they are parsed from', () => {
     for (const text of ['waits for A, B (row)', "(1, 'a'), (2, NULL)", 'no rows', 'error 1062 or 1 changed', 'done'])
       expect(describeExpectations(parseExpectations(text))).toBe(text);
     const answer = { ...result, ...rows({ id: 1, v: "it's" }) };
@@ -106,7 +106,7 @@ describe('expectations', () => {
 });
 
 describe('the text of a schedule', () => {
-  it('can be read for every anomaly of the catalogue', () => {
+  it('parses for every anomaly in the catalogue', () => {
     for (const text of Object.values(anomalies)) {
       const { title, lines } = parseSchedule(text);
       expect(title).not.toBe('');
@@ -132,7 +132,7 @@ describe('the text of a schedule', () => {
     ['A: SELECT 1 => 1\nexactly one of A, Z: => 1', /^line 2: unknown session Z; the sessions are A/],
     ['A: SELECT 1\nB: SELECT 1 => waits for C', /^line 2: unknown session C; the sessions are A, B/],
     ['needs: magic', /^line 1: unknown capability magic/],
-  ])('%j is refused', (text, problem) => {
+  ])('%j is rejected', (text, problem) => {
     expect(() => parseSchedule(text)).toThrow(problem);
   });
 
@@ -142,7 +142,7 @@ describe('the text of a schedule', () => {
     ["A: SELECT ' -- no => 1' -- yes", "SELECT ' -- no => 1'", 0],
     ['A: SELECT /* => 10 */ 1', 'SELECT /* => 10 */ 1', 0],
     ['A: SELECT 1, -- one\n   2 -- two', 'SELECT 1, 2', 0],
-  ])('%j has its comments left out', (text, sql, variants) => {
+  ])('%j is parsed without its comments', (text, sql, variants) => {
     const [line] = parseSchedule(text).lines;
     expect(line).toMatchObject({ sql });
     expect(line?.variants).toHaveLength(variants);
@@ -150,7 +150,7 @@ describe('the text of a schedule', () => {
 });
 
 describe('a schedule', () => {
-  it('is played with its waits, values and rules', async () => {
+  it('runs with its waits, captured values and rules', async () => {
     const server = lockingServer();
     const { text, values } = await runSchedule(
       server,
@@ -173,31 +173,31 @@ describe('a schedule', () => {
   });
 
   it.each([
-    ['a wrong answer', 'A: lock => 2 changed', '2 changed', '1 changed'],
+    ['a wrong result', 'A: lock => 2 changed', '2 changed', '1 changed'],
     ['a wait that was not expected', 'A: lock\nB: lock => 1 changed', '1 changed', 'waits for A (row)'],
     ['no wait where one was expected', 'A: lock => waits', 'waits', '1 changed'],
-    ['the wrong one to wait for', 'A: lock\nC: get\nB: lock => waits for C', 'waits for C', 'waits for A (row)'],
+    ['the wrong blocker', 'A: lock\nC: get\nB: lock => waits for C', 'waits for C', 'waits for A (row)'],
     ['an error', 'A: fail => done', 'done', 'error 1213'],
     [
-      'an answer that never came',
+      'a result that never arrived',
       'A: lock\nB: lock => waits\nA: get',
       'a result before the end',
       'still waits for A (row); add a line in which A ends the transaction',
     ],
     ['a rule that does not hold', 'always: get => 0\nA: lock', '0', '1'],
     [
-      'more than one',
+      'more than one match of "exactly one"',
       'A: fail => error 1213\nB: fail => error 1213\nexactly one of A, B: => error 1213',
       'exactly one: error 1213',
       'A, B',
     ],
-  ])('tells %s', async (_, text, expected, actual) => {
+  ])('reports %s', async (_, text, expected, actual) => {
     const error = await refusal(runSchedule(lockingServer(), text));
     expect(error).toBeInstanceOf(ScheduleError);
     expect(error).toMatchObject({ expected: expected, actual });
   });
 
-  it('is written by a recording, and then holds', async () => {
+  it('passes after its results are recorded', async () => {
     const recorded = await recordSchedule(lockingServer(), 'A: lock\nB: lock\nA: COMMIT\nB: fail\nB: get');
     const answers = ['A: lock => 1 changed', 'B: lock => waits for A (row)', 'A: COMMIT', 'B: => 1 changed'];
     expect(recorded.split('\n')).toEqual([...answers, 'B: fail => error 1213', 'B: get => 2']);
@@ -210,10 +210,10 @@ describe('a recording', () => {
     ['lines', 'CREATE TABLE `t` (\n  `a` int\r\n)'],
     ['backslashes', String.raw`C:\new\'`],
     ['quotes and arrows', "it's => 1 or -- not"],
-    ['what ends no line but looks like it', 'a\u2028b\0'],
+    ['Unicode line separators and NUL', 'a\u2028b\0'],
     ['numbers with exponents', 1e30],
     ['small numbers', -1.5e-9],
-  ])('writes %s so that they can be read', async (_, value) => {
+  ])('writes %s so that they parse again', async (_, value) => {
     const server = (): ScriptedServer => new ScriptedServer(() => rows({ a: value, b: 'x' }));
     const recorded = await recordSchedule(server(), 'A: get -- what => ever');
     expect(recorded).toMatch(/^A: get => \(.*, 'x'\) -- what => ever$/s);
@@ -223,13 +223,13 @@ describe('a recording', () => {
     await expect(runSchedule(new ScriptedServer(() => rows({ a: 'y', b: 'x' })), recorded)).rejects.toThrow('expected');
   });
 
-  it('takes down late answers also of what was known to wait, and counts them', async () => {
+  it('adds the result of a statement that is expected to wait, and counts it for "exactly one"', async () => {
     const text = 'A: lock => 1 changed\nB: lock => waits for A (row)\nA: COMMIT\nexactly one of B: => 1 changed';
     const recorded = await recordSchedule(lockingServer(), text);
     expect(recorded).toBe(text.replace('COMMIT', 'COMMIT\nB: => 1 changed'));
   });
 
-  it('takes no syntax error for an answer, unless it is written', async () => {
+  it('does not record a syntax error, but accepts one that the line expects', async () => {
     const server = (): ScriptedServer => new ScriptedServer((sql) => (sql.includes(';') ? failure(1064) : undefined));
     const text = 'A: BEGIN\nA: set x; begin;';
     const error = await refusal(recordSchedule(server(), text));
@@ -240,7 +240,7 @@ describe('a recording', () => {
 });
 
 describe('interleaved moves', () => {
-  it('go past whoever waits, and end with a refused transaction', async () => {
+  it('continue past a blocked session, and skip the rest of an aborted transaction', async () => {
     const server = lockingServer();
     await using s = await openSessions(server, ['A', 'B']);
     const { made, aborted } = await interleave(s, [

@@ -21,7 +21,7 @@ function renamed(text: string): string {
 const table = (text: string): string[] => text.trim().split(/\s*\n\s*/);
 
 describe('schema names', () => {
-  // BOX stands where the schedule has the schema shop. Every other shop is something else, and must stay.
+  // BOX marks each use of the schema shop. Every other shop is not a schema, and must stay unchanged.
   test.each(
     table(`
       USE BOX
@@ -81,7 +81,7 @@ describe('schema names', () => {
     expect(renamed('DROP TABLE "shop"."jar", SHOP.lid')).toBe('DROP TABLE `BOX`."jar", BOX.lid');
   });
 
-  test('are found behind a string that ends early under NO_BACKSLASH_ESCAPES', () => {
+  test('are found after a string that ends early under NO_BACKSLASH_ESCAPES', () => {
     const text = "A: SET sql_mode = 'NO_BACKSLASH_ESCAPES'\nA: SELECT '\\', shop.f(), '\\'";
     expect(renamed(text)).toContain('BOX.f()');
   });
@@ -219,7 +219,7 @@ describe('statements', () => {
     expect(plan(text, { allow: ['schemas'] })).toMatchObject({ rejections: [], schemas: [] });
   });
 
-  test('that nest without end are rejected', () => {
+  test('that nest too deeply are rejected', () => {
     expect(plan(`${'LOOP '.repeat(20_000)}SELECT 1`).rejections).toMatchObject([{ permission: 'server' }]);
   });
 });
