@@ -13,7 +13,7 @@ const noResult: SqlResult = {
   info: '',
 };
 
-/** Jobs that end at a time of the clock. */
+/** A fake connection to jobs that finish at the given times, by job id. */
 function connectionTo(clock: SimulatedClock, ends: Readonly<Record<number, number>>) {
   const asked: string[] = [];
   const row = (id: number) => {
@@ -44,16 +44,16 @@ async function looks(clock: SimulatedClock, ends: Readonly<Record<number, number
   return { asked, seen };
 }
 
-test('it looks until all have ended, and no longer at those that have', async () => {
+test('polls until all jobs have finished, and stops polling each finished job', async () => {
   const clock = new SimulatedClock();
   const begin = clock.monotonic();
   const { asked, seen } = await looks(clock, { 1: begin, 2: begin + 900, 3: begin + 1900 });
-  // The first one had ended before: it is not waited for.
+  // Job 1 finished before the watch started, so it is not watched.
   expect(seen).toEqual(['2 running, 3 running', '2 finished, 3 running', '2 finished, 3 finished']);
   expect(asked.filter((statement) => statement === 'SHOW IMPORT JOB 2')).toHaveLength(2);
 });
 
-test('without a job that runs there is nothing to see', async () => {
+test('yields nothing if no job is running', async () => {
   const clock = new SimulatedClock();
   expect(await looks(clock, { 1: clock.monotonic() })).toEqual({ asked: ['SHOW IMPORT JOBS'], seen: [] });
 });

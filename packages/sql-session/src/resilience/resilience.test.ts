@@ -14,14 +14,14 @@ const world = (): { clock: SimulatedClock; random: SeededRandom } => ({
   random: new SeededRandom(1),
 });
 
-/** Fails so often, then answers. */
+/** Returns a function that rejects with each of `errors`, and then succeeds. */
 function flaky(errors: readonly unknown[]): () => Promise<string> {
   const left = [...errors];
   return () => (left.length > 0 ? Promise.reject(left.shift()) : Promise.resolve('done'));
 }
 
 describe('the health of a server', () => {
-  it('is watched until somebody stops: a refusal is an answer, a lost connection no outage while another one can be had', async () => {
+  it('is probed until stop: an error response is not an outage, nor is a lost connection if a new one works', async () => {
     const { clock } = world();
     let asked = 0;
     const server = new ScriptedServer(() => {
@@ -42,7 +42,7 @@ describe('the health of a server', () => {
 });
 
 describe('retry', () => {
-  it('waits random parts of pauses that double', async () => {
+  it('backs off exponentially with full jitter', async () => {
     const { clock, random } = world();
     const pauses: number[] = [];
     const onRetry = (_: unknown, __: number, pauseMs: number): void => void pauses.push(pauseMs);
@@ -52,7 +52,7 @@ describe('retry', () => {
     expect(new Set(pauses).size).toBe(4);
   });
 
-  it('ends with its attempts, its budget, or an error that will not pass', async () => {
+  it('stops when the attempts or the budget run out, or on an error that is not retryable', async () => {
     const { clock, random } = world();
     const options = { clock, random, attempts: 3 };
     const budget = new RetryBudget({ atOnce: 1 });
@@ -72,7 +72,7 @@ describe('a circuit breaker', () => {
   const fail = (): Promise<never> => Promise.reject(new Error('down'));
   const work = (): Promise<string> => Promise.resolve('done');
 
-  it('opens after failures close together, tries again, and closes after successes', async () => {
+  it('opens after failures within the window, allows a trial, and closes after successes', async () => {
     const { clock } = world();
     const states: string[] = [];
     const options = { failures: 3, windowMs: 1_000, recoveryMs: 500, successes: 2, clock };
@@ -81,7 +81,7 @@ describe('a circuit breaker', () => {
       await expect(breaker.run(fail)).rejects.toThrow('down');
       await clock.advance(pause);
     }
-    // The first one is too long ago to count.
+    // The first failure is outside the window.
     expect(breaker.state).toBe('closed');
     await expect(breaker.run(fail)).rejects.toThrow('down');
     await expect(breaker.run(work)).rejects.toMatchObject({ name: 'CircuitOpenError', retryAfterMs: 500 });
@@ -114,26 +114,26 @@ describe('a SQL transaction', () => {
     return { end, log: server.log.map((line) => line.slice(3)) };
   }
 
-  it('runs again as a whole after a conflict', async () => {
+  it('is retried as a whole after a conflict', async () => {
     const { end, log } = await run({ UPDATE: [failure(1213)], COMMIT: [failure(9007)] });
     expect(end).toEqual({ end: 'committed', value: 7 });
     const attempts = ['BEGIN UPDATE ROLLBACK', 'BEGIN UPDATE COMMIT ROLLBACK', 'BEGIN UPDATE COMMIT'];
     expect(log.join(' ')).toBe(attempts.join(' '));
   });
 
-  it('says so when nobody knows how COMMIT ended, and does not run again', async () => {
+  it('reports an unknown COMMIT outcome, and is not retried', async () => {
     const { end, log } = await run({ COMMIT: [failure(2013)] });
     expect(end).toMatchObject({ end: 'unknown', error: { errno: 2013 } });
     expect(log).toEqual(['BEGIN', 'UPDATE', 'COMMIT']);
   });
 
-  it('fails with what will not pass', async () => {
+  it('fails with an error that is not retryable', async () => {
     expect((await run({ UPDATE: [failure(1064)] })).end).toMatchObject({ errno: 1064 });
   });
 });
 
 describe('resilient sessions', () => {
-  it('replace what broke, and spare a server that is down', async () => {
+  it('replace broken connections, and open the circuit when the server is down', async () => {
     const { clock, random } = world();
     let down = 2;
     const server = new ScriptedServer(() => (down-- > 0 ? failure(2013) : undefined));

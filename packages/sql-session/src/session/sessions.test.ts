@@ -5,7 +5,7 @@ import { openSessions } from './open-sessions.js';
 import type { SessionEvent } from './session.js';
 import { SessionPool } from './session-pool.js';
 
-/** An answer that comes when it is told to. */
+/** A promise that resolves when `free` is called. */
 function held(): { wait: Promise<void>; free: () => void } {
   let free = (): void => {};
   const wait = new Promise<void>((resolve) => {
@@ -15,7 +15,7 @@ function held(): { wait: Promise<void>; free: () => void } {
 }
 
 describe('sessions', () => {
-  it('run statements in the order of the calls, each session by itself', async () => {
+  it('run statements in call order, independently of other sessions', async () => {
     const gate = held();
     const server = new ScriptedServer((statement) => (statement === 'slow' ? gate.wait : undefined));
     await using s = await openSessions(server, ['A', 'B'], { isolation: 'READ COMMITTED' });
@@ -29,7 +29,7 @@ describe('sessions', () => {
     expect(server.log).toEqual([`1: ${level}`, `2: ${level}`, '1: slow', '2: other', '1: behind']);
   });
 
-  it('tell a wait by the views of the server', async () => {
+  it("detect a lock wait from the server's lock views", async () => {
     const gate = held();
     const clock = new SimulatedClock();
     const events: SessionEvent[] = [];
@@ -47,7 +47,7 @@ describe('sessions', () => {
     expect(events.map(({ type }) => type)).toEqual(['sent', 'waits', 'ended', 'sent', 'ended']);
   });
 
-  it('tell it by silence where there are no views, and not before', async () => {
+  it('detect a lock wait after quietMs if there are no lock views', async () => {
     const gate = held();
     const clock = new SimulatedClock();
     await using s = await openSessions(new ScriptedServer(() => gate.wait), ['A'], { clock, quietMs: 400 });
@@ -59,7 +59,7 @@ describe('sessions', () => {
     expect(await clock.runUntil(step.blocked())).toBe(false);
   });
 
-  it('give errors as values, and refuse what cannot work', async () => {
+  it('return errors as values, and reject a full queue and duplicate names', async () => {
     const server = new ScriptedServer(() => failure(1213));
     await using s = await openSessions(server, ['A'], { maxQueued: 1 });
     const step = s.A.start('update');
@@ -74,7 +74,7 @@ describe('sessions', () => {
     expect(() => s.A.start('SELECT ?', [1])).toThrow('placeholders are not supported');
   });
 
-  it('lose an answer on purpose, and come back', async () => {
+  it('can drop a response on purpose, and reconnect', async () => {
     const server = new ScriptedServer();
     await using s = await openSessions(server, ['A']);
     await expect(s.A.query('COMMIT', { loseAnswer: true })).rejects.toMatchObject({ errno: 2013 });
@@ -92,7 +92,7 @@ describe('sessions', () => {
 });
 
 describe('a pool', () => {
-  it('lends every connection as new, and knows a session that is back', async () => {
+  it('resets a connection before reuse, and rejects a released session', async () => {
     const server = new ScriptedServer();
     await using pool = new SessionPool(server, { size: 1 });
     const first = await pool.acquire('first');
@@ -105,7 +105,7 @@ describe('a pool', () => {
     expect(server.log).toEqual(['1: SET autocommit = 0', '1: reset', '1: SELECT 2']);
   });
 
-  it('gives a place to whoever waits longest, and gives up in time', async () => {
+  it('times out a waiter, and hands a released session to the next one', async () => {
     const clock = new SimulatedClock();
     await using pool = new SessionPool(new ScriptedServer(), { size: 1, acquireTimeoutMs: 500, clock });
     const first = await pool.acquire();
@@ -116,7 +116,7 @@ describe('a pool', () => {
     expect((await next).name).toBe('next');
   });
 
-  it('replaces connections that are worn out or broken', async () => {
+  it('replaces connections that reach maxStatements or break', async () => {
     const server = new ScriptedServer();
     await using pool = new SessionPool(server, { size: 1, maxStatements: 2 });
     const use = async (deed: 'query' | 'drop'): Promise<number> => {

@@ -20,7 +20,7 @@ describe('errors', () => {
     expect(new SqlError({ errno, sqlState, serverMessage: '', statement: '' }).class).toBe(name);
   });
 
-  it('reads the text where TiDB has no number', () => {
+  it("classifies TiDB's generic error by its message", () => {
     const error = new SqlError({
       errno: 1105,
       sqlState: 'HY000',
@@ -46,7 +46,7 @@ describe('servers', () => {
     expect(capabilityOf(version, capability)).toBe(can);
   });
 
-  it('has an address', () => {
+  it('parses an address', () => {
     expect(resolveServerAddress('tidb://me:p%40ss@[::1]/shop?tls=required')).toEqual({
       host: '::1',
       port: 4000,
@@ -65,17 +65,17 @@ describe('servers', () => {
     ['mysql://root@localhost/?tls=maybe', 'tls'],
     [{ port: 70_000 }, 'port'],
     [{ user: '' }, 'user'],
-  ])('refuses %j for its %s', (target, field) => {
+  ])('rejects %j for its %s', (target, field) => {
     expect(() => resolveServerAddress(target)).toThrow(expect.objectContaining({ name: 'ServerAddressError', field }));
   });
 
-  it('says nothing of a password that stood in a wrong address', () => {
+  it('omits the password from the error for an invalid address', () => {
     expect(() => resolveServerAddress('msql://root:secret@localhost')).toThrow(/^(?!.*secret)/);
   });
 });
 
 describe('lock waits', () => {
-  it('gathers blockers, and adds those who wait for other locks', () => {
+  it('merges the blockers of a waiter, and adds waits for other kinds of lock', () => {
     const row = {
       waiter: 7,
       blocker: 5,

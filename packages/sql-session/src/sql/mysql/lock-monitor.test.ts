@@ -6,7 +6,7 @@ import { LockMonitor } from './lock-monitor.js';
 import { metadataBlockers } from './metadata-locks.js';
 import { readTidbWaits } from './tidb-waits.js';
 
-test('a metadata lock is blocked by conflicting holders and stronger requests, and by no bystander', () => {
+test('a metadata lock is blocked by conflicting holders and stronger requests, but not by compatible locks', () => {
   const lock = (owner: number, type: string, status: string, object = 'TABLE.a.t') => ({ owner, type, status, object });
   const locks = [
     lock(1, 'SHARED_READ', 'GRANTED'),
@@ -20,7 +20,7 @@ test('a metadata lock is blocked by conflicting holders and stronger requests, a
   expect([2, 3, 6].map((waiter) => metadataBlockers(locks, waiter))).toEqual([[1], [1, 2], [5]]);
 });
 
-test("TiDB's blocked jobs are matched by schema and table, and silence counts only without the view", () => {
+test("TiDB's blocked jobs are matched by schema and table, and a long run time counts only without the view", () => {
   const running = [
     { id: 1, db: 'a', time: 9, info: 'ALTER TABLE t ADD n INT' },
     { id: 2, db: 'b', time: 9, info: 'ALTER TABLE t ADD n INT' },
@@ -54,7 +54,7 @@ test("two processes that poll in alternation let InnoDB's cache refresh", async 
   expect(refreshes).toBeGreaterThan(5);
 });
 
-test('handles of closed connections are forgotten first', () => {
+test('handles of closed connections are evicted first', () => {
   const ids = new ConnectionIds((serverId) => serverId === open);
   const id = (count: number): bigint => 2n ** 62n + BigInt(count * 2 + 1);
   const open: number = ids.serverIdOf(id(0));
