@@ -22,7 +22,7 @@ const [first, deletion, last]: Change[] = [
   { revision: 4, key: 'k', value: 'b' },
 ];
 
-test('a deletion that was acknowledged has to be among the changes', () => {
+test('an acknowledged deletion must be among the changes', () => {
   expect(checkRevisions([first!, deletion!, last!], calls)).toMatchObject({ result: 'held' });
   expect(checkRevisions([first!, last!], calls)).toMatchObject({
     result: 'violated',
@@ -30,7 +30,7 @@ test('a deletion that was acknowledged has to be among the changes', () => {
   });
 });
 
-test('two writes do not share a revision, whether they were answered or not', () => {
+test('two writes cannot share a revision, whether or not they received a response', () => {
   const other = { ...call('put', 'c', 1, { revision: 2 }), key: 'l' };
   const truth: Change[] = [first!, { revision: 2, key: 'l', value: 'c' }];
   const shared = 'revision 2 after 2';

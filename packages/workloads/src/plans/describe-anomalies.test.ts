@@ -2,7 +2,7 @@ import { TransactionRecorder } from '@tikv-client/checkers';
 import { expect, test } from 'vitest';
 import { checkAppends } from './list-append.js';
 
-test('an anomaly is told with what its transactions did, and when', () => {
+test('an anomaly is described with the steps and times of its transactions', () => {
   let now = 1000;
   const recorder = new TransactionRecorder({ time: () => (now += 10) });
   const [ann, bob] = ['ann', 'bob'].map((name) => recorder.begin(name, [], { id: `${name}-1` }));

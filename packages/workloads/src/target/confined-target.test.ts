@@ -21,7 +21,7 @@ async function act(mine: RawTarget, op: number, a: Uint8Array, b: Uint8Array): P
 }
 
 describe('a confined target', () => {
-  test('reads and writes no key outside, whatever it is asked, and gives relative keys back', async () => {
+  test('never accesses a key outside its prefix, and returns relative keys', async () => {
     for (let seed = 0; seed < 300; seed++) {
       const random = new SeededRandom(seed);
       const key = (): Uint8Array =>
@@ -47,7 +47,7 @@ describe('a confined target', () => {
     }
   });
 
-  test('an empty range is the whole part and nothing else', async () => {
+  test('an unbounded range covers exactly the prefix', async () => {
     const store = new MemoryTarget();
     for (const key of ['a', 'p/1', 'p/2', 'p0', 'q']) await store.put(bytes(key), bytes('x'));
     const mine = confineTo(store, bytes('p/'));
@@ -57,7 +57,7 @@ describe('a confined target', () => {
     expect([...store.keys()]).toEqual(['a', 'p0', 'q']);
   });
 
-  test('an empty prefix, or one without an end, is refused', () => {
+  test('an empty prefix, or one without an upper bound, is rejected', () => {
     expect(() => confineTo(new MemoryTarget(), new Uint8Array(0))).toThrow('prefix');
     expect(() => confineTo(new MemoryTarget(), Uint8Array.of(255, 255))).toThrow('prefix');
   });

@@ -6,7 +6,7 @@ import { Timeline } from '../measure/timeline.js';
 import { coreWorkloads } from './core-workloads.js';
 
 describe('workloads', () => {
-  test.each(Object.values(coreWorkloads))('$name: shares add up to one, and are drawn', (workload) => {
+  test.each(Object.values(coreWorkloads))('$name: the shares add up to one, and the generated operations follow them', (workload) => {
     expect(Object.values(workload.mix).reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 12);
     const source = new OperationSource(workload, 1000, new SeededRandom(1));
     const seen: Record<string, number> = {};
@@ -31,7 +31,7 @@ describe('workloads', () => {
     expect(lengths.reduce((sum, length) => sum + length, 0) / lengths.length).toBeCloseTo(50.5, 0);
   });
 
-  test('a record whose insert is under way is not chosen', () => {
+  test('a record whose insert is in flight is not chosen', () => {
     const source = new OperationSource(coreWorkloads.D, 100, new SeededRandom(3));
     const inserts: number[] = [];
     for (let i = 0; i < 2000; i++) {
@@ -52,7 +52,7 @@ describe('workloads', () => {
     expect(stream(1)).not.toEqual(stream(2));
   });
 
-  test('keys are distinct and equally long, values are distinct and as long as asked', () => {
+  test('keys are distinct and equally long, and values are distinct and have the requested size', () => {
     const keys = Array.from({ length: 5000 }, (_, record) => Buffer.from(recordKey(record)).toString());
     expect(new Set(keys).size).toBe(5000);
     expect(new Set(keys.map((key) => key.length))).toEqual(new Set([23]));
@@ -65,8 +65,8 @@ describe('workloads', () => {
   });
 });
 
-describe('figures', () => {
-  test('latencies keep three digits', () => {
+describe('measurements', () => {
+  test('latencies keep three significant digits', () => {
     const recorder = new LatencyRecorder();
     for (let i = 1; i <= 1000; i++) recorder.record(i / 10);
     const { count, p50Ms, p95Ms, p99Ms, maxMs } = recorder.summary();
@@ -92,7 +92,7 @@ describe('figures', () => {
     expect(points.map(({ atMs }) => atMs)).toEqual(points.map((_, at) => at * stretchMs));
   });
 
-  test('a pause shows as stretches without operations', () => {
+  test('a pause appears as intervals without operations', () => {
     const timeline = new Timeline(10, 100);
     timeline.record(5, 1, true);
     timeline.record(35, 2, true);

@@ -13,7 +13,7 @@ const call = (name: string, request: object, attempt = 1): AttemptCall => ({
   attempt,
 });
 
-/** What one attempt leaves in the history: `op key input → outcome output`. */
+/** Returns the history entries of one attempt, as `op key input → outcome output`. */
 async function recorded(
   name: string,
   request: object,
@@ -43,7 +43,7 @@ const pair = (key: string, value: string): object => ({ key: bytes(key), value: 
 const lost = new Error('lost');
 const unsent = Object.assign(new Error('refused'), { sent: false });
 
-describe('what an attempt leaves in the history', () => {
+describe('the history entries of an attempt', () => {
   const put = { key: bytes('k'), value: bytes('1') };
   test.each<[string, string, object, object | Error, string[]]>([
     ['get', 'RawGet', { key: bytes('k') }, { value: bytes('1') }, ['get k {} → ok {"value":"1"}']],
@@ -63,9 +63,9 @@ describe('what an attempt leaves in the history', () => {
     ],
     ['put', 'RawPut', put, {}, ['put k {"value":"1"} → ok {}']],
     ['put without a reply stays open', 'RawPut', put, lost, ['put k {"value":"1"} → info {}']],
-    ['put that never left', 'RawPut', put, unsent, ['put k {"value":"1"} → fail {}']],
+    ['put that was never sent', 'RawPut', put, unsent, ['put k {"value":"1"} → fail {}']],
     [
-      'put refused before it was proposed',
+      'put rejected before it was proposed',
       'RawPut',
       put,
       { regionError: { message: '', notLeader: {} } },
@@ -93,7 +93,7 @@ describe('what an attempt leaves in the history', () => {
       ['put k {"value":"1"} → info {}'],
     ],
     [
-      'put with an error in words stays open',
+      'put with an error message stays open',
       'RawPut',
       put,
       { error: 'disk on fire' },
@@ -136,7 +136,7 @@ describe('what an attempt leaves in the history', () => {
   });
 
   const written = ['a', 'b', 'c', 'd'].map((key) => call('RawPut', pair(key, '1')));
-  test('a scan reads what it returns and what it passes over, and nothing after its last pair', async () => {
+  test('a scan reads the keys that it returns and skips, and none after its last pair', async () => {
     const request = { startKey: bytes('a'), endKey: bytes(''), limit: 10 };
     expect(await recorded('RawScan', request, { kvs: [pair('a', '1'), pair('c', '1')] }, written)).toEqual([
       'get a {} → ok {"value":"1"}',
@@ -153,14 +153,14 @@ describe('what an attempt leaves in the history', () => {
     expect(await recorded('RawScan', request, lost, written)).toEqual([]);
   });
 
-  test('a range delete deletes every known key inside', async () => {
+  test('a range delete deletes every known key in the range', async () => {
     expect(await recorded('RawDeleteRange', { startKey: bytes('b'), endKey: bytes('d') }, {}, written)).toEqual([
       'delete b {} → ok {}',
       'delete c {} → ok {}',
     ]);
   });
 
-  test('a duplicated request is two attempts, the second open', async () => {
+  test('a duplicated request is two attempts, and the second has an unknown outcome', async () => {
     const recorder = new HistoryRecorder({ time: () => 0 });
     const interceptor = recordRawAttempts(recorder, { isDuplicated: ({ command }) => command.name === 'RawPut' });
     await interceptor.intercept(call('RawPut', put), async () => ({}));
@@ -200,7 +200,7 @@ describe('attempt statistics', () => {
 });
 
 describe('known keys', () => {
-  test('few and many additions are found in order', () => {
+  test('are returned in order after few and after many additions', () => {
     const known = new KnownKeys();
     const all: string[] = [];
     for (let i = 0; i < 500; i++) {

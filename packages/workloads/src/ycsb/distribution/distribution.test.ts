@@ -17,7 +17,7 @@ function counts(next: (random: SeededRandom) => number, items: number): number[]
   return seen;
 }
 
-/** Pearson's statistic over its degrees of freedom: near 1 where counts follow the probabilities. */
+/** Pearson's statistic divided by its degrees of freedom. It is near 1 if the counts follow the probabilities. */
 function chiSquare(seen: readonly number[], probability: (item: number) => number): number {
   let sum = 0;
   seen.forEach((count, item) => {
@@ -53,14 +53,14 @@ describe('zipfian', () => {
     expect(drawn).toBeCloseTo(1, 10);
   });
 
-  test('the statistic tells another skew apart', () => {
+  test('the statistic distinguishes a different skew', () => {
     const zipfian = new Zipfian(100, 0.7);
     const seen = counts((random) => zipfian.next(random), 100);
     const statistic = (theta: number): number => chiSquare(seen, (item) => 1 / (item + 1) ** theta / zeta(100, theta));
     expect(statistic(0.99)).toBeGreaterThan(5 * statistic(0.7));
   });
 
-  test('grows without forgetting: the same as one made at full size', () => {
+  test('a grown distribution equals one that was created at full size', () => {
     const grown = new Zipfian(10);
     grown.growTo(500);
     grown.growTo(300);
@@ -70,7 +70,7 @@ describe('zipfian', () => {
     expect(grown.top).toBeCloseTo(fresh.top, 12);
   });
 
-  test('stays inside, also for one and two items', () => {
+  test('stays in range, also for one and two items', () => {
     for (const few of [1, 2, 3]) {
       const zipfian = new Zipfian(few);
       const random = new SeededRandom(few);
@@ -89,14 +89,14 @@ describe('key choosers', () => {
     expect(chiSquare(seen, () => 1 / 500)).toBeLessThan(1.3);
   });
 
-  test('scrambled zipfian: the hottest record has the share of rank one among ten billion, and lies anywhere', () => {
+  test('scrambled zipfian: the hottest record has the share of rank one among ten billion, at its hashed position', () => {
     const chooser = scrambledZipfian();
     const seen = counts((random) => chooser.next(random, 1000), 1000);
     const ranked = seen.map((count, record) => ({ count, record })).sort((a, b) => b.count - a.count);
     const [first, second] = ranked;
     expect(first?.record).toBe(Number(fnv64(0) % 1000n));
     expect(second?.record).toBe(Number(fnv64(1) % 1000n));
-    // Its own popularity, and its part of the tail that is scattered evenly.
+    // Its own popularity, plus its share of the evenly scattered tail.
     expect((first?.count ?? 0) / draws).toBeGreaterThan(1 / 26.47);
     expect((first?.count ?? 0) / draws).toBeLessThan(1 / 26.47 + 0.004);
     expect(ranked.at(-1)?.count).toBeGreaterThan(0);
