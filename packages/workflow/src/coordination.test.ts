@@ -5,7 +5,7 @@ import { Broadcast } from './broadcast.js';
 import { Coordinator } from './coordinator.js';
 
 describe('a barrier', () => {
-  it('lets nobody through before the last one, again and again', async () => {
+  it('blocks every party until the last one arrives, and is reusable', async () => {
     const barrier = new Barrier(3);
     const passed: number[] = [];
     const walk = async (who: number): Promise<void> => {
@@ -21,7 +21,7 @@ describe('a barrier', () => {
     expect(passed).toHaveLength(6);
   });
 
-  it('says how many came when time is up, and no longer counts who gave up', async () => {
+  it('reports the number of arrivals on timeout, not counting a party that aborted', async () => {
     const clock = new SimulatedClock();
     const barrier = new Barrier(3, { clock, timeoutMs: 100 });
     const controller = new AbortController();
@@ -33,7 +33,7 @@ describe('a barrier', () => {
 });
 
 describe('a broadcast', () => {
-  it('is heard by late comers, and awaited no longer than told', async () => {
+  it('retains events for late readers, and times out a wait', async () => {
     const clock = new SimulatedClock();
     const broadcast = new Broadcast<string>({ clock, maxKept: 2 });
     for (const word of ['one', 'two', 'three']) broadcast.publish(word);
@@ -47,7 +47,7 @@ describe('a broadcast', () => {
 });
 
 describe('a coordinator', () => {
-  it('knows when all are ready, and who is not', async () => {
+  it('waits until all members are ready, and names those that are not', async () => {
     const clock = new SimulatedClock();
     const coordinator = new Coordinator(['A', 'B'], { clock, timeoutMs: 200 });
     coordinator.report('A', 'ready');
@@ -60,7 +60,7 @@ describe('a coordinator', () => {
     expect(coordinator.signal.aborted).toBe(false);
   });
 
-  it('stops the others when told to, and never waits at a barrier for who has ended', async () => {
+  it('stops the others with onFailure: stop, and does not wait at a barrier for a finished member', async () => {
     const stopping = new Coordinator(['A', 'B'], { onFailure: 'stop' });
     const reason = new Error('lost');
     stopping.report('A', 'failed', reason);

@@ -8,7 +8,7 @@ import { defineWorkflow } from './workflow.js';
 const phases = ({ trace }: WorkflowRun<unknown>): string[] => trace.map(({ state, phase }) => `${state} ${phase}`);
 
 describe('a workflow', () => {
-  it('leaves every state it has entered, and gives everything back', async () => {
+  it('exits every state that it entered, and releases its context', async () => {
     const problem = new Error('no');
     const released: string[] = [];
     const run = await runWorkflow(
@@ -34,7 +34,7 @@ describe('a workflow', () => {
     expect(released).toEqual(['context']);
   });
 
-  it('keeps what a state remembers, and ends where it runs in circles', async () => {
+  it('keeps local storage between visits, and stops a loop at maxSteps', async () => {
     const run = await runWorkflow(
       defineWorkflow({
         initial: 'count',
@@ -59,7 +59,7 @@ describe('a workflow', () => {
     });
   });
 
-  it('goes only where it may', async () => {
+  it('rejects forbidden transitions and unknown states', async () => {
     const states = { a: { execute: () => 'b' }, b: { execute: () => 'completed' } } as const;
     const run = await runWorkflow(defineWorkflow({ initial: 'a', states, transitions: { a: ['completed'] } }), {});
     expect(run).toMatchObject({ outcome: 'failed', error: { message: 'a: a may lead to completed, not to b' } });
@@ -90,7 +90,7 @@ describe('a workflow', () => {
 });
 
 describe('several workflows', () => {
-  it('meet at barriers, and stop together when they are told to', async () => {
+  it('meet at barriers, and stop together with onFailure: stop', async () => {
     const order: string[] = [];
     const member =
       (
