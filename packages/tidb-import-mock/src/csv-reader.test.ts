@@ -27,7 +27,7 @@ async function read(pieces: readonly string[], form: Partial<CsvForm> = {}): Pro
   return rows;
 }
 
-test('what is written is read again, wherever the text is cut', async () => {
+test('CSV round-trips, wherever the chunks are split', async () => {
   const letters = fc.constantFrom('a', ',', '"', '\\', '\n', '\r', '\t', 'N', 'ä', '🚀');
   const field = fc.option(fc.string({ unit: letters, maxLength: 6 }), { nil: null });
   const rows = fc
@@ -45,7 +45,7 @@ test('what is written is read again, wherever the text is cut', async () => {
   );
 });
 
-test('a last line without an end, a header, and line ends of every kind', async () => {
+test('reads an unterminated last line, a header, and every kind of line terminator', async () => {
   expect(await read(['id\r\n1\n2\r3'], { skipRows: 1 })).toEqual([['1'], ['2'], ['3']]);
   expect(await read(['1|2|'], { lineEnd: '|' })).toEqual([['1'], ['2']]);
   expect(await read([''])).toEqual([]);

@@ -9,12 +9,12 @@ import { systemClock } from '@tikv-client/runtime';
 import { startImportServer } from '../src/index.js';
 import type { ImportServer } from '../src/index.js';
 
-// What is expected here is what TiDB answers in its own records of the same statements.
+// The expected results are those in TiDB's own recorded test results for the same statements.
 const folder = mkdtempSync(join(tmpdir(), 'import-server-'));
 let jobs: ImportServer;
 let server: SqlServer;
 let session: SqlConnection;
-/** Jobs go on when it is called. */
+/** Resumes a job that is paused by `isHeld`. */
 let goOn: (() => void) | undefined;
 let isHeld = false;
 
@@ -42,7 +42,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('connections are asked whether they live, and lent anew, as pools do', async () => {
+test('connections can be pinged and reset, as pools require', async () => {
   const connection = await createConnection(jobs.url.replace('tidb:', 'mysql:'));
   await connection.query('USE shop');
   await connection.query('CREATE TABLE lent (id INT)');
@@ -64,7 +64,7 @@ test.each([
   ["FROM '/a.csv' FORMAT 'xx'", 8157],
   ["FROM 'a.csv'", 8158],
   ["FROM '/etc/passwd'", 8158],
-])('IMPORT INTO t %s is refused with %i', async (rest, errno) => {
+])('IMPORT INTO t %s is rejected with %i', async (rest, errno) => {
   await session.query('DROP DATABASE IF EXISTS options');
   await session.query('CREATE DATABASE options');
   await session.query('USE options');
@@ -73,7 +73,7 @@ test.each([
   await session.query('USE shop');
 });
 
-test('a job has the columns of SHOW IMPORT JOBS, and the table is closed while it runs', async () => {
+test('a job has the columns of SHOW IMPORT JOBS, and the table is inaccessible while it runs', async () => {
   await session.query('CREATE TABLE people (id INT PRIMARY KEY, name VARCHAR(20))');
   const path = write('people.csv', '1,Ann\n2,Bob\n');
   isHeld = true;
@@ -94,7 +94,7 @@ test('a job has the columns of SHOW IMPORT JOBS, and the table is closed while i
     .toMatchObject({ Status: 'finished', Phase: '', Imported_Rows: 2, Cur_Step: null });
 });
 
-test('of a key that comes twice the first row stays, and the job fails when it compares', async () => {
+test('with a duplicate key the first row stays, and the job fails its checksum', async () => {
   await session.query('CREATE TABLE twice (id INT PRIMARY KEY, name VARCHAR(20), age INT)');
   const path = write('twice.csv', '1,test1,11\n2,test2,22\n2,test3,33');
   const all = [
