@@ -37,7 +37,10 @@ const names = [...textNames, ...durationNames, ...fileNames, 'serverName', 'open
  *
  * @throws ConfigError for a malformed URL, an unknown parameter or an unreadable file. Errors never quote a host or a value.
  * @example
- * parseConnectionUrl('tikv://pd1,pd2?keyspace=shop'); // { pd: ['pd1:2379', 'pd2:2379'], keyspace: 'shop', apiVersion: 'v2' }
+ * ```ts
+ * parseConnectionUrl('tikv://pd1,pd2?keyspace=shop');
+ * // { pd: ['pd1:2379', 'pd2:2379'], keyspace: 'shop', apiVersion: 'v2' }
+ * ```
  */
 export function parseConnectionUrl(url: string | URL): ConnectionUrlOptions {
   if (url instanceof URL) return parseConnectionUrl(url.href);

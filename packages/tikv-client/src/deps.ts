@@ -40,7 +40,7 @@ export interface TikvClientDeps {
   readonly http?: HttpGet | undefined;
 }
 
-/** @throws ConfigError that names what is unknown, or cannot do its work */
+/** Validates the dependencies. @throws ConfigError that names an unknown or unusable one */
 export function checkClientDeps(deps: TikvClientDeps): void {
   checkDeps(deps, depNames);
   const interceptors: unknown = deps.interceptors;

@@ -42,7 +42,7 @@ export interface TikvClientOptions {
    * forwarding headers remain as advertised. @default no mapping
    */
   readonly addressMap?: AddressMap | undefined;
-  /** Keepalive, connect timeout and limits of every connection, to the placement driver and to stores. */
+  /** Keepalive, connect timeout and limits of every connection to PD and to stores. */
   readonly channel?: Omit<ChannelOptions, 'tls'> | undefined;
   /** How keys appear in errors and spans, including those in the stores' messages. @default 'off' */
   readonly redactKeys?: RedactMode | undefined;
@@ -138,7 +138,7 @@ const known = new Set([
 ]);
 const apiVersions: readonly unknown[] = ['v1', 'v1ttl', 'v2', undefined];
 const redactModes: readonly unknown[] = ['off', 'on', 'marker', undefined];
-/** What the second argument of `createTikvClient` has: see `TikvClientDeps`. */
+/** The fields of `TikvClientDeps`, the second argument of `createTikvClient`. */
 export const depNames = {
   transport: true,
   clock: true,
@@ -210,14 +210,14 @@ function checkKeyspace({ apiVersion, keyspace, raw }: TikvClientOptions): void {
   }
 }
 
-/** Fields of a part that belong to the whole client. */
+/** Rejects fields of a nested section that must be set on the client itself. */
 function refuseInside(name: string, part: object, fields: readonly string[]): void {
   for (const field of fields) {
     if (field in part) throw new ConfigError(`${name}.${field}`, 'is not an option here');
   }
 }
 
-/** A part names its options as it knows them; here they are known by another prefix. */
+/** Runs a component's option check, and replaces the prefix `its` with `prefix` in the field name of its errors. */
 function renamed(prefix: string, its: string, check: () => unknown): void {
   try {
     check();

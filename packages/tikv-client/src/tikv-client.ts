@@ -64,10 +64,10 @@ export interface MinSafeTsOptions extends CallOptions {
   readonly zone?: string | undefined;
 }
 
-/** How often `close` looks whether everything has ended. Milliseconds. */
+/** How often `close` checks whether the client is idle. */
 const drainLookMs = 10;
 
-/** TiKV's `storage.max-key-size` less the prefix of a keyspace. */
+/** TiKV's `storage.max-key-size` minus the keyspace prefix. */
 const v2MaxRawKeyBytes = 8 * 1024 - keyspacePrefixLength;
 
 /**
@@ -98,7 +98,7 @@ export class TikvClient {
   readonly #options: ResolvedTikvClientOptions;
   #txn: { readonly mode: ModeRequester; readonly client: TxnClient } | undefined;
   #closing: Promise<void> | undefined;
-  /** Once calls are refused. */
+  /** Set once new calls are rejected. */
   #closed: Promise<void> | undefined;
   #drainUntil = Infinity;
 
@@ -204,7 +204,7 @@ export class TikvClient {
         ...options.raw,
         timeoutMs: options.raw?.timeoutMs ?? timeoutMs,
         ttl: options.raw?.ttl ?? apiVersion !== 'v1',
-        // The prefix of the keyspace counts.
+        // The keyspace prefix counts towards TiKV's limit.
         maxKeyBytes: options.raw?.maxKeyBytes ?? (apiVersion === 'v2' ? v2MaxRawKeyBytes : undefined),
       },
       { requester: this.#raw.requester, clock, feeds: this.#feeds.sourceOf('raw', this.#raw.cache) },
@@ -224,7 +224,17 @@ export class TikvClient {
     return this.#txn;
   }
 
-  /** Begins a transaction: see `TxnClient.begin`. Commit it or roll it back; `await using` rolls back what was not committed. */
+  /**
+   * Begins a transaction. End it with `commit` or `rollback`, or declare it with `await using`, which rolls it back
+   * unless it was committed. See `TxnClient.begin`.
+   *
+   * @example
+   * ```ts
+   * await using txn = await client.begin();
+   * txn.put('greeting', 'hello');
+   * await txn.commit();
+   * ```
+   */
   begin(options?: BeginOptions): Promise<Transaction> {
     try {
       return this.txn.begin(options);
@@ -233,7 +243,17 @@ export class TikvClient {
     }
   }
 
-  /** Runs `fn` in a transaction and commits it, retrying where that is safe. See `TxnClient.runTransaction`. */
+  /**
+   * Runs `fn` in a transaction and commits it, retrying where that is safe. See `TxnClient.runTransaction`.
+   *
+   * @example
+   * ```ts
+   * await client.runTransaction(async (txn) => {
+   *   const value = await txn.get('source');
+   *   if (value !== undefined) txn.put('copy', value);
+   * });
+   * ```
+   */
   async runTransaction<T>(fn: (txn: Transaction, signal: AbortSignal) => Promise<T>, options?: RunOptions): Promise<T> {
     return this.txn.runTransaction(fn, options);
   }
@@ -243,7 +263,15 @@ export class TikvClient {
     return this.txn.beginPipelined(options);
   }
 
-  /** Opens a read-only snapshot of the transactional data. See `TxnClient.snapshot`. */
+  /**
+   * Opens a read-only snapshot of the transactional data. See `TxnClient.snapshot`.
+   *
+   * @example
+   * ```ts
+   * using snapshot = await client.snapshot();
+   * const users = await snapshot.scan({ prefix: 'user/' }, { limit: 100 });
+   * ```
+   */
   async snapshot(options?: OpenSnapshotOptions): Promise<Snapshot> {
     return this.txn.snapshot(options);
   }
@@ -344,7 +372,10 @@ export class TikvClient {
     await this.close();
   }
 
-  /** Waits until nothing is under way. Whoever goes on after a call has begun the next one by the time that this looks. */
+  /**
+   * Waits until nothing is in flight. It polls on a timer, so a caller that chains calls has started its next one by
+   * then.
+   */
   async #drain(): Promise<void> {
     while (this.#closed === undefined && this.#isBusy()) {
       const leftMs = this.#drainUntil - this.#clock.monotonic();

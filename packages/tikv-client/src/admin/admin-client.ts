@@ -90,11 +90,11 @@ export interface AdminParts extends StoreAccess {
   readonly keyspace?: Keyspace | undefined;
 }
 
-/** A store takes long over a large range (client-go: `unsafeDestroyRangeTimeout`). */
+/** Destroying a large range is slow (client-go: `unsafeDestroyRangeTimeout`). */
 const destroyTimeoutMs = 300_000;
-/** And longer over compaction, which rewrites what it keeps. */
+/** Compaction is slower still, because it rewrites the data that it keeps. */
 const compactTimeoutMs = 3_600_000;
-/** Regions move one after the other. */
+/** Scattering moves regions one at a time. */
 const splitTimeoutMs = 300_000;
 const collectTimeoutMs = 3_600_000;
 const findTimeoutMs = 300_000;
@@ -429,7 +429,7 @@ export class AdminClient {
     });
   }
 
-  /** A commit in the background would write its keys again after they are destroyed. */
+  /** Finishes this client's background commits, which would otherwise write keys after they are destroyed. */
   async #finishOwnCommits(range: TxnRange, limits: CallLimits): Promise<void> {
     const { clock, pd } = this.#parts;
     const txn = this.#parts.txn();
@@ -443,7 +443,7 @@ export class AdminClient {
     }
   }
 
-  /** The rest of a call's time, as options for a public method. */
+  /** A call's remaining time, as options for a public method. */
   #remaining({ deadline, signal }: CallLimits): CallOptions {
     return { signal, timeoutMs: Math.max(1, deadline - this.#parts.clock.monotonic()) };
   }

@@ -94,7 +94,10 @@ export class ClusterGc implements GcControl {
     this.#limitTo(newTxnSafePoint, `keyspace '${name}': ${blockerDescription}`);
   }
 
-  /** On a PD without GC states, a keyspace that manages its own garbage collection limits the safe point, also before its first one. */
+  /**
+   * On a PD without GC states, a keyspace that manages its own garbage collection limits the safe point, even before
+   * its first collection.
+   */
   async #respectOlderKeyspaces(options: GcCallOptions | undefined): Promise<void> {
     const collected = new Set<number>();
     for (const { keyspaceId, safePoint } of (await this.#pd.getKeyspaceGcSafePoints?.(options)) ?? []) {

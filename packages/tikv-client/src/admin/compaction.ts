@@ -22,7 +22,7 @@ export interface CompactionPlan {
   readonly bottommost: BottommostCompaction;
 }
 
-/** Compacts one store, a column family after the other. */
+/** Compacts one store, one column family at a time. */
 export async function compactStore(
   access: Pick<StoreAccess, 'rpc'>,
   store: metapb.Store,
@@ -37,7 +37,7 @@ export async function compactStore(
     threads,
     bottommostLevelCompaction: bottommostLevels[bottommost],
   };
-  // That of versions first: what drops old ones there leaves their values to the other.
+  // `write` comes first, because dropping old versions there deletes their values in `default`.
   for (const cf of codec.mode === 'txn' ? ['write', 'default'] : ['default']) {
     await askStore(access, store, debugCommands.Compact, { ...request, cf }, limits);
   }
@@ -45,7 +45,7 @@ export async function compactStore(
 
 const dataPrefix = Buffer.from('z');
 
-/** As the engine of a store has keys of data; empty stays without a bound. */
+/** Adds the storage engine's data prefix. An empty key stays empty, which means unbounded. */
 function engineKey(key: Uint8Array): Uint8Array {
   return key.length === 0 ? key : concatBytes(dataPrefix, key);
 }

@@ -13,10 +13,10 @@ export interface WrittenKey extends KeyHistory {
   readonly key: Uint8Array;
 }
 
-/** A store reads all versions of a region for it. */
+/** The store reads all versions in a region, which can be slow. */
 const attemptTimeoutMs = 30_000;
 
-/** The first key with a record of the transaction, in the regions that the range touches, one after the other. */
+/** Finds the first key with a record of the transaction, searching the range's regions in order. */
 export async function findTransaction(
   { requester }: Pick<ModeRequester, 'requester'>,
   startTs: bigint,

@@ -16,7 +16,7 @@ export interface LockWait {
   readonly resourceGroupTag: Uint8Array;
 }
 
-/** The waits for keys of the codec's keyspace, in memory of their own. */
+/** Copies the lock waits for keys in the codec's keyspace. */
 export function lockWaitsOf(entries: readonly deadlock.WaitForEntry[], codec: KeyspaceCodec): LockWait[] {
   return entries
     .filter(({ key }) => startsWith(key, codec.prefix))

@@ -60,7 +60,7 @@ export class ClientFeeds {
       timeoutMs,
       clock,
       random,
-      // An outage fails many regions, again and again.
+      // An outage causes repeated failures in many regions.
       logger: rateLimitedLogger(logger, clock),
     });
     this.#sources.push(source);

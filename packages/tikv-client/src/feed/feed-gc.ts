@@ -4,7 +4,7 @@ import type { SafePointSource } from '@tikv-client/txnkv';
 import { protectHistory, unprotectHistory } from '../admin/history-protection.js';
 import type { HistoryPd } from '../admin/history-protection.js';
 
-/** Garbage collection as feeds see it. */
+/** The garbage collection operations that change feeds need. */
 export function feedGc(pd: HistoryPd, source: SafePointSource, keyspace: Keyspace | undefined): FeedGc {
   return {
     safePoint: async (limits) => (await source.txnSafePoint(limits)) ?? 0n,

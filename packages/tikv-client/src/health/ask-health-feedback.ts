@@ -3,10 +3,10 @@ import type { HealthQuestion } from '@tikv-client/region-cache';
 import type { StoreRpc } from '@tikv-client/rpc';
 import type { Clock } from '@tikv-client/runtime';
 
-/** Time for one question (client-go: locate, health feedback). */
+/** Timeout of one request (client-go: locate, health feedback). */
 const timeoutMs = 2000;
 
-/** Asks a store how slow it is. */
+/** Returns a function that queries a store's slow score. */
 export function askHealthFeedback(rpc: Pick<StoreRpc, 'send'>, clock: Clock): HealthQuestion {
   return async (address) =>
     new Promise((resolve) => {

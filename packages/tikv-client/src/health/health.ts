@@ -36,18 +36,21 @@ export interface TikvHealth {
   readonly stores: readonly StoreHealth[];
 }
 
-/** Regions looked through for one that each store leads. */
+/** Number of regions searched for one that each store leads. */
 const regionsSeen = 256;
-/** Time for the placement driver when the whole check has no bound. */
+/** Timeout of the PD checks if the call has no deadline. */
 const longestPdMs = 5000;
 /** `metapb.StoreState.Up`. */
 const up = 0;
 
-/** Exercises the way of real requests: a timestamp from PD, and a read from every store that is up. Never rejects for a failed check. */
+/**
+ * Checks the path of real requests: a timestamp from PD, and a read from every store that is up. A failed check never
+ * makes it reject.
+ */
 export async function checkHealth(
   parts: {
     readonly pd: PdClient;
-    /** Regions in the keys that the requester takes. */
+    /** Loads regions with their boundaries as user keys. */
     readonly loader: Pick<RegionLoader, 'scanRegions'>;
     readonly requester: RegionRequester;
     readonly rpc: StoreRpc;
@@ -68,7 +71,7 @@ export async function checkHealth(
   };
   const { deadline, signal } = limits;
   const now = clock.monotonic();
-  // A silent placement driver must leave time for the stores, which serve what is cached without it.
+  // An unresponsive PD must leave time to check the stores, which can serve cached regions without it.
   const pdDeadline = deadline === Infinity ? now + longestPdMs : now + (deadline - now) / 2;
   const options = { deadline: pdDeadline, ...(signal === undefined ? {} : { signal }) };
   const timestamp = timed(async () => pd.getTimestamp(options));
@@ -79,7 +82,7 @@ export async function checkHealth(
   signal?.throwIfAborted();
   if (!listing.ok) stores = cachedStores(requester);
   const served = new Set<bigint>();
-  /** Reads as any request does, and notes who served it. */
+  /** Sends an ordinary read, and records the store that served it. */
   const read = async (key: Uint8Array): Promise<bigint | undefined> => {
     let servedBy: bigint | undefined;
     const watch: RpcInterceptor = {
@@ -94,7 +97,8 @@ export async function checkHealth(
     if (servedBy !== undefined) served.add(servedBy);
     return servedBy;
   };
-  // Where no store is known to lead anything, a region that has no leader for the moment must not look well.
+  // If no store is known to lead a region, still try a read, so that a region without a leader is not reported as
+  // healthy.
   const leaderless = stores.some(({ key }) => key !== undefined) ? undefined : timed(() => read(firstKey));
   const results = await Promise.all(
     stores.map(async ({ id, address, key }): Promise<StoreHealth> => {
@@ -102,7 +106,7 @@ export async function checkHealth(
       const result = await timed(async () => {
         if (key !== undefined) {
           if ((await read(key)) === id) return;
-          // Another store leads the region by now, which says nothing of this one.
+          // Another store leads the region now, so the read did not check this one.
           check = 'probe';
         }
         const liveness = await rpc.liveness(address, deadline);
@@ -123,7 +127,7 @@ export async function checkHealth(
   });
 }
 
-/** A store to be checked, by reading `key` if it is known to lead the region of one. */
+/** A store to check. `key` is in a region that it leads, if one is known. */
 interface KnownStore {
   readonly id: bigint;
   readonly address: string;
@@ -146,7 +150,7 @@ async function listStores(
     });
 }
 
-/** What the client has seen, for when the placement driver does not answer. */
+/** The cached stores, for when PD does not respond. */
 function cachedStores({ cache }: RegionRequester): KnownStore[] {
   const regions = cache.index.overlapping('', '', regionsSeen).filter(({ valid }) => valid);
   return cache.stores
@@ -159,7 +163,7 @@ function cachedStores({ cache }: RegionRequester): KnownStore[] {
     });
 }
 
-/** The empty key cannot be asked for. */
+/** The lowest valid key, as stores reject an empty one. */
 const firstKey = new Uint8Array(1);
 
 /** The first key of a region. */

@@ -1,7 +1,7 @@
 import { ConfigError } from '@tikv-client/errors';
 import type { Keyspace, PdCallOptions, PdClient } from '@tikv-client/pd-client';
 
-/** The keyspace to work in. Rejects with `ConfigError` when there is none of this name, or when it is not enabled. */
+/** Loads the client's keyspace. Rejects with `ConfigError` if it does not exist or is not enabled. */
 export async function useKeyspace(
   pd: Pick<PdClient, 'loadKeyspace'>,
   name: string,

@@ -1,7 +1,7 @@
 import type { ResourceGroups } from '@tikv-client/pd-client';
 import type { ResourceGroupSource } from '@tikv-client/resource-control';
 
-/** The resource groups of a keyspace, or of what lies in none. */
+/** The resource groups of a keyspace, or those outside any keyspace. */
 export function groupSource(groups: ResourceGroups, keyspaceId: number | undefined): ResourceGroupSource {
   return {
     get: async (name, options) => groups.get(name, { keyspaceId }, options),

@@ -27,8 +27,8 @@ export interface ModeParts {
 }
 
 /**
- * The way to raw or to transactional data. Raw keys of API v1 go as they are and need no codec; transactional ones have encoded
- * region borders, and under API v2 every key has the prefix of its keyspace.
+ * Creates the requester for raw or transactional data. Raw keys under API v1 need no codec. Transactional regions have
+ * encoded boundaries, and under API v2 every key has a keyspace prefix.
  */
 export function createModeRequester(mode: KeyMode, parts: ModeParts): ModeRequester {
   const { apiVersion, keyspaceId, cacheDeps, requesterDeps } = parts;

@@ -17,7 +17,7 @@ export interface RegionPlace {
   readonly storeIds: readonly bigint[];
 }
 
-/** Regions of one request to the placement driver. */
+/** Regions per request to PD. */
 const regionsAtOnce = 1024;
 const maxPauseMs = 1000;
 

@@ -4,12 +4,12 @@ import type { PdClient } from '@tikv-client/pd-client';
 import type { CallLimits, Clock } from '@tikv-client/runtime';
 import type { ModeRequester } from '../mode/mode-requester.js';
 
-/** Keys of one request (client-go: `splitBatchRegionLimit`). */
+/** Limits per split request (client-go: `splitBatchRegionLimit`). */
 const keysAtOnce = 2048;
 const bytesAtOnce = 1024 * 1024;
-/** Between two looks at whether a region has moved. */
+/** Interval between two checks of a region's progress. */
 const lookMs = 100;
-/** How often regions are named to the placement driver that it does not take, a longer pause before each time. */
+/** Attempts to scatter the regions that PD rejects, with exponential backoff. */
 const scatterRounds = 5;
 const maxReportMs = 10_000;
 
@@ -17,11 +17,11 @@ const nothing = new Uint8Array(0);
 
 export interface SplitRegionIds {
   readonly made: readonly bigint[];
-  /** Those that began with one of the keys already. */
+  /** Regions that already started at one of the keys. */
   readonly there: readonly bigint[];
 }
 
-/** Splits regions before these keys, in the keys of the user. */
+/** Splits regions at these user keys. */
 export async function splitRegionsAt(
   { requester, cache }: Pick<ModeRequester, 'requester' | 'cache'>,
   keys: readonly Uint8Array[],
@@ -30,7 +30,7 @@ export async function splitRegionsAt(
 ): Promise<SplitRegionIds> {
   const made = new Set<bigint>();
   const there = new Set<bigint>();
-  /** Keys that a request for a split has named. */
+  /** Indexes of the keys for which a split request has been sent. */
   const asked = new Set<number>();
   const key = (index: number): Uint8Array => keys[index] ?? nothing;
   await requester.sendShards({
@@ -46,7 +46,7 @@ export async function splitRegionsAt(
       const inside: number[] = [];
       for (const index of indexes) {
         if (!equalBytes(key(index), region.startKey)) inside.push(index);
-        // The request was carried out, and its answer lost.
+        // The split succeeded, but its response was lost.
         else if (asked.has(index)) made.add(region.id);
         else there.add(region.id);
       }
@@ -60,7 +60,7 @@ export async function splitRegionsAt(
         { ...target, operation: 'region split' },
         ({ regions }) => {
           for (const { id } of regions) if (id !== region.id) made.add(id);
-          // The next requests go to the parts, and need not hear first that the region is gone.
+          // Saves the next request an `EpochNotMatch` error.
           cache.invalidate(region, 'epochNotMatch');
         },
       );
@@ -91,8 +91,8 @@ export async function waitUntilReported(
 }
 
 /**
- * Spreads regions over the stores, and waits until they are where they belong. The placement driver hears of a new region a moment after
- * whoever made it, so those that it does not take are named to it again; what it never takes stays where it is.
+ * Scatters regions over the stores, and waits until they have moved. PD learns of a new region shortly after the client
+ * does, so regions that it rejects are retried. A region that it keeps rejecting stays in place.
  */
 export async function scatterRegions(
   { operations }: Pick<PdClient, 'operations'>,

@@ -1,10 +1,10 @@
-/** The placement driver's word on how far transactions are over. */
+/** The minimum resolved timestamps that PD reports, for the cluster and by store. */
 export interface MinResolvedTs {
   readonly minimum: bigint;
   readonly stores: ReadonlyMap<bigint, bigint>;
 }
 
-/** Reads an answer of `/pd/api/v1/min-resolved-ts`. Its numbers have 64 bits: `JSON.parse` would round them. */
+/** Parses a response of `/pd/api/v1/min-resolved-ts`. `JSON.parse` would round its 64-bit numbers. */
 export function parseMinResolvedTs(body: string): MinResolvedTs {
   const minimum = /"min_resolved_ts"\s*:\s*(\d+)/.exec(body)?.[1];
   if (minimum === undefined) throw new Error('PD reported no resolved timestamp');

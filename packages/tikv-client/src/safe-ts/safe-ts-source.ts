@@ -13,17 +13,17 @@ import type { MinResolvedTs } from './min-resolved-ts.js';
 export interface SafeTsParts {
   readonly pd: Pick<PdClient, 'members' | 'getAllStores'>;
   readonly rpc: Pick<StoreRpc, 'send'>;
-  /** Undefined: the placement driver's HTTP API is not asked. */
+  /** If `undefined`, PD's HTTP API is not used. */
   readonly http: HttpGet | undefined;
   readonly clock: Clock;
 }
 
 const path = '/pd/api/v1/min-resolved-ts';
-/** For the placement driver, where the call has no bound. */
+/** Maximum timeout of a query to PD's HTTP API. */
 const longestMs = 30_000;
 const noKey = new Uint8Array(0);
 
-/** Safe timestamps as the placement driver's HTTP API and the stores tell them. */
+/** Gets safe timestamps from PD's HTTP API and from the stores. */
 export function safeTsSource(parts: SafeTsParts): SafeTimestampSource {
   return {
     ofCluster: async (limits) => (await askPd(parts, path, limits)).minimum,
@@ -37,7 +37,7 @@ export function safeTsSource(parts: SafeTsParts): SafeTimestampSource {
 
 function safeTsStore({ rpc }: SafeTsParts, { id, address, peerAddress, labels }: metapb.Store): SafeTimestampStore {
   const label = (name: string): string | undefined => labels.find(({ key }) => key === name)?.value;
-  // Columnar stores take this question where their peers ask them, not where clients do.
+  // TiFlash serves this request on its peer address, not its client address.
   const at = storeEngine({ labels }) === 'tiflash' && peerAddress !== '' ? peerAddress : address;
   return {
     id,
@@ -53,7 +53,7 @@ function safeTsStore({ rpc }: SafeTsParts, { id, address, peerAddress, labels }:
   };
 }
 
-/** Asks the leader, then the other members, until one answers. */
+/** Queries the leader, and then the other members, until one responds. */
 async function askPd({ pd, http, clock }: SafeTsParts, target: string, limits: CallLimits): Promise<MinResolvedTs> {
   if (http === undefined) throw new Error('no HTTP client');
   const { deadline, signal } = limits;

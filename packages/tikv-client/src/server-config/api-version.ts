@@ -6,7 +6,7 @@ import { followSignals, runWithin } from '@tikv-client/runtime';
 import type { ApiVersion } from '../options.js';
 import type { HttpGet } from './http-get.js';
 
-/** The API version in a store's configuration (`GET /config`); undefined when the answer does not say. */
+/** The API version in a store's configuration (`GET /config`), or `undefined` if it has none. */
 export function apiVersionOf(config: string): ApiVersion | undefined {
   let parsed: unknown;
   try {
@@ -22,8 +22,8 @@ export function apiVersionOf(config: string): ApiVersion | undefined {
 }
 
 /**
- * Asks the status ports of all TiKV stores at once; the first that answers speaks for the cluster (stores of one cluster cannot
- * differ). Undefined if none responds in time.
+ * Queries the status ports of all TiKV stores in parallel, and uses the first response, as all stores of a cluster run
+ * the same API version. Resolves to `undefined` if none responds in time.
  */
 export async function askApiVersion(
   stores: readonly metapb.Store[],
@@ -37,7 +37,7 @@ export async function askApiVersion(
   },
 ): Promise<ApiVersion | undefined> {
   const { clock, logger, tls, signal } = deps;
-  // The others are not waited for once one has answered.
+  // Cancels the other requests after the first response.
   const answered = new AbortController();
   const ask = (running: AbortSignal): Promise<ApiVersion> => {
     const asking = followSignals(running, answered.signal).signal;

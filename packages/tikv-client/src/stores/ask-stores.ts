@@ -12,7 +12,7 @@ export interface StoreAccess {
   readonly clock: Clock;
 }
 
-/** One request to one store, once. Rejects with what `StoreRpc` says, or `signal.reason`. */
+/** Sends one request to one store, without retries. Rejects with the `StoreRpc` error or `signal.reason`. */
 export async function askStore<Req, Res>(
   { rpc }: Pick<StoreAccess, 'rpc'>,
   { address }: Pick<metapb.Store, 'address'>,
@@ -29,8 +29,8 @@ export async function askStore<Req, Res>(
 }
 
 /**
- * Runs `ask` on every store that keeps rows, on all at once, and waits for all of them, also when one has failed. Those that fail are
- * named in one error: `DeadlineExceededError` when the time is up, else `ServerError`.
+ * Runs `call` for all TiKV stores in parallel, and waits for all of them even if one fails. One error names all stores
+ * that failed: `DeadlineExceededError` after the deadline, and otherwise `ServerError`.
  */
 export async function askEveryStore<T>(
   access: StoreAccess,

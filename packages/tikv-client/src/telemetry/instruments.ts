@@ -1,6 +1,6 @@
 import type { MetricAdvice, MetricOptions } from '@opentelemetry/api';
 
-/** client-go's buckets: so many, each `factor` times the one before. */
+/** client-go's buckets: `count` boundaries, each `factor` times the previous one. */
 function steps(first: number, factor: number, count: number): MetricAdvice {
   return { explicitBucketBoundaries: Array.from({ length: count }, (_, i) => first * factor ** i) };
 }

@@ -5,7 +5,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { lookupSeconds } from './instruments.js';
 import { inSpan } from './spans.js';
 
-/** client-go's words for questions about regions and stores. */
+/** client-go's label values for region and store lookups. */
 const types = {
   getRegion: 'get_region_when_miss',
   getPrevRegion: 'get_region_when_miss',
@@ -24,7 +24,7 @@ export interface LoaderObservers {
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
-/** Measures and traces what is asked about regions and stores. */
+/** Measures and traces region and store lookups. */
 export class ObservedLoader implements RegionLoader {
   readonly #loader: RegionLoader;
   readonly #observe: <T>(lookup: Lookup, work: () => Promise<T>) => Promise<T>;

@@ -7,7 +7,10 @@ import { callSeconds, entryBytes } from './instruments.js';
 
 type Given<Call extends keyof RawClient> = RawClient[Call] extends (...given: infer G) => unknown ? G : never;
 
-/** A raw client whose calls are measured, by client-go's names and labels. Iterators are not: their requests are. */
+/**
+ * A raw client that measures its calls, with client-go's names and labels. Of iterators, only the requests are
+ * measured.
+ */
 export class ObservedRawClient extends RawClient {
   readonly #clock: Clock;
   readonly #seconds: Histogram;
@@ -68,7 +71,7 @@ export class ObservedRawClient extends RawClient {
     return this.#measure('get_key_ttl', () => super.getKeyTtl(...given));
   }
 
-  /** Those of `update` and `increment`, too. */
+  /** This also covers the swaps of `update` and `increment`. */
   override compareAndSwap(...given: Given<'compareAndSwap'>): ReturnType<RawClient['compareAndSwap']> {
     return this.#measure('compare_and_swap', () => super.compareAndSwap(...given));
   }

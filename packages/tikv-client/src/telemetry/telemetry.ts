@@ -20,16 +20,18 @@ export interface TelemetryDeps {
   readonly traceCategories?: readonly TraceCategory[] | undefined;
 }
 
-/** Stands around the parts of a client that somebody wants to see. What nobody looks at is left as it is, and costs nothing. */
+/**
+ * Wraps a client's components for metrics and tracing. Without a meter or tracer they are left unwrapped, at no cost.
+ */
 export class Telemetry {
-  /** For attempts. */
+  /** The tracer for attempts, if that category is enabled. */
   readonly requestTracer: Tracer | undefined;
   readonly #meter: Meter | undefined;
   readonly #tracer: Tracer | undefined;
   readonly #categories: readonly TraceCategory[];
   readonly #clock: Clock;
 
-  /** Throws `ConfigError` for a category that there is not. */
+  /** Throws `ConfigError` for an unknown trace category. */
   constructor({ meter, tracer, traceCategories: wanted = traceCategories }: TelemetryDeps, clock: Clock) {
     if (
       !Array.isArray(wanted) ||
@@ -44,12 +46,12 @@ export class Telemetry {
     this.requestTracer = wanted.includes('requests') ? tracer : undefined;
   }
 
-  /** For the requests of transactions. */
+  /** The interceptors for transactional requests. */
   interceptors(): readonly RpcInterceptor[] {
     return this.#meter === undefined ? [] : [txnRequestMetrics(this.#meter, this.#clock)];
   }
 
-  /** For what transactions do beyond single requests. */
+  /** The wrapper for transactional work that spans several requests. */
   ofTransactions(): ObserveWork | undefined {
     const measure = this.#meter === undefined ? undefined : txnMetrics(this.#meter, this.#clock);
     const isTraced = this.#categories.includes('commits') || this.#categories.includes('locks');

@@ -5,7 +5,7 @@ import type { Clock } from '@tikv-client/runtime';
 import type { CommitResult, ObserveWork } from '@tikv-client/txnkv';
 import { callSeconds, writtenBytes, writtenKeys } from './instruments.js';
 
-/** client-go's words for the calls of transactions and snapshots. */
+/** client-go's label values for the calls of transactions and snapshots. */
 const callTypes = {
   get: 'get',
   batchGet: 'batch_get',

@@ -11,7 +11,7 @@ const assertionTypes: Readonly<Record<number, string>> = {
   [kvrpcpb.Assertion.NotExist]: 'not-exist',
 };
 
-/** Counts what transactions ask stores for besides reads and writes, by client-go's names and labels. */
+/** Counts lock resolution requests, heartbeats, assertions and 1PC fallbacks, with client-go's names and labels. */
 export function txnRequestMetrics(meter: Meter, clock: Pick<Clock, 'monotonic'>): RpcInterceptor {
   const counter = (name: string, description: string) => meter.createCounter(metricPrefix + name, { description });
   const actions = counter('lock_resolver_actions_total', 'Lock resolver actions');

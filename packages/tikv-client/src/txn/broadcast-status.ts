@@ -5,7 +5,10 @@ import type { BroadcastStatus } from '@tikv-client/txnkv';
 import { rowStores } from '../stores/row-stores.js';
 import { supportOf } from '../versions/feature-table.js';
 
-/** Tells every store how a transaction fares. Stores that do not hear of it ask when they have to. */
+/**
+ * Broadcasts a transaction's status to the stores. Failures are ignored, because readers can still check the primary
+ * key.
+ */
 export function broadcastStatus(pd: Pick<PdClient, 'getAllStores'>, rpc: Pick<StoreRpc, 'send'>): BroadcastStatus {
   return async ({ startTs, commitTs, minCommitTs, state }, { deadline, signal }) => {
     const all = await rowStores(pd, { deadline, signal });

@@ -7,7 +7,7 @@ import { featureTable, supportOf } from './feature-table.js';
 
 type Store = Pick<metapb.Store, 'id' | 'version' | 'gitHash'>;
 
-/** What `ClusterFeatures` works with. */
+/** Dependencies of `ClusterFeatures`. */
 export interface ClusterFeaturesDeps {
   /** All TiKV stores, including those that are down. */
   readonly stores: (limits: CallLimits) => Promise<readonly Store[]>;
@@ -17,14 +17,14 @@ export interface ClusterFeaturesDeps {
   readonly logger: Logger;
 }
 
-/** How long a fallback goes on before the stores' versions are read again, in ms. */
+/** How long a fallback stays in use before the stores' versions are read again. */
 const rereadMs = 60_000;
-/** Time for one read of the versions, which concurrent calls share, in ms. */
+/** Timeout of one read of the versions, which concurrent calls share. */
 const readMs = 30_000;
 
 /**
- * What all stores of a cluster can do. PD admits no store below the cluster's version, so a feature that all stores have is never
- * checked again. A missing one is, so that a client outlives a rolling upgrade.
+ * Detects the features that all stores of a cluster support. PD admits no store below the cluster's version, so a
+ * supported feature is never checked again. A missing one is, so that a client picks it up after a rolling upgrade.
  */
 export class ClusterFeatures {
   readonly #deps: ClusterFeaturesDeps;
@@ -75,7 +75,7 @@ export class ClusterFeatures {
     if (older !== undefined) return older;
     const unclear = stores.find(({ version }) => supportOf(name, version) === 'dependsOnBuild');
     if (unclear !== undefined) {
-      // One store's response speaks for the others only if they run the same build.
+      // One store's response applies to the others only if they run the same build.
       const isOneBuild = stores.every(({ gitHash }) => gitHash === unclear.gitHash);
       if (!isOneBuild || !(await this.#deps.isRecentBuild(limits))) return unclear;
     }

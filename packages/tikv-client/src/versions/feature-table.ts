@@ -1,13 +1,16 @@
 import type { Release } from './server-version.js';
 import { isBefore, releaseOf } from './server-version.js';
 
-/** One thing that only some versions of TiKV can do. */
+/** A feature that only some versions of TiKV support. */
 export interface Feature {
   /** Its name in errors and in the manual. */
   readonly title: string;
   /** The first release that has it. */
   readonly since: Release;
-  /** It reached the main branch while that called itself 9.0.0-beta.2: beta 1 lacks it, and only some builds of beta 2 have it. */
+  /**
+   * It was added while the main branch had the version 9.0.0-beta.2. Beta 1 lacks it, and only some builds of beta 2
+   * have it.
+   */
   readonly addedDuringBeta2?: true;
   /** What the client does where it is missing. */
   readonly without: string;
