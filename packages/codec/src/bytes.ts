@@ -28,7 +28,7 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
 export function startsWith(bytes: Uint8Array, prefix: Uint8Array): boolean {
   const { length } = prefix;
   if (bytes.length < length) return false;
-  // Prefixes are short and this is asked for every key that comes back: no views for a native comparison.
+  // Prefixes are short and this runs for every returned key, so creating views for a native comparison would be slower.
   for (let i = 0; i < length; i++) if (bytes[i] !== prefix[i]) return false;
   return true;
 }

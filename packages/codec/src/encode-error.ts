@@ -2,9 +2,9 @@
 export class EncodeError extends TypeError {
   /** The part that is wrong, such as `key[1]`. */
   readonly field: string;
-  /** What is allowed, in words. */
+  /** A description of the allowed values. */
   readonly limit: string;
-  /** What was given, in words. It never quotes the data. */
+  /** A description of the given value. It never quotes the data. */
   readonly got: string;
 
   constructor(field: string, limit: string, got: string) {

@@ -2,9 +2,9 @@ import { DecodeError } from './decode-error.js';
 import type { Decoded } from './decode-error.js';
 
 /*
- * Byte strings as groups of 8, zero padded, each followed by a marker: 0xFF less the number of padding bytes. The last group
- * always has padding (8 of it when the length is a multiple of 8), so the encoding of no string begins that of another, and
- * encodings order as the strings do. The descending form is the same with every bit flipped.
+ * A byte string is split into zero-padded groups of 8, each followed by a marker: 0xFF minus the number of padding
+ * bytes. The last group always has padding (8 bytes if the length is a multiple of 8). No encoding is therefore a
+ * prefix of another, and encodings sort as the strings do. The descending form flips every bit.
  *
  *   []                        00 00 00 00 00 00 00 00 F7
  *   [1, 2, 3]                 01 02 03 00 00 00 00 00 FA
@@ -49,7 +49,7 @@ export function decodeBytesDesc(encoded: Uint8Array, offset = 0): Decoded<Uint8A
   return decodeGroups(encoded, offset, 0xff);
 }
 
-/** `mask` is what every byte was flipped with. */
+/** `mask` is the value that every byte was XORed with. */
 function decodeGroups(encoded: Uint8Array, offset: number, mask: number): Decoded<Uint8Array> {
   const length = decodedLength(encoded, offset, mask);
   const value = new Uint8Array(length);

@@ -4,7 +4,9 @@ import type { KeyspaceCodec } from './keyspace-codec.js';
 import { nullKeyspaceId } from './keyspace-prefix.js';
 import type { ApiVersion, KeyMode } from './keyspace-prefix.js';
 
-/** Keys go as they are; only the borders of regions of transactional data are memcomparable. */
+/**
+ * Creates the API v1 codec. Keys are unchanged, and only the region boundaries of transactional data are memcomparable.
+ */
 export function createCodecV1(mode: KeyMode, apiVersion: ApiVersion): KeyspaceCodec {
   if (mode !== 'raw' && mode !== 'txn') throw new RangeError(`mode must be raw or txn, got ${String(mode)}`);
   const encodeRegionKey = mode === 'raw' ? same : encodeBytes;

@@ -8,7 +8,9 @@ import type { KeyMode } from './keyspace-prefix.js';
 
 const empty = new Uint8Array();
 
-/** Every key carries its keyspace's prefix, and region borders are memcomparable in both modes. */
+/**
+ * Creates the API v2 codec. Every key has its keyspace's prefix, and region boundaries are memcomparable in both modes.
+ */
 export function createCodecV2(mode: KeyMode, keyspaceId: number): KeyspaceCodec {
   const prefix = keyspacePrefix(mode, keyspaceId);
   const end = keyspaceEnd(prefix);
@@ -65,7 +67,7 @@ export function createCodecV2(mode: KeyMode, keyspaceId: number): KeyspaceCodec 
   };
 }
 
-/** PD writes the outermost borders as empty, unencoded. */
+/** PD leaves the outermost boundaries empty and unencoded. */
 function decodeBorder(encoded: Uint8Array): Uint8Array {
   return encoded.length === 0 ? encoded : decodeBytes(encoded).value;
 }
@@ -79,7 +81,7 @@ function decodeBuckets(borders: readonly Uint8Array[], prefix: Uint8Array, end: 
       inside.push(empty);
     } else if (startsWith(border, prefix)) {
       const key = border.subarray(prefix.length);
-      // The start of the keyspace is there already when the region begins before it.
+      // If the region begins before the keyspace, the keyspace's start has already been added.
       if (key.length > 0 || inside[0]?.length !== 0) inside.push(key);
     }
   }

@@ -3,11 +3,11 @@ import type { Decoded } from '../decode-error.js';
 import { assertInt64, assertUint64 } from './bounds.js';
 
 /*
- * Varints that order as the numbers do. The first byte tells sign and length:
+ * Order-preserving varints. The first byte is a tag that encodes the sign and length:
  *
- *   0..7      negative, 8 less the tag bytes follow (two's complement without the leading ones)
+ *   0..7      negative, (8 - tag) bytes follow (two's complement without the leading ones)
  *   8..247    the value itself, 0 to 239
- *   248..255  positive, the tag less 247 bytes follow
+ *   248..255  positive, (tag - 247) bytes follow
  */
 
 const negativeTagEnd = 8;
@@ -68,7 +68,7 @@ function tagAt(encoded: Uint8Array, offset: number): number {
   return tag;
 }
 
-/** Reads `length` bytes after the bits of `start` (all ones for a negative number). */
+/** Shifts `length` bytes into `start`, which is all ones for a negative number. */
 function readBigEndian(encoded: Uint8Array, offset: number, length: number, start: bigint): Decoded<bigint> {
   if (encoded.length - offset < length) throw new DecodeError('insufficient bytes to decode value');
   let value = start;

@@ -2,9 +2,9 @@ import { DecodeError } from '../decode-error.js';
 import type { Decoded } from '../decode-error.js';
 import { assertInt64, assertUint64 } from './bounds.js';
 
-/*
- * 64-bit integers in 8 big-endian bytes that order as the numbers do. Signed ones have their sign bit flipped, so that negative
- * ones come first; the descending forms flip every bit.
+/**
+ * Order-preserving 64-bit integers in 8 big-endian bytes. Signed integers have their sign bit flipped, so that negative
+ * numbers sort first. The descending forms flip every bit.
  */
 
 const signBit = 1n << 63n;

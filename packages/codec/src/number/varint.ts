@@ -2,9 +2,9 @@ import { DecodeError } from '../decode-error.js';
 import type { Decoded } from '../decode-error.js';
 import { assertInt64, assertUint64 } from './bounds.js';
 
-/*
- * Base-128 varints, least significant group first, as Go's encoding/binary and protobuf write them; signed ones zigzag. Their
- * encodings do not order as the numbers do: see comparable-varint.ts for those that do.
+/**
+ * Base-128 varints, least significant group first, as in Go's encoding/binary and protobuf. Signed integers use zigzag
+ * encoding. These encodings do not preserve order. See comparable-varint.ts for ones that do.
  */
 
 const maxLength = 10;
@@ -32,7 +32,7 @@ export function decodeUvarint(encoded: Uint8Array, offset = 0): Decoded<bigint> 
   for (let i = 0; i < maxLength; i++) {
     const byte = encoded[offset + i];
     if (byte === undefined) throw new DecodeError('insufficient bytes to decode value');
-    // The tenth byte has room for one bit.
+    // The tenth byte can hold only one bit.
     if (i === maxLength - 1 && byte > 1) break;
     value |= BigInt(byte & 0x7f) << BigInt(7 * i);
     if (byte < 0x80) return { value, next: offset + i + 1 };
