@@ -126,7 +126,10 @@ export function describeAttempt({ kind, reason, time }: FailedAttempt): string {
   return `${kind === undefined ? '' : `${kind}: `}${reason.message} at ${new Date(time).toISOString()}`;
 }
 
-/** What stood in the way at last comes first: it names who could not be reached and what the system said. Each reason is told once. */
+/**
+ * Builds the message. The last failure comes first, because it names the unreachable server and the system's error.
+ * Duplicates are omitted.
+ */
 function explain(summary: string, attempts: readonly FailedAttempt[]): string {
   const [last, ...before] = new Set(attempts.map(({ reason }) => reason.message).reverse());
   if (last === undefined) return summary;

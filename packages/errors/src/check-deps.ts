@@ -1,7 +1,10 @@
 import { describeValue } from './describe-value.js';
 import { ConfigError } from './usage-errors.js';
 
-/** What is asked of those that users bring along themselves. The API modules of OpenTelemetry make tracers and meters, and are none. */
+/**
+ * The methods that user-supplied dependencies must have. This catches an OpenTelemetry API module passed in place of a
+ * tracer or meter.
+ */
 const methods: Readonly<Record<string, readonly string[]>> = {
   logger: ['debug', 'info', 'warn', 'error'],
   tracer: ['startSpan'],

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from './usage-errors.js';
 
 const largest = 2n ** 64n - 1n;
-/** As milliseconds these are the years 2001 to 2286; as timestamps, the first hours of 1970, when no cluster ran. */
+/** As Unix milliseconds, this range covers the years 2001 to 2286. As timestamps, it covers the first hours of 1970. */
 const firstDate = 10n ** 12n;
 const lastDate = 10n ** 13n;
 

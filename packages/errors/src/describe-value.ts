@@ -1,5 +1,5 @@
 const longest = 100;
-/** Not worth cutting off; what was shortened stays as it is. */
+/** The excess length that is tolerated, so that text that was already shortened is not shortened again. */
 const slack = 40;
 
 const looksLikeNoText = /^(?:\s*|[+-]?[\d.]{1,40}(?:[en][+-]?\d*)?|true|false|null|undefined|NaN)$/i;
@@ -13,16 +13,16 @@ export function describeValue(value: unknown): string {
   if (value === '') return 'an empty string';
   if (typeof value === 'string') {
     const text = shorten(value);
-    // Quotes tell the text "3" from the number that was wanted.
+    // Quotes distinguish the string "3" from the number that was expected.
     return looksLikeNoText.test(text) ? JSON.stringify(text) : text;
   }
   if (typeof value === 'object') return kindOf(value);
-  // A 10 that is refused where a number was wanted has to look like the bigint that it is.
+  // The suffix shows why a bigint was rejected where a number was expected.
   if (typeof value === 'bigint') return shorten(`${value}n`);
   return typeof value === 'function' ? 'a function' : shorten(String(value as number | boolean | symbol));
 }
 
-/** At most a hundred characters of a text. */
+/** Truncates a long text to 100 characters, and appends its length. */
 export function shorten(text: string): string {
   return text.length <= longest + slack ? text : `${text.slice(0, longest)}… (${text.length} characters)`;
 }

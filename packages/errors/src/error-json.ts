@@ -1,14 +1,14 @@
 import { types } from 'node:util';
 import { redactKey } from './redact.js';
 
-/** Bytes of a field that are shown. */
+/** The number of bytes that are shown of a field. */
 const shownBytes = 64;
-/** Errors inside one another that are shown. */
+/** The maximum nesting depth that is shown. */
 const deepest = 8;
 
 /**
- * What an error is in JSON: name, message and the fields that inspection shows, then its cause. Numbers of 64 bits become texts,
- * bytes upper-case hex (the first 64), so that `JSON.stringify` neither throws nor grows with keys.
+ * Converts an error for JSON: its name, message, enumerable fields and cause. Bigints become strings, and bytes become
+ * upper-case hex of at most 64 bytes, so that `JSON.stringify` does not throw and long keys do not inflate the output.
  */
 export function errorJson(error: Error, depth = 0): Record<string, unknown> {
   const json: Record<string, unknown> = { name: error.name, message: error.message };

@@ -19,8 +19,7 @@ export function redactText(text: string, mode: RedactMode = 'off'): string {
 }
 
 /**
- * Keeps fields with user data out of inspection, spreading and JSON unless redaction is off; code that asks for them by name
- * still gets them.
+ * Hides fields with user data from inspection, spreading and JSON, unless redaction is off. They stay readable by name.
  */
 export function hideFields(target: object, mode: RedactMode | undefined, names: readonly string[]): void {
   if (mode === undefined || mode === 'off') return;

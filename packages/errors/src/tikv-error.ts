@@ -89,7 +89,7 @@ export class TikvError extends Error {
     if (typeof value !== 'object' || value === null || !(brand in value)) return false;
     if (this === TikvError) return true;
     const wanted = (this as { readonly codes?: readonly TikvErrorCode[] }).codes;
-    // A class without codes is a copy of the root, or a subclass that has said nothing: then only identity can tell.
+    // A class without `codes` is a copy of the base class or a subclass that declares none, so use the prototype chain.
     if (wanted === undefined) return Function.prototype[Symbol.hasInstance].call(this as () => void, value);
     return wanted.includes((value as unknown as TikvError).code);
   }

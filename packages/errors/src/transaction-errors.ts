@@ -12,7 +12,7 @@ export interface TooLargeFields {
   readonly message?: string | undefined;
 }
 
-/** Options of the transactions of a client. */
+/** The option of the transaction client that sets each limit. */
 const optionOf = { key: 'maxKeyBytes', entry: 'maxEntryBytes', transaction: 'maxTxnBytes' } as const;
 
 /** A key, entry or transaction exceeds its size limit. A write that throws it has no effect. */
