@@ -1,16 +1,16 @@
 import type { FailedAttempt } from '@tikv-client/errors';
 import type { BackoffKind } from './kinds.js';
 
-/** Attempts that are remembered for the final error. */
+/** The number of failed attempts that are kept for the final error. */
 const rememberedAttempts = 3;
 
-/** What a backoffer has slept, on what, and why. Pure: no clock, no promise. */
+/** A backoffer's sleep totals by kind, and its recent failures. It has no clock and does no I/O. */
 export class BackoffAccount {
-  /** Every millisecond slept. */
+  /** The total sleep, in milliseconds. */
   totalMs = 0;
-  /** The part of `totalMs` that went to kinds outside the budget. */
+  /** The part of `totalMs` that is excluded from the budget. */
   excludedMs = 0;
-  /** Failures recorded so far; the last `rememberedAttempts` of them are kept. */
+  /** The number of failures so far. Only the last `rememberedAttempts` are kept. */
   recorded = 0;
   /** Kinds by name, in the order of first use. */
   readonly kinds = new Map<string, BackoffKind>();
@@ -19,7 +19,7 @@ export class BackoffAccount {
   #excludedKinds = new Set<string>();
   #ring: FailedAttempt[] = [];
 
-  /** Whether a budget of `maxSleepMs` forbids another sleep of `kind`. 0 and below: no budget. */
+  /** Whether a budget of `maxSleepMs` forbids another sleep of `kind`. A budget of 0 or less is unlimited. */
   isSpent(kind: BackoffKind, maxSleepMs: number): boolean {
     if (maxSleepMs <= 0) return false;
     if (this.totalMs - this.excludedMs >= maxSleepMs) return true;
@@ -27,14 +27,14 @@ export class BackoffAccount {
     return excludedUpToMs !== undefined && this.excludedMs >= excludedUpToMs && this.excludedMs >= maxSleepMs;
   }
 
-  /** Notes a failure, before its sleep. */
+  /** Records a failure, before its sleep. */
   record(kind: BackoffKind, reason: Error, time: number): void {
     this.#ring[this.recorded % rememberedAttempts] = { kind: kind.name, reason, time };
     this.recorded += 1;
     if (!this.kinds.has(kind.name)) this.kinds.set(kind.name, kind);
   }
 
-  /** Notes a sleep that was slept. */
+  /** Records a completed sleep. */
   charge(kind: BackoffKind, ms: number): void {
     this.totalMs += ms;
     if (kind.excludedUpToMs !== undefined) {
@@ -46,8 +46,8 @@ export class BackoffAccount {
   }
 
   /**
-   * The kind to blame: it slept longest, kinds outside the budget not considered. Undefined when none slept, or when the
-   * longest came from a merged child and was never used here.
+   * Returns the kind with the longest total sleep, ignoring excluded kinds. Returns `undefined` if there was no sleep,
+   * or if that kind was used only by a merged child.
    */
   longest(): BackoffKind | undefined {
     let name = '';
@@ -78,7 +78,7 @@ export class BackoffAccount {
     return Object.fromEntries(this.#times);
   }
 
-  /** Forgets the totals that the budget is measured by; the history stays. */
+  /** Resets the totals that count against the budget, and keeps the history. */
   reset(): void {
     this.totalMs = 0;
     this.excludedMs = 0;
@@ -91,7 +91,7 @@ export class BackoffAccount {
     return copy;
   }
 
-  /** Takes over another account's numbers and failures, but not its list of kinds. */
+  /** Copies another account's totals and failures, but not its list of kinds. */
   take(other: BackoffAccount): void {
     this.totalMs = other.totalMs;
     this.excludedMs = other.excludedMs;

@@ -20,9 +20,9 @@ export interface BackofferOptions {
   readonly maxSleepMs: number;
   /** Whether `weight` applies to `maxSleepMs`. @default true */
   readonly weighted?: boolean | undefined;
-  /** Multiplies `maxSleepMs`, unless the product leaves 32 bits. @default 2 */
+  /** The multiplier of `maxSleepMs`. It is ignored if the product would overflow 32 bits. @default 2 */
   readonly weight?: number | undefined;
-  /** Base of the kind `txnLockFast`, ms. @default 10 */
+  /** The base of the kind `txnLockFast`, in milliseconds. @default 10 */
   readonly lockFastMs?: number | undefined;
   /**
    * A kill flag that is read after each sleep. Any value but 0 fails the operation with `InterruptedError`.
@@ -52,11 +52,11 @@ export interface BackofferDeps {
  * the deadline or the caller's signal ends the operation. Use one per call, and forks for its parallel parts.
  */
 export class Backoffer {
-  /** Budget after the weight, ms. */
+  /** The sleep budget in milliseconds, after `weight` is applied. */
   maxSleepMs: number;
-  /** Aborted when the operation, or the fork that this is, is cancelled. */
+  /** A signal that aborts when the operation, or this fork of it, is cancelled. */
   readonly signal: AbortSignal | undefined;
-  /** Absolute, on the clock's monotonic scale. */
+  /** The absolute deadline, on the clock's monotonic scale. */
   readonly deadline: number;
   readonly #options: BackofferOptions;
   readonly #deps: BackofferDeps;
@@ -133,7 +133,7 @@ export class Backoffer {
     }
   }
 
-  /** Throws `InterruptedError` when the kill flag is raised. */
+  /** Throws `InterruptedError` if the kill flag is set. */
   checkKilled(): void {
     const killSignal = this.#options.killed?.() ?? 0;
     if (killSignal !== 0) throw new InterruptedError(killSignal);
@@ -187,7 +187,7 @@ export class Backoffer {
     this.#account.reset();
   }
 
-  /** `reset`, with a new budget (before the weight). */
+  /** Like `reset`, and sets a new budget, to which `weight` is applied. */
   resetMaxSleep(maxSleepMs: number): void {
     this.reset();
     this.maxSleepMs = weighted(maxSleepMs, this.#options);
@@ -198,12 +198,12 @@ export class Backoffer {
     return this.#account.totalMs;
   }
 
-  /** Sleep outside the budget, ms. */
+  /** The sleep that is excluded from the budget, in milliseconds. */
   get excludedSleepMs(): number {
     return this.#account.excludedMs;
   }
 
-  /** Failures so far. */
+  /** The number of failures so far. */
   get failures(): number {
     return this.#account.recorded;
   }
@@ -234,7 +234,7 @@ export class Backoffer {
     return this.#account.longest();
   }
 
-  /** Empty before the first sleep, then ` backoff(12ms regionMiss,tikvRPC)`: to be appended to a message. */
+  /** Returns a suffix for messages, such as ` backoff(12ms regionMiss,tikvRPC)`, or `''` before the first sleep. */
   toString(): string {
     if (this.totalSleepMs === 0) return '';
     return ` backoff(${this.totalSleepMs}ms ${[...this.#account.kinds.keys()].join(',')})`;
@@ -263,13 +263,13 @@ export class Backoffer {
   }
 }
 
-/** A zero or negative budget means no limit, and so does not take part. */
+/** Applies the weight. A budget of 0 or less is unlimited, and stays unchanged. */
 function weighted(maxSleepMs: number, options: BackofferOptions): number {
   const weight = options.weighted === false ? 1 : (options.weight ?? 2);
   return maxSleepMs > 0 && Math.floor(maxInt32 / weight) >= maxSleepMs ? maxSleepMs * weight : maxSleepMs;
 }
 
-/** Talking to the wrong cluster is never retried: what was written there cannot be taken back. */
+/** A cluster ID mismatch is never retried, because a write to the wrong cluster cannot be undone. */
 function throwIfFatal(reason: Error): void {
   for (let error: unknown = reason; error instanceof Error; error = error.cause) {
     if (error instanceof ClusterMismatchError) throw error;

@@ -15,15 +15,15 @@ export const backoffBudgets = Object.freeze({
   pessimisticLock: budget(20_000),
   pessimisticRollback: budget(20_000),
   timestamp: budget(15_000),
-  /** A new one per heartbeat. */
+  /** Each heartbeat gets a new budget. */
   txnHeartBeat: budget(20_000),
   pipelinedFlush: budget(20_000),
   broadcastTxnStatus: budget(10_000),
-  /** A new one per region. */
+  /** Each region gets a new budget. */
   pipelinedCommitRange: budget(41_000, false),
   pipelinedRollbackRange: budget(20_000, false),
   snapshotGet: budget(20_000),
-  /** A new one for every `next`. */
+  /** Each call of `next` gets a new budget. */
   scan: budget(20_000),
   getTxnStatus: budget(20_000, false),
   asyncResolve: budget(40_000, false),

@@ -8,7 +8,7 @@ export interface CurveShape {
   readonly jitter: Jitter;
 }
 
-/** Where a curve stands. It moves only when a sleep was slept to its end. */
+/** The position on a curve. It advances only when a sleep has completed. */
 export interface CurveState {
   readonly attempts: number;
   readonly lastMs: number;
@@ -36,7 +36,7 @@ export function nextSleepMs(shape: CurveShape, state: CurveState, random: Random
   }
 }
 
-/** The state after `sleptMs` (before any clamp) was slept. */
+/** Returns the state after a sleep. `sleptMs` is its duration before any clamping. */
 export function afterSleep(state: CurveState, sleptMs: number): CurveState {
   return { attempts: state.attempts + 1, lastMs: sleptMs };
 }

@@ -17,8 +17,8 @@ export function isFakeRegionError(regionError: RegionErrorShape | undefined): bo
 }
 
 /**
- * Sleeps before an operation locates its keys again, if the region error calls for it: a real EpochNotMatch does not, since it
- * has corrected the cache already. `reason` is what the backoffer records.
+ * Backs off before an operation locates its keys again. A real EpochNotMatch needs no backoff, because it has already
+ * corrected the region cache. The backoffer records `reason`.
  */
 export async function backoffForRegionError(
   backoffer: Backoffer,
