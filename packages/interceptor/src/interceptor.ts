@@ -8,24 +8,24 @@ export interface Interceptor<Req, Res> {
   intercept(request: Req, next: Next<Req, Res>): Promise<Res>;
 }
 
-/** Several interceptors as one: the first is outermost. */
+/** An interceptor that combines several others. The first is outermost. */
 export interface InterceptorChain<Req, Res> extends Interceptor<Req, Res> {
   /** The members, outermost first, with nested chains flattened. */
   readonly interceptors: readonly Interceptor<Req, Res>[];
-  /** The members around `next`, built once: cheaper than `intercept` when many requests follow. */
+  /** Wraps `next` in the chain once, which is cheaper than calling `intercept` for each of many requests. */
   wrap(next: Next<Req, Res>): Next<Req, Res>;
 }
 
 /**
- * Chains interceptors; `undefined` among them is left out. Of several with one name only the last stays, at its own place: adding
- * a name again moves it to the end.
+ * Chains interceptors, and skips `undefined` arguments. If several have the same name, only the last is kept, at its
+ * position.
  */
 export function chain<Req, Res>(...parts: readonly (Interceptor<Req, Res> | undefined)[]): InterceptorChain<Req, Res> {
   const byName = new Map<string, Interceptor<Req, Res>>();
   for (const part of parts) {
     if (part === undefined) continue;
     for (const interceptor of isChain(part) ? part.interceptors : [part]) {
-      // A map keeps the place of a key that is set again.
+      // Delete first, because a `Map` keeps the original position of a key that is set again.
       byName.delete(interceptor.name);
       byName.set(interceptor.name, interceptor);
     }
