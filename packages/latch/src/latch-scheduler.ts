@@ -11,7 +11,7 @@ export interface LatchSchedulerOptions extends LatchesOptions {
   readonly recycleEveryReleases?: number | undefined;
 }
 
-/** Latches held (or found stale) until `release`. */
+/** The result of `LatchScheduler.acquire`. It holds its latches until `release`, even if it is stale. */
 export interface LatchGuard {
   readonly startTs: bigint;
   /** Whether a key was committed after `startTs`. If so, release the guard and restart the transaction. */
@@ -47,14 +47,14 @@ export class LatchScheduler {
     return this.#waiters.size;
   }
 
-  /** Keys that are held or remembered. */
+  /** The number of keys that are held or remembered. */
   get size(): number {
     return this.#latches.size;
   }
 
   /**
-   * Resolves when all keys are held, or the lock has turned out stale; either way the guard must be released. Rejects with
-   * `signal.reason` when aborted, and holds nothing then.
+   * Resolves when all keys are held or the lock is stale. The guard must be released in both cases. If aborted, it
+   * releases its latches and rejects with `signal.reason`.
    */
   async acquire(startTs: bigint, keys: readonly Uint8Array[], signal?: AbortSignal): Promise<LatchGuard> {
     signal?.throwIfAborted();

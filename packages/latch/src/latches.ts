@@ -2,25 +2,30 @@ import { compareKeys, hashKey } from './key.js';
 
 /** Options of `Latches`. */
 export interface LatchesOptions {
-  /** Slots that keys are spread over; rounded up to a power of two. @default 2048 */
+  /** The number of slots that keys are hashed to. It is rounded up to a power of two. @default 2048 */
   readonly slots?: number | undefined;
   /** Number of keys in a slot at which an acquire evicts the expired ones. @default 5 */
   readonly recycleAt?: number | undefined;
-  /** How long a released key remembers its last commit, measured by the physical part of timestamps, ms. @default 120_000 */
+  /**
+   * How long a released key remembers its last commit, in milliseconds of timestamps' physical time. @default 120_000
+   */
   readonly expireMs?: number | undefined;
 }
 
-/** `waiting`: queued behind another lock, which hands over on its release. `stale`: a key has been committed after `startTs`. */
+/**
+ * The result of `Latches.acquire`. `waiting` means that the lock is queued behind another one. `stale` means that a key
+ * was committed after `startTs`.
+ */
 export type AcquireResult = 'acquired' | 'waiting' | 'stale';
 
-/** The latches that one transaction wants: its keys in order, taken from first to last. */
+/** One transaction's request for latches. Its keys are acquired in ascending order. */
 export class Lock {
   readonly startTs: bigint;
   /** Sorted, without duplicates. */
   readonly keys: readonly Uint8Array[];
   /** @internal The slot of each key. */
   readonly slots: readonly number[];
-  /** @internal Keys held, from the first on. */
+  /** @internal The number of leading keys that are held. */
   held = 0;
   /** @internal */
   stale = false;
@@ -37,13 +42,13 @@ export class Lock {
     return this.stale;
   }
 
-  /** Every key is held. */
+  /** Whether every key is held. */
   get isAcquired(): boolean {
     return !this.stale && this.held === this.keys.length;
   }
 }
 
-/** What a slot knows of a key. */
+/** The state of one key in a slot. */
 interface LatchNode {
   readonly key: Uint8Array;
   maxCommitTs: bigint;
@@ -52,7 +57,7 @@ interface LatchNode {
 
 interface Slot {
   nodes: LatchNode[];
-  /** In order of arrival; each waits for its first key that it does not hold. */
+  /** The waiting locks in arrival order. Each waits for the first key that it does not hold. */
   readonly waiting: Lock[];
 }
 
@@ -81,7 +86,7 @@ export class Latches {
     this.#expireMs = expireMs;
   }
 
-  /** Keys that are held or remembered. */
+  /** The number of keys that are held or remembered. */
   get size(): number {
     return this.#slots.reduce((size, slot) => size + slot.nodes.length, 0);
   }
@@ -98,8 +103,8 @@ export class Latches {
   }
 
   /**
-   * Takes what is missing. Whatever the result, the lock must end in `release` (or `withdraw`, while waiting); after `waiting`
-   * call again when a release has returned the lock.
+   * Acquires the lock's remaining latches. Whatever the result, the caller must eventually call `release`, or
+   * `withdraw` while the lock is waiting. After `waiting`, call it again once a `release` has returned the lock.
    */
   acquire(lock: Lock): AcquireResult {
     while (!lock.stale && lock.held < lock.keys.length) {
@@ -129,12 +134,12 @@ export class Latches {
     return this.release(lock);
   }
 
-  /** Forgets released keys whose last commit is `expireMs` older than `currentTs`; returns how many. */
+  /** Evicts the released keys whose last commit is at least `expireMs` older than `currentTs`. Returns their number. */
   recycle(currentTs: bigint): number {
     return this.#slots.reduce((total, slot) => total + this.#recycleSlot(slot, currentTs), 0);
   }
 
-  /** False when the next key is held by another, or shows that the lock is stale. */
+  /** Returns false if another lock holds the next key, or if that key shows that the lock is stale. */
   #acquireNext(lock: Lock): boolean {
     const key = lock.keys[lock.held] as Uint8Array;
     const slot = this.#slotOf(lock, lock.held);
