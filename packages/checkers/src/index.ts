@@ -1,4 +1,5 @@
-// Histories and their checkers: linearizability of any model and of registers key by key, acknowledged writes in the final state, and transactions: a bank, appends to lists, snapshot reads.
+// Histories and their checkers: linearizability of models and registers, lost writes, and transactional workloads
+// (bank, list append, snapshot reads).
 export { checkBank } from './models/bank/check-bank.js';
 export type { BankOptions, BankVerdict } from './models/bank/check-bank.js';
 export type { TransferRecord } from './models/bank/transfer.js';

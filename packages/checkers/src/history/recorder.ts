@@ -59,7 +59,7 @@ export class HistoryRecorder {
   readonly #time: () => number;
   readonly #maxAttempts: number;
   readonly #seed: number;
-  /** null: a key that was dropped. */
+  /** The attempts of each key, or `null` if the key was dropped. */
   readonly #keys = new Map<string, MutableAttempt[] | null>();
   #sampled = 2 ** 32;
   #next = 0;

@@ -40,7 +40,7 @@ function digest(bytes: Uint8Array): string {
   return `#${bytes.length}:${hex(a)}${hex(b)}`;
 }
 
-/** The avalanche at the end of MurmurHash3 (Appleby, public domain): every input bit reaches every output bit. */
+/** The finalizer of MurmurHash3 (Appleby, public domain), in which every input bit affects every output bit. */
 function finish(hash: number): number {
   let h = hash ^ (hash >>> 16);
   h = Math.imul(h, 0x85ebca6b);

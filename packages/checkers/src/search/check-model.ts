@@ -107,7 +107,7 @@ function explain<State, Input, Output>(
   const search = (until: number): SearchResult =>
     searchLinearization(new ModelSpace(cut(operations, until), model), maxStates);
   const first = firstImpossible(answered, (until) => search(until).result);
-  // Where halving gave up, the last answer is the one that is certainly too much.
+  // If the bisection gave up, report the last response, because the whole history certainly fails.
   const last = answered.reduce((a, b) => (b.completed > a.completed ? b : a));
   const { answer, before } = first ?? { answer: last, before: -1 };
   const known = cut(operations, before);
@@ -119,7 +119,7 @@ function explain<State, Input, Output>(
   return { part, operation: answer, longest, state };
 }
 
-/** What was known at a place in the history. */
+/** Returns the history as it was known at index `until`. */
 function cut<Input, Output>(
   operations: readonly Operation<Input, Output>[],
   until: number,
@@ -161,7 +161,7 @@ class ModelSpace<State, Input, Output> implements SearchSpace<State> {
       .filter((index) => {
         const after = this.#after(state, index);
         if (after === undefined) return false;
-        // An open operation that changes nothing need not take place.
+        // An open operation that changes nothing can be skipped.
         return this.#completed(index) !== Infinity || (after !== state && this.keyOf(after) !== this.keyOf(state));
       })
       .sort((a, b) => (this.#completed(a) < this.#completed(b) ? -1 : 1));

@@ -1,9 +1,9 @@
 import type { Interval, SearchResult } from './linearization-search.js';
 
 /**
- * The first answer that cannot be explained, where all answers together cannot: a history up to an answer is linearizable if a longer
- * one is, so halving finds it. `decide` judges what was answered up to a place in the history; everything later counts as open.
- * Returns undefined where `decide` gives up.
+ * Finds the first response that makes a non-linearizable history fail. Every prefix of a linearizable history is
+ * linearizable, so bisection works. `decide` checks the history up to an index, and treats later responses as open.
+ * Returns `undefined` if `decide` gives up.
  */
 export function firstImpossible<A extends Interval>(
   answered: readonly A[],
@@ -11,7 +11,7 @@ export function firstImpossible<A extends Interval>(
 ):
   | {
       readonly answer: A;
-      /** Place of the answer before it; -1 without one. */ readonly before: number;
+      /** The history index of the previous response, or -1. */ readonly before: number;
       readonly count: number;
     }
   | undefined {

@@ -1,34 +1,40 @@
-/** When an operation took place, as places in the order of its history. */
+/** The history indexes of an operation's invocation and response. */
 export interface Interval {
   readonly invoked: number;
-  /** `Infinity`: it was never answered, and may take place at any time after its invocation, or never. */
+  /** `Infinity` for an open operation, which may take effect at any time after its invocation, or never. */
   readonly completed: number;
 }
 
-/** One step of the search: operations in the order in which they take place, and the state after them. */
+/** One step of the search: the operations that it linearizes, in order, and the resulting state. */
 export interface Move<State> {
   readonly taken: readonly number[];
   readonly state: State;
 }
 
-/** What a search walks through: operations by number, and what each does to a state. States are values; none is changed. */
+/** The operations of a search, by index, and their effects. States are immutable values. */
 export interface SearchSpace<State> {
   readonly operations: readonly Interval[];
   readonly initial: State;
-  /** Equal for equal states, and only then. */
+  /** Returns a key that is equal for two states exactly when they are equal. */
   keyOf(state: State): string | number;
-  /** One of the running operations that fits the state and leaves it as it is, if there is one: it can take place at once. */
+  /**
+   * Returns a running operation, if any, that is valid in the state and leaves it unchanged. It can be linearized
+   * immediately.
+   */
   free(state: State, running: readonly number[]): number | undefined;
-  /** The running operations that may take place next, the likeliest first. What cannot decide the verdict may be left out. */
+  /**
+   * Returns the running operations that may come next, most likely first. Those that cannot affect the verdict may be
+   * omitted.
+   */
   choices(state: State, running: readonly number[]): readonly number[];
   move(state: State, operation: number, running: readonly number[]): Move<State>;
-  /** An operation was taken (-1) or put back (+1). */
+  /** Called when an operation is linearized (-1) or restored by backtracking (+1). */
   onLeft?(operation: number, by: 1 | -1): void;
 }
 
 export interface SearchResult {
   readonly result: 'ok' | 'violation' | 'unknown';
-  /** Operations in an order that explains every answer, where the result is ok; else empty. */
+  /** A linearization that explains every response. It is empty unless the result is `ok`. */
   readonly order: readonly number[];
   /** States visited. */
   readonly visited: number;
@@ -42,7 +48,7 @@ interface Frame<State> {
   next: number;
 }
 
-/** Searches a linearization, after Wing and Gong with Lowe's memory of what was taken in which state. */
+/** Searches for a linearization, using Wing and Gong's algorithm with Lowe's memoization. */
 export function searchLinearization<State>(space: SearchSpace<State>, maxStates: number): SearchResult {
   return new Search(space, maxStates).run();
 }
@@ -50,14 +56,17 @@ export function searchLinearization<State>(space: SearchSpace<State>, maxStates:
 class Search<State> {
   readonly #space: SearchSpace<State>;
   readonly #maxStates: number;
-  /** Doubly linked list of events; event 2i is the invocation of operation i, 2i+1 its answer. `#head` closes the ring. */
+  /**
+   * A circular doubly linked list of events, with the sentinel `#head`. Event 2i is operation i's invocation, and 2i +
+   * 1 its response.
+   */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #head: number;
   readonly #memory = new Set<string>();
   readonly #frames: Frame<State>[] = [];
   #state: State;
-  /** Answered operations that have not taken place yet. */
+  /** The number of completed operations that have not been linearized yet. */
   #left = 0;
   #visited = 0;
 
@@ -130,7 +139,7 @@ class Search<State> {
     }
   }
 
-  /** What can come next in the present state. Empty where this has been tried before. */
+  /** Returns the operations to try next, or none if this configuration has already been visited. */
   #choices(running: readonly number[]): readonly number[] {
     const free = this.#space.free(this.#state, running);
     if (free !== undefined) return [free];
@@ -140,7 +149,7 @@ class Search<State> {
     return this.#space.choices(this.#state, running);
   }
 
-  /** Operations that were sent before the first answer that is still to be explained. */
+  /** Returns the operations that were invoked before the first unexplained response. */
   #running(): number[] {
     const running: number[] = [];
     let event = this.#at(this.#next, this.#head);

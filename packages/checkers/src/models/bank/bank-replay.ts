@@ -9,7 +9,7 @@ interface Ledger {
   readonly balances: number[];
 }
 
-/** Replays the transfers in order of their commits and compares what transactions read with the balance at that time. */
+/** Replays the transfers in commit order, and compares each read with the balance at its timestamp. */
 export class BankReplay {
   readonly #opening: ReadonlyMap<string, number>;
   readonly #findings: Findings;
@@ -20,7 +20,7 @@ export class BankReplay {
     this.#findings = findings;
   }
 
-  /** How many balances were compared: none, where the time of a transfer that took place is not known. */
+  /** Returns the number of compared balances, which is 0 if any committed transfer has an unknown commit timestamp. */
   check(
     transactions: readonly Transaction[],
     transfers: ReadonlyMap<string, Transaction>,
@@ -57,7 +57,8 @@ export class BankReplay {
     let compared = 0;
     for (const step of transaction.steps) {
       if ((step.op !== 'balance' && step.op !== 'add') || step.found === undefined) continue;
-      // What a transfer changes it holds until its commit: it must have found what the one before it left.
+      // A transfer holds the accounts that it changes until it commits, so it must have read the preceding transfer's
+      // result.
       const at = step.op === 'add' ? commitTs : transaction.startTs;
       if (at === undefined) continue;
       compared += 1;

@@ -109,7 +109,7 @@ function checkTotal(
   if (held !== total) findings.add('money not conserved', id, `${where} holds ${held}, not ${total}`);
 }
 
-/** The transfers that have a record, each compared with what it should say. */
+/** Returns the IDs of the transfers that have a record, and checks each record against its transfer. */
 function presentTransfers(
   transfers: ReadonlyMap<string, Transaction>,
   { final }: BankOptions,
@@ -139,7 +139,10 @@ function presentTransfers(
   return present;
 }
 
-/** Each account must hold its opening balance and every present transfer once: finds a transfer that was applied twice or in part. */
+/**
+ * Checks that each final balance is the opening balance plus every present transfer. This finds duplicated and partial
+ * transfers.
+ */
 function checkFinalBalances(
   transfers: ReadonlyMap<string, Transaction>,
   present: ReadonlySet<string>,

@@ -3,7 +3,7 @@ import type { Transaction } from '../../history/transaction/transaction.js';
 /** The record that a transfer writes: the change of each account's balance. */
 export type TransferRecord = Readonly<Record<string, number>>;
 
-/** By how much a transfer changes each account. */
+/** Returns a transfer's change to each account. */
 export function amountsOf(transfer: Transaction): TransferRecord {
   const amounts: Record<string, number> = {};
   for (const step of transfer.steps) {
@@ -26,7 +26,7 @@ export function isSameAmounts(a: TransferRecord, b: TransferRecord): boolean {
   return keys.length === Object.keys(b).length && keys.every((key) => a[key] === b[key]);
 }
 
-/** `a -5, b +5` */
+/** Formats amounts, as in `a -5, b +5`. */
 export function describeAmounts(amounts: TransferRecord): string {
   const parts = Object.entries(amounts).map(([key, amount]) => `${key} ${amount < 0 ? '' : '+'}${amount}`);
   return parts.length === 0 ? 'nothing' : parts.join(', ');

@@ -61,7 +61,7 @@ export interface Anomaly {
   readonly cycle?: readonly Dependency[] | undefined;
 }
 
-/** Keeps the first anomalies, each kind having its share, and counts all. */
+/** Keeps the first anomalies of each kind, and counts all. */
 export class Anomalies {
   readonly kept: Anomaly[] = [];
   total = 0;

@@ -104,7 +104,7 @@ function checkTimestamps({ id, startTs, commitTs }: Transaction, anomalies: Anom
   anomalies.add({ kind: 'timestamp order', transactions: [id], text });
 }
 
-/** A snapshot shows nothing that was committed after it. */
+/** Checks that a read saw nothing that was committed after its timestamp. */
 function checkFuture(
   { transaction, key, elements, current }: ReturnType<typeof readsOf>[number],
   appends: ReturnType<typeof versionsOf>['appends'],

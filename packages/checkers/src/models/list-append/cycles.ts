@@ -7,10 +7,10 @@ const { order, own, time, ww, wr, rw } = edgeKinds;
 const writes = order | own | time | ww;
 const withReads = writes | wr;
 
-/** Cycles looked for in one component before the shortest of them is taken. */
+/** The number of cycles that are tried per component to find a short one. */
 const triesPerComponent = 32;
 
-/** What people call these cycles. */
+/** The common names of these cycles. */
 const usualNames = {
   G0: 'a write cycle',
   G1c: 'a cycle of reads and writes',
@@ -19,7 +19,7 @@ const usualNames = {
   G2: 'write skew',
 } as const satisfies Partial<Record<AnomalyKind, string>>;
 
-/** Reports cycles that are forbidden; false where the search was given up before it had seen all. */
+/** Reports the forbidden cycles. Returns false if the search reached `maxVisits` before it was complete. */
 export function findCycles(
   dependencies: DependencyGraph,
   anomalies: Anomalies,
@@ -44,9 +44,12 @@ export function findCycles(
 }
 
 /**
- * The graph in which no anti-dependency follows another. Who missed a write began before that write's commit; what comes after a commit is
- * again a beginning, of which the same can be said, but nothing is known of the time between a commit and its own beginning. Node 2n stands for
- * node n, 2n + 1 for node n reached by an anti-dependency.
+ * Returns a graph whose paths never have two adjacent anti-dependencies. Its node 2n is node n, and its node 2n + 1 is
+ * node n reached by an anti-dependency.
+ *
+ * An anti-dependency shows only that the reader started before the writer committed. Any other dependency orders that
+ * commit before a later start, which extends the chain. A second anti-dependency does not, because it constrains the
+ * writer's start, which may be much earlier than its commit.
  */
 function withoutPairs(graph: Graph): Graph {
   const { of, sizes } = graph.components(withReads | rw);
@@ -56,7 +59,7 @@ function withoutPairs(graph: Graph): Graph {
     const component = of[from] ?? -1;
     if (component !== of[to] || (sizes[component] ?? 0) < 2) continue;
     result.edge(2 * from, kind === rw ? 2 * to + 1 : 2 * to, kind, text);
-    // Helper nodes are on the way only.
+    // A path through helper nodes still counts as reached by the anti-dependency.
     if (kind !== rw) result.edge(2 * from + 1, kind === order ? 2 * to + 1 : 2 * to, kind, text);
   }
   result.freeze();
@@ -82,7 +85,7 @@ function shortestCycles(graph: Graph, kinds: number, through: number): Iterable<
   return best.values();
 }
 
-/** Cycles with one anti-dependency: for each, a way back without another. */
+/** Finds cycles with exactly one anti-dependency, by searching from each one for a return path that has none. */
 function singleAntiDependencies(
   dependencies: DependencyGraph,
   anomalies: Anomalies,

@@ -5,15 +5,16 @@ import { name } from './list-reads.js';
 import { Graph, edgeKinds } from './graph.js';
 import type { ListVersions } from './version-orders.js';
 
-/** Committed appends to one list that nobody read, and the helper node in front of them. */
+/** The committed appends to one list that no read saw, and the helper node that precedes them. */
 interface Unseen {
   readonly end: number;
   readonly writers: ReadonlySet<number>;
 }
 
 /**
- * Who comes before whom. Under snapshot isolation a pessimistic transaction that reads its snapshot as well is two nodes: what it read at its
- * start, and what it locked, read and wrote later; the first comes before the second.
+ * The dependency graph of a history's transactions. Under snapshot isolation, a pessimistic transaction that also reads
+ * its snapshot is split into two nodes. The node of its snapshot reads precedes the node of its locking reads and
+ * writes.
  */
 export class DependencyGraph {
   readonly graph = new Graph();
@@ -86,7 +87,7 @@ export class DependencyGraph {
     for (const read of reads) this.#addRead(read, order, writers, unseen, id);
   }
 
-  /** Committed appends that nobody read stand after everything that was read, in an order that nobody knows. */
+  /** Orders the committed appends that no read saw after all observed ones. Their order among themselves is unknown. */
   #addUnseen(
     key: string,
     appends: ListVersions['appends'],
@@ -96,7 +97,8 @@ export class DependencyGraph {
   ): Unseen | undefined {
     const writers = new Set<number>();
     for (const { seen, transaction } of appends.values()) {
-      // Undetermined transactions have a node once somebody has read of them: then all that they appended was committed.
+      // An undetermined transaction has a node only if one of its appends was read, which proves that all of them
+      // committed.
       const node = seen ? undefined : this.#main.get(transaction);
       if (node !== undefined) writers.add(node);
     }
@@ -127,7 +129,7 @@ export class DependencyGraph {
         `${id(writer)} appended ${text(length - 1)} to ${name(key)}, which ${transaction.id} read`;
       this.graph.edge(writer, reader, edgeKinds.wr, why);
     }
-    // Elements of one transaction follow each other: what is missing is the next element of another one.
+    // A read that misses the next element has an anti-dependency on its writer, unless that is the reader itself.
     if (length < order.length) {
       const next = writers[length];
       const why = (): string =>
@@ -142,7 +144,10 @@ export class DependencyGraph {
     else for (const writer of unseen.writers) if (writer !== main) this.graph.edge(reader, writer, edgeKinds.rw, why);
   }
 
-  /** Edges from what was over to what began later: through a chain of helper nodes in order of time, so that there are few. */
+  /**
+   * Adds edges from each transaction to those that began after it ended. A time-ordered chain of helper nodes keeps
+   * their number linear.
+   */
   #addTimes(
     transactions: readonly Transaction[],
     startOf: (transaction: Transaction) => bigint | undefined,

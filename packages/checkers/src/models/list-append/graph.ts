@@ -5,11 +5,14 @@ export interface Edge {
   readonly from: number;
   readonly to: number;
   readonly kind: number;
-  /** Why, for people; made when it is asked for. */
+  /** Returns a description of the dependency. It is built lazily. */
   readonly text: (() => string) | undefined;
 }
 
-/** A directed graph with kinds of edges, and what cycle searches need: components, levels and shortest paths. All but paths are linear. */
+/**
+ * A directed graph with typed edges, and the algorithms for cycle searches: components, levels and shortest paths.
+ * Components and levels take linear time.
+ */
 export class Graph {
   readonly edges: Edge[] = [];
   #nodes = 0;
@@ -28,7 +31,7 @@ export class Graph {
     if (from !== to) this.edges.push({ from, to, kind, text });
   }
 
-  /** To be called once, after the last edge. */
+  /** Builds the adjacency index. Call it once, after the last edge. */
   freeze(): void {
     const first = new Int32Array(this.#nodes + 1);
     for (const { from } of this.edges) first[from + 1] = (first[from + 1] ?? 0) + 1;
@@ -86,7 +89,10 @@ export class Graph {
     return { of, sizes };
   }
 
-  /** Length of the longest way to each node over edges of `kinds`: no way leads to a lower level. Undefined where there is a cycle. */
+  /**
+   * Returns the length of the longest path to each node over edges of `kinds`, so that every path leads to higher
+   * levels. Returns `undefined` if there is a cycle.
+   */
   levels(kinds: number): Int32Array | undefined {
     const levels = new Int32Array(this.#nodes);
     const waiting = new Int32Array(this.#nodes);
@@ -104,7 +110,7 @@ export class Graph {
     return ready.length === this.#nodes ? levels : undefined;
   }
 
-  /** The edges of a shortest way between two nodes over edges of `kinds` and nodes that `within` admits; undefined without one. */
+  /** Returns a shortest path over edges of `kinds` and nodes that `within` accepts, or `undefined` if there is none. */
   path(from: number, to: number, kinds: number, within: (node: number) => boolean): readonly Edge[] | undefined {
     const cameBy = new Map<number, Edge | undefined>([[from, undefined]]);
     const queue = [from];
@@ -129,7 +135,7 @@ export class Graph {
     }
   }
 
-  /** The next neighbour that `take` wants; `cursor` remembers where each node has got to. */
+  /** Returns the next neighbour that `take` accepts. `cursor` stores each node's position in its edge list. */
   #advance(node: number, cursor: Int32Array, kinds: number, take: (to: number) => boolean): number | undefined {
     const end = this.#first[node + 1] ?? 0;
     for (let at = cursor[node] ?? 0; at < end; at++) {

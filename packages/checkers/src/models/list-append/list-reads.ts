@@ -7,15 +7,17 @@ export interface ListRead {
   readonly transaction: Transaction;
   readonly key: string;
   readonly elements: readonly ListElement[];
-  /** A locking read: it sees what is committed when the lock is granted. */
+  /** Whether this is a locking read, which sees the data committed when the lock is granted. */
   readonly current: boolean;
   /** Whether the transaction appends to this list. */
   readonly appends: boolean;
-  /** Its place among the steps of the transaction. */
+  /** The index of the read among the transaction's steps. */
   readonly step: number;
 }
 
-/** The reads of one committed transaction, one for each list and kind of read; contradictions within it are reported. */
+/**
+ * Returns a committed transaction's reads, one for each list and kind of read, and reports internal inconsistencies.
+ */
 export function readsOf(transaction: Transaction, anomalies: Anomalies): ListRead[] {
   const appended = new Set<string>();
   for (const step of transaction.steps) if (step.op === 'append') appended.add(step.key);
@@ -37,7 +39,7 @@ export function readsOf(transaction: Transaction, anomalies: Anomalies): ListRea
       continue;
     }
     const pessimistic = transaction.mode === 'pessimistic';
-    // What a pessimistic transaction appends to is what it locked: its own appends stand on that state.
+    // A pessimistic transaction appends to the state that it locked, so a read after its own append shows that state.
     const current = pessimistic && (step.current === true || mine.length > 0);
     const before = reads.get(`${current} ${key}`);
     const base = mine.length === 0 ? elements : elements.slice(0, rest);
@@ -58,7 +60,7 @@ export function isPrefix(short: readonly ListElement[], long: readonly ListEleme
   return true;
 }
 
-/** A list for people: its end, where it is long. */
+/** Formats a list for display. A long list is shortened to its last elements. */
 export function show(elements: readonly ListElement[]): string {
   const tail = elements.slice(-6).map((element) => JSON.stringify(element));
   return `[${elements.length > tail.length ? '… ' : ''}${tail.join(' ')}]`;

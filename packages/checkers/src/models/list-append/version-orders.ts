@@ -4,16 +4,16 @@ import type { Anomalies } from './anomaly.js';
 import type { ListRead } from './list-reads.js';
 import { isPrefix, name, show } from './list-reads.js';
 
-/** One append, wherever it was seen. */
+/** One append, and whether any read saw it. */
 export interface Append {
   readonly transaction: Transaction;
   readonly element: ListElement;
-  /** The last one of its transaction on this list. */
+  /** Whether this is its transaction's last append to the list. */
   final: boolean;
   seen: boolean;
 }
 
-/** All that is known of one list. */
+/** The appends, reads and inferred order of one list. */
 export interface ListVersions {
   readonly key: string;
   readonly appends: Map<ListElement, Append>;
@@ -23,7 +23,10 @@ export interface ListVersions {
   reads: ListRead[];
 }
 
-/** Who appended what. Throws a `TypeError` where one element was appended twice to one list: such histories say nothing. */
+/**
+ * Indexes the appends by list and element. Throws a `TypeError` if an element was appended twice to one list, which
+ * makes the history uncheckable.
+ */
 export function appendsOf(transactions: readonly Transaction[]): Map<string, ListVersions> {
   const lists = new Map<string, ListVersions>();
   for (const transaction of transactions) {
@@ -114,9 +117,12 @@ function checkElements(
   }
 }
 
-/** What a transaction finds, without what it had appended until then, holds nothing of its own: neither a later append nor an earlier one again. */
+/**
+ * Checks that a read, apart from its transaction's earlier appends, contains neither a later append of that transaction
+ * nor a duplicate.
+ */
 function checkOwnElements({ key, appends, order, reads }: ListVersions, anomalies: Anomalies): void {
-  // One pass over the order serves all reads: each is a beginning of it.
+  // One pass over the order is enough, because every read is a prefix of it.
   const firstOf = new Map<Transaction, number>();
   for (const [at, element] of order.entries()) {
     const writer = appends.get(element)?.transaction;

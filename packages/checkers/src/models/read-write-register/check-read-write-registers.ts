@@ -28,7 +28,10 @@ export function checkReadWriteRegisters(
 }
 
 function asLists({ steps }: Transaction, versions: RegisterVersions): TransactionStep[] {
-  /** The list that stands for a register in this transaction, for snapshot and for locking reads: a second answer has to fit the first. */
+  /**
+   * The list that represents each register in this transaction, separately for snapshot and locking reads. A repeated
+   * read must use the same list.
+   */
   const chosen = new Map<string, string>();
   const written = new Map<string, string>();
   return steps.flatMap((step): TransactionStep[] => {

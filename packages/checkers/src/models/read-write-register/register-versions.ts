@@ -1,19 +1,19 @@
 import type { Value } from '../../history/value.js';
 import type { Transaction } from '../../history/transaction/transaction.js';
 
-/** A value of a register as the end of a list: everything it is known to have grown from, and itself. */
+/** A register's value as a list: its known predecessors, followed by the value itself. */
 export interface RegisterVersion {
-  /** The register, or the part of its history that begins with a write whose predecessor nobody knows. */
+  /** The name of the list: the register, or the part of its history that begins with a blind write. */
   readonly list: string;
   readonly elements: readonly string[];
 }
 
 /**
- * Which value each write replaced. A transaction that read a register, or had written it, before it writes tells that; a blind write
- * does not.
+ * The predecessor of each written value. It is known if the transaction had read or written the register before, and
+ * unknown for a blind write.
  */
 export class RegisterVersions {
-  /** By register and value: what the writer had seen, undefined for a blind write. */
+  /** The value that each writer had seen, by register and written value. It is `undefined` for a blind write. */
   readonly #before = new Map<string, Map<string, Value | undefined>>();
   readonly #known = new Map<string, Map<Value, RegisterVersion>>();
 
@@ -48,7 +48,8 @@ export class RegisterVersions {
       const before = this.#before.get(key)?.get(from);
       way.push(from);
       met.add(from);
-      // Written blindly, by nobody, or in a circle of transactions that read each other: a beginning of its own.
+      // Start a new list for a blind write, a value that was never written, or a cycle of transactions that read each
+      // other.
       if (before === undefined || (before !== null && met.has(before))) {
         const isKnown = this.#before.get(key)?.has(from) === true;
         version = { list: isKnown ? `${key} since ${from}` : key, elements: [] };

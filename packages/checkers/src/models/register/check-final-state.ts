@@ -57,7 +57,10 @@ function mayWrite(attempt: Attempt): boolean {
   return attempt.op !== 'compareAndSwap' || attempt.output?.swapped !== false;
 }
 
-/** Certainly written: a compare-and-swap that does not say whether it wrote may explain a value, and asks for none. */
+/**
+ * Whether a write certainly took effect. A compare-and-swap without a reported result may explain a value, but does not
+ * require one.
+ */
 function isAcknowledged({ outcome, op, output }: Attempt): boolean {
   return outcome === 'ok' && (op !== 'compareAndSwap' || output?.swapped === true);
 }

@@ -3,11 +3,12 @@ import type { Step } from './steps.js';
 import { absent, isReadLike } from './steps.js';
 
 /**
- * The steps of one register, for the search. Four observations keep it small; each removes only branches that cannot decide the verdict:
- * - an open write matters only if somebody who is running now finds it, so it is tried only then;
- * - of running writes that do the same only the one that must end first is tried;
- * - a write whose value nobody finds can go right before the next write that overwrites the state;
- * - a value that still has readers to come and no writer left may not be overwritten.
+ * The search space of one register. Four rules prune it, and none can change the verdict:
+ *
+ * - An open write is tried only when a running operation reads its value.
+ * - Of running writes with the same effect, only the one that completes first is tried.
+ * - A write whose value is never read is placed right before the next write that overwrites the state.
+ * - A value that has remaining readers and no remaining writer must not be overwritten.
  */
 export class RegisterSpace implements SearchSpace<number> {
   readonly initial = absent;
@@ -15,9 +16,9 @@ export class RegisterSpace implements SearchSpace<number> {
   readonly #steps: readonly Step[];
   readonly #readers: Map<number, number> = new Map();
   readonly #writers: Map<number, number> = new Map();
-  /** Values that some step needs to find. */
+  /** The values that some step must read. */
   readonly #required = new Set<number>();
-  /** Some step needs a value to be gone: then no write is without consequence. */
+  /** Whether some step requires the register not to hold a certain value. Any write can then matter. */
   readonly #excludes: boolean;
 
   constructor(steps: readonly Step[]) {
@@ -62,7 +63,7 @@ export class RegisterSpace implements SearchSpace<number> {
   move(state: number, index: number, running: readonly number[]): Move<number> {
     const { write } = this.#step(index);
     if (!this.#overwrites(index)) return { taken: [index], state: write === -1 ? state : write };
-    // Running writes that nobody will find go right before the one that overwrites them.
+    // Running writes whose values are never read go right before the write that overwrites them.
     const unseen = running.filter((other) => other !== index && this.#isUnseen(other));
     return { taken: [...unseen, index], state: write };
   }
@@ -73,7 +74,7 @@ export class RegisterSpace implements SearchSpace<number> {
     if (!step.optional && step.require !== -1) add(this.#readers, step.require, by);
   }
 
-  /** Whether the step replaces the state without looking at it. */
+  /** Whether the step is a blind write. */
   #overwrites(index: number): boolean {
     const step = this.#step(index);
     return step.require === -1 && step.write !== -1;
@@ -84,7 +85,7 @@ export class RegisterSpace implements SearchSpace<number> {
     return !this.#excludes && !step.optional && this.#overwrites(index) && !this.#required.has(step.write);
   }
 
-  /** In order of answers; open writes last, in order of invocation. */
+  /** Orders steps by response. Open writes come last, ordered by invocation. */
   #rank(index: number): number {
     const { optional, attempt } = this.#step(index);
     return optional ? Number.MAX_SAFE_INTEGER / 2 + attempt.invoked : attempt.completed;

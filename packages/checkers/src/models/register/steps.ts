@@ -2,8 +2,8 @@ import type { Attempt } from '../../history/attempt.js';
 import type { Value } from '../../history/value.js';
 
 /**
- * An attempt as the search sees it: what state it needs, what state it forbids, what state it leaves. Values are small numbers.
- * -1 means "nothing". All operations of a register reduce to this one form.
+ * An attempt reduced to the state that it requires, the state that it excludes, and the state that it writes. States
+ * are small integers, and -1 means none. Every register operation has this form.
  */
 export interface Step {
   readonly attempt: Attempt;
@@ -14,7 +14,7 @@ export interface Step {
   readonly optional: boolean;
 }
 
-/** The state of a key that holds nothing. */
+/** The state of an absent key. */
 export const absent = 0;
 
 /** Gives each value of one key a small number. */
@@ -42,9 +42,9 @@ export class ValueTable {
 }
 
 /**
- * The steps of one key's attempts up to and including history index `until`; what was answered later counts as open.
- * Left out, because they cannot change the verdict: attempts that failed, reads without an answer, and open writes
- * of values that nobody was seen to find.
+ * Returns the steps of one key's attempts up to and including history index `until`. Attempts that completed later
+ * count as open. It omits attempts that cannot change the verdict: failed ones, reads without a response, and open
+ * writes whose value was never read.
  */
 export function stepsOf(attempts: readonly Attempt[], values: ValueTable, until = Infinity): Step[] {
   const steps: Step[] = [];
@@ -56,12 +56,12 @@ export function stepsOf(attempts: readonly Attempt[], values: ValueTable, until 
   return dropUnseen(steps);
 }
 
-/** A step that leaves the state as it finds it. */
+/** Whether a step leaves the state unchanged. */
 export function isReadLike(step: Step): boolean {
   return step.write === -1 || step.write === step.require;
 }
 
-/** A state that no step reaches: what an answer that contradicts itself requires. */
+/** An unreachable state. A self-contradictory response requires it. */
 const impossible = Number.MAX_SAFE_INTEGER;
 
 function stepOf(attempt: Attempt, values: ValueTable, optional: boolean): Step | undefined {
@@ -86,7 +86,7 @@ function stepOf(attempt: Attempt, values: ValueTable, optional: boolean): Step |
       const write = values.numberOf(input.value ?? null);
       const found = output?.value === undefined ? undefined : values.numberOf(output.value);
       const swapped = output?.swapped ?? (found === undefined ? undefined : found === expected);
-      // Without a word about it nobody knows whether it wrote, as if it had not been answered.
+      // A response that does not show whether the swap happened counts as no response.
       if (optional || swapped === undefined) {
         return write === expected ? undefined : { ...step(expected, -1, write), optional: true };
       }

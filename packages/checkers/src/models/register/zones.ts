@@ -13,10 +13,12 @@ interface Cluster {
 }
 
 /**
- * Decides in O(n log n) what the search decides step by step, where every value was written once and there are only plain reads
- * and writes (Gibbons and Korach, "Testing Shared Memories", 1997). Each value has a zone between the first answer and the
- * last invocation of the operations that touch it: a linearization exists if the zones in which a value must hold throughout do
- * not overlap and none of them covers the whole zone of another value. Returns undefined where it does not apply.
+ * Decides linearizability in O(n log n) if there are only plain reads and writes, and every value is written once
+ * (Gibbons and Korach, "Testing Shared Memories", 1997). Returns `undefined` for any other history.
+ *
+ * Each value has a zone between the first response and the last invocation of its operations. If the response comes
+ * first, the register must hold the value throughout that forward zone. A linearization exists if no forward zones
+ * overlap, and none contains the whole zone of another value.
  */
 export function decideByZones(steps: readonly Step[]): 'ok' | 'violation' | undefined {
   const clusters = new Map<number, Cluster>([[absent, { writeCall: -1, firstAnswer: -1, lastCall: -1 }]]);

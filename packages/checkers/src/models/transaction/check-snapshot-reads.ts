@@ -44,8 +44,8 @@ export interface SnapshotReadsVerdict {
  * - A read of the transaction's own write must return that write.
  * - A scan must return exactly the keys that exist in the part it covered, once each and in order.
  *
- * A transaction is left out of the order if it has no commit timestamp, or shares one with another write of the same
- * key. Reads that it may explain are counted as ambiguous.
+ * A transaction without a commit timestamp is left out of the order. Reads that it may explain are counted as
+ * ambiguous.
  */
 export function checkSnapshotReads(
   history: TransactionHistory,
@@ -97,7 +97,7 @@ class Judge {
       if (step.op === 'scan') this.#scan(transaction, step, own);
       if (step.op !== 'get' || step.value === undefined) continue;
       const { key, value, current = false } = step;
-      // A locked key that is not written is released at the end, at a time that no history knows.
+      // A key that is locked but not written is released at a time that the history does not record.
       const at = current ? (written.has(key) ? commitTs : undefined) : startTs;
       if (own.has(key)) this.#own(transaction, key, value, own.get(key) ?? null);
       else if (at !== undefined) this.#committed(transaction, key, value, at, current);

@@ -1,13 +1,13 @@
 import type { Value } from '../../history/value.js';
 
 interface Versions {
-  /** In order of commits once settled. */
+  /** The writes, in commit order after `settle`. */
   readonly commits: Array<{ readonly at: bigint; readonly value: Value }>;
   /** Values of writes whose time is not known. */
   readonly open: Set<Value>;
 }
 
-/** What every key held at every time. */
+/** The value of every key at every timestamp. */
 export class VersionTable {
   readonly #initial: ReadonlyMap<string, Value>;
   readonly #keys = new Map<string, Versions>();
@@ -26,13 +26,13 @@ export class VersionTable {
     this.#of(key).open.add(value);
   }
 
-  /** To be called once, after the last write. */
+  /** Sorts the table. Call it once, after the last write. */
   settle(): void {
     for (const { commits } of this.#keys.values()) commits.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
     this.#sorted = [...new Set([...this.#keys.keys(), ...this.#initial.keys()])].sort();
   }
 
-  /** What `key` held at a time, or right before it. */
+  /** Returns the value of `key` at a timestamp or, with `exclusive`, right before it. */
   at(key: string, at: bigint, exclusive: boolean): Value {
     const commits = this.#keys.get(key)?.commits ?? [];
     let low = 0;
@@ -52,7 +52,7 @@ export class VersionTable {
     return this.#keys.get(key)?.open.has(value) ?? false;
   }
 
-  /** Keys in [start, end), an empty end being none, up to and including `last` where it is given. */
+  /** Yields the keys in [start, end), up to and including `last` if it is given. An empty `end` is unbounded. */
   *keysBetween(start: string, end: string, last?: string): Iterable<string> {
     let low = 0;
     let high = this.#sorted.length;
