@@ -5,7 +5,7 @@ import type { Server } from 'node:net';
 import { systemRandom } from '@tikv-client/runtime';
 import type { Random } from '@tikv-client/runtime';
 
-/** Linux gives the ports from 32768 on to outgoing connections, other systems those from 49152 on. */
+/** The range stays below the ephemeral ports, which begin at 32768 on Linux and at 49152 on other systems. */
 const firstPort = 10_000;
 const portsEnd = 32_768;
 const maxDraws = 1000;
@@ -45,7 +45,10 @@ export async function reservePort(random: Random = systemRandom): Promise<Reserv
   throw new Error(`no free port from ${firstPort} to ${portsEnd - 1}`);
 }
 
-/** What says to others that the port is given away is a UDP socket of the same number: it is in no TCP server's way, and ends with its owner. */
+/**
+ * Marks a port as reserved by binding the UDP port of the same number. That does not block a TCP server, and ends when
+ * the process exits.
+ */
 function reserve(port: number): Promise<Socket | undefined> {
   const socket = createSocket('udp4');
   return new Promise((resolve, reject) => {
@@ -61,7 +64,7 @@ function reserve(port: number): Promise<Socket | undefined> {
   });
 }
 
-/** On every interface. */
+/** Whether a TCP server can listen on the port on all interfaces. */
 function isFree(port: number): Promise<boolean> {
   const server: Server = createServer();
   return new Promise((resolve, reject) => {
@@ -73,7 +76,7 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-/** Windows has ranges in which nobody may listen. */
+/** EACCES occurs on Windows, which has excluded port ranges. */
 function isRefusal({ code }: NodeJS.ErrnoException): boolean {
   return code === 'EADDRINUSE' || code === 'EACCES';
 }

@@ -11,9 +11,9 @@ export interface ServerProcessOptions {
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
-/** Characters of its output that are kept. */
+/** The number of output characters that are kept. */
 const keptOutput = 4000;
-/** How long a killed group may take to be gone after its first process, and how often one looks. Milliseconds. */
+/** The maximum wait for a killed process group to exit after its leader, and the polling interval, in milliseconds. */
 const goneMs = 5_000;
 const lookMs = 10;
 
@@ -49,7 +49,7 @@ export class ServerProcess implements AsyncDisposable {
     if (this.#child !== undefined) return;
     const { command, env } = this.#options;
     const [program, ...args] = typeof command === 'string' ? [inPlaceOfShell(command)] : command;
-    // A group of its own: signals reach all of it, and Ctrl-C in the terminal does not.
+    // In a separate process group, signals reach all of the server's processes, and Ctrl-C in the terminal does not.
     const child = spawn(program!, args, {
       shell: typeof command === 'string',
       detached: true,
@@ -62,7 +62,7 @@ export class ServerProcess implements AsyncDisposable {
     };
     child.stdout.on('data', (chunk: Buffer) => keep(chunk.toString()));
     child.stderr.on('data', (chunk: Buffer) => keep(chunk.toString()));
-    // Whoever ends this process in a hurry leaves no server behind.
+    // Kill the server if this process exits first.
     const endWithUs = (): void => this.#signal('SIGKILL');
     process.once('exit', endWithUs);
     const over = (): void => {
@@ -107,13 +107,16 @@ export class ServerProcess implements AsyncDisposable {
     if (child === undefined) return;
     const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
     this.#signal(signal);
-    // One that is paused hears nothing before.
+    // A paused process handles the signal only after it has been resumed.
     this.resume();
     await ended;
     if (child.pid !== undefined) await this.#untilGone(child.pid);
   }
 
-  /** The shell of a longer command line ends before the server does, which still has its files and locks then. */
+  /**
+   * Waits for the whole group, because the shell of a compound command exits while the server still holds its files and
+   * locks.
+   */
   async #untilGone(group: number): Promise<void> {
     const giveUpAt = this.#clock.monotonic() + goneMs;
     while (isThere(group) && this.#clock.monotonic() < giveUpAt) await this.#clock.sleep(lookMs);
@@ -125,7 +128,7 @@ export class ServerProcess implements AsyncDisposable {
     try {
       process.kill(-pid, signal);
     } catch (error) {
-      // It has just ended.
+      // The process has just exited.
       if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
     }
   }
@@ -141,8 +144,9 @@ function isThere(group: number): boolean {
 }
 
 /**
- * A single program takes the place of its shell. With a shell between, the server would have no parent left to bury it when both are killed,
- * and some look at once whether their predecessor's process is still there (MySQL: "Another process with pid … is using unix socket file").
+ * Makes a simple command replace its shell. Otherwise killing both would leave no parent to reap the server, and some
+ * servers check at startup whether the previous process still exists (MySQL: "Another process with pid … is using unix
+ * socket file").
  */
 function inPlaceOfShell(line: string): string {
   const isProgram = !/[;&|()`\n]/.test(line) && !/^\s*(?:\S*=|(?:[!.]|cd|command|eval|exec|source|time)\s)/.test(line);

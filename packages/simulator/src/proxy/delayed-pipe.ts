@@ -1,18 +1,20 @@
 import type { Duplex } from 'node:stream';
 import type { Clock, Random, Timer } from '@tikv-client/runtime';
 
-/** null: the end of the stream. */
+/** A delayed piece of the stream. `null` bytes mark its end. */
 type Chunk = { readonly dueAt: number; readonly bytes: Buffer | null };
 
-/** How bytes travel in one direction. */
+/** The delay and bandwidth of one direction. */
 export interface Pace {
   /** @default 0 */
   readonly latencyMs?: number | undefined;
-  /** Drawn anew for each piece, on top of the latency. @default 0 */
+  /** The maximum random delay that is added to the latency of each piece. @default 0 */
   readonly jitterMs?: number | undefined;
   /** @default no bound */
   readonly bytesPerSecond?: number | undefined;
-  /** Longer writes arrive in pieces of so many bytes, a millisecond apart. @default as they come */
+  /**
+   * The size of the pieces into which longer writes are split. They arrive a millisecond apart. @default no splitting
+   */
   readonly pieceBytes?: number | undefined;
   readonly stalled: boolean;
 }
@@ -20,13 +22,15 @@ export interface Pace {
 export interface DelayedPipeDeps {
   readonly clock: Clock;
   readonly random: Random;
-  /** Asked before bytes go on; what it refuses goes nowhere. */
+  /** Called before bytes are forwarded. If it returns false, they are dropped. */
   readonly admits?: ((bytes: Buffer) => boolean) | undefined;
 }
 
 const betweenPiecesMs = 1;
 
-/** One direction of a proxied connection: bytes in order, each delayed, all of them held while it is stalled. */
+/**
+ * One direction of a proxied connection. It forwards bytes in order after a delay, and holds them while it is stalled.
+ */
 export class DelayedPipe {
   readonly #deps: DelayedPipeDeps;
   readonly #maxHeldBytes: number;
@@ -77,7 +81,7 @@ export class DelayedPipe {
   #hold(bytes: Buffer | null, pauseMs: number): void {
     const { latencyMs = 0, jitterMs = 0, bytesPerSecond = Infinity } = this.#pace;
     const now = this.#deps.clock.monotonic();
-    // The link is busy with what went before: the next chunk begins after it.
+    // A chunk's transmission begins after that of the earlier chunks.
     this.#busyUntil = Math.max(this.#busyUntil, now) + pauseMs + ((bytes?.length ?? 0) * 1000) / bytesPerSecond;
     const after = this.#queue.at(-1)?.dueAt ?? 0;
     const delayMs = latencyMs + (jitterMs === 0 ? 0 : this.#deps.random.next() * jitterMs);

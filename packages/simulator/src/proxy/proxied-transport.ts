@@ -37,7 +37,7 @@ export async function createProxiedTransport(
   { spare = 32 }: ProxiedTransportOptions = {},
   { transport = createGrpcTransport(), ...deps }: ProxiedTransportDeps = {},
 ): Promise<ProxiedTransport> {
-  /** Points nowhere until it is taken. */
+  /** Opens a spare proxy. Its target is a placeholder until it is assigned to an address. */
   const open = (): Promise<TcpProxy> => createTcpProxy({ target: '127.0.0.1:1' }, deps);
   const waiting = await Promise.all(Array.from({ length: spare }, open));
   const taken = new Map<string, TcpProxy>();
@@ -46,7 +46,7 @@ export async function createProxiedTransport(
   const refill = (): void => {
     const one = open().then(
       (proxy) => void waiting.push(proxy),
-      // Without a port for it there is one less.
+      // If no port is available, continue with one spare fewer.
       () => undefined,
     );
     refills.add(one);

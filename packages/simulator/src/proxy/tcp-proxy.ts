@@ -87,7 +87,7 @@ interface Connection {
   readonly toServer: DelayedPipe;
   readonly toClient: DelayedPipe;
   server: Socket | undefined;
-  /** Which answer gets lost: the next one, or that to a write with these bytes. */
+  /** The response to drop: the next one, or the response to a write that contains these bytes. */
   loses: 'next' | Buffer | undefined;
 }
 
@@ -120,7 +120,7 @@ class SocketProxy implements TcpProxy {
   readonly #maxHeldBytes: number;
   readonly #connections = new Set<Connection>();
   #listenOn: { host: string; port: number };
-  /** Of a port that was not given: one that the proxy can come back to after `refuse`. */
+  /** The reservation of an automatically chosen port, so that the proxy can listen on it again after `refuse`. */
   #reserved: ReservedPort | undefined;
   #target: string;
   #mode: ProxyMode = { kind: 'pass' };
@@ -208,7 +208,7 @@ class SocketProxy implements TcpProxy {
     const server = this.#server;
     this.#server = undefined;
     if (server === undefined) return;
-    // The callback waits for all connections; refusing new ones is immediate.
+    // Do not wait for the callback, which waits for all connections to close. New connections are refused immediately.
     server.close();
     await Promise.resolve();
   }

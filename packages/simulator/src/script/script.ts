@@ -62,7 +62,7 @@ export interface ScriptOptions {
   readonly rewrite?: ((text: string) => void) | undefined;
 }
 
-/** Text as it stands in the file, and the places where a command's output stands. */
+/** A piece of a script file: literal text, or the expected output of a command. */
 type Piece = string | { readonly command: ScriptCommand; readonly expectation: string; printed?: string };
 
 /** Parses a script into its sections. Throws a `TypeError` that names the invalid line. */
@@ -103,7 +103,7 @@ function expectationOf({ expectation, printed }: Exclude<Piece, string>, { silen
   if (printed === silent) return '';
   const lines = printed === '' ? '' : `${printed}\n`;
   if (/^\n|\n\n|^----$/m.test(lines)) return `----\n----\n${lines}----\n----\n`;
-  // Without a `----` before, the next command may follow at once.
+  // A command that had no `----` may be followed directly by the next one, so add a blank line.
   return `----\n${lines}${expectation === '' ? '\n' : ''}`;
 }
 
@@ -186,7 +186,7 @@ class Parser {
     return normalised(lines.map((line) => `${line}\n`).join(''), this.#grammar);
   }
 
-  /** The present line; empty after the last. */
+  /** Returns the current line, or `''` after the last. */
   #line(): string {
     return (this.#lines[this.#at] ?? '').trimEnd();
   }

@@ -1,8 +1,8 @@
 import type { Clock, Disk, DiskFile, Timer } from '@tikv-client/runtime';
 
 /**
- * The life of one process. What it started before its death never comes back to it: timers do not fire, promises do not settle. So
- * the code of a dead process stands still wherever it was, as after a SIGKILL.
+ * The lifetime of one simulated process. After it ends, the process's timers never fire and its promises never settle,
+ * so its code stops wherever it was, as after a SIGKILL.
  */
 export class Lifetime {
   #over = false;
@@ -15,12 +15,12 @@ export class Lifetime {
     this.#over = true;
   }
 
-  /** The callback, as long as the process lives. */
+  /** Wraps a callback so that it does nothing after the process has died. */
   guard<A extends readonly unknown[], R>(fn: (...args: A) => R): (...args: A) => R | undefined {
     return (...args) => (this.#over ? undefined : fn(...args));
   }
 
-  /** The promise's result, if the process lives to see it. */
+  /** Wraps a promise so that it never settles after the process has died. */
   follow<T>(promise: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       promise.then(

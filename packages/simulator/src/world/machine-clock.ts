@@ -8,22 +8,22 @@ export interface ClockSkew {
   readonly rate: number;
 }
 
-/** Shorter waits, the rounding of a quotient, would not move time at all. */
+/** The minimum wait. A shorter one, left by rounding, would not advance time at all. */
 const leastWaitMs = 1e-6;
 
-/** The clock of one machine, which may be wrong. It is right until it is told otherwise. */
+/** The clock of one machine. It follows the world's clock until `skew` is called. */
 export class MachineClock implements Clock {
   readonly #world: Clock;
   #wallMs = 0;
   #rate = 1;
-  /** One moment, on the world's clock and on this one: since then the rate holds. */
+  /** The instant at which the current rate took effect, on the world's clock and on this one. */
   #since = { world: 0, own: 0 };
 
   constructor(world: Clock) {
     this.#world = world;
   }
 
-  /** From now on the clock is wrong in this way. What it has shown stays: `monotonic` never jumps. */
+  /** Applies a skew from now on. `monotonic` stays continuous. */
   skew({ wallMs, rate }: ClockSkew): void {
     if (!(rate > 0)) throw new RangeError(`rate must be above 0, got ${rate}`);
     this.#since = { world: this.#world.monotonic(), own: this.monotonic() };
@@ -40,12 +40,12 @@ export class MachineClock implements Clock {
     return this.toOwn(this.#world.monotonic());
   }
 
-  /** What this clock shows at a moment of the world's `monotonic`. */
+  /** Converts the world's monotonic time to this clock's. */
   toOwn(worldMs: number): number {
     return this.#since.own + (worldMs - this.#since.world) * this.#rate;
   }
 
-  /** When this clock shows a time, on the world's `monotonic`. */
+  /** Converts this clock's monotonic time to the world's. */
   toWorld(ownMs: number): number {
     return this.#since.world + (ownMs - this.#since.own) / this.#rate;
   }
@@ -53,7 +53,7 @@ export class MachineClock implements Clock {
   setTimer(ms: number, fn: () => void): Timer {
     const due = this.monotonic() + Math.max(ms, 0);
     const fire = (): void => {
-      // The rate may have changed meanwhile: a timer comes late, and never early.
+      // The rate may have changed meanwhile. A timer may fire late, but never early.
       if (this.monotonic() < due) timer = this.#world.setTimer(this.#waitUntil(due), fire);
       else fn();
     };

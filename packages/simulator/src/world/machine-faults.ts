@@ -66,12 +66,12 @@ interface DiskState {
 export class MachineFaults {
   readonly #world: World;
   readonly #names: readonly string[];
-  /** Those that have to run when all is healed. */
+  /** The machines that must be running after `heal`. */
   readonly #inUse: Set<string>;
   readonly #program: MachineProgram;
   readonly #disks = new Map<string, DiskState>();
   readonly #up = new Set<string>();
-  /** Those that have run at some time. */
+  /** The machines that have been started at least once. */
   readonly #known = new Set<string>();
 
   /** Creates the group. `spare` machines stay stopped and get no faults until they are passed to `use`. */
@@ -212,7 +212,7 @@ export class MachineFaults {
       },
     };
     const machine = this.#world.start(name, options);
-    // It may crash before it runs: then nobody hears of it any more.
+    // If the machine crashes while booting, the promise never settles, so poll `running`.
     const booted = this.#program.boot(machine);
     while (machine.running && !(await settledWithin(booted, clock.sleep(100))));
   }

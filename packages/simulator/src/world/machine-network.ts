@@ -15,8 +15,8 @@ import type { Lifetime } from './lifetime.js';
 import type { MachineClock } from './machine-clock.js';
 
 /**
- * The network as one machine has it: deadlines are those of its clock. When its process dies, connections break on the other side, and the
- * dead one hears nothing.
+ * One machine's view of the network, with deadlines on that machine's clock. When its process dies, the peers see their
+ * connections break, and the dead process receives no callbacks.
  */
 export class MachineNetwork implements Transport, Listener {
   readonly #name: string;
@@ -87,7 +87,7 @@ export class MachineNetwork implements Transport, Listener {
     };
   }
 
-  /** The process is dead: what it had open goes with it. */
+  /** Closes the channels and servers of a dead process. */
   async breakAll(): Promise<void> {
     for (const channel of this.#channels) channel.close();
     await Promise.all([...this.#servers].map((server) => server.close()));

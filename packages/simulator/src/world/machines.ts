@@ -50,7 +50,7 @@ interface Deps {
   readonly network: MemoryNetwork;
 }
 
-/** The machines of a world by name, each with a process or without. */
+/** The machines of a world by name. Each runs at most one process. */
 export class Machines {
   readonly #deps: Deps;
   readonly #places = new Map<string, Place>();
@@ -60,7 +60,7 @@ export class Machines {
     this.#deps = deps;
   }
 
-  /** Starts a process. Throws a `TypeError` while there is one. `disk` counts at the first start. */
+  /** Starts a process. Throws a `TypeError` if one is already running. `disk` applies only at the first start. */
   start(name: string, disk: MemoryDiskOptions = {}): Machine {
     const before = this.#places.get(name);
     if (before?.life.over === false) throw new TypeError(`${name} is already running`);
@@ -83,17 +83,17 @@ export class Machines {
     };
   }
 
-  /** The clock of a machine is wrong from now on, for this process and the next ones. */
+  /** Skews a machine's clock from now on, also across restarts. */
   skew(name: string, skew: ClockSkew): void {
     this.#place(name).clock.skew(skew);
   }
 
-  /** One bit on the disk of a machine turns over. Returns where, or undefined when nothing is on it. */
+  /** Flips one bit on a machine's disk. Returns its location, or `undefined` if the disk has no data. */
   rot(name: string): { readonly path: string; readonly offset: number } | undefined {
     return this.#place(name).disk.rot(this.#deps.random.fork(`${name}/rot/${this.#rotten++}`));
   }
 
-  /** Ends the process of a machine at once. Nothing happens where none runs. */
+  /** Kills a machine's process immediately. Does nothing if none is running. */
   async crash(name: string, kind: CrashKind): Promise<void> {
     const place = this.#place(name);
     if (place.life.over) return;

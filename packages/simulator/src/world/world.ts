@@ -66,7 +66,7 @@ interface SeededWorldOptions {
   readonly onLine?: ((line: string) => void) | undefined;
 }
 
-/** The world of a seed, and what is counted in it. */
+/** The `World` of one seed, with its counters. */
 export class SeededWorld implements World {
   readonly seed: number;
   readonly clock = new SimulatedClock();

@@ -23,7 +23,7 @@ export function sampleLatency(latency: Latency, random: Random): number {
   }
 }
 
-/** Box and Muller's transform; the second value is thrown away so that a draw keeps no state. */
+/** The Box-Muller transform. Its second value is discarded, so that sampling keeps no state. */
 function normal(random: Random): number {
   const radius = Math.sqrt(-2 * Math.log(1 - random.next()));
   return radius * Math.cos(2 * Math.PI * random.next());

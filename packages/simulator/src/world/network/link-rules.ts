@@ -42,8 +42,8 @@ export interface Partition {
 }
 
 /**
- * Does the partition concern a packet from one address to another? `*` in a group stands for every address, a name without a port for all
- * of that host's.
+ * Whether a partition blocks packets from one address to another. In a group, `*` matches every address, and a host
+ * without a port matches all of its ports.
  */
 export function cuts(partition: Partition, from: string, to: string): boolean {
   if (inGroup(partition.from, from) && inGroup(partition.to, to)) return true;
