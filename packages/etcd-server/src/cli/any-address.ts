@@ -1,11 +1,11 @@
 import type { Listener } from '@tikv-client/transport';
 
-/** How systems refuse an address of IPv6 where they have none. */
+/** The errors of binding an IPv6 address on a system without IPv6. */
 const lacksIpv6: ReadonlySet<unknown> = new Set(['EAFNOSUPPORT', 'EADDRNOTAVAIL', 'EINVAL']);
 
 /**
- * `0.0.0.0` stands for every address of the machine, as in etcd: charts and scripts name it where there is nothing but IPv6, too. Node
- * takes it for those of IPv4.
+ * Makes `0.0.0.0` listen on both IPv4 and IPv6, as in etcd. Helm charts and scripts use it even on IPv6-only hosts, but
+ * Node binds it to IPv4 only.
  */
 export function atAnyAddress(listener: Listener): Listener {
   return {

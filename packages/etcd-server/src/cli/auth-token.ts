@@ -9,10 +9,10 @@ import { Refusal } from '../store/etcd-errors.js';
 import { durationMs, FlagError } from './parse-flags.js';
 
 const defaultTtlMs = 5 * 60_000;
-/** Signatures that are not checked again. */
+/** The size of the cache of verified tokens. */
 const rememberedTokens = 1_000;
 
-/** What each kind of signature is made with, as Node calls the type of a key; none for a shared secret. */
+/** Node's key type for each signing method. `undefined` means a shared secret. */
 const keyTypes: Readonly<Record<string, string | undefined>> = {
   ...Object.fromEntries(['HS256', 'HS384', 'HS512'].map((method) => [method, undefined])),
   ...Object.fromEntries(['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512'].map((method) => [method, 'rsa'])),
@@ -20,29 +20,29 @@ const keyTypes: Readonly<Record<string, string | undefined>> = {
   EdDSA: 'ed25519',
 };
 
-/** The curve that a method is for, as Node and as everybody else calls it. */
+/** The curve of each ECDSA method, by its name in Node and its NIST name. */
 const curves: Readonly<Record<string, { readonly node: string; readonly name: string }>> = {
   ES256: { node: 'prime256v1', name: 'P-256' },
   ES384: { node: 'secp384r1', name: 'P-384' },
   ES512: { node: 'secp521r1', name: 'P-521' },
 };
 
-/** An option that names a file, and what that holds. */
+/** A key file that an option names. */
 interface KeyFile {
-  /** The option and the path, for whoever has to mend it. */
+  /** The option and the path, for error messages. */
   readonly source: string;
   readonly bytes: Buffer;
 }
 
 interface Keys {
-  /** Undefined: tokens can only be verified. */
+  /** If `undefined`, tokens can only be verified. */
   readonly signing: KeyObject | Uint8Array | undefined;
   readonly verifying: KeyObject | Uint8Array;
 }
 
 /**
- * What `--auth-token` asks for; undefined for tokens that members remember.
- * @throws FlagError in etcd's words for options that make no sense, followed by which one it is, and for keys that cannot sign or verify
+ * Creates the token provider that `--auth-token` specifies. Returns `undefined` for simple tokens.
+ * @throws FlagError for an invalid option, or a key that cannot sign or verify
  */
 export async function authTokens(written: string, clock: Clock): Promise<SignedTokens | undefined> {
   const [kind, ...parts] = written.split(',');
@@ -71,18 +71,18 @@ export async function authTokens(written: string, clock: Clock): Promise<SignedT
   return new JsonWebTokens(method, keys, ttlMs, clock);
 }
 
-/** In etcd's words, and then in our own. */
+/** Returns etcd's error message, followed by the specific problem. */
 function invalid(problem: string, cause?: unknown): FlagError {
   return new FlagError(`auth: invalid auth options: ${problem}`, { cause });
 }
 
-/** `--auth-token=`: nobody gets one. */
+/** The provider for an empty `--auth-token`, which issues no tokens. */
 const noTokens: SignedTokens = {
   sign: () => Promise.reject(new Refusal('auth-failed')),
   verify: () => Promise.resolve(undefined),
 };
 
-/** With the claims that etcd's have: each takes the other's. */
+/** JWTs with the same claims as etcd's, so that each server accepts the other's tokens. */
 class JsonWebTokens implements SignedTokens {
   readonly #method: string;
   readonly #keys: Keys;
@@ -123,7 +123,7 @@ class JsonWebTokens implements SignedTokens {
   }
 }
 
-/** Files that cannot be read are bad options, as for etcd. */
+/** Reads a key file. As in etcd, an unreadable file is an invalid option. */
 async function read(option: string, path = ''): Promise<KeyFile | undefined> {
   if (path === '') return undefined;
   const source = `${option} ${path}`;
@@ -172,7 +172,10 @@ function parsed(method: string, kind: 'private' | 'public', { source, bytes }: K
   return key;
 }
 
-/** Signs and verifies once: keys that cannot would be found out by the first user who logs in, when nobody can any more. */
+/**
+ * Signs and verifies one token at startup. Otherwise a bad key would show only at the first login, with all users
+ * locked out.
+ */
 async function tryKeys(method: string, { signing, verifying }: Keys, source: string): Promise<void> {
   const header = { alg: method };
   const unsigned = `${Buffer.from(JSON.stringify(header)).toString('base64url')}.e30.AAAA`;
@@ -183,7 +186,7 @@ async function tryKeys(method: string, { signing, verifying }: Keys, source: str
         : await new CompactSign(Buffer.from('{}')).setProtectedHeader(header).sign(signing);
     await compactVerify(token, verifying);
   } catch (cause) {
-    // Without a private key that is the answer of a public one that works.
+    // Without a private key, a working public key rejects the dummy signature with this error.
     if (signing === undefined && cause instanceof errors.JWSSignatureVerificationFailed) return;
     throw invalid(`${source} does not work with sign-method ${method}: ${(cause as Error).message}`, cause);
   }

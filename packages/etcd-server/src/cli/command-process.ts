@@ -1,4 +1,4 @@
-/** The process as a command sees it. */
+/** The parts of the process that a command uses. */
 export interface CommandProcess {
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -6,8 +6,10 @@ export interface CommandProcess {
   readonly writeError: (text: string) => void;
   /** Resolves when the process is asked to stop. */
   readonly stopped: Promise<'signal'>;
-  /** Who is told of warnings of Node and of errors that nobody caught, instead of printing them. */
+  /** Sends Node's warnings and uncaught exceptions to a handler, instead of printing them. */
   readonly onUnexpected: (tell: (message: string, fatal: boolean) => void) => void;
-  /** Tells whoever has started the process that it serves now. Resolves with a line for the log, or undefined where nobody waits for that. */
+  /**
+   * Notifies the service manager of readiness. Resolves with a log message, or `undefined` if there is no such manager.
+   */
   readonly tellReady: () => Promise<string | undefined>;
 }

@@ -22,7 +22,7 @@ export interface FileReadings {
 
 type KeySet = 'all keys' | 'earlier keys';
 
-/** Each section of the file, with the flag that one of its keys stands for. */
+/** Maps each section of the file to a function that turns its keys into flag names. */
 const sections = new Map<string, (key: string) => string>([
   ['client-transport-security', (key) => (key.startsWith('allowed-') ? `client-cert-${key}` : key)],
   ['peer-transport-security', (key) => (key.startsWith('allowed-') ? `peer-cert-${key}` : `peer-${key}`)],
@@ -33,7 +33,7 @@ const sections = new Map<string, (key: string) => string>([
 /** A member that has been running without one of these would lose its peers or its keys if the key took effect. */
 const lowerCaseOnly: ReadonlySet<string> = new Set(['force-new-cluster', 'engine']);
 
-/** etcd applies or rejects an empty text for these, where it takes other empty texts as unset. */
+/** etcd applies or rejects an empty string for these keys. It treats other empty strings as unset. */
 const emptyMatters: ReadonlySet<string> = new Set([
   'name',
   'initial-cluster-token',
@@ -42,7 +42,7 @@ const emptyMatters: ReadonlySet<string> = new Set([
 ]);
 const unquotedKinds: ReadonlySet<FlagKind> = new Set(['boolean', 'integer', 'signed integer', 'duration']);
 
-/** Booleans in YAML 1.1, which etcd reads, and texts in YAML 1.2. */
+/** Words that are booleans in YAML 1.1, which etcd reads, but strings in YAML 1.2. */
 const olderBooleans = new Map([
   ...['y', 'yes', 'on'].map((word) => [word, 'true'] as const),
   ...['n', 'no', 'off'].map((word) => [word, 'false'] as const),
@@ -81,8 +81,8 @@ function withFlagErrors<T>(read: () => T): T {
 }
 
 /**
- * The flags that an etcd configuration file stands for. Its keys are flag names, or the shorter names inside a section. A number for a
- * duration is in nanoseconds. An empty value counts as unset, because templates leave unused settings empty.
+ * Converts an etcd configuration file to flags. Its keys are flag names, or the shorter names inside a section. A
+ * numeric duration is in nanoseconds. An empty value counts as unset, because templates leave unused settings empty.
  * @throws FlagError if it is not such a file
  */
 export function flagsOfFile(text: string, keys: KeySet = 'all keys', table: FlagTable<string> = flagTable): FileFlags {

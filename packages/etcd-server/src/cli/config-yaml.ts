@@ -3,7 +3,7 @@ import { FlagError } from './parse-flags.js';
 
 /** A value that is written without quotes. What it means depends on the flag, and can differ between YAML 1.1 and 1.2. */
 export class Unquoted {
-  /** As it stands in the file. */
+  /** The source text. */
   readonly source: string;
   /** As YAML 1.2 reads it. */
   readonly value: string | number | boolean;
@@ -19,8 +19,8 @@ export class Unquoted {
 }
 
 /**
- * The settings of a YAML file as etcd selects them: the first of several documents, and the last of several values for one key.
- * Undefined for a file without any.
+ * Parses a YAML file as etcd does: it uses the first document, and the last value of a repeated key. Returns
+ * `undefined` if the file has no settings.
  * @throws FlagError
  */
 export function parseConfigYaml(text: string): Readonly<Record<string, unknown>> | undefined {

@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises';
 
-/** Descriptors that a member needs for its data, its log and other members; as many as in etcd. */
+/** File descriptors reserved for the member's data, log and peers. etcd reserves the same number. */
 const own = 150;
 
 /**
- * Connections that a port for clients may have: so many that the member itself never lacks a file descriptor, without which it could not
- * write any more. Undefined: the system has no bound, or does not tell it.
- * @param limits What Linux tells of a process.
+ * Returns the maximum number of connections on a client port. The limit keeps clients from exhausting the file
+ * descriptors that the member needs for writing. Returns `undefined` if the system has no limit or does not report it.
+ * @param limits The path of Linux's resource limits file.
  */
 export async function connectionLimit(limits = '/proc/self/limits'): Promise<number | undefined> {
   const told = await readFile(limits, 'utf8').catch(() => '');

@@ -1,4 +1,4 @@
-/** etcd's features on trial, and whether they are on by themselves. */
+/** etcd's feature gates and their defaults. */
 const defaults: Readonly<Record<string, boolean>> = {
   CompactHashCheck: false,
   FastLeaseKeepAlive: true,
@@ -10,7 +10,7 @@ const defaults: Readonly<Record<string, boolean>> = {
   StopGRPCServiceOnDefrag: false,
   TxnModeWriteWithSharedBuffer: true,
 };
-/** Those that change something here. */
+/** The gates that have an effect here. */
 const effective: ReadonlySet<string> = new Set([
   'CompactHashCheck',
   'InitialCorruptCheck',
@@ -18,10 +18,10 @@ const effective: ReadonlySet<string> = new Set([
   'LeaseCheckpointPersist',
   'SetMemberLocalAddr',
 ]);
-/** Names for all of one kind. */
+/** Names that set all alpha or all beta gates. */
 const groups: Readonly<Record<string, boolean>> = { AllAlpha: false, AllBeta: true };
 
-/** What is wrong with a value of `--feature-gates`, in etcd's words; undefined for a good one. */
+/** Returns etcd's error message for an invalid `--feature-gates` value, or `undefined` for a valid one. */
 export function gatesProblem(written: string): string | undefined {
   const pairs = pairsOf(written);
   for (const [name, value] of pairs) {
@@ -34,7 +34,7 @@ export function gatesProblem(written: string): string | undefined {
   return unknown === undefined ? undefined : `unrecognized feature gate: ${unknown[0]}`;
 }
 
-/** Which features are on. What is said of one counts more than what is said of all. */
+/** Returns the enabled gates. A setting for one gate overrides `AllAlpha` and `AllBeta`. */
 export function featureGates(written: string): ReadonlySet<string> {
   const asked = new Map(pairsOf(written).map(([name, value = '']) => [name, /^(1|t)/i.test(value)]));
   const isOn = (name: string, byDefault: boolean): boolean =>
@@ -42,7 +42,7 @@ export function featureGates(written: string): ReadonlySet<string> {
   return new Set(Object.entries(defaults).flatMap(([name, byDefault]) => (isOn(name, byDefault) ? [name] : [])));
 }
 
-/** Those that were named and change nothing here. */
+/** Returns the listed gates that have no effect here. */
 export function idleGates(written: string): readonly string[] {
   return pairsOf(written)
     .map(([name]) => name)

@@ -8,8 +8,8 @@ import { FlagError } from './parse-flags.js';
 type Write = (line: string) => void;
 
 /**
- * Writes lines to all of `--log-outputs`.
- * @throws FlagError when there is to be rotation, and not one file for it
+ * Returns a function that writes a line to every destination in `--log-outputs`.
+ * @throws FlagError if rotation is enabled without exactly one file destination
  */
 export function logOutputs(
   written: string,
@@ -22,7 +22,7 @@ export function logOutputs(
     ['stdout', io.writeOut],
     ['stderr', io.writeError],
     ['default', io.writeError],
-    // Systemd takes there what its services write to the standard error.
+    // systemd forwards a service's stderr to the journal.
     ['systemd/journal', io.writeError],
   ]);
   if (rotation !== undefined && names.filter((name) => !streams.has(name)).length !== 1) {
@@ -40,11 +40,11 @@ function fileOutput(path: string, rotation: LogRotation | undefined, clock: Pick
   void file?.tidy();
   return (line) => {
     try {
-      // Opened for each line, so that it can be moved away at any time.
+      // The file is opened for each line, so that it can be moved at any time.
       if (file === undefined) appendFileSync(path, line);
       else file.append(line);
     } catch {
-      // A full disk must not stop what the line is about.
+      // A logging failure, such as a full disk, must not fail the operation that is logged.
     }
   };
 }

@@ -6,17 +6,17 @@ import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { FlagError } from './parse-flags.js';
 
-/** When a log file makes room for a new one, and what becomes of the old ones: the settings of `lumberjack`, which etcd uses. */
+/** Log rotation settings, with the names of `lumberjack`, the library that etcd uses. */
 export interface LogRotation {
-  /** Size of a file, in MiB. 0: 100 */
+  /** The maximum size of a file, in MiB. 0 means 100. */
   readonly maxsize: number;
-  /** Days that old files are kept. 0: for ever */
+  /** The number of days for which old files are kept. 0 means forever. */
   readonly maxage: number;
-  /** Old files that are kept. 0: all */
+  /** The number of old files to keep. 0 means all. */
   readonly maxbackups: number;
-  /** The names of old files have the time of this place, not UTC. */
+  /** Whether the names of old files use local time instead of UTC. */
   readonly localtime: boolean;
-  /** Old files are compressed, with gzip. */
+  /** Whether old files are compressed with gzip. */
   readonly compress: boolean;
 }
 
@@ -62,9 +62,9 @@ export class RotatedFile {
     this.#clock = clock;
   }
 
-  /** Has written when it returns: the last line of a process is often the one that counts. */
+  /** Writes synchronously, because the last line of a process is often the most important. */
   append(line: string): void {
-    // Asked each time, so that the file can also be moved away by others.
+    // Check on every write, because another program may have moved the file.
     const found = statSync(this.#path, { throwIfNoEntry: false, bigint: true });
     const most = (this.#rotation.maxsize || defaults.maxsize) * 1024 * 1024;
     if (found !== undefined && found.size > 0 && Number(found.size) + Buffer.byteLength(line) > most) {
@@ -73,13 +73,13 @@ export class RotatedFile {
         renameSync(this.#path, join(dir, `${name}-${this.#timeOf(this.#clock.now())}${ext}`));
         void this.tidy();
       } catch {
-        // Who may write the file need not own its folder: a long file is better than no line.
+        // The file may be writable in a directory that is not. An oversized file is better than lost lines.
       }
     }
     appendFileSync(this.#path, line, { mode: found && Number(found.mode) });
   }
 
-  /** Removes and compresses old files. What cannot be done now is tried again after the next rotation. */
+  /** Removes and compresses old files. A failure is retried after the next rotation. */
   tidy(): Promise<void> {
     this.#tidying = this.#tidying.then(() => this.#tidy()).catch(() => undefined);
     return this.#tidying;
@@ -91,7 +91,7 @@ export class RotatedFile {
     const oldest = maxage === 0 ? '' : this.#timeOf(this.#clock.now() - maxage * dayMs);
     const times = new Set<string>();
     const kept: string[] = [];
-    // The newest first: their names are in the order of time.
+    // Newest first. The names sort by time.
     for (const file of (await readdir(dir || '.')).sort().reverse()) {
       const time = file.slice(name.length + 1, name.length + 1 + timeLength);
       const uncompressed = `${name}-${time}${ext}`;
@@ -101,7 +101,7 @@ export class RotatedFile {
       if (time < oldest || (maxbackups > 0 && times.size > maxbackups)) await rm(path);
       else if (compress && file === uncompressed) kept.push(path);
     }
-    // At last: it takes room, which the old ones may have had.
+    // Compress last, because it needs disk space that the removals may have freed.
     for (const path of kept) await compressFile(path);
   }
 
@@ -114,7 +114,7 @@ export class RotatedFile {
 const timePattern = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d\.\d{3}$/;
 const timeLength = '2026-12-24T07-55-00.000'.length;
 
-/** What an earlier attempt has left is written anew. */
+/** Overwrites the output of an earlier, interrupted attempt. */
 async function compressFile(path: string): Promise<void> {
   const { mode } = await stat(path);
   await pipeline(createReadStream(path), createGzip(), createWriteStream(`${path}.gz`, { mode }));

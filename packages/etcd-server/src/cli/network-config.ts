@@ -98,7 +98,7 @@ export function checkUrls(values: GivenFlags['values']): void {
   }
 }
 
-/** The nearest value that a listener accepts. 0 turns keepalive off in etcd, so it becomes the longest. */
+/** Clamps a keepalive setting to what a listener accepts. 0 disables keepalive in etcd, so it becomes the maximum. */
 function keepaliveMs(values: GivenFlags['values'], flag: FlagName, longestMs: number, warnings: string[]): number {
   const asked = durationMs(values[flag]) || longestMs;
   const used = Math.min(Math.max(Math.round(asked), 10), longestMs);

@@ -1,9 +1,12 @@
 import { promisify } from 'node:util';
 
 /**
- * Tells systemd that a unit of `Type=notify` has started, and returns a line for the log; undefined where the process is no such unit.
- * Node cannot send to systemd's socket, so a program of systemd's does. Of root it is heard as if it were this process.
- * @throws when the program fails, or is not there
+ * Notifies systemd that a `Type=notify` unit is ready, and returns a log message. Returns `undefined` outside such a
+ * unit.
+ *
+ * Node cannot write to systemd's datagram socket, so this runs `systemd-notify`. systemd attributes the message to this
+ * process only if it runs as root.
+ * @throws if the program fails or is missing
  */
 export async function notifySystemd(
   environment: Readonly<Record<string, string | undefined>>,

@@ -8,7 +8,7 @@ const otherNames = new Map([
   ['dpanic', 'panic'],
 ]);
 
-/** The level of a name in any case, as etcd reads it: `INFO` is what many variables say. Undefined when there is none. */
+/** Parses a level name case-insensitively, as etcd does. Returns `undefined` for an unknown name. */
 export function serverLogLevel(name: string): ServerLogLevel | undefined {
   const level = otherNames.get(name.toLowerCase()) ?? name.toLowerCase();
   return Object.hasOwn(weights, level) ? (level as ServerLogLevel) : undefined;
@@ -18,9 +18,12 @@ export interface ServerLogOptions {
   readonly write: (line: string) => void;
   readonly clock: Clock;
   readonly level: ServerLogLevel;
-  /** `json`: one object per line, with etcd's field names `level`, `ts`, `caller` and `msg`. `console`: for people. */
+  /**
+   * `json` writes one object per line, with etcd's fields `level`, `ts`, `caller` and `msg`. `console` is
+   * human-readable.
+   */
   readonly format: 'json' | 'console';
-  /** The command, which lines name as their `caller`. @default 'etcd-raft' */
+  /** The command name in the `caller` field. @default 'etcd-raft' */
   readonly command?: string | undefined;
 }
 
@@ -28,7 +31,7 @@ export interface ServerLogger extends Logger {
   fatal(message: string, fields?: LogFields): void;
 }
 
-/** The log of the command, in the form that programs which read etcd's expect. */
+/** Creates a logger that writes etcd's log format. */
 export function createServerLog({
   write,
   clock,

@@ -1,4 +1,4 @@
-/** What is wrong with URLs of ports, separated by commas, in etcd's words; undefined for good ones, and for none. */
+/** Returns etcd's error message for an invalid comma-separated URL list, or `undefined` if it is valid or empty. */
 export function urlsProblem(written: string): string | undefined {
   if (written === '') return undefined;
   for (const part of written.split(',')) {
@@ -8,7 +8,7 @@ export function urlsProblem(written: string): string | undefined {
   return undefined;
 }
 
-/** The same of one URL. */
+/** Like `urlsProblem`, for one URL. */
 export function urlProblem(url: string): string | undefined {
   if (/^[^a-z/][^/]*:/i.test(url)) {
     return `parse ${JSON.stringify(url)}: first path segment in URL cannot contain colon`;

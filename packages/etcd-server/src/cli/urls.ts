@@ -1,25 +1,25 @@
 import { isIP } from 'node:net';
 import { FlagError } from './parse-flags.js';
 
-/** @throws FlagError unless the host of a URL to listen at is an address */
+/** @throws FlagError unless a listen URL has an IP address or `localhost` as its host, or is a Unix socket */
 export function requireAddress(url: string): void {
   const { host, scheme } = partsOf(url);
   if (scheme.startsWith('unix') || host === 'localhost' || isIP(host) !== 0) return;
   throw new FlagError(`expected IP in URL for binding (${url})`);
 }
 
-/** True for a URL like `http://:2379`, which nobody can dial. */
+/** Returns true for a URL such as `http://:2379`, which cannot be dialed. */
 export function lacksHost(url: string): boolean {
   const { host, scheme } = partsOf(url);
   return !scheme.startsWith('unix') && host === '';
 }
 
-/** Without the brackets of IPv6. */
+/** Returns a URL's host, without IPv6 brackets. */
 export function hostOf(url: string): string {
   return partsOf(url).host;
 }
 
-/** What stands between commas. */
+/** Splits a comma-separated list, and drops whitespace and empty items. */
 export function listOf(written: string): string[] {
   return written
     .split(',')

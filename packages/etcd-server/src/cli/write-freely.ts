@@ -1,14 +1,14 @@
 import type { Writable } from 'node:stream';
 
-/** Most that waits for a reader who has stopped reading. */
+/** The maximum output that is buffered for a stalled reader. */
 const mostWaiting = 1024 * 1024;
 
 /**
- * Writes to an output of the process whatever becomes of its reader: a log collector that hangs, restarts or
- * has a full disk costs lines and nothing else.
+ * Returns a writer for stdout or stderr that tolerates a failing reader. If a log collector hangs, restarts or has a
+ * full disk, lines are dropped and the process continues.
  */
 export function writeFreely(output: Writable): (text: string) => void {
-  // Without a listener the first line that finds no reader would end the process.
+  // Without a listener, a write to a closed pipe would crash the process.
   output.on('error', () => undefined);
   return (text) => {
     if (output.writableLength < mostWaiting) output.write(text);

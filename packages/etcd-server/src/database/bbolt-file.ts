@@ -10,12 +10,12 @@ import {
   version,
 } from './bbolt-form.js';
 
-/** What is wrong with a database file. */
+/** Thrown for an invalid database file. */
 export class BboltError extends Error {
   override readonly name = 'BboltError';
 }
 
-/** Reads bytes of a file from a position on: all that were asked for, or fewer at its end. */
+/** Reads `length` bytes at a position. Returns fewer only at the end of the file. */
 export type ReadAt = (position: number, length: number) => Promise<Buffer>;
 
 export interface BboltPair {
@@ -25,31 +25,31 @@ export interface BboltPair {
 
 export interface BboltBucket {
   readonly name: string;
-  /** As of `BboltFile.pairs`. */
+  /** Iterates like `BboltFile.pairs`. */
   readonly pairs: () => AsyncGenerator<readonly BboltPair[]>;
 }
 
 interface Meta {
   readonly pageBytes: number;
-  /** Page on which the tree of buckets begins. */
+  /** The root page of the bucket tree. */
   readonly root: number;
-  /** Pages of the file; none has this number or a greater one. */
+  /** The number of pages. Every page ID is lower. */
   readonly pages: number;
   readonly transaction: bigint;
 }
 
-/** Of machines with pages of 4 to 64 KiB, for a file whose first page cannot tell. */
+/** The page sizes to try if the first meta page is corrupt. */
 const likelyPageBytes = [4_096, 8_192, 16_384, 32_768, 65_536];
 
-/** True for the first page of a database, at the beginning of a file. */
+/** Returns whether a file starts with a bbolt meta page. */
 export function isBbolt(head: Uint8Array): boolean {
   const bytes = Buffer.from(head);
   return bytes.length >= pageHeadBytes + 4 && bytes.readUInt32LE(pageHeadBytes) === magic;
 }
 
 /**
- * A file of bbolt, in which etcd keeps its data, as its newest committed transaction left it. Nothing is locked and nothing written: the
- * program that writes it has to have ended. Every method throws `BboltError` for what no such file can hold.
+ * Reads a bbolt file, etcd's storage format, as of its last committed transaction. It takes no lock, so the writing
+ * process must have exited. Every method throws `BboltError` for invalid contents.
  */
 export class BboltFile {
   readonly #read: ReadAt;
@@ -61,7 +61,7 @@ export class BboltFile {
   }
 
   static async open(read: ReadAt): Promise<BboltFile> {
-    // The first two pages tell of the last two transactions in turn: one of them may have been torn.
+    // Transactions alternate between the two meta pages, and one of them may be torn.
     const first = metaOf(await read(0, pageHeadBytes + metaBytes));
     const metas = first === undefined ? [] : [first];
     for (const pageBytes of first === undefined ? likelyPageBytes : [first.pageBytes]) {
@@ -73,12 +73,12 @@ export class BboltFile {
     return new BboltFile(read, newest);
   }
 
-  /** Bytes that its pages take. */
+  /** The size of all pages, in bytes. */
   get size(): number {
     return this.#meta.pages * this.#meta.pageBytes;
   }
 
-  /** In the order of their names. */
+  /** Iterates over the buckets in name order. */
   async *buckets(): AsyncGenerator<BboltBucket> {
     for await (const leaf of this.#leaves(this.#meta.root)) {
       for (const { key, value, flags } of elementsOf(leaf)) {
@@ -87,7 +87,7 @@ export class BboltFile {
     }
   }
 
-  /** The pairs of a bucket in the order of their keys, those of one page at a time. None for a bucket that is not there. */
+  /** Iterates over a bucket's pairs in key order, one page at a time. A missing bucket is empty. */
   async *pairs(bucket: string): AsyncGenerator<readonly BboltPair[]> {
     for await (const { name, pairs } of this.buckets()) if (name === bucket) return yield* pairs();
   }
@@ -95,7 +95,7 @@ export class BboltFile {
   async *#pairsIn(bucket: Buffer): AsyncGenerator<readonly BboltPair[]> {
     if (bucket.length < pageHeadBytes) throw new BboltError('a bucket header in the database is corrupt');
     const root = Number(bucket.readBigUInt64LE(0));
-    // A small bucket has its only page behind its head.
+    // An inline bucket stores its only page after its header.
     if (root === 0) yield elementsOf(bucket.subarray(pageHeadBytes));
     else for await (const page of this.#leaves(root)) yield elementsOf(page);
   }
@@ -126,7 +126,7 @@ export class BboltFile {
   }
 }
 
-/** Undefined for a page that is not whole. */
+/** Returns `undefined` for a torn or invalid meta page. */
 function metaOf(bytes: Buffer): Meta | undefined {
   const meta = bytes.subarray(pageHeadBytes);
   if (meta.length < metaBytes || meta.readUInt32LE(0) !== magic) return undefined;
@@ -142,7 +142,7 @@ function metaOf(bytes: Buffer): Meta | undefined {
   };
 }
 
-/** Views of a leaf. */
+/** Returns the elements of a leaf page, as views. */
 function elementsOf(page: Buffer): (BboltPair & { readonly flags: number })[] {
   return Array.from({ length: countOf(page) }, (_, place) => {
     const at = pageHeadBytes + place * elementBytes;

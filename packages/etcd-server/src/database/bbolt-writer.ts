@@ -11,7 +11,7 @@ import {
 } from './bbolt-form.js';
 
 export const pageBytes = 4_096;
-/** Bytes of a page that has several elements. Larger ones than `pageBytes` are several pages in a row. */
+/** The target size of a node with several elements. A node above `pageBytes` spans consecutive overflow pages. */
 const fullBytes = 8 * pageBytes;
 const firstPages = 3;
 const noBytes = new Uint8Array();
@@ -32,28 +32,28 @@ interface OpenBucket {
   bytes: number;
 }
 
-/** Where a database begins, which its first pages have to say. */
+/** The values that the meta pages record. They are known only once all other pages are laid out. */
 export interface DatabaseEnd {
   readonly root: number;
-  /** Pages of the file. */
+  /** The number of pages in the file. */
   readonly pages: number;
 }
 
 /**
- * Writes a database of bbolt from its beginning to its end: no page is touched again. The first pages name the last one, so whoever streams
- * a database lets a writer that only counts go through it before. Memory holds the first key of each 32 KiB.
+ * Writes a bbolt database sequentially, without revisiting a page. The meta pages come first but point to the last
+ * page, so streaming needs a counting pass beforehand. The writer keeps one key in memory per 32 KiB of output.
  */
 export class BboltWriter {
   readonly #buckets = new Map<string, OpenBucket>();
   readonly #counts: boolean;
   #next = firstPages;
 
-  /** `counts`: gives no pages, but the end. */
+  /** With `counts`, the writer produces no pages and only computes the `DatabaseEnd`. */
   constructor({ counts = false }: { readonly counts?: boolean } = {}) {
     this.#counts = counts;
   }
 
-  /** Pages that come before all that `add` and `end` give. */
+  /** Returns the meta and freelist pages, which precede the output of `add` and `end`. */
   static begin({ root, pages }: DatabaseEnd): Uint8Array {
     const first = Buffer.alloc(firstPages * pageBytes);
     for (const page of [0, 1]) {
@@ -73,7 +73,7 @@ export class BboltWriter {
     return first;
   }
 
-  /** Adds a pair, whose key is greater than those before in its bucket. Gives pages that are full. */
+  /** Adds a pair. Keys must ascend within a bucket. Returns the previous leaf if it is full. */
   add(name: string, key: Uint8Array, value: Uint8Array): Uint8Array | undefined {
     const bucket = this.#open(name);
     const bytes = elementBytes + key.length + value.length;
@@ -83,7 +83,9 @@ export class BboltWriter {
     return full;
   }
 
-  /** The rest of the pages, and where the first ones lead to. `names`: buckets that are there even if they are empty. */
+  /**
+   * Returns the remaining pages and the values for the meta pages. The buckets in `names` are created even if empty.
+   */
   end(names: readonly string[]): { readonly rest: readonly Uint8Array[]; readonly end: DatabaseEnd } {
     const rest: Uint8Array[] = [];
     const buckets: Element[] = [];
@@ -112,7 +114,7 @@ export class BboltWriter {
   }
 
   #leaf(bucket: OpenBucket): Uint8Array {
-    // A copy: the key must not keep what it was read with.
+    // Copy the key, so that it does not retain the buffer that it was read into.
     bucket.leaves.push({ key: Uint8Array.from(bucket.elements[0]?.key ?? noBytes), page: this.#next });
     const page = this.#page(pageKinds.leaf, bucket.elements, 0);
     bucket.elements = [];
@@ -124,7 +126,7 @@ export class BboltWriter {
     const parents: Child[] = [];
     for (let start = 0, end = 0; start < children.length; start = end) {
       let bytes = pageHeadBytes;
-      // bbolt needs two children in each, so the last one never stands alone.
+      // bbolt needs at least two children per branch, so never leave a single child for the last one.
       while (end < children.length && (end < start + 2 || bytes <= fullBytes || end === children.length - 1)) {
         bytes += elementBytes + children[end]!.key.length;
         end += 1;

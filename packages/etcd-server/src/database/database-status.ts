@@ -4,21 +4,21 @@ import { decodeRevisionKey } from '../store/mvcc/revision.js';
 import { keyToString } from '../store/key-string.js';
 import type { BboltFile } from './bbolt-file.js';
 
-/** What `etcdutl snapshot status` tells of a file. */
+/** The fields that `etcdutl snapshot status` prints. */
 export interface DatabaseStatus {
-  /** CRC-32C of all that is in it: names of buckets, keys and values. */
+  /** The CRC-32C of all bucket names, keys and values. */
   readonly hash: number;
-  /** Of the newest record; 0 when there is none. */
+  /** The revision of the newest record, or 0 if there is none. */
   readonly revision: number;
-  /** Keys that are there now. */
+  /** The number of live keys. */
   readonly totalKey: number;
-  /** Bytes, without a checksum behind them. */
+  /** The size in bytes, without the trailing checksum. */
   readonly totalSize: number;
-  /** Of etcd whose form it has, `3.7.0`; empty for data from before etcd 3.6. */
+  /** The storage version, such as `3.7.0`. Empty for data from before etcd 3.6. */
   readonly version: string;
 }
 
-/** Reads all of it once. */
+/** Computes the status in one pass over the file. */
 export async function readStatus(file: BboltFile): Promise<DatabaseStatus> {
   const keys = new Set<string>();
   let hash = 0;
@@ -33,7 +33,7 @@ export async function readStatus(file: BboltFile): Promise<DatabaseStatus> {
         if (name !== 'key') continue;
         const { main, tombstone } = decodeRevisionKey(key);
         revision = main;
-        // A revision that was raised has a record without a key, which counts as one.
+        // A revision bump leaves a record without a key, which is counted as a key too.
         const written = value.length === 0 ? '' : keyToString(readRecordHead(value).key);
         if (tombstone) keys.delete(written);
         else keys.add(written);

@@ -15,12 +15,12 @@ import type { LogEnd } from './etcd-log.js';
 
 const chunkBytes = 256 * 1024;
 
-/** What etcd holds, as its database has it: a file of its data directory, or what it sends as a snapshot. */
+/** An etcd database: the file in etcd's data directory, or a snapshot that etcd has sent. */
 export class EtcdDatabase {
   readonly #file: BboltFile;
-  /** Of the newest entry that the data comes from; 0 for data from before etcd 3.5, which does not say. */
+  /** The term of the last applied entry. 0 for data from before etcd 3.5, which does not record it. */
   readonly term: bigint;
-  /** Of the newest entry of etcd's log that is in it. */
+  /** The index of the last applied entry. */
   readonly #index: bigint;
 
   private constructor(file: BboltFile, term: bigint, index: bigint) {
@@ -42,8 +42,8 @@ export class EtcdDatabase {
   }
 
   /**
-   * How many entries the log beside it has which are not in it, as an etcd that was killed leaves it; 0 for data from before etcd 3.5, which
-   * does not say. What members of several have logged may never have been committed: of theirs only those count that surely were.
+   * Returns the number of WAL entries that are missing from the database, as happens when etcd is killed. Returns 0 for
+   * data from before etcd 3.5. In a cluster with several members, only entries that are known to be committed count.
    */
   async missingEntries({ committed, newest }: LogEnd): Promise<bigint> {
     if (this.term === 0n) return 0n;
@@ -53,9 +53,9 @@ export class EtcdDatabase {
   }
 
   /**
-   * All of it as a snapshot of ours: keys with their history, revisions and leases, alarms, users with their passwords, roles. Who the members
-   * are is left out.
-   * @throws BboltError, while it is read
+   * Converts the database to this store's snapshot format: keys with their history, leases, alarms, users with their
+   * passwords, and roles. The membership is omitted.
+   * @throws BboltError during iteration
    */
   async *chunks(): AsyncGenerator<Uint8Array> {
     yield snapshotHead;
@@ -75,16 +75,16 @@ export class EtcdDatabase {
 
   /** Iterates over the same contents as pairs: the records in revision order, then the other families, and last the status. */
   async *pairs(): AsyncGenerator<readonly StoredPair[]> {
-    // What a store has that nothing was written to.
+    // The revision of an empty store.
     let revision = 1;
-    // Records have the same form on both sides.
+    // Both stores use the same record format.
     for await (const pairs of this.#file.pairs('key')) {
       for (const { key } of pairs) {
         const main = key.length < 17 ? Infinity : decodeRevisionKey(key).main;
         if (!Number.isSafeInteger(main)) throw new BboltError('a revision in the database is corrupt');
         revision = Math.max(revision, main);
       }
-      // `etcdutl snapshot restore --bump-revision` leaves one without a key: it stands for the revision alone.
+      // `etcdutl snapshot restore --bump-revision` leaves an empty record, which only marks the revision.
       const records = pairs.filter(({ value }) => value.length > 0);
       yield records.map(({ key, value }): StoredPair => ({ family: 'key', key, value }));
     }
@@ -108,7 +108,7 @@ export class EtcdDatabase {
 
   async #status(newest: number): Promise<StoredPair> {
     const meta = await allOf(this.#file, 'meta');
-    // A compaction that was broken off goes on when the store is opened.
+    // An interrupted compaction resumes when the store is opened.
     const compactions = [meta.get('scheduledCompactRev'), meta.get('finishedCompactRev')].filter(Boolean);
     const compactRevision = Math.max(-1, ...compactions.map((written) => Number(numberIn(written))));
     const revision = Math.max(newest, compactRevision);
@@ -116,27 +116,27 @@ export class EtcdDatabase {
   }
 }
 
-/** A small bucket whose keys are names. */
+/** Reads all of a small bucket with string keys. */
 async function allOf(file: BboltFile, bucket: string): Promise<ReadonlyMap<string, Buffer>> {
   const found = new Map<string, Buffer>();
   for await (const pairs of file.pairs(bucket)) for (const { key, value } of pairs) found.set(key.toString(), value);
   return found;
 }
 
-/** The first eight bytes, big-endian; 0 for what is not there. */
+/** Reads the first eight bytes as a big-endian integer. A missing value is 0. */
 function numberIn(value: Buffer | undefined): bigint {
   if (value === undefined) return 0n;
   if (value.length < 8) throw new BboltError('a number in the database is corrupt');
   return value.readBigUInt64BE(0);
 }
 
-/** The fields of a lease are id, time to live and what is left of it. */
+/** A lease's fields are its ID, TTL and remaining TTL. */
 function leaseOf({ value }: BboltPair): StoredPair {
   const [id = 0n, ttl = 0n, remainingTtl = 0n] = numberFields(value, 3);
   return { family: 'lease', key: leaseKey(id), value: encodeLease({ ttl, remainingTtl }) };
 }
 
-/** The key of an alarm is the message. */
+/** etcd stores an alarm's encoded message as the key. */
 function alarmOf({ key }: BboltPair): StoredPair {
   return { family: 'alarm', key: Buffer.from(alarmName(etcdserverpb.AlarmMember.decode(key))), value: key };
 }

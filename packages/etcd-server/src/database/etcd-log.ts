@@ -1,39 +1,41 @@
 import { BinaryReader, noBytes, numberFields } from '@tikv-client/wire';
 
-/** Kinds of records: an entry, and how far the log was committed. */
+/** The WAL record types of an entry and of the hard state, which has the commit index. */
 const entryRecord = 2n;
 const stateRecord = 3n;
 const frameHeadBytes = 8;
 
-/** How far a log goes, as indexes of entries; 0 where its file does not say. */
+/** The last indexes in a WAL file. Each is 0 if the file does not record it. */
 export interface LogEnd {
-  /** An etcd that is killed may not have written that more was. */
+  /** A lower bound, because a killed etcd may not have written its latest commit index. */
   readonly committed: bigint;
   readonly newest: bigint;
 }
 
-/** What the newest file of etcd's log (`member/wal/`) says of its end. Each file begins with how far the ones before were committed. */
+/**
+ * Reads the last indexes from etcd's newest WAL file (`member/wal/`). Each file starts with the commit index so far.
+ */
 export function endOfLog(log: Buffer): LogEnd {
   let [committed, newest] = [0n, 0n];
   for (let at = 0; at + frameHeadBytes <= log.length;) {
     const length = log.readUIntLE(at, 6);
-    // The rest of the file was only reserved.
+    // The rest of the file is preallocated space.
     if (length === 0) break;
-    // The last byte says whether there is a filling, and how long it is.
+    // The last byte encodes the length of the padding, if there is any.
     const last = log[at + 7]!;
     const start = at + frameHeadBytes;
     at = start + length + (last >= 0x80 ? last & 7 : 0);
-    // What was being written when it ended was not confirmed to anybody.
+    // A torn final record was never acknowledged.
     if (at > log.length) break;
     const { kind, content } = recordOf(log.subarray(start, start + length));
-    // The third field of either is an index.
+    // The index is field 3 in both messages.
     if (kind === entryRecord) newest = numberFields(content, 3)[2]!;
     else if (kind === stateRecord) committed = numberFields(content, 3)[2]!;
   }
   return { committed, newest };
 }
 
-/** A record has kind, checksum and content as its fields. */
+/** A record's fields are its type, checksum and data. */
 function recordOf(record: Uint8Array): { readonly kind: bigint; readonly content: Uint8Array } {
   const reader = new BinaryReader(record);
   const end = reader.open();

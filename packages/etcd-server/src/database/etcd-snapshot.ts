@@ -6,13 +6,13 @@ import type { StoreStatus } from '../store/store-storage.js';
 import { BboltWriter, pageBytes } from './bbolt-writer.js';
 import type { DatabaseEnd } from './bbolt-writer.js';
 
-/** What etcd expects to be there. Who the members are is for `restore` to say. */
+/** The buckets that etcd expects. The membership buckets stay empty, because a restore fills them. */
 const buckets = 'alarm auth authRoles authUsers cluster key lease members members_removed meta'.split(' ');
 const noBytes = new Uint8Array();
 
 /**
- * The store as a database of etcd, so that `etcdutl` can look at a backup and restore it. `size` has to come first: it goes through all of
- * the data, since the first bytes tell where the last ones are.
+ * Serializes the store as an etcd database, so that `etcdutl` can inspect and restore a backup. Call `size` before
+ * `chunks`. It makes a full pass over the data, because the meta pages at the start point to the last page.
  */
 export class EtcdSnapshot {
   readonly #store: Pick<StoreSnapshot, 'close' | 'pairs'>;
@@ -47,7 +47,7 @@ export class EtcdSnapshot {
       if (page !== undefined) full.push(page);
     };
     let newest = 0;
-    // What a store has that nothing was written to.
+    // The status of an empty store.
     let status: StoreStatus = { appliedIndex: 0n, revision: 1, compactRevision: -1 };
     for await (const pairs of this.#store.pairs()) {
       for (const pair of pairs) {
@@ -64,7 +64,7 @@ export class EtcdSnapshot {
       full = [];
     }
     this.#addStatus(status, newest, add);
-    // The message is the key.
+    // etcd stores an alarm's encoded message as the key.
     for (const alarm of alarms.toSorted((a, b) => Buffer.compare(a, b))) add('alarm', alarm, noBytes);
     const { rest, end } = writer.end(buckets);
     this.#end = end;
@@ -73,12 +73,13 @@ export class EtcdSnapshot {
   }
 
   #addStatus({ appliedIndex, revision, compactRevision }: StoreStatus, newest: number, add: Add): void {
-    // `etcdutl` takes the last record's revision for the store's, which may have been compacted or bumped: the end of no key stands for it.
+    // `etcdutl` derives the revision from the last record. After a compaction or bump that record is too old, so add a
+    // tombstone without a key.
     if (revision > Math.max(newest, 1)) add('key', revisionKey(revision, 0, true), noBytes);
     const index = Buffer.alloc(8);
     index.writeBigUInt64BE(appliedIndex);
     add('meta', Buffer.from('consistent_index'), index);
-    // Not as finished: some of what was compacted may still be there, which etcd then removes when it starts.
+    // Mark it as scheduled, not finished. Compacted records may remain, and etcd then removes them at startup.
     if (compactRevision > 0) add('meta', Buffer.from('scheduledCompactRev'), revisionKey(compactRevision, 0, false));
     add('meta', Buffer.from('storageVersion'), Buffer.from(this.#storageVersion));
   }
@@ -86,7 +87,7 @@ export class EtcdSnapshot {
 
 type Add = (bucket: string, key: Uint8Array, value: Uint8Array) => void;
 
-/** Roles, users, and between them the state of authentication: the first letter of a key tells. */
+/** The first letter of the key distinguishes roles, users and the authentication state. */
 function addAuth({ key, value }: StoredPair, add: Add): void {
   const kind = String.fromCharCode(key[0]!);
   if (kind === 'r') add('authRoles', key.subarray(1), value);
@@ -97,7 +98,7 @@ function addAuth({ key, value }: StoredPair, add: Add): void {
   }
 }
 
-/** `leasepb.Lease`: id, time to live, what is left of it. */
+/** Encodes a `leasepb.Lease`: ID, TTL and remaining TTL. */
 function leaseOf({ key, value }: StoredPair): Uint8Array {
   const fields = [key, value.subarray(0, 8), value.subarray(8, 16)];
   return Buffer.concat(fields.map((field, place) => varintField(place + 1, Buffer.from(field).readBigUInt64BE())));

@@ -1,15 +1,15 @@
 import type { ReadAt } from './bbolt-file.js';
 
 const blockBytes = 1024 * 1024;
-/** Neighbours in the order of keys may have been written in a few places at a time. */
+/** Several blocks are cached, because pages with adjacent keys can be spread over a few areas of the file. */
 const mostBlocks = 16;
 
 /**
- * Reads a file as `read` does, but a whole block of it at a time: a database has a million pages, and those that follow each other mostly lie
- * together. What comes out are views of blocks.
+ * Wraps `read` with a block cache. A database can have a million pages, and consecutive ones are mostly adjacent on
+ * disk. The results are views of the cached blocks.
  */
 export function readInBlocks(read: ReadAt): ReadAt {
-  /** Whichever was used last is the last. */
+  /** In LRU order, with the most recently used block last. */
   const blocks = new Map<number, Buffer>();
   return async (position, length) => {
     const start = position - (position % blockBytes);

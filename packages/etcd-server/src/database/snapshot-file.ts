@@ -10,36 +10,35 @@ import { EtcdDatabase } from './etcd-database.js';
 import { endOfLog } from './etcd-log.js';
 import { readInBlocks } from './read-in-blocks.js';
 
-/** What is wrong with a snapshot file. */
+/** Thrown for an invalid snapshot file. */
 class SnapshotFileError extends Error {
   override readonly name = 'SnapshotFileError';
 }
 
-/** The store in a file that `snapshot save` wrote, or etcd. It is read anew each time it is asked for, and never all at once. */
+/** A file written by `snapshot save` or by etcd. Each method streams the file again. */
 export interface SnapshotFile {
-  /** As members send it to each other. */
+  /** Its contents in the snapshot format that members exchange. */
   readonly chunks: () => AsyncIterable<Uint8Array>;
   /** Its contents, as `EtcdDatabase.pairs` returns them. */
   readonly pairs: () => AsyncIterable<readonly StoredPair[]>;
   readonly status: () => Promise<DatabaseStatus>;
-  /** Of the raft log that the data comes from, where the file tells. */
+  /** The Raft term of the data, if the file records it. */
   readonly term?: bigint | undefined;
 }
 
 export interface SnapshotFileOptions {
-  /** Takes it without a fitting checksum at its end, as a copy of etcd's own file is. @default false */
+  /** Skips the checksum, which a copy of etcd's own database file lacks. @default false */
   readonly isTrusted?: boolean;
 }
 
 const digestBytes = 32;
-/** A database consists of whole sectors: what is left over is the checksum. */
+/** A database is a whole number of sectors, so any remainder is the checksum. */
 const sectorBytes = 512;
 const headBytes = 32;
 
 /**
- * Opens a file with all that `Maintenance.Snapshot` sent, whose last bytes are the SHA-256 of the others, and reads it once to see that it
- * is whole.
- * @throws SnapshotFileError, BboltError, and what reading fails with
+ * Opens a file with the output of `Maintenance.Snapshot`, and verifies its trailing SHA-256.
+ * @throws SnapshotFileError, BboltError, or an I/O error
  */
 export async function openSnapshotFile(
   path: string,
@@ -105,7 +104,7 @@ async function statusOf(path: string): Promise<DatabaseStatus> {
   }
 }
 
-/** Of the data directory that an etcd's database still lies in, as `member/snap/db`. */
+/** Reads etcd's newest WAL file, if the database is still in a data directory as `member/snap/db`. */
 async function newestLogBeside(path: string): Promise<Buffer | undefined> {
   const folder = join(dirname(resolve(path)), '../wal');
   const names = await readdir(folder).catch(() => []);
@@ -120,7 +119,7 @@ function databaseIn(file: FileHandle): Promise<EtcdDatabase> {
   return EtcdDatabase.open(readInBlocks((position, length) => readAt(file, position, length)));
 }
 
-/** Fewer bytes at the end of the file. */
+/** Returns fewer bytes at the end of the file. */
 async function readAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
   const bytes = Buffer.alloc(length);
   const { bytesRead } = await file.read(bytes, 0, length, position);

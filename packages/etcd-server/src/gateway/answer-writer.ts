@@ -2,12 +2,12 @@ import type { ReadTurns } from '../server/read-turns.js';
 import { decodeMessage } from './decode-message.js';
 import { jsonPieces, pieceLength, shortBytes } from './json-pieces.js';
 
-/** A character of JSON takes as long to write as so many bytes of a stored record take to read. */
+/** Writing one JSON character costs as much time as reading this many bytes of a stored record. */
 const bytesPerCharacter = 4;
 
 /**
- * What services answer, as JSON. Long answers are written while they leave, a piece at a time: they take turns with all else that a member
- * has to do, and their text is never there as a whole.
+ * Writes service responses as JSON. A large response is generated in pieces as it is sent, yielding to the event loop
+ * between them. Its full text is never in memory.
  */
 export class AnswerWriter {
   readonly #turns: ReadTurns;
@@ -20,7 +20,7 @@ export class AnswerWriter {
     return bytes.length <= shortBytes ? decodeMessage(bytes, name) : this.#inTurns(jsonPieces(bytes, name));
   }
 
-  /** A line for each of the messages, all of one kind. */
+  /** Writes one line per message. All messages have the type `name`. */
   async *lines(messages: readonly Uint8Array[], name: string): AsyncGenerator<Uint8Array, undefined> {
     if (messages.length === 1 && messages[0]!.length <= shortBytes) yield Buffer.from(lineOf(messages[0]!, name));
     else yield* this.#inTurns(linePieces(messages, name));

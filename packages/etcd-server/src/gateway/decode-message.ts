@@ -3,15 +3,18 @@ import { fieldsOf } from './message-fields.js';
 import type { Field } from './message-fields.js';
 
 const delimited = 2;
-/** Messages are those of this member, however long they are. */
+/** No size limits apply, because this member produced the messages. */
 const limits = { ...defaultDecodeLimits, maxBytes: Infinity, maxValues: Infinity };
 
-/** A message as protobuf's JSON: names of the proto file, 64-bit numbers as strings, bytes in base64, nothing that has its default. */
+/**
+ * Converts a message to protobuf JSON: proto field names, 64-bit integers as strings, bytes as base64, and no default
+ * values.
+ */
 export function decodeMessage(bytes: Uint8Array, message: string): string {
   return new MessageReader(bytes).object(bytes.length, message);
 }
 
-/** Reads JSON out of an encoded message, from where `reader` stands. */
+/** Converts an encoded message to JSON, starting at the position of `reader`. */
 export class MessageReader {
   readonly reader: BinaryReader;
   readonly #bytes: Buffer;
@@ -21,7 +24,7 @@ export class MessageReader {
     this.#bytes = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  /** The fields of a message of so many bytes. */
+  /** Reads a message of `length` bytes as a JSON object. */
   object(length: number, message: string): string {
     const { reader } = this;
     const { byNumber } = fieldsOf(message);
@@ -50,7 +53,7 @@ export class MessageReader {
     return `${text}}`;
   }
 
-  /** What stands behind one tag of a field: a value, or several of a repeated number with commas between them. */
+  /** Reads the value after a tag. The values of a packed field are joined with commas. */
   values(tag: number, field: Field): string {
     if ((tag & 7) !== delimited || field.type === 'bytes' || field.type === 'string' || field.type === 'message')
       return this.#value(field);
@@ -83,7 +86,7 @@ export class MessageReader {
         return String(reader.bool());
       case 'int64':
       case 'uint64': {
-        // Most are small, and a bigint takes longer to write.
+        // Most values are small, and formatting a bigint is slower.
         const number = reader.compactUint64();
         return `"${typeof number === 'bigint' && type === 'int64' ? BigInt.asIntN(64, number) : number}"`;
       }

@@ -5,7 +5,10 @@ import type { JsonNode } from './json-syntax.js';
 import { fieldsOf } from './message-fields.js';
 import type { Field } from './message-fields.js';
 
-/** JSON that is no message of the wanted kind. The words are those of Go's protojson, where programs may look for them. */
+/**
+ * Thrown for JSON that does not match the message type. The text is that of Go's protojson, because clients may match
+ * on it.
+ */
 export class JsonMessageError extends Error {
   override readonly name = 'JsonMessageError';
 }
@@ -22,8 +25,9 @@ const limits = {
 } as const;
 
 /**
- * A message in protobuf's JSON as bytes. Names may be those of the proto file or camel case; what is unknown is passed over, as etcd does.
- * `text` is what `json` stands in. Each step of a long message is one after which others should have a turn.
+ * Encodes protobuf JSON as a binary message. It accepts proto and camel-case field names and, like etcd, ignores
+ * unknown fields. `text` is the source of `json`. The caller should yield to the event loop after each step of the
+ * generator.
  * @throws JsonMessageError
  */
 export function* encodeMessage(json: JsonNode, message: string, text: string): Generator<undefined, Uint8Array> {
@@ -144,13 +148,13 @@ function tokenOf({ kind }: JsonNode['value'], text: string): string {
   return kind === 'array' || kind === 'object' ? text.slice(0, 1) : text;
 }
 
-/** Base64 of either alphabet, with its padding or without. */
+/** Decodes standard or URL-safe base64, with or without padding. */
 function bytesOf(text: string): Uint8Array | undefined {
   if (!/^[\w+/-]*={0,2}$/.test(text) || text.replace(/=+$/, '').length % 4 === 1) return undefined;
   return Buffer.from(text, 'base64');
 }
 
-/** Whole numbers, also those written as `1.0` or `1e3`. */
+/** Parses an integer, including forms such as `1.0` and `1e3`. */
 function integerOf(text: string, type: keyof typeof limits): bigint | undefined {
   let value: bigint;
   if (/^-?(?:0|[1-9]\d*)$/.test(text)) value = BigInt(text);

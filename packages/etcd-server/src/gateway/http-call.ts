@@ -4,7 +4,7 @@ import type { HttpRequest, ServerCall, Status } from '@tikv-client/transport';
 export const json = { 'content-type': 'application/json' };
 export const fromGrpc = { ...json, 'grpc-metadata-content-type': 'application/grpc' };
 
-/** As grpc-gateway has them; 500 for all others. */
+/** grpc-gateway's status mapping. All other codes map to 500. */
 const httpStatuses: Readonly<Record<number, number>> = {
   [StatusCode.CANCELLED]: 499,
   [StatusCode.INVALID_ARGUMENT]: 400,
@@ -21,15 +21,20 @@ const httpStatuses: Readonly<Record<number, number>> = {
   [StatusCode.UNAUTHENTICATED]: 401,
 };
 
-/** The HTTP status that stands for one of gRPC. */
+/** Maps a gRPC status code to an HTTP status. */
 export function httpStatus(code: number): number {
   return httpStatuses[code] ?? 500;
 }
 
-/** Before the names of headers that grpc-gateway passes on: clients send their token as `Grpc-Metadata-Token` too. */
+/**
+ * The prefix of headers that grpc-gateway forwards as metadata. Some clients send their token as `Grpc-Metadata-Token`.
+ */
 const passedOn = 'grpc-metadata-';
 
-/** A request as a service sees it; its `authorization` is the caller's token. @throws StatusError for binary metadata that is none */
+/**
+ * Converts an HTTP request to a gRPC call. The `authorization` header carries the token.
+ * @throws StatusError for invalid binary metadata
+ */
 export function callOf(path: string, { headers, signal }: Pick<HttpRequest, 'headers' | 'signal'>): ServerCall {
   const metadata = Object.entries(headers).flatMap(([name, value = '']): [string, string | Uint8Array][] => {
     if (name === 'authorization') return [[name, value]];
@@ -56,7 +61,7 @@ function binaryOf(name: string, value: string): Uint8Array {
   throw new StatusError(StatusCode.INVALID_ARGUMENT, `invalid binary header ${header}: ${reason}`);
 }
 
-/** What a service threw, as a status. */
+/** Converts a service's error to a status. */
 export function statusOf(error: unknown): Pick<Status, 'code' | 'message'> {
   if (error instanceof Error && 'status' in error) return error.status as Status;
   return { code: StatusCode.UNKNOWN, message: error instanceof Error ? error.message : String(error) };

@@ -12,11 +12,11 @@ import { timeExceeded, TimeLimit } from './time-limit.js';
 
 export interface GatewayOptions {
   readonly clock: Pick<Clock, 'nextTurn' | 'setTimer'>;
-  /** Longest message that the services take over gRPC. */
+  /** The maximum size of a gRPC request message. */
   readonly maxReceiveBytes: number;
 }
 
-/** A request of which the body may still be under way: then it comes in texts that hold whole JSON values each. */
+/** A request whose body may be streamed. Each string of a streamed body holds complete JSON values. */
 export interface GatewayRequest extends HttpRequestHead {
   readonly body: Uint8Array | AsyncIterable<string>;
   readonly signal: AbortSignal;
@@ -24,7 +24,10 @@ export interface GatewayRequest extends HttpRequestHead {
 
 export type JsonGateway = (request: GatewayRequest) => Promise<HttpResponse>;
 
-/** etcd's JSON gateway: its gRPC services under `/v3/`, one POST a call. Streams answer one object a line. */
+/**
+ * etcd's JSON gateway, which serves the gRPC services under `/v3/` with one POST per call. Streams return one object
+ * per line.
+ */
 export function jsonGateway(
   { unary = {}, stream = {} }: Handlers,
   { clock, maxReceiveBytes }: GatewayOptions,
@@ -67,7 +70,7 @@ export function jsonGateway(
   };
 }
 
-/** Requests may come as long as answers go: of a client that asks and does not read, no more is taken. */
+/** Passes requests to a streaming handler, with backpressure on a client that does not read its responses. */
 async function deliver(
   messages: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
   handlers: ServerStreamHandlers,
@@ -80,7 +83,7 @@ async function deliver(
   handlers.onHalfClose?.();
 }
 
-/** Whoever sends a form may say that another method is meant, as grpc-gateway has it. */
+/** As in grpc-gateway, a form POST may override its method with a header. */
 function methodOf({ method, headers }: HttpRequestHead): string {
   const isForm = method === 'POST' && headers['content-type'] === 'application/x-www-form-urlencoded';
   const other = headers['x-http-method-override'] ?? '';

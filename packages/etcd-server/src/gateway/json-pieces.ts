@@ -2,16 +2,16 @@ import { MessageReader } from './decode-message.js';
 import { fieldsOf } from './message-fields.js';
 import type { Field } from './message-fields.js';
 
-/** Messages up to this length are written at once: what they take nobody notices. In bytes. */
+/** Messages of up to this many bytes are converted in one step, which takes negligible time. */
 export const shortBytes = 64 * 1024;
-/** Characters after which a piece leaves. */
+/** The number of characters at which a piece is emitted. */
 export const pieceLength = 64 * 1024;
-/** Of bytes that become one piece, in base64; whole groups of three. */
+/** The bytes that are base64-encoded into one piece. It is a multiple of 3, so pieces need no padding. */
 const bytesPerPiece = 48 * 1024;
-/** Fields that are passed over before others have their turn. */
+/** The number of fields that are scanned between two yields. */
 const fieldsPerStep = 20_000;
 
-/** A row of the same field: offsets of its first tag, of its last one, and of what follows. */
+/** Consecutive occurrences of one field: the offsets of its first tag, its last tag and its end. */
 interface Run {
   readonly start: number;
   last: number;
@@ -19,8 +19,8 @@ interface Run {
 }
 
 /**
- * The text of `decodeMessage` in pieces, of which none takes longer than a few milliseconds. Some are empty: then that time went by without
- * any text. No piece grows with the message.
+ * Generates the output of `decodeMessage` in pieces of bounded size, each of which takes at most a few milliseconds. A
+ * step that produced no text yields an empty piece.
  */
 export function* jsonPieces(bytes: Uint8Array, message: string): Generator<string, undefined> {
   const pieces = new Pieces(bytes);
@@ -36,7 +36,7 @@ class Pieces {
     this.#message = new MessageReader(bytes);
   }
 
-  /** What has been written since the last time. */
+  /** Returns and clears the text written since the last call. */
   take(): string {
     const text = this.#text;
     this.#text = '';
@@ -62,7 +62,7 @@ class Pieces {
     reader.pos = end;
   }
 
-  /** Where the fields of a message are: its members come in the order of their first values, each with all it has. */
+  /** Locates all occurrences of each field. Fields are ordered by their first occurrence. */
   *#runs(end: number, message: string): Generator<string, Map<Field, Run[]>> {
     const { reader } = this.#message;
     const { byNumber } = fieldsOf(message);
@@ -103,7 +103,7 @@ class Pieces {
     this.#text += ']';
   }
 
-  /** Writes what stands behind the next tag, unless it is long: then `#long` has to. */
+  /** Writes the next field's value. Returns false without consuming it if it is large and needs `#long`. */
   #writeShort(field: Field): boolean {
     const { reader } = this.#message;
     const start = reader.pos;

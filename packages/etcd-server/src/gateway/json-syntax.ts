@@ -1,8 +1,8 @@
-/** A JSON value as it stands in its text. Numbers stay text: they may have 64 bits. */
+/** A JSON value with its source location. Numbers remain text, because they may need 64 bits. */
 export interface JsonNode {
   /** Offset of its first character. */
   readonly at: number;
-  /** As it is written. */
+  /** Its source text. */
   readonly text: string;
   readonly value:
     | { readonly kind: 'string'; readonly string: string }
@@ -11,7 +11,7 @@ export interface JsonNode {
     | { readonly kind: 'object'; readonly members: readonly (readonly [name: JsonNode, value: JsonNode])[] };
 }
 
-/** Text that is no JSON, in the words of Go's decoder. */
+/** Thrown for invalid JSON, with the messages of Go's decoder. */
 export class JsonSyntaxError extends Error {
   override readonly name = 'JsonSyntaxError';
 }
@@ -20,14 +20,14 @@ const maxDepth = 100;
 const blanks = new Set([0x20, 0x09, 0x0d, 0x0a]);
 const literal = /true|false|null/y;
 const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-// Written so that long strings take no stack.
+// The loop is unrolled so that long strings do not overflow the stack.
 const string = /"[^"\\]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\]*)*"/y;
 
-/** Values that are read between two pauses: a few milliseconds of work, also when a message is made of them. */
+/** The number of values between two yields. Parsing or encoding them takes a few milliseconds. */
 export const valuesPerStep = 2_000;
 
 /**
- * The values that a text holds one after the other, with their places. Undefined says that it takes long: others should have a turn.
+ * Parses a sequence of JSON values. It yields `undefined` when the caller should yield to the event loop.
  * @throws JsonSyntaxError
  */
 export function* parseJson(text: string): Generator<JsonNode | undefined, undefined> {
@@ -64,7 +64,7 @@ class Parser {
     return { at, text: this.#text.slice(at, this.#at), value };
   }
 
-  /** Undefined where an object or a list begins, or others should have a turn first: then `value` has to read it. */
+  /** Returns `undefined` at an object or array, or when a yield is due. `value` must then read it. */
   #scalar(depth: number): JsonNode | undefined {
     if (depth > maxDepth) throw new JsonSyntaxError('exceeded max depth');
     if (this.#values >= valuesPerStep) return undefined;
@@ -119,7 +119,7 @@ class Parser {
     try {
       if (found !== undefined) return JSON.parse(found) as string;
     } catch {
-      // It has control characters, which only look like text.
+      // The string has unescaped control characters.
     }
     const isWhole = found !== undefined || /^"[^"\\]*(?:\\.[^"\\]*)*"/s.test(this.#text.slice(this.#at));
     throw new JsonSyntaxError(isWhole ? 'invalid character in string literal' : 'unexpected EOF');
@@ -143,7 +143,7 @@ class Parser {
     return found;
   }
 
-  /** A literal that begins right. */
+  /** Returns the error for a literal with a correct first letter, such as `tru`. */
   #misspelt(literal: string): JsonSyntaxError {
     let right = 1;
     while (this.#text[this.#at + right] === literal[right]) right += 1;

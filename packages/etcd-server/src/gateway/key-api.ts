@@ -6,9 +6,9 @@ import { callOf, httpStatus, statusOf } from './http-call.js';
 
 export interface KeyApiServices {
   readonly unary: NonNullable<Handlers['unary']>;
-  /** Adds a voter under an id that the caller chose. */
+  /** Adds a voter with an ID that the caller chooses. */
   readonly addMember: (id: bigint, peerUrl: string, call: ServerCall) => Promise<void>;
-  /** Writes that one transaction may have. */
+  /** The maximum number of operations in a transaction. */
   readonly maxTxnOps: number;
 }
 
@@ -18,8 +18,8 @@ type Fields<Request> = Parameters<Served<Request, unknown>['request']['fromParti
 const done: HttpResponse = { status: 204 };
 
 /**
- * Keys as pages: `PUT`, `GET` and `DELETE /KEY`, the value being the body; `POST /batch` for several writes at once; members at
- * `POST` and `DELETE /members/ID`. Reads are linearizable.
+ * The HTTP key-value API. `PUT`, `GET` and `DELETE /KEY` have the value as their body, and reads are linearizable.
+ * `POST /batch` applies several writes atomically. `POST` and `DELETE /members/ID` change the membership.
  */
 export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHandler {
   const call = async <Request, Response>(
@@ -86,7 +86,7 @@ export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHan
     } catch (error) {
       if (error instanceof KeyApiError) return text(400, error.message);
       const { code, message } = statusOf(error);
-      // Who may not do a thing without saying who he is, has to say it.
+      // A request without credentials gets 401 instead of 400.
       const isUnknown = code === StatusCode.INVALID_ARGUMENT && message === 'etcdserver: user name is empty';
       return text(isUnknown ? 401 : httpStatus(code), message);
     }
@@ -94,20 +94,20 @@ export function keyApi({ unary, addMember, maxTxnOps }: KeyApiServices): HttpHan
 }
 
 /**
- * Browsers ask before a page may send PUT or DELETE elsewhere, and are refused. A plain POST they send unasked, with the page's origin: so
- * any page that somebody in the network looks at could write.
+ * Detects a cross-origin browser request. A cross-origin PUT or DELETE needs a CORS preflight, which fails here. A
+ * simple POST needs none, so without this check any web page that a user on the network visits could write.
  */
 function isFromOtherPage({ headers }: HttpRequest): boolean {
   const { host = '', origin } = headers;
   return origin !== undefined && origin.replace(/^https?:\/\//, '').toLowerCase() !== host.toLowerCase();
 }
 
-/** The caller's certificate, too, says who he is. */
+/** Like `callOf`, but the client certificate also authenticates the caller. */
 function namedCallOf(path: string, request: HttpRequest): ServerCall {
   return { ...callOf(path, request), clientName: request.clientName };
 }
 
-/** The path without its first slash, percent signs decoded to bytes. */
+/** Returns the percent-decoded path without its leading slash. */
 function keyOf(url: string): Uint8Array {
   if (url.includes('?'))
     throw new KeyApiError('query parameters are not supported; write a question mark in a key as %3F');
@@ -118,7 +118,9 @@ function keyOf(url: string): Uint8Array {
   return new Uint8Array(Buffer.from(bytes, 'latin1'));
 }
 
-/** The id of `/members/ID`; undefined for every other path. A key of that form is written `/members%2FID`. */
+/**
+ * Returns the ID in `/members/ID`, or `undefined` for another path. A key of that form must be written `/members%2FID`.
+ */
 function memberOf(url: string): bigint | undefined {
   const id = /^\/members\/([^/]*)$/.exec(url)?.[1];
   if (id === undefined) return undefined;

@@ -1,6 +1,6 @@
 import { Refusal } from '../store/etcd-errors.js';
 
-/** What is wrong with a request, for its sender. */
+/** Thrown for an invalid request. The message is sent to the client. */
 export class KeyApiError extends Error {
   override readonly name = 'KeyApiError';
 }
@@ -13,8 +13,8 @@ export interface KeyWrite {
 
 /**
  * Reads `[{"op": "put" | "delete", "key": BASE64, "value": BASE64}, …]`.
- * @param maxWrites More are refused before they are looked at, as the store would refuse them in the end.
- * @throws KeyApiError that names the entry and what it lacks, Refusal `too-many-ops`
+ * @param maxWrites A longer batch is rejected before its entries are decoded, because the store would reject it anyway.
+ * @throws KeyApiError that names the invalid entry, or Refusal `too-many-ops`
  */
 export function batchOf(body: Uint8Array, maxWrites: number): KeyWrite[] {
   let written: unknown;

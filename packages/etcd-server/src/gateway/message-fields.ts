@@ -6,17 +6,17 @@ export interface Field {
   readonly name: string;
   readonly type: 'bool' | 'bytes' | 'string' | 'int32' | 'uint32' | 'int64' | 'uint64' | 'enum' | 'message';
   readonly isRepeated: boolean;
-  /** Full name of its message or enum; empty for others. */
+  /** The full name of its message or enum type. Empty for a scalar. */
   readonly typeName: string;
   /** Full name of the oneof it belongs to. */
   readonly union: string | undefined;
-  /** Of the values of its enum. */
+  /** The names of its enum's values, by number. */
   readonly enumNames: ReadonlyMap<number, string> | undefined;
 }
 
 export interface MessageFields {
   readonly byNumber: ReadonlyMap<number, Field>;
-  /** Under the names of the proto file, and the same in camel case. */
+  /** By proto name and by camel-case name. */
   readonly byName: ReadonlyMap<string, Field>;
 }
 

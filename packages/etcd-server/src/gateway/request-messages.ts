@@ -3,10 +3,10 @@ import { encodeMessage, JsonMessageError } from './encode-message.js';
 import { JsonSyntaxError, parseJson } from './json-syntax.js';
 
 /**
- * The messages of a request: one for a plain call, any number for a stream.
- * @param texts Each holds whole JSON values.
- * @param nextTurn Waits until others have had their turn: for requests of many thousand values.
- * @throws JsonSyntaxError or JsonMessageError, StatusError for a message that is too long
+ * Encodes the messages of a request: one for a unary call, and any number for a stream.
+ * @param texts Each holds complete JSON values.
+ * @param nextTurn Yields to the event loop. It is called for requests with thousands of values.
+ * @throws JsonSyntaxError, JsonMessageError, or StatusError for a message that is too large
  */
 export async function* messagesOf(
   texts: Iterable<string> | AsyncIterable<string>,
@@ -33,13 +33,13 @@ export async function* messagesOf(
   }
 }
 
-/** The message of a call that takes one, which it has even without a body. What follows it is nobody's. */
+/** Returns the first message and ignores the rest. An empty body counts as an empty message. */
 export async function firstOf(messages: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
   for await (const message of messages) return message;
   return new Uint8Array();
 }
 
-/** A stream is told nothing of what cannot be read: its requests end there. */
+/** Silently ends a request stream at the first message that cannot be parsed. */
 export async function* untilBroken(messages: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, undefined> {
   try {
     yield* messages;

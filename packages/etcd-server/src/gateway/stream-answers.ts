@@ -7,7 +7,7 @@ import { RetainedBytes } from './retained-bytes.js';
 /** Memory that the responses queued for a slow client may hold before the service gets backpressure. */
 const highWaterBytes = 1024 * 1024;
 
-/** What a streaming service sends, as lines of JSON. */
+/** The responses of a streaming call, as JSON lines. */
 export class StreamAnswers implements ServerStream {
   readonly #responseName: string;
   readonly #writer: AnswerWriter;
@@ -38,15 +38,15 @@ export class StreamAnswers implements ServerStream {
     this.#goOn?.();
   }
 
-  /** Resolves when the client may ask for more: it has read what it was sent, or the call is over. */
+  /** Resolves when more requests may be accepted: the client has read its responses, or the call has ended. */
   room(): Promise<void> {
     if (this.#queued.total < highWaterBytes || this.#end !== undefined) return Promise.resolve();
     return new Promise((resolve) => (this.#goOn = resolve));
   }
 
   /**
-   * Waits for the first answer: a call that ends before it has a status of its own.
-   * @param onClose The call is over, however it ended.
+   * Waits for the first response, because a call that fails before it gets an HTTP error status.
+   * @param onClose Called when the call has ended, for any reason.
    */
   async respond(signal: AbortSignal, onClose: () => void): Promise<HttpResponse> {
     const leave = (): void => this.end({ code: StatusCode.CANCELLED, message: 'the client disconnected' });

@@ -5,14 +5,14 @@ import type { HttpRequest } from '@tikv-client/transport';
 const header = 'grpc-timeout';
 const unitMs: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
 
-/** In the words of Go's contexts. */
+/** The message is that of Go's `context` package. */
 export const timeExceeded = { code: StatusCode.DEADLINE_EXCEEDED, message: 'context deadline exceeded' } as const;
 
-/** The time that a caller gives its call in the header `Grpc-Timeout`: `300m` are milliseconds, `5S` seconds. */
+/** The timeout in a request's `Grpc-Timeout` header, such as `300m` (milliseconds) or `5S` (seconds). */
 export class TimeLimit {
-  /** Aborted when the time is over, or the caller has gone. */
+  /** Aborts at the timeout, or when the client disconnects. */
   readonly signal: AbortSignal;
-  /** Rejects with `timeExceeded` when the time is over. */
+  /** Rejects with `timeExceeded` at the timeout. */
   readonly expired: Promise<never>;
   readonly #timer: Timer;
 
@@ -25,14 +25,14 @@ export class TimeLimit {
     this.#timer = clock.setTimer(ms, () => {
       const error = exceeded();
       expire(error);
-      // The caller is told first: what the service says once it is cut off is another error.
+      // Report the timeout first, because the aborted service would fail with a different error.
       queueMicrotask(() => over.abort(error));
     });
   }
 
   /**
-   * Undefined for a call that may take as long as it likes.
-   * @throws StatusError for a header that says no time, or one that is over already
+   * Returns `undefined` for a call without a timeout.
+   * @throws StatusError for an invalid header, or a timeout that has already expired
    */
   static of(
     { headers, signal }: Pick<HttpRequest, 'headers' | 'signal'>,
@@ -44,7 +44,7 @@ export class TimeLimit {
     if (count === undefined) throw new StatusError(StatusCode.INVALID_ARGUMENT, `invalid grpc-timeout: ${text}`);
     const ms = Number(count) * unitMs[unit]!;
     if (ms === 0) return undefined;
-    // No call is as fast.
+    // No call completes in under a millisecond.
     if (ms < 1) throw exceeded();
     return new TimeLimit(ms, signal, clock);
   }

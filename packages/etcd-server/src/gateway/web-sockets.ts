@@ -6,10 +6,10 @@ import type { JsonGateway } from './json-gateway.js';
 const newLine = 10;
 
 /**
- * The gateway's calls over WebSockets, as etcd's proxy in front of its own has them: a message is a line of the request's body, and each line
- * of the answer is one, also when that is a refusal. Status and headers are told to nobody. With the answer the connection ends, without a
- * closing frame: clients see the code 1006.
- * @param maxMessageBytes A longer message ends the connection with the code 1009.
+ * Serves the gateway over WebSockets, like etcd's WebSocket proxy. Each incoming message is a line of the request body,
+ * and each line of the response, including an error, is a message. The HTTP status and headers are not sent. After the
+ * response the connection closes without a close frame, so clients see code 1006.
+ * @param maxMessageBytes A larger message closes the connection with code 1009.
  */
 export function webSockets(
   gateway: JsonGateway,
@@ -22,7 +22,7 @@ export function webSockets(
       socket.on('error', () => socket.destroy());
       const server = await (loading ??= createServer(maxMessageBytes));
       await new Promise<void>((resolve, reject) => {
-        // What has come already is told at once: nothing may be waited for before somebody listens.
+        // Buffered messages are emitted immediately, so nothing may be awaited before the listener is attached.
         server.handleUpgrade(
           request,
           socket,
@@ -48,38 +48,38 @@ async function createServer(maxMessageBytes: number): Promise<WebSocketServer> {
 async function answer(client: WebSocket, head: HttpRequestHead, gateway: JsonGateway): Promise<void> {
   const gone = new AbortController();
   client.once('close', () => gone.abort(new Error('the client disconnected')));
-  // Whoever breaks the protocol is told by the code that its connection ends with.
+  // The close code already reports a protocol violation to the client.
   client.on('error', () => undefined);
   const body = textsOf(client);
   const authorization = authorizationOf(head);
   const headers = authorization === undefined ? {} : { authorization };
   const { body: answered } = await gateway({ ...head, method: 'POST', headers, body, signal: gone.signal });
   await send(client, answered);
-  // Otherwise the closing frames are on their way.
+  // In any other state, a closing handshake is already in progress.
   if (client.readyState === client.OPEN) client.terminate();
 }
 
-/** A client that sends faster than its messages are taken is not read meanwhile. */
+/** Iterates over a client's messages, with backpressure on the socket. */
 function textsOf(client: WebSocket): AsyncIterable<string> {
   const messages = on(client, 'message', { close: ['close'], highWaterMark: 1 });
   return (async function* () {
     try {
       for await (const [message] of messages) yield String(message);
-      // Not the end of a request: a call that has none yet must not be made.
+      // A disconnect is not the end of the body. Otherwise a call without a request yet would run with an empty one.
       throw new Error('the client disconnected');
     } finally {
-      // Nobody takes messages any more, but the end of the connection has to be heard.
+      // Keep reading, although messages are now ignored, to detect when the connection closes.
       client.resume();
     }
   })();
 }
 
 /**
- * One piece of the answer is asked for after the other, once the one before has left. A line that comes in several pieces is one message in
- * as many fragments.
+ * Sends a response body, pulling each piece after the previous one has been written. A line that spans several pieces
+ * becomes one fragmented message.
  */
 async function send(client: WebSocket, body: HttpResponse['body'] = ''): Promise<void> {
-  // Only what follows says whether this is the end of its line.
+  // Held back until the next data shows whether it is the last fragment of its line.
   let held: Buffer = Buffer.alloc(0);
   let leaving = Promise.resolve();
   for await (const piece of typeof body === 'string' || body instanceof Uint8Array ? [body] : body) {
@@ -92,7 +92,7 @@ async function send(client: WebSocket, body: HttpResponse['body'] = ''): Promise
       leaving = sent(client, held, true);
       held = Buffer.alloc(0);
     }
-    // Messages leave in order.
+    // Writes complete in order, so waiting for the last one suffices.
     await leaving;
     if (client.readyState !== client.OPEN) return;
   }
@@ -108,12 +108,15 @@ function* partsOf(piece: Buffer): Generator<{ readonly text: Buffer; readonly is
   }
 }
 
-/** Resolves also when the client has gone: whoever answers is told by the signal. */
+/** Also resolves if the client has disconnected. The handler detects that through the signal. */
 function sent(client: WebSocket, text: Buffer, isLast: boolean): Promise<void> {
   return new Promise((resolve) => client.send(text, { binary: false, fin: isLast }, () => resolve()));
 }
 
-/** Pages can set no headers on WebSockets. So tokens come behind the name of a protocol (`Bearer, TOKEN`), or in the cookie `token`. */
+/**
+ * Browsers cannot set headers on a WebSocket. The token is therefore in the subprotocol list (`Bearer, TOKEN`) or the
+ * `token` cookie.
+ */
 function authorizationOf({ headers }: HttpRequestHead): string | undefined {
   const [, , cookie] = /(?:^|; *)token=("?)([^";]*)\1(?:;|$)/.exec(headers['cookie'] ?? '') ?? [];
   if (cookie !== undefined) return `Bearer ${cookie}`;

@@ -247,7 +247,7 @@ function codeOf(error: unknown): number {
   return status?.code ?? StatusCode.UNKNOWN;
 }
 
-/** `DEADLINE_EXCEEDED` as `DeadlineExceeded`. */
+/** Converts a status name to Go's spelling, such as `DEADLINE_EXCEEDED` to `DeadlineExceeded`. */
 function goName(name: string): string {
   if (name === 'OK') return name;
   return name

@@ -11,8 +11,8 @@ const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const tokenLength = 16;
 
 /**
- * `etcdserverpb.Auth`. Passwords are hashed before they are proposed, on a thread of their own: members apply the hash and never see
- * the password.
+ * The `etcdserverpb.Auth` service. Passwords are hashed on a worker thread before they are proposed, so the log
+ * contains only hashes.
  */
 export function authHandlers(member: ServedMember, passwords: Passwords, gate: Gate): NonNullable<Handlers['unary']> {
   const hash = async (password: string): Promise<string> =>
@@ -69,7 +69,7 @@ async function authenticate(
       throw new Error('auth: authentication failed, password was given for no password user');
     if (!(await passwords.matches(password, Buffer.from(user.password).toString()))) throw new Refusal('auth-failed');
     if (member.signedTokens !== undefined) {
-      // Nothing has to be told to the others. If rights change meanwhile, the revision in the token is an old one.
+      // A signed token needs no proposal. If permissions change later, the token's auth revision makes it stale.
       if (auth.revision !== checkedAt) continue;
       const token = await member.signedTokens.sign({ user: name, authRevision: checkedAt });
       return { header: member.header(), token };
@@ -79,12 +79,12 @@ async function authenticate(
       user: '',
       authRevision: 0,
     });
-    // A password that changed while it was checked is checked again.
+    // If users changed during the check, the password may have changed too, so check it again.
     if (auth.revision === checkedAt) return response;
   }
 }
 
-/** Unguessable: bytes of the system's generator, those left out that would make some letters likelier. */
+/** Generates the random part of a token. Rejection sampling avoids modulo bias. */
 function newTokenSecret({ random }: ServedMember): string {
   const fair = 256 - (256 % letters.length);
   let secret = '';

@@ -8,35 +8,37 @@ import type { LeaseService } from './lease-service.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
 const { Compare_CompareTarget: Target, RangeRequest_SortOrder: SortOrder, RangeRequest_SortTarget: SortTarget } = rpc;
-/** Seconds that a claim without a lease of its own lives. */
+/** The TTL in seconds of the lease that is granted for a request without one. */
 const defaultTtl = 60n;
-/** Claims that a member remembers to have granted. */
+/** The maximum size of `#granted`. */
 const mostRemembered = 10_000;
 const oneKey = new Uint8Array(0);
 
-/** A key under a name that says who wants it. The oldest one has it. */
+/** A contender's key under a lock or election name. The claim with the oldest create revision is the holder. */
 export interface Claim {
   readonly key: Uint8Array;
   readonly lease: bigint;
-  /** Revision that created the key: with it a holder proves that the claim is still the same. */
+  /** The key's create revision, which identifies this claim across writes. */
   readonly revision: bigint;
-  /** Header of the write that made the claim, or found it. */
+  /** The header of the transaction that created or found the claim. */
   readonly header: rpc.ResponseHeader | undefined;
-  /** No claim on the name was older when this one was made, or found. */
+  /** Whether it was the oldest claim when it was created or found. */
   readonly isFirst: boolean;
-  /** Revision of the newest write of the key: while it is that, nobody else has asked for the claim. */
+  /** The key's mod revision. While that is unchanged, no other request has taken over the claim. */
   readonly written: bigint;
 }
 
-/** What locks and elections share: claims in a row, each waiting for the one before it (etcd: `client/v3/concurrency`). */
+/**
+ * The queue behind locks and elections, in which each claim waits for its predecessor (etcd: `client/v3/concurrency`).
+ */
 export class Claims {
   readonly #member: ServedMember;
   readonly #kv: KvService;
   readonly #leases: LeaseService;
   readonly #hub: WatchHub;
-  /** Of those that stand in line here. */
+  /** One controller per request that is waiting on this member. */
   readonly #waits = new Set<AbortController>();
-  /** By key, `written` of those that were granted here: nobody waits for them any more. */
+  /** The `written` revision of recently granted claims, by key. No request waits for these any more. */
   readonly #granted = new Map<string, bigint>();
   #isStopping = false;
 
@@ -48,10 +50,11 @@ export class Claims {
   }
 
   /**
-   * Stands in line, or finds out that the lease does already. A lease of 0 stands for a new one. The value is the claim's from now on.
+   * Creates the lease's claim, or finds its existing one, and sets the claim's value. A lease of 0 grants a new lease.
    *
-   * Who asks again may have left a question behind, at a member that is cut off or does not know yet that he has gone. What he gets now must
-   * not be given up there: the key is written once more, unless it is known that nobody waits for it.
+   * A retrying client may have left an earlier request on a member that is partitioned or has not noticed the
+   * disconnect. That member must not release the claim that the client gets now. The key is therefore rewritten, which
+   * makes the earlier request's `abandon` a no-op, unless no request can still be waiting for it.
    */
   async claim(name: Uint8Array, lease: bigint, value: Uint8Array, call: CallContext): Promise<Claim> {
     const held = lease === 0n ? (await this.#leases.grant({ TTL: defaultTtl, ID: 0n }, call)).ID : lease;
@@ -76,16 +79,16 @@ export class Claims {
     if (isKnown && Buffer.compare(found.value, value) === 0) return { ...claim, written: found.modRevision };
     const requestPut = { key, value, lease: held, prevKv: false, ignoreValue: false, ignoreLease: false };
     const { header, succeeded } = await this.ifHeld(claim, { $case: 'requestPut', requestPut }, call);
-    // Otherwise it has just been given up.
+    // If the put failed, the claim was released in the meantime.
     return succeeded ? { ...claim, written: header?.revision ?? 0n } : this.claim(name, held, value, call);
   }
 
   /**
-   * Resolves when no older claim is left, with the header of the read that showed it. Undefined when the claim itself was lost
-   * meanwhile: nobody should wait for what can no longer be had.
+   * Waits until no older claim is left, and resolves with the header of the read that showed this. Resolves with
+   * `undefined` if the claim itself was deleted, because it can then never be granted.
    */
   async waitForTurn(name: Uint8Array, claim: Claim, call: CallContext): Promise<rpc.ResponseHeader | undefined> {
-    // Nothing may fail any more: whoever asks again for what he has would lose it.
+    // A first claim needs no further read. A failure here would make a holder that repeats its request lose the lock.
     const header = claim.isFirst ? claim.header : await this.#waitBehind(name, claim, call);
     if (header !== undefined) this.#remember(claim);
     return header;
@@ -118,18 +121,18 @@ export class Claims {
     }
   }
 
-  /** The member stops: whoever waits here gives up, and may wait at another one. */
+  /** Fails all waiters at shutdown, so that their clients can wait on another member. */
   endWaits(): void {
     this.#isStopping = true;
     for (const wait of this.#waits) wait.abort(new Refusal('stopped'));
   }
 
-  /** The oldest claim on a name. */
+  /** Reads the oldest claim on a name. */
   async owner(name: Uint8Array, call: CallContext): Promise<rpc.RangeResponse> {
     return this.#range({ ...prefixRange(claimPrefix(name)), ...oldestFirst }, call);
   }
 
-  /** Does something to a claim only while it is the same one. */
+  /** Runs a request only if the claim's key still has the same create revision. */
   async ifHeld(
     { key, revision }: Pick<Claim, 'key' | 'revision'>,
     request: NonNullable<rpc.RequestOp['request']>,
@@ -143,19 +146,19 @@ export class Claims {
     return this.#kv.txn(rpc.TxnRequest.fromPartial({ compare: [compare], success: [{ request }] }), call);
   }
 
-  /** The call of somebody who will wait, maybe longer than a token lasts. */
+  /** Pins the user of a call that may wait longer than its token is valid. */
   lasting(call: CallContext): Promise<CallContext> {
     return this.#member.lasting(call);
   }
 
-  /** Gives a claim up although its caller may be gone, unless somebody else has asked for it. */
+  /** Deletes a claim, even if the call was cancelled, unless another request has rewritten it. */
   async abandon({ key, written }: Claim, { metadata, clientName, user }: CallContext): Promise<void> {
     const call: CallContext = { metadata, clientName, user, signal: new AbortController().signal, deadline: Infinity };
     const targetUnion = { $case: 'modRevision', modRevision: written } as const;
     const success = [{ request: { $case: 'requestDeleteRange', requestDeleteRange: { key } } } as const];
     const request = rpc.TxnRequest.fromPartial({ compare: [{ key, target: Target.MOD, targetUnion }], success });
     await this.#kv.txn(request, call).catch((error: unknown) => {
-      // Its lease ends it.
+      // The key will expire with its lease.
       this.#member.logger.debug('failed to release a lock or election key', { error: String(error) });
     });
   }
@@ -195,7 +198,7 @@ export class Claims {
         {
           isBlocked: false,
           sendEvents: () => end(resolve),
-          // Whether it was deleted shows by looking again.
+          // The caller reads the key again to find out whether it was deleted.
           sendCompacted: () => end(resolve),
           sendFailure: (_watcher, error) => end(() => reject(error as Error)),
           caughtUp: () => undefined,
@@ -212,7 +215,7 @@ function nameOf(key: Uint8Array): string {
   return Buffer.from(key).toString('latin1');
 }
 
-/** The key that a range within a transaction has found, if it was one. */
+/** Returns the first key-value of a transaction's range response. */
 function firstOf({ response }: rpc.ResponseOp): mvccpb.KeyValue | undefined {
   return response?.$case === 'responseRange' ? response.responseRange.kvs[0] : undefined;
 }
@@ -224,7 +227,7 @@ export function claimPrefix(name: Uint8Array): Uint8Array {
   return Buffer.concat([name, Buffer.from('/')]);
 }
 
-/** All keys that begin with a prefix that ends in `/`. */
+/** Returns the range of all keys with a prefix, which must end in `/`. */
 export function prefixRange(prefix: Uint8Array): { readonly key: Uint8Array; readonly rangeEnd: Uint8Array } {
   const rangeEnd = Uint8Array.from(prefix);
   rangeEnd[rangeEnd.length - 1]! += 1;

@@ -8,7 +8,7 @@ import type { Gate } from './gate.js';
 import { bounds } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
-/** `etcdserverpb.Cluster`. */
+/** The `etcdserverpb.Cluster` service. */
 export function clusterHandlers(member: ServedMember, gate: Gate): NonNullable<Handlers['unary']> {
   const { backend } = member;
   const change = async <Changed>(
@@ -41,7 +41,7 @@ export function clusterHandlers(member: ServedMember, gate: Gate): NonNullable<H
   };
 }
 
-/** Adds a voter under an id of the caller's choice, which no gRPC call can. */
+/** Adds a voter with an ID that the caller chooses, which the gRPC API does not allow. */
 export function addMemberAs(member: ServedMember): (id: bigint, peerUrl: string, call: CallContext) => Promise<void> {
   return async (id, peerUrl, call) => {
     await member.requireAdmin(call);
@@ -51,7 +51,7 @@ export function addMemberAs(member: ServedMember): (id: bigint, peerUrl: string,
   };
 }
 
-/** Answers about members tell no revision. */
+/** Membership responses have no revision. */
 function headerOf(member: ServedMember): rpc.ResponseHeader {
   return member.header(0n);
 }

@@ -4,19 +4,19 @@ import { etcdVersion } from './server-options.js';
 
 const released = etcdVersion.replace(/\.\d+$/, '.0');
 
-/** The version that the cluster has agreed on, as in `3.7.0`: that of the release, or the target of a downgrade. */
+/** Returns the cluster version, such as `3.7.0`: that of this release, or the target of a downgrade. */
 export function clusterVersion({ state }: Pick<ServedStore, 'state'>): string {
   return state.downgrade.version ?? released;
 }
 
-/** `3.7` of `3.7.0`, which is how etcd tells it to people. */
+/** Shortens `3.7.0` to `3.7`, the form that etcd displays. */
 export function withoutPatch(version: string): string {
   return version.replace(/\.\d+$/, '');
 }
 
 /**
- * The version that a downgrade to `written` goes to.
- * @throws Refusal unless it is one minor version back, and no other downgrade is under way
+ * Validates and normalizes the target version of a downgrade.
+ * @throws Refusal unless it is the previous minor version and no downgrade is in progress
  */
 export function downgradeTarget(written: string, store: Pick<ServedStore, 'state'>): string {
   const [major, minor] = versionOf(written);
@@ -26,7 +26,7 @@ export function downgradeTarget(written: string, store: Pick<ServedStore, 'state
   return `${major}.${minor}.0`;
 }
 
-/** Throws a `Refusal` for what is no version. The patch level may be left out. */
+/** Parses a version, with an optional patch level. @throws Refusal for an invalid version */
 export function versionOf(written: string): readonly [major: number, minor: number] {
   const parts = /^(\d+)\.(\d+)(?:\.\d+(?:-[\w.-]+)?(?:\+[\w.-]+)?)?$/.exec(written);
   if (parts === null) throw new Refusal('wrong-downgrade-version-format');

@@ -1,9 +1,12 @@
 import { BTree } from '../store/b-tree.js';
 import type { KeyString } from '../store/key-string.js';
 
-/** All keys of many ranges, which may overlap. A request may name a hundred thousand, so none is looked at for each key. */
+/** A union of key ranges with logarithmic lookup. A request may have 100,000 ranges, too many to scan for each key. */
 export class DeletedKeys {
-  /** Ends by starts: ranges that neither overlap nor touch. Most transactions have none. */
+  /**
+   * Maps starts to ends of disjoint, non-adjacent ranges. It is created lazily, because most transactions delete
+   * nothing.
+   */
   #ends: InstanceType<typeof BTree<KeyString, KeyString>> | undefined;
 
   /** `end` is exclusive. */

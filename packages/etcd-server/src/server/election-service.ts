@@ -8,7 +8,7 @@ import { observeLeaders } from './observe-leaders.js';
 import type { ObserveDeps } from './observe-leaders.js';
 import type { CallContext } from './served-member.js';
 
-/** `v3electionpb.Election`: the claim that comes first leads, and its value is what others see. */
+/** The `v3electionpb.Election` service. The oldest claim is the leader, and observers see its value. */
 export function electionHandlers(
   claims: Claims,
   observe: ObserveDeps,
@@ -67,7 +67,7 @@ export function electionHandlers(
     },
     stream: gate.stream(electionMethods.Observe, (stream, call) => ({
       onMessage: ({ name }) => {
-        // Who may not read, or cannot any more, is told by the end alone, as by etcd.
+        // As in etcd, an error such as a denied permission ends the stream without a status.
         const end = (): void => stream.raw.end();
         void observeLeaders(name, claims, observe, stream, call).then(end, end);
       },

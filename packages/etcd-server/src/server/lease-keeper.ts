@@ -10,24 +10,27 @@ import { command, unbounded } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
 const tickMs = 500;
-/** Leases revoked per tick, and how many revocations wait for the cluster at once. */
+/** The maximum number of revocations per tick, and in flight. */
 const revocationsPerTick = 500;
 const revocationsAtOnce = 16;
-/** Leases in one entry of the log. */
+/** The maximum number of lease checkpoints in one log entry. */
 const checkpointsPerEntry = 1000;
-/** The leader's own doing. */
+/** The caller of commands that the leader proposes itself. */
 const nobody: Caller = { user: '', authRevision: 0 };
 /**
- * Election timeouts after which a renewal ends that no leader answers: this member may be cut off, and clients take their leases to another
- * one. etcd lets them wait for 7 s, in which a short lease is lost.
+ * The number of election timeouts after which a renewal without a response from a leader fails. This member may be
+ * partitioned, so the client should fail over. etcd waits for 7 s, which is long enough to lose a short lease.
  */
 const patience = 3;
-/** Ticks of etcd's raft for which a leader that was confirmed may go on believing it. */
+/** How long a confirmation of leadership is reused. It is three ticks of etcd's Raft. */
 const confirmedMs = 300;
-/** Election timeouts after which nobody can tell from a late confirmation who leads. A new leader comes after one, and adds one to leases. */
+/**
+ * The number of election timeouts after which a confirmation is too old to trust. Electing a new leader takes one, and
+ * that leader extends leases by another.
+ */
 const confirmedFor = 2;
 
-/** Times leases while its member leads, and asks the leader while it does not. */
+/** Tracks lease expiry while this member is the leader, and otherwise forwards lease requests to the leader. */
 export class LeaseKeeper {
   readonly #member: ServedMember;
   readonly #clock = new LeaseClock();
@@ -38,7 +41,7 @@ export class LeaseKeeper {
   #confirmedAt = -Infinity;
   #checkpointAt = 0;
   #confirmation: Promise<void> | undefined;
-  /** Waits for the next change of a lease's state, by lease. */
+  /** Callbacks that wait for a lease's revocation, by lease ID. */
   readonly #ended = new Map<bigint, (() => void)[]>();
   #isClosed = false;
   #renewals = 0;
@@ -53,12 +56,12 @@ export class LeaseKeeper {
     this.#tick();
   }
 
-  /** Renewals that this member has granted as the leader. */
+  /** The number of renewals that this member has served as leader. */
   get renewals(): number {
     return this.#renewals;
   }
 
-  /** Leases that it has ended because nobody renewed them. */
+  /** The number of expired leases that this member has revoked. */
   get expirations(): number {
     return this.#expirations;
   }
@@ -80,14 +83,14 @@ export class LeaseKeeper {
     this.#ended.delete(id);
   }
 
-  /** The state was replaced: only who does not lead is sent snapshots. */
+  /** Handles a restored snapshot. Only followers receive snapshots, so this member is not the leader. */
   restored(): void {
     this.#clock.demote();
     this.#wakeAll();
   }
 
   /**
-   * Makes a lease last anew. Answers its seconds, 0 when there is no such lease any more.
+   * Renews a lease. Returns its TTL in seconds, or 0 if it no longer exists.
    * @throws UndeterminedOutcome if the renewal was forwarded without a response, or else Refusal if no leader served it in time
    */
   async renew(id: bigint, call: CallContext): Promise<bigint> {
@@ -97,13 +100,13 @@ export class LeaseKeeper {
     return (await this.#askLeader({ kind: 'renew', id }, { metadata, signal, deadline })).ttl;
   }
 
-  /** Undefined when there is no such lease. @throws Refusal when no leader could be asked in time */
+  /** Returns `undefined` for an unknown lease. @throws Refusal if no leader responded in time */
   async timeToLive(id: bigint, call: CallContext): Promise<{ ttl: bigint; granted: bigint } | undefined> {
     const { known, ttl, granted } = await this.#askLeader({ kind: 'timeToLive', id }, call);
     return known ? { ttl, granted } : undefined;
   }
 
-  /** Those that end first come first, where this member leads; elsewhere as they were granted. */
+  /** Sorts leases by expiry, soonest first. A follower does not know the expiry times, and keeps the given order. */
   byExpiry(ids: readonly bigint[]): bigint[] {
     const now = this.#leaseTime();
     const left = (id: bigint): number => this.#clock.remainingMs(id, now) ?? 0;
@@ -149,28 +152,29 @@ export class LeaseKeeper {
     return leaseAnswers.encode(await this.#answerAsLeader(question, call));
   }
 
-  /** Undefined when this member does not lead for certain. */
+  /** Returns `undefined` unless this member is the confirmed leader. */
   async #answerAsLeader({ kind, id }: LeaseQuestion, call: CallContext): Promise<LeaseAnswer | undefined> {
     if (!(await this.#confirmLeadership(call)) || !this.#clock.isPrimary) return undefined;
-    // What was granted a moment ago may be committed and not applied here, or applied and not in the engine: then the clock is not told yet.
+    // A recent grant may be committed but not applied, or applied but not written. The lease clock does not have it
+    // yet.
     if (this.#clock.remainingMs(id, this.#leaseTime()) === undefined || kind === 'timeToLive')
       await this.#member.catchUp(call);
-    // Only a leader is sure to have the leases.
+    // Only the leader is guaranteed to have the leases.
     if (!this.#clock.isPrimary) return undefined;
     const lease = this.#member.store.state.leases.get(id);
     if (lease === undefined) return { known: false, ttl: 0n, granted: 0n };
     const left = this.#clock.remainingMs(id, this.#leaseTime());
-    // Granted since, and still being written.
+    // The lease was granted during the catch-up, and is still being written.
     if (left === undefined) return undefined;
     if (kind === 'timeToLive') return { known: true, ttl: BigInt(Math.trunc(left / 1000)), granted: lease.ttl };
     if (this.#clock.renew(lease, this.#leaseTime())) {
       this.#renewals += 1;
-      // The next leader would take the renewed lease for an old one.
+      // Clear the checkpoint, or the next leader would use the remaining TTL from before this renewal.
       if (lease.remainingTtl > 0n && !(await this.#noteRenewed(id))) return undefined;
       return { known: true, ttl: lease.ttl, granted: lease.ttl };
     }
     if (!this.#clock.isPrimary) return undefined;
-    // It is over and about to be revoked. Only that decides.
+    // The lease has expired, but is gone only once its revocation is applied.
     await this.#end(id);
     return this.#clock.isPrimary ? { known: false, ttl: 0n, granted: 0n } : undefined;
   }
@@ -181,7 +185,9 @@ export class LeaseKeeper {
     });
   }
 
-  /** A leader that was cut off or stood still may not know that there is another. */
+  /**
+   * Confirms leadership with a quorum, because a partitioned or paused leader may have been replaced without noticing.
+   */
   async #confirmLeadership(call: CallContext): Promise<boolean> {
     if (!this.#member.isLeader) return false;
     if (this.#now() - this.#confirmedAt > confirmedMs) {
@@ -199,7 +205,7 @@ export class LeaseKeeper {
     const begun = this.#now();
     try {
       await this.#member.confirmLeader(call);
-      // This process may have stood still since, for long enough that others have a leader and its leases end.
+      // The process may have been paused since, for long enough that a new leader is already expiring leases.
       const isOld = this.#now() - begun > confirmedFor * this.#member.options.electionTimeoutMs;
       if (isOld) throw new Refusal('not-leader');
       this.#confirmedAt = begun;
@@ -217,7 +223,7 @@ export class LeaseKeeper {
     }
     if (this.#clock.isPrimary) return;
     const { term } = this.#member.backend.status;
-    // Leases count from when this member has applied all that earlier leaders did.
+    // Start timing leases only after applying all entries of earlier leaders.
     void this.#member.backend.linearize().then(
       () => {
         if (this.#isClosed || !this.#member.isLeader || this.#member.backend.status.term !== term) return;
@@ -245,7 +251,7 @@ export class LeaseKeeper {
   #revokeExpired(): void {
     if (!this.#clock.isPrimary) return;
     const room = revocationsAtOnce - this.#revoking;
-    // Asked also when there is no room: it notices pauses by how often it is.
+    // Call it even without capacity, because the clock detects process pauses from the gaps between calls.
     const expired = this.#clock.expired(this.#leaseTime(), room > 0 ? revocationsPerTick : 0);
     if (expired.length === 0) return;
     const { term } = this.#member.backend.status;
@@ -254,9 +260,9 @@ export class LeaseKeeper {
       this.#revoking += 1;
       for (const ID of waiting) {
         if (this.#isClosed || !this.#member.isLeader) break;
-        // While it waited here it may have been revoked, and another one been granted under its id.
+        // While it was queued, the lease may have been revoked and its ID reused.
         if ((this.#clock.remainingMs(ID, this.#leaseTime()) ?? Infinity) > 0) continue;
-        // What fails is tried again: the lease stays among the expired ones.
+        // After a failure the lease stays expired, and a later tick retries.
         await this.#member.propose(command('expireLease', { ID, term }), unbounded(), nobody).then(
           () => (this.#expirations += 1),
           (error: unknown) => {
@@ -282,7 +288,7 @@ export class LeaseKeeper {
     }
   }
 
-  /** False when there is another leader by now. */
+  /** Clears a lease's checkpoint. Returns false if this member has lost its leadership. */
   async #noteRenewed(id: bigint): Promise<boolean> {
     try {
       await this.#checkpoint([{ ID: id, remainingTTL: 0n }]);

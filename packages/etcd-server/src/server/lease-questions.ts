@@ -1,19 +1,19 @@
-/** What a member asks the leader about a lease: only the leader knows its time. */
+/** A lease request that a member forwards to the leader, which alone knows the expiry times. */
 export interface LeaseQuestion {
   readonly kind: 'renew' | 'timeToLive';
   readonly id: bigint;
 }
 
 export interface LeaseAnswer {
-  /** False: there is no such lease. */
+  /** Whether the lease exists. */
   readonly known: boolean;
-  /** Seconds left. */
+  /** The remaining TTL, in seconds. */
   readonly ttl: bigint;
-  /** Seconds granted. */
+  /** The granted TTL, in seconds. */
   readonly granted: bigint;
 }
 
-/** Members may run different releases: the first byte is the version of the form. */
+/** The format version in the first byte. Members may run different releases. */
 const version = 1;
 
 export const leaseQuestions = {
@@ -32,7 +32,7 @@ export const leaseQuestions = {
   },
 };
 
-/** Undefined: who was asked does not lead. */
+/** The codec of responses. `undefined` means that the responding member is not the leader. */
 export const leaseAnswers = {
   encode(answer: LeaseAnswer | undefined): Uint8Array {
     if (answer === undefined) return Uint8Array.of(version);

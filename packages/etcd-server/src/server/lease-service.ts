@@ -11,10 +11,10 @@ import type { Quota } from './quota.js';
 import { command } from './served-member.js';
 import type { CallContext, ServedMember } from './served-member.js';
 
-/** Renewals of one stream under way before its client has to wait. */
+/** The number of renewals in flight on one stream at which backpressure starts. */
 const renewalsAtOnce = 1_000;
 
-/** `etcdserverpb.Lease`. */
+/** The `etcdserverpb.Lease` service. */
 export class LeaseService {
   readonly #member: ServedMember;
   readonly #quota: Quota;
@@ -35,16 +35,16 @@ export class LeaseService {
         ...gate.unary(leaseMethods.LeaseLeases, (_request, call) => this.#leases(call)),
       },
       stream: gate.stream(leaseMethods.LeaseKeepAlive, (stream, call) => {
-        // Answers go out in the order of the requests. Renewals wait for none of them: another member may have to be asked for each, and a
-        // client with ten thousand leases sends all of them here.
+        // Responses are sent in request order, but renewals run concurrently. Each may have to be forwarded to the
+        // leader, and a client with 10,000 leases sends them all on one stream.
         let answered: Promise<void> = Promise.resolve();
         let waiting = 0;
         return {
           onMessage: ({ ID }) => {
-            // The header tells the state before the renewal.
+            // The header reports the state before the renewal.
             const header = this.#member.header();
             const renewed = this.#renew(ID, call);
-            // It is looked at in its turn.
+            // A rejection is handled below, in request order.
             renewed.catch(() => undefined);
             waiting += 1;
             answered = answered.then(async () => {
@@ -54,7 +54,7 @@ export class LeaseService {
             answered.catch((error: unknown) => stream.fail(error));
             return waiting < renewalsAtOnce ? undefined : answered;
           },
-          // Whoever failed has ended the call already.
+          // A failed renewal has already ended the call.
           onHalfClose: () =>
             void answered.then(
               () => stream.raw.end(),
@@ -68,7 +68,7 @@ export class LeaseService {
   async grant(request: rpc.LeaseGrantRequest, call: CallContext): Promise<rpc.LeaseGrantResponse> {
     if (this.#quota.isExceededBy(leaseCost)) await this.#quota.rejectWrite(call);
     await this.#member.requireCaller(call);
-    // Chosen here: members apply it and must not choose by themselves.
+    // The ID is chosen before proposing, because applying must be deterministic.
     const ID = request.ID === 0n ? this.#newId() : request.ID;
     const shortest = BigInt(Math.ceil((3 * this.#member.options.electionTimeoutMs) / 2000));
     const TTL = request.TTL < shortest ? shortest : request.TTL;
@@ -97,7 +97,7 @@ export class LeaseService {
     const found = await this.#keeper.timeToLive(ID, call);
     const { auth } = store.state;
     if (keys && auth.enabled && auth.revision !== authRevision) throw new Refusal('old-auth-revision');
-    // The leader has told of a state that this member may not have reached: its keys, or that they are gone with the lease.
+    // This member may lag behind the leader's response. It must see the lease's keys, or their deletion with the lease.
     if (keys || found === undefined) await this.#member.catchUp(call);
     const header = this.#member.header();
     if (found === undefined) return { header, ID, TTL: -1n, grantedTTL: 0n, keys: [] };
@@ -120,7 +120,7 @@ export class LeaseService {
     return this.#member.store.state.auth.isAdmin(caller) ? undefined : caller;
   }
 
-  /** Positive, 63 bits. */
+  /** Returns a random positive 63-bit ID. */
   #newId(): bigint {
     const bytes = Buffer.from(this.#member.random.bytes(8));
     const id = bytes.readBigUInt64BE() & 0x7fff_ffff_ffff_ffffn;

@@ -7,7 +7,7 @@ import type { Claims } from './claim.js';
 import type { Gate } from './gate.js';
 import type { KvService } from './kv-service.js';
 
-/** `v3lockpb.Lock`: the claim that comes first holds the lock. */
+/** The `v3lockpb.Lock` service. The oldest claim holds the lock. */
 export function lockHandlers(claims: Claims, kv: KvService, gate: Gate): NonNullable<Handlers['unary']> {
   const lock = async ({ name, lease }: v3lockpb.LockRequest, asked: ServerCall): Promise<v3lockpb.LockResponse> => {
     const call = await claims.lasting(asked);

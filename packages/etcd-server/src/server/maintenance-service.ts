@@ -13,7 +13,7 @@ import { sendSnapshot } from './snapshot-stream.js';
 const { AlarmRequest_AlarmAction: AlarmAction, AlarmType, DowngradeRequest_DowngradeAction: DowngradeAction } = rpc;
 const defaultQuotaBytes = 2 * 1024 * 1024 * 1024;
 
-/** `etcdserverpb.Maintenance`. */
+/** The `etcdserverpb.Maintenance` service. */
 export function maintenanceHandlers(member: ServedMember, gate: Gate): Required<Pick<Handlers, 'unary' | 'stream'>> {
   const { store, backend } = member;
   return {
@@ -133,8 +133,8 @@ function alarmName(alarm: rpc.AlarmType): string {
 }
 
 /**
- * The data has one form, so nothing has to be done before older members could join but to agree on their version. It counts at once;
- * answers tell the one before.
+ * Serves `Downgrade`. There is only one storage format, so a downgrade needs no migration and only changes the cluster
+ * version. It takes effect immediately, and the response reports the previous version.
  */
 async function downgrade(
   member: ServedMember,

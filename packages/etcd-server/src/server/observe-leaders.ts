@@ -15,7 +15,9 @@ export interface ObserveDeps {
   readonly hub: WatchHub;
 }
 
-/** Sends the value of each leader of a name and each new value it proclaims, until the caller leaves or history is gone. */
+/**
+ * Streams an election's leaders and the values that they proclaim, until the call is cancelled or history is compacted.
+ */
 export async function observeLeaders(
   name: Uint8Array,
   claims: Claims,
@@ -30,7 +32,7 @@ export async function observeLeaders(
     const revision = Number(header?.revision ?? 0n);
     const [owner] = kvs;
     if (owner === undefined) {
-      // Somebody will claim the name; who is first shows by reading again.
+      // Wait for any claim on the name, then read again to find the oldest.
       if (!(await follow(deps, stream, keyRange(key, rangeEnd), revision, call, ({ deleted }) => !deleted))) return;
       continue;
     }
@@ -51,7 +53,7 @@ export async function observeLeaders(
   }
 }
 
-/** Hands on changes until one is the last. Answers false when the caller left or the changes were compacted. */
+/** Watches a range until `isLast` accepts a change. Resolves with false if the call is cancelled or the watch fails. */
 function follow(
   { hub, member }: ObserveDeps,
   stream: Pick<MessageStream<never>, 'isFull'>,

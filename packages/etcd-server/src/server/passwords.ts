@@ -9,7 +9,7 @@ export interface Passwords {
 /** bcrypt would ignore further bytes. */
 const longestPassword = 72;
 
-/** bcrypt on the threads of libuv; `cost` is a power of two, as in etcd's `--bcrypt-cost`. */
+/** Hashes with bcrypt on libuv's thread pool. `cost` is the base-2 logarithm of the rounds, as in `--bcrypt-cost`. */
 export function bcryptPasswords(cost: number): Passwords {
   return {
     async hash(password) {

@@ -3,10 +3,10 @@ import { etcdserverpb } from '@tikv-client/etcd-proto';
 import type { MessageStream } from './gate.js';
 import type { ServedMember } from './served-member.js';
 
-/** Keys in the first part of an answer. */
+/** The number of keys in the first response. */
 const firstKeys = 10n;
 
-/** Answers one range in parts, each about as large as a request may be, all of one revision. */
+/** Streams a range at one revision, in responses of about the maximum request size. */
 export class RangeStream {
   readonly #stream: MessageStream<rpc.RangeStreamResponse>;
   readonly #member: ServedMember;
@@ -29,7 +29,7 @@ export class RangeStream {
     this.#wake?.();
   }
 
-  /** Only the last part has a header, says whether there is more, and counts. @throws Refusal */
+  /** Streams the range. Only the last response has `header`, `more` and `count`. @throws Refusal */
   async run(request: rpc.RangeRequest): Promise<void> {
     const { store, options } = this.#member;
     if (request.countOnly) {

@@ -28,7 +28,7 @@ export class SharedEvents {
   readonly lateBudget: SendBudget;
   readonly #store: Pick<ServedStore, 'previousRecords'>;
   readonly #nextTurn: NextTurn;
-  /** By the array that the hub gives to all watchers of a range, which lives for one delivery. */
+  /** Keyed by the array that the hub passes to all watchers of a range, which lives for one delivery. */
   readonly #plain = new WeakMap<readonly Change[], Awaitable<EncodedEvents>>();
   readonly #withPrevious = new WeakMap<readonly Change[], Awaitable<EncodedEvents>>();
   /** For watchers of overlapping ranges. It is emptied after the current task, so it is never stale. */

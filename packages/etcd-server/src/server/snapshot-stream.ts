@@ -10,16 +10,15 @@ export interface SnapshotPart {
 }
 
 /**
- * Sends a snapshot as etcd sends its own: blobs with the number of bytes still to come, then the SHA-256 of all of them. `send` answers
- * false when nobody wants more. The snapshot is read twice, the first time to count its bytes, which may be more than fit into memory; then
- * it is closed.
+ * Sends a snapshot as etcd does: blobs with the number of remaining bytes, and then their SHA-256. `send` returns false
+ * to stop. The snapshot may not fit in memory, so it is read twice, first to compute its size. It is closed afterwards.
  */
 export async function sendSnapshot(
   snapshot: Pick<EtcdSnapshot, 'chunks' | 'close' | 'size'>,
   send: (part: SnapshotPart) => Promise<boolean>,
 ): Promise<void> {
   try {
-    // Whole pages: `etcdctl snapshot save` knows a file with its digest by 32 bytes beyond a multiple of 512.
+    // The size is in whole pages. `etcdctl snapshot save` detects the digest as 32 bytes beyond a multiple of 512.
     let remaining = await snapshot.size();
     const digest = createHash('sha256');
     for await (const blob of packChunks(snapshot.chunks(), blobBytes)) {

@@ -24,7 +24,7 @@ const maxHeadBytes = maxHeaderBytes + 11 + 2;
 /** The record that each key had before its change. */
 export type PreviousRecords = readonly (Uint8Array | undefined)[];
 
-/** Encodes changes as the `events` field of a response. It yields to the event loop when `budget` says so. */
+/** Encodes changes as the `events` field of a response. It yields to the event loop whenever `budget` is spent. */
 export function encodeEvents(
   changes: readonly Change[],
   previous: PreviousRecords,

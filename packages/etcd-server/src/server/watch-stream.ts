@@ -16,7 +16,7 @@ import type { EncodedEvents, SharedEvents } from './shared-events.js';
 import { allocateResponse, splitAtRevisions, splitIntoFragments } from './watch-response.js';
 
 const { WatchCreateRequest_FilterType: Filter } = rpc;
-/** Stands in answers that concern no watcher. */
+/** The watch ID in responses that do not belong to one watcher. */
 const noWatcher = -1n;
 /** Memory of the changes that may wait to be encoded. Beyond it, watchers fall back to reading history. */
 const maxUnwrittenBytes = 2 * 1024 * 1024;
@@ -27,7 +27,7 @@ const maxResponseBytes = 3 * 1024 * 1024;
 interface Watch extends Readonly<Pick<rpc.WatchCreateRequest, 'fragment' | 'prevKv' | 'progressNotify'>> {
   readonly id: bigint;
   readonly watcher: Watcher;
-  /** False: it was sent events since the last progress notification was due. */
+  /** False if it has received events since the last progress interval. */
   isIdle: boolean;
 }
 
@@ -42,13 +42,13 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
   readonly #byWatcher = new Map<Watcher, Watch>();
   #nextId = 0n;
   #isClosed = false;
-  /** Requests are carried out one after the other, since permissions may have to be waited for. */
+  /** Requests are handled sequentially, because a permission check may be asynchronous. */
   #requests: Promise<void> = Promise.resolve();
-  /** Set while an engine on disk is reading the values before an event, or very many events are being written. */
+  /** Set while previous values are being read from disk, or a large batch of events is being encoded. */
   #reading: Promise<void> | undefined;
   /** Memory of the changes that have not been sent as events yet. */
   #unwrittenBytes = 0;
-  /** Somebody asked how far all watchers are while one was still catching up. */
+  /** Whether a progress request is waiting for watchers to catch up. */
   #owesProgress = false;
   /** Watchers that were behind at the last progress check. No new check is needed until they have caught up. */
   #behind: Watcher[] = [];
@@ -153,7 +153,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     this.#answer({ watchId: id, canceled: true, compactRevision: BigInt(compactRevision) }, 0n);
   }
 
-  /** Ends the stream in a way that makes clients connect again, and go on where they were. */
+  /** Fails the stream with UNAVAILABLE, so that clients reconnect and resume their watches. */
   sendFailure(_watcher: Watcher | undefined, error: unknown): void {
     this.#stream.fail(new StatusError(StatusCode.UNAVAILABLE, `etcdserver: history cannot be read: ${String(error)}`));
   }
@@ -220,7 +220,7 @@ export class WatchStream implements WatchTarget, MessageHandlers<rpc.WatchReques
     this.#byWatcher.delete(watcher);
   }
 
-  /** Says how far all watchers are, once none of them is behind. It promises that nothing older will follow. */
+  /** Sends a progress notification once all watchers have caught up. It guarantees that no older events will follow. */
   #progress(): void {
     this.#owesProgress = false;
     this.#behind = [];

@@ -3,12 +3,12 @@ import type { StoredPair } from './store-snapshot.js';
 import { decodeStatus, encodeStatus, statusKey } from './store-storage.js';
 
 /**
- * A snapshot whose newest revision is greater by `amount`, and compacted there. Clients that have seen what came after the snapshot find
- * no revision again that meant something else, and watches from before end instead of missing what was undone.
+ * Raises a snapshot's revision by `amount`, and compacts it at the new revision. Clients that saw writes after the
+ * snapshot then never see a revision reused, and their watches fail as compacted instead of missing the rollback.
  */
 export async function* bumpRevision(chunks: AsyncIterable<Uint8Array>, amount: number): AsyncGenerator<Uint8Array> {
   yield snapshotHead;
-  // What a store has that nothing was written to.
+  // The status of an empty store.
   let status = { appliedIndex: 0n, revision: 1, compactRevision: -1 };
   for await (const pairs of readSnapshot(chunks)) {
     const others = pairs.filter((pair) => !isStatus(pair));

@@ -1,9 +1,9 @@
 import type { WriteSink } from './store-writes.js';
 
-/** Where the target stands in the family `meta`. */
+/** The key of the downgrade target in the `meta` column family. */
 export const downgradeKey: Buffer = Buffer.from('downgrade');
 
-/** The version that the cluster is told to count as, on its way to an older release. */
+/** The version that the cluster reports during a downgrade to an older release. */
 export class DowngradeTarget {
   readonly #writes: WriteSink;
   #version: string | undefined;
@@ -12,7 +12,7 @@ export class DowngradeTarget {
     this.#writes = writes;
   }
 
-  /** As in `3.6.0`; undefined while no downgrade is under way. */
+  /** The target, such as `3.6.0`, or `undefined` if no downgrade is in progress. */
   get version(): string | undefined {
     return this.#version;
   }
@@ -27,7 +27,7 @@ export class DowngradeTarget {
     this.#writes.delete('meta', downgradeKey);
   }
 
-  /** Takes the target as it stands in the engine. */
+  /** Loads the target from its stored form. */
   restore(value: Uint8Array | undefined): void {
     this.#version = value === undefined ? undefined : Buffer.from(value).toString();
   }

@@ -88,8 +88,8 @@ const etcdErrors = {
 export type EtcdErrorReason = keyof typeof etcdErrors;
 
 /**
- * An error with etcd's status and text. The subclass tells whether the request can still take effect. The wire does
- * not, because etcd uses texts such as "request timed out" for both outcomes.
+ * An error with etcd's status and text. The subclass shows whether the request can still take effect. The gRPC status
+ * does not, because etcd uses texts such as "request timed out" for both outcomes.
  */
 export abstract class EtcdServerError extends Error {
   readonly reason: EtcdErrorReason;

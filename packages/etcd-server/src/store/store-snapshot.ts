@@ -1,7 +1,7 @@
 import { storeFamilies } from './store-space.js';
 import type { SpaceSnapshot, StoreFamily } from './store-space.js';
 
-/** First bytes of a snapshot: what it is, and the version of its form. */
+/** The first bytes of a snapshot, which identify the format and its version. */
 export const snapshotHead: Buffer = Buffer.from('tikv-client etcd store 1\n');
 /** An engine on disk reads ahead, and discards that at the end of each chunk. */
 const chunkBytes = 1024 * 1024;
@@ -15,7 +15,7 @@ export interface StoredPair {
   readonly value: Uint8Array;
 }
 
-/** All pairs of a store in the order of their families and keys, a part per turn of the event loop. */
+/** Iterates over all pairs by column family and key, one chunk per event-loop iteration. */
 export async function* pairsOf(
   snapshot: SpaceSnapshot,
   nextTurn: () => Promise<void>,
@@ -42,7 +42,7 @@ export async function* pairsOf(
   }
 }
 
-/** Streams all pairs of a store, a part per turn of the event loop. */
+/** Encodes all pairs as a snapshot, one chunk per event-loop iteration. */
 export async function* writeSnapshot(
   snapshot: SpaceSnapshot,
   nextTurn: () => Promise<void>,
@@ -69,8 +69,8 @@ export function writePairs(pairs: readonly StoredPair[]): Uint8Array {
 }
 
 /**
- * Reads what `writeSnapshot` wrote, cut anywhere, and filled up with zeros or not: some pairs at a time. Fails on another form and on a torn
- * end.
+ * Decodes the output of `writeSnapshot` into batches of pairs. Chunks may be split anywhere, and trailing zero padding
+ * is allowed. Throws for another format or a truncated snapshot.
  */
 export async function* readSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<readonly StoredPair[]> {
   let rest: Buffer = Buffer.alloc(0);
@@ -92,14 +92,14 @@ export async function* readSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncGen
   if (!begun || rest.some((byte) => byte !== 0)) throw new Error('the store snapshot is truncated');
 }
 
-/** Answers how many bytes whole pairs took. */
+/** Decodes the complete pairs, and returns the number of bytes consumed. */
 function takePairs(bytes: Buffer, into: StoredPair[]): number {
   let at = 0;
   while (bytes.length - at >= pairHeadBytes) {
     const family = storeFamilies[bytes[at]!];
     if (family === undefined) throw new Error(`the store snapshot contains an unknown column family ${bytes[at]}`);
     const keyBytes = bytes.readUInt32LE(at + 1);
-    // No key is empty: what follows only fills the last block.
+    // Keys are never empty, so this is padding.
     if (keyBytes === 0) break;
     const keyEnd = at + pairHeadBytes + keyBytes;
     const valueEnd = keyEnd + bytes.readUInt32LE(at + 5);

@@ -1,11 +1,14 @@
 import type { IterateOptions, PairVisitor } from '@tikv-client/engine';
 import type { SpaceReader, StoreFamily } from './store-space.js';
 
-/** What is looked at between two turns of the event loop, so that heartbeats and calls wait for milliseconds only. */
+/** The work per event-loop iteration, which delays heartbeats and calls by only milliseconds. */
 const pairsPerTurn = 2_000;
 const bytesPerTurn = 4 * 1024 * 1024;
 
-/** As `iterate`, a part at a time. `reader` has to be a snapshot, or what nobody writes to. */
+/**
+ * Like `iterate`, but yields to the event loop between chunks. `reader` must be a snapshot, or have no concurrent
+ * writer.
+ */
 export async function visitInTurns(
   reader: Pick<SpaceReader, 'iterate'>,
   options: IterateOptions & { readonly family: StoreFamily },

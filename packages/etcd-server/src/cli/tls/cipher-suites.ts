@@ -3,7 +3,7 @@ import { FlagError } from '../parse-flags.js';
 const ecdhe = (suite: string): readonly (readonly [string, string])[] =>
   ['RSA', 'ECDSA'].map((key) => [`TLS_ECDHE_${key}_WITH_${suite}`, `ECDHE-${key}`]);
 
-/** Go's names of cipher suites, and OpenSSL's. */
+/** OpenSSL's names of cipher suites, by Go's names. */
 const openSslNames: ReadonlyMap<string, string> = new Map([
   ...Object.entries({
     AES_128_CBC_SHA: 'AES128-SHA',
@@ -26,11 +26,11 @@ const openSslNames: ReadonlyMap<string, string> = new Map([
   ['TLS_RSA_WITH_RC4_128_SHA', 'RC4-SHA'],
   ['TLS_RSA_WITH_3DES_EDE_CBC_SHA', 'DES-CBC3-SHA'],
 ]);
-/** Those of TLS 1.3, which nobody can choose among in Go either. */
+/** The TLS 1.3 suites. They are always enabled, as in Go. */
 const always = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
 
 /**
- * What `--cipher-suites` means to OpenSSL; undefined for its own choice.
+ * Converts `--cipher-suites` to an OpenSSL cipher list. Returns `undefined` for OpenSSL's default.
  * @throws FlagError for a name that Go does not have
  */
 export function cipherList(names: readonly string[]): string | undefined {

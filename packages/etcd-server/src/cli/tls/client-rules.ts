@@ -2,13 +2,13 @@ import { SubjectAlternativeNameExtension, X509Certificate as ParsedCertificate }
 import { commonName, isValidForHost } from '@tikv-client/transport';
 import type { X509Certificate } from 'node:crypto';
 
-/** Whom a port takes, of those whose certificates are good as such. Lists are of alternatives; an empty one rules nothing out. */
+/** Further restrictions on valid client certificates. One match in a list suffices, and an empty list allows all. */
 export interface ClientRules {
-  /** Common names. */
+  /** The allowed common names. */
   readonly names: readonly string[];
-  /** Host names or addresses that the certificate has to be good for. */
+  /** The certificate must be valid for one of these host names or addresses. */
   readonly hosts: readonly string[];
-  /** A certificate for hosts counts only when it comes from one of them. */
+  /** Whether a certificate that lists hosts must be presented from one of them. */
   readonly checksOrigin: boolean;
 }
 
@@ -37,7 +37,7 @@ function hasAllowedHost(certificate: X509Certificate, host: string): boolean {
   return certificate.checkHost(host, { subject: 'never' }) !== undefined;
 }
 
-/** Rejects for a certificate that names hosts or addresses, none of which `address` is. */
+/** Rejects if the certificate lists host names or addresses, and `address` matches none of them. */
 export async function requireOrigin(
   certificate: X509Certificate,
   address: string,
@@ -47,7 +47,7 @@ export async function requireOrigin(
   const hosts = names.filter(({ type }) => type === 'dns').map(({ value }) => value);
   if (hosts.length === 0 && !names.some(({ type }) => type === 'ip')) return;
   if (isValidForHost(certificate, address)) return;
-  // In the words of etcd, which people look for.
+  // The messages are etcd's, because operators search for them.
   if (hosts.length === 0) {
     const addresses = names.filter(({ type }) => type === 'ip').map(({ value }) => value);
     throw new Error(`x509: certificate is valid for ${addresses.join(', ')}, not ${address}`);

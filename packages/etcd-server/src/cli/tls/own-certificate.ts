@@ -5,10 +5,10 @@ import { generate } from 'selfsigned';
 import type { SecurePorts } from './secure-ports.js';
 
 /**
- * Ports without a certificate get one that the member has made for itself, and keeps beside its data.
+ * Supplies a self-signed certificate for auto-TLS, and stores it in the data directory for later starts.
  * @param dataDir Without it, the certificate is kept in memory.
- * @param side Names the folder: certificates for clients and for other members are two.
- * @param now In milliseconds since 1970.
+ * @param side The subdirectory. Client and peer ports have separate certificates.
+ * @param now Unix time in milliseconds.
  */
 export async function withOwnCertificate(
   ports: SecurePorts,
@@ -34,7 +34,7 @@ export async function withOwnCertificate(
 }
 
 async function selfSigned(ports: SecurePorts, now: number): Promise<{ readonly cert: string; readonly key: string }> {
-  // Those that speak plain text may go over to TLS, and the certificate stays.
+  // Include the plain-text ports, because they may switch to TLS later and the certificate is not regenerated.
   const hosts = Array.from(new Set([...ports.addresses, ...ports.plain]), (address) =>
     address.startsWith('unix:') ? 'localhost' : address.replace(/:\d+$/, '').replaceAll(/[[\]]/g, ''),
   );

@@ -8,16 +8,16 @@ import { cipherList } from './cipher-suites.js';
 import type { TlsFiles } from './tls-files.js';
 
 export interface SecurePorts {
-  /** `host:port` of those that speak TLS. */
+  /** The `host:port` addresses that serve TLS. */
   readonly addresses: ReadonlySet<string>;
-  /** `host:port` of those that speak plain text. */
+  /** The `host:port` addresses that serve plain text. */
   readonly plain: ReadonlySet<string>;
   readonly files: TlsFiles;
-  /** For the certificate that a member without one makes for itself. */
+  /** The validity of a self-signed certificate. */
   readonly validYears: number;
 }
 
-/** Ports for clients, or for other members. */
+/** The flag prefix of client ports or peer ports. */
 type Side = '' | 'peer-';
 
 const urlFlags = {
@@ -32,9 +32,9 @@ const versions: Readonly<Record<string, TlsLimits['minVersion']>> = {
 };
 
 /**
- * What the flags say of TLS on one side; undefined if nobody speaks it there. A member whose own ports speak plain text needs its files
- * for others that have gone over to TLS before it.
- * @throws FlagError for values that do not fit, or not together
+ * Returns the TLS settings of the client or peer side, or `undefined` if that side uses no TLS. A member with
+ * plain-text peer ports still needs its TLS files to reach peers that have already switched to TLS.
+ * @throws FlagError for an invalid value or combination
  */
 export function securePorts(side: Side, values: GivenFlags['values'], warnings: string[]): SecurePorts | undefined {
   const limits = limitsOf(values);
@@ -100,7 +100,7 @@ function filesOf(side: Side, values: GivenFlags['values']): Omit<TlsFiles, 'limi
     throw new FlagError(`AllowedCNs and AllowedHostnames are mutually exclusive (cns=${cns}, hostnames=${hostnames})`);
   }
   const trustedCa = values[`${side}trusted-ca-file`];
-  // Public authorities sign for the domain whose records name the members.
+  // With SRV discovery and no trusted CA, expect publicly signed certificates for the discovery domain.
   const isForDomain = isPeer && trustedCa === '' && values['discovery-srv'] !== '';
   return {
     cert: values[`${side}cert-file`],

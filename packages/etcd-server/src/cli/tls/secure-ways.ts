@@ -8,16 +8,16 @@ import type { SecurePorts } from './secure-ports.js';
 import { systemHostNames } from './system-host-names.js';
 import { channelTls, listenerWithTls, serverTls, transportWithTls } from './tls-files.js';
 
-/** To and from others, in plain text where nothing else is said. */
+/** The means to make outgoing connections and to accept incoming ones. */
 export interface Ways {
   readonly transport: Transport;
   readonly listener: Listener;
 }
 
 /**
- * Ways that speak TLS at the ports that are to do so.
- * @param side Whom the ports are for.
- * @param clock Its time is that of a certificate that the member makes for itself.
+ * Adds TLS to a transport, and to the listener's ports that are configured for it.
+ * @param side Whether the ports serve clients or peers.
+ * @param clock Supplies the start of a self-signed certificate's validity.
  */
 export async function secureWays(
   { transport, listener }: Ways,

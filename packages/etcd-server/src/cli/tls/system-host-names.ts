@@ -1,7 +1,7 @@
 import { lookup, lookupService, reverse } from 'node:dns/promises';
 import type { HostNames } from './client-rules.js';
 
-/** What the system's files and its name servers know; nothing where they fail. */
+/** Name resolution through the system's hosts file and DNS. A failed lookup returns no results. */
 export const systemHostNames: HostNames = {
   async namesOf(address) {
     const found = await Promise.allSettled([

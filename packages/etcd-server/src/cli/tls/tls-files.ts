@@ -5,28 +5,28 @@ import { isAllowed, notAllowedError, requireOrigin } from './client-rules.js';
 import type { ClientRules, HostNames } from './client-rules.js';
 import { RevocationFile } from './revocation-file.js';
 
-/** Files with PEM text, as the flags name them, empty for none; and what else there is to say about TLS. */
+/** The TLS settings of one side. Files are paths of PEM files, and an empty path counts as unset. */
 export interface TlsFiles {
   readonly cert: string;
   readonly key: string;
-  /** For connections that the member makes itself, if that is another one. */
+  /** A separate certificate for outgoing connections. */
   readonly clientCert: string;
   readonly clientKey: string;
   readonly trustedCa: string;
-  /** Whom the certificates of other members are for. Undefined: for the host in their URL. */
+  /** The name that other members' certificates must be valid for. The default is the host in their URL. */
   readonly serverName?: string | undefined;
-  /** Clients have to show a certificate. So they have when `trustedCa` is given, as in etcd. */
+  /** Whether clients must present a certificate. As in etcd, `trustedCa` implies it. */
   readonly demandsClientCert: boolean;
   readonly revoked: string;
   readonly clients: ClientRules;
   readonly limits: TlsLimits;
-  /** Made by the member itself, so that nobody can tell whose it is. */
+  /** Whether the certificate is self-signed by auto-TLS, so that identities cannot be verified. */
   readonly isOwn: boolean;
   /** PEM text that takes the place of the files `cert` and `key`. */
   readonly inMemory?: { readonly cert: string; readonly key: string } | undefined;
 }
 
-/** What a port with these files needs. They are read for each connection. */
+/** Returns the TLS options of a listening port. The files are read for each connection. */
 export function serverTls(files: TlsFiles, hostNames: HostNames, onRejected: ServerTls['onRejected']): ServerTls {
   const { cert, key, trustedCa, demandsClientCert, inMemory } = files;
   return {
@@ -46,7 +46,7 @@ export function serverTls(files: TlsFiles, hostNames: HostNames, onRejected: Ser
   };
 }
 
-/** What a connection to a port with the same files needs. */
+/** Returns the TLS options for outgoing connections to a port with the same settings. */
 export function channelTls({ cert, key, clientCert, clientKey, ...files }: TlsFiles): ChannelTls {
   const { clients, isOwn, limits, serverName, trustedCa } = files;
   return {
@@ -67,7 +67,7 @@ export function channelTls({ cert, key, clientCert, clientKey, ...files }: TlsFi
   };
 }
 
-/** A listener whose ports at `addresses` speak TLS, and those at `plain` too speak both. */
+/** Wraps a listener so that the ports in `addresses` serve TLS. Ports that are also in `plain` serve both. */
 export function listenerWithTls(
   listener: Listener,
   { addresses, plain }: { readonly addresses: ReadonlySet<string>; readonly plain: ReadonlySet<string> },
@@ -82,7 +82,7 @@ export function listenerWithTls(
   };
 }
 
-/** Connections that are to be secure use these certificates. */
+/** Wraps a transport so that its TLS connections use these certificates. */
 export function transportWithTls(transport: Transport, tls: ChannelOptions['tls']): Transport {
   return {
     open: (address, options) => transport.open(address, options?.tls === undefined ? options : { ...options, tls }),
@@ -107,7 +107,7 @@ function clientCheck({ clients, revoked }: TlsFiles, hostNames: HostNames): Serv
   };
 }
 
-/** Getters stay getters. */
+/** Copies property descriptors, so that the getters keep rereading the files. */
 function withPlain(tls: ServerTls): ServerTls {
   return Object.defineProperties({} as ServerTls, {
     ...Object.getOwnPropertyDescriptors(tls),

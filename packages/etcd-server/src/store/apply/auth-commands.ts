@@ -7,7 +7,7 @@ import { Refusal } from '../etcd-errors.js';
 import { headerAt } from '../mvcc/range-read.js';
 import type { CommandHandler, CommandHandlers, TokenEvents } from './command-handler.js';
 
-/** Commands that only the root role may give. */
+/** The commands that require the root role. */
 const adminKinds: ReadonlySet<CommandKind> = new Set<CommandKind>([
   'authEnable',
   'authDisable',
@@ -80,8 +80,9 @@ function authHandler(changesTables: boolean): CommandHandler<AuthKind> {
 }
 
 /**
- * Carries out a command on users and roles. `index` is that of its entry: it makes tokens unique. Every answer gets its header later.
- * @throws Refusal with nothing changed
+ * Applies a command on users and roles, and returns its response without a header. The entry's `index` makes tokens
+ * unique.
+ * @throws Refusal without having changed anything
  */
 function applyAuthCommand(auth: AuthTable, tokens: TokenEvents, command: Command<AuthKind>, index: bigint): object {
   const { kind, request, caller } = command;

@@ -11,13 +11,13 @@ const { Compare_CompareResult: Result, Compare_CompareTarget: Target } = etcdser
 type Compare = etcdserverpb.Compare;
 type TxnRequest = etcdserverpb.TxnRequest;
 
-/** Which branch a transaction takes, and those inside that branch, in their order. */
+/** The branch that a transaction takes, and the paths of the transactions nested in that branch. */
 export interface TxnPath {
   readonly succeeded: boolean;
   readonly nested: readonly TxnPath[];
 }
 
-/** What conditions are evaluated on. */
+/** The state on which conditions are evaluated. */
 export interface ComparedStore {
   readonly store: KeyValueStore;
   readonly write: Pick<WriteTxn, 'revision'>;
@@ -72,7 +72,7 @@ function fromIndex({ created, main, version }: KeyState): mvccpb.KeyValue {
   return { ...absent, createRevision: BigInt(created), modRevision: BigInt(main), version: BigInt(version) };
 }
 
-/** A condition whose operand is of another kind than its target compares with 0, or with an empty value. */
+/** As in etcd, an operand that does not match the target's type counts as 0 or as an empty value. */
 function holdsFor({ result, target, targetUnion: operand }: Compare, kv: mvccpb.KeyValue): boolean {
   switch (target) {
     case Target.VALUE:

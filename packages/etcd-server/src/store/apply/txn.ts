@@ -102,7 +102,7 @@ function check(work: TxnWork, txn: TxnRequest, path: TxnPath): void {
   }
 }
 
-/** What puts have to know while they run. Nested transactions may hold a hundred thousand of them. */
+/** Collects the previous records that puts read. Nested transactions may hold 100,000 puts, so they share one array. */
 function recordsOfPuts(store: KeyValueStore, txn: TxnRequest, path: TxnPath, states: KeyState[] = []): KeyState[] {
   for (const step of steps(txn, path)) {
     if ('txn' in step) recordsOfPuts(store, step.txn, step.path, states);

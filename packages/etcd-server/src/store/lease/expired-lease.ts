@@ -1,7 +1,7 @@
-/** A leader's decision that a lease is over. */
+/** A leader's command to revoke an expired lease. */
 export interface ExpiredLease {
   readonly ID: bigint;
-  /** The term it was decided in; in any other one it is void. */
+  /** The term in which the leader saw it expire. The command is rejected in any other term. */
   readonly term: bigint;
 }
 

@@ -1,35 +1,39 @@
 import type { LeaseTtl } from './lease-table.js';
 import type { LeaseTime } from './lease-times.js';
 
-/** An expired lease whose revocation has not come true is tried again after this. */
+/** The delay before an expired lease that has not been revoked is reported again. */
 const retryMs = 3000;
-/** Leases that may end in one second after a change of leader; the others are put off. */
+/** The maximum number of leases that expire in one second after a leader change. The rest are postponed. */
 const expiriesPerSecond = 750;
-/** Whoever times leases looks at them twice a second. If more than this has passed, the process stood still. */
+/** The clock is polled twice a second, so a longer gap than this means that the process was paused. */
 const standstillMs = 1000;
 
 /**
- * When leases end, known to the leader alone: times are its own, on the monotonic scale in milliseconds. A new leader gives every lease
- * its whole time again, so a change of leader makes leases live longer and never shorter. Nor does time count in which the process stood
- * still: renewals that came meanwhile have not been read yet.
+ * The expiry times of leases, in monotonic milliseconds. Only the leader has them.
+ *
+ * A new leader restarts every TTL, so a leader change can extend a lease but never shorten it. Time during which the
+ * process was paused does not count either, because renewals that arrived meanwhile have not been read yet.
  */
 export class LeaseClock {
-  /** Undefined: this member does not lead. */
+  /** `undefined` while this member is not the leader. */
   #expiries: Map<bigint, number> | undefined;
-  /** Nothing is due before it. */
+  /** A lower bound of the next expiry or retry. */
   #earliest = Infinity;
-  /** When to name a lease again that was named before. */
+  /** The retry time of each lease that has already been reported as expired. */
   readonly #tried = new Map<bigint, number>();
-  /** Leases that a pause has made longer since they were renewed: a leader that lags all the time must not keep them for ever. */
+  /**
+   * Leases that were extended for a pause since their last renewal. Each is extended only once, or a leader that always
+   * lags would never expire it.
+   */
   readonly #spared = new Set<bigint>();
-  /** When it was last looked at. */
+  /** The time of the last call. */
   #seenAt = 0;
 
   get isPrimary(): boolean {
     return this.#expiries !== undefined;
   }
 
-  /** This member leads now. `extendMs` makes up for the time without a leader. */
+  /** Starts timing leases as the new leader. `extendMs` compensates for the time without a leader. */
   promote(leases: Iterable<LeaseTtl>, now: number, extendMs: number): void {
     this.#expiries = new Map();
     this.#earliest = Infinity;
@@ -66,7 +70,7 @@ export class LeaseClock {
     this.#spared.delete(id);
   }
 
-  /** False when the lease is over: it waits for its revocation and cannot be saved any more. */
+  /** Restarts a lease's TTL. Returns false if it has already expired and awaits revocation. */
   renew(lease: LeaseTtl, now: number): boolean {
     this.#look(now);
     const end = this.#expiries?.get(lease.id);
@@ -75,14 +79,17 @@ export class LeaseClock {
     return true;
   }
 
-  /** Milliseconds until the lease ends, negative when it should have; undefined when this member does not know. */
+  /**
+   * Returns the milliseconds until expiry, which may be negative, or `undefined` if this member does not time the
+   * lease.
+   */
   remainingMs(id: bigint, now: number): number | undefined {
     this.#look(now);
     const end = this.#expiries?.get(id);
     return end === undefined ? undefined : end - now;
   }
 
-  /** Leases to revoke now. Those that are still there some seconds later are named again. */
+  /** Returns up to `limit` leases to revoke. A lease that still exists after `retryMs` is returned again. */
   expired(now: number, limit: number): bigint[] {
     this.#look(now);
     if (this.#expiries === undefined || now < this.#earliest) return [];
@@ -101,7 +108,10 @@ export class LeaseClock {
     return found;
   }
 
-  /** What is left of long leases that nobody has renewed for `intervalMs`, in whole seconds, so that a new leader need not begin anew. */
+  /**
+   * Returns the remaining TTL in seconds of long leases that have not been renewed for `intervalMs`, so that a new
+   * leader need not restart them.
+   */
   checkpoints(leases: Iterable<LeaseTtl>, now: number, intervalMs: number): LeaseTime[] {
     this.#look(now);
     const due: LeaseTime[] = [];
@@ -118,7 +128,7 @@ export class LeaseClock {
     const passed = now - this.#seenAt;
     this.#seenAt = now;
     if (passed <= standstillMs || this.#expiries === undefined) return;
-    // Those that are being revoked cannot be saved any more.
+    // Leases that are being revoked are not extended.
     for (const [id, end] of this.#expiries) {
       if (this.#tried.has(id) || this.#spared.has(id)) continue;
       this.#expiries.set(id, end + passed);
@@ -133,7 +143,7 @@ export class LeaseClock {
   }
 }
 
-/** What a new leader gives a lease: what was left at its checkpoint, or all of it. */
+/** Returns the TTL that a new leader starts from: the checkpointed remainder, or else the full TTL. */
 function remainingMs({ ttl, remainingTtl }: LeaseTtl): number {
   return Number(remainingTtl > 0n ? remainingTtl : ttl) * 1000;
 }

@@ -1,13 +1,13 @@
-/** What a leader notes of leases that nobody renews, so that the next one need not begin anew. */
+/** A checkpoint of the remaining TTLs of leases, so that the next leader need not restart them. */
 export interface LeaseTimes {
-  /** The term it was seen in; in any other one it is void: leases may have been renewed since. */
+  /** The term in which it was taken. It is rejected in any other term, because leases may have been renewed since. */
   readonly term: bigint;
   readonly checkpoints: readonly LeaseTime[];
 }
 
 export interface LeaseTime {
   readonly ID: bigint;
-  /** Seconds; 0 for all of them. */
+  /** The remaining TTL in seconds. 0 means the full TTL. */
   readonly remainingTTL: bigint;
 }
 

@@ -3,10 +3,10 @@ import type { StoreSpace } from '../store-space.js';
 import type { KeyValueStore } from './key-value-store.js';
 import { revisionKey } from './revision.js';
 
-/** Keys looked at, and records removed, between two turns of the event loop. */
+/** The number of keys examined, or records removed, per event-loop iteration. */
 const keysPerTurn = 2_000;
 
-/** Removes what a compaction has made unreadable, a part per turn: reads and writes go on meanwhile. */
+/** Removes compacted records in chunks, yielding to the event loop so that reads and writes continue. */
 export async function removeCompacted(
   space: StoreSpace,
   store: KeyValueStore,

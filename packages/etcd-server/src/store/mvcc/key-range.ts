@@ -7,8 +7,8 @@ export type KeyRange =
   | { readonly single: false; readonly start: KeyString; readonly end: KeyString | undefined };
 
 /**
- * What a request means by its key and `range_end`: an empty end is the key alone, a single zero byte is everything from the key on
- * (etcd: `mkGteRange`).
+ * Converts a request's `key` and `range_end` to a range. An empty end means one key, and a single zero byte means no
+ * upper bound (etcd: `mkGteRange`).
  */
 export function keyRange(key: Uint8Array, rangeEnd: Uint8Array): KeyRange {
   const start = keyToString(key);

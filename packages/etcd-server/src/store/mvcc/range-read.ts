@@ -30,19 +30,22 @@ export function isDescendingByKey({ sortOrder, sortTarget }: RangeRequest): bool
   return sortTarget === SortTarget.KEY && sortOrder === SortOrder.DESCEND;
 }
 
-/** How many keys have to be found. One beyond the limit shows whether there are more. A filter or a sort needs all. */
+/**
+ * Returns the number of keys to scan. One key beyond the limit shows whether there are more. A filter or sort needs
+ * all.
+ */
 export function scanLimit(request: RangeRequest): number {
   const isIndexOrder = hasDefaultOrder(request) || isDescendingByKey(request);
   if (request.limit <= 0n || !isIndexOrder || hasRevisionFilters(request)) return Infinity;
   return Number(request.limit) + 1;
 }
 
-/** Whether only values tell the order. */
+/** Whether the result is sorted by value. */
 export function isByValue({ sortTarget }: RangeRequest): boolean {
   return sortTarget === SortTarget.VALUE;
 }
 
-/** The keys that pass the filters of a request. */
+/** Returns the keys that pass a request's revision filters. */
 export function filtered<State extends KeyState>(states: State[], request: RangeRequest): State[] {
   if (!hasRevisionFilters(request)) return states;
   const [minMod, maxMod] = [Number(request.minModRevision), Number(request.maxModRevision)];
@@ -56,7 +59,10 @@ export function filtered<State extends KeyState>(states: State[], request: Range
   );
 }
 
-/** Undefined for a sort by key, which the index provides, or by value. Other targets are sorted even without an order. */
+/**
+ * Returns the comparator, or `undefined` for a sort by key or by value. Other targets are sorted even with
+ * `SortOrder.NONE`.
+ */
 export function orderOf({ sortOrder, sortTarget }: RangeRequest): ((a: KeyState, b: KeyState) => number) | undefined {
   const sign = sortOrder === SortOrder.DESCEND ? -1 : 1;
   switch (sortTarget) {
@@ -75,15 +81,15 @@ export function compareValues({ sortOrder }: RangeRequest, a: Uint8Array, b: Uin
   return sortOrder === SortOrder.DESCEND ? Buffer.compare(b, a) : Buffer.compare(a, b);
 }
 
-/** As many as were asked for. */
+/** Truncates the items to the request's limit. */
 export function cut<Item>(items: Item[], { limit }: RangeRequest): { readonly wanted: Item[]; readonly more: boolean } {
   const more = limit > 0n && BigInt(items.length) > limit;
   return { wanted: more ? items.slice(0, Number(limit)) : items, more };
 }
 
 /**
- * As a record would be stored for a key that has neither value nor lease. The index does not know the lease: etcd leaves it out of keys-only
- * answers, too.
+ * Builds a keys-only record from the index, without value or lease. The index does not have the lease, and etcd omits
+ * it from keys-only responses too.
  */
 export function recordWithoutValue({ key, created, main, version }: KeyState): Uint8Array {
   return encodeRecord({ key: keyFromString(key), created, modified: main, version, value: noBytes, lease: 0n });

@@ -14,25 +14,28 @@ const everyKey = { single: false, start: '', end: undefined } as const;
 
 export interface StoreHash {
   readonly hash: number;
-  /** Everything up to here. */
+  /** The newest revision that is included. */
   readonly revision: number;
-  /** Older records were left out, but for those that still are the state of their key. */
+  /** Up to this revision, only records that are still their key's current state are included. */
   readonly compactRevision: number;
 }
 
-/** What is hashed. */
+/** The part of history to hash. */
 export interface HashedHistory {
-  /** Everything up to here. */
+  /** The newest revision to include. */
   readonly revision: number;
-  /** Older records were removed, but for those that still are the state of their key. */
+  /** Up to this revision, only records that are still their key's current state are included. */
   readonly compactRevision: number;
-  /** The store is about to be compacted to `revision`. It does not tell: this member may have applied later compactions already, and others not. */
+  /**
+   * Whether the store is about to be compacted at `revision`. The store cannot supply this, because members differ in
+   * which later compactions they have applied.
+   */
   readonly isCompaction: boolean;
 }
 
 /**
- * The hash of all that can be read at `revision`, the same number as etcd's for the same history: equal on all members that are
- * compacted to the same revision. Nothing may be compacted meanwhile.
+ * Hashes all history that is readable at `revision`. The result equals etcd's for the same history, and is the same on
+ * all members with the same compact revision. No compaction may run meanwhile.
  */
 export async function hashKeys(
   space: StoreSpace,
@@ -46,8 +49,8 @@ export async function hashKeys(
   };
   const snapshot = space.snapshot();
   try {
-    // Old records count when no key is left at all, a quirk that the number depends on. At a compaction the keys that were deleted
-    // just then are left, too.
+    // etcd's hash has a quirk: compacted records are included if no key is left at all. At a compaction, keys that were
+    // deleted at exactly that revision count as left.
     const anyLeft = isAnyAlive(index, revision) || (isCompaction && (await endsInDelete(snapshot, revision, nextTurn)));
     let hash = crc32c(bucketName);
     const range = { start: revisionKey(0, 0, false), end: revisionKey(revision + 1, 0, false) };

@@ -13,33 +13,33 @@ import * as range from './range-read.js';
 import { readRecordValue } from './record.js';
 import { RecordMissing } from './record-store.js';
 
-/** Keys that are looked up in one turn of the event loop: some milliseconds of work. */
+/** The number of keys looked up per event-loop iteration, which is a few milliseconds of work. */
 const keysPerTurn = 10_000;
 
 /** A `RangeResponse` with records as they are stored, which have the form of `mvccpb.KeyValue`. */
 export interface StoredRange {
-  /** Tells the revision; the member that answers fills in the rest. */
+  /** Has only the revision. The serving member fills in the rest. */
   header: etcdserverpb.ResponseHeader;
   readonly records: readonly Uint8Array[];
   readonly more: boolean;
   readonly count: number;
 }
 
-/** A range that has found its keys, and waits for their records. */
+/** A range read whose keys have been found, but whose records have not been fetched. */
 export interface FoundRange {
   readonly request: etcdserverpb.RangeRequest;
-  /** What the header says. */
+  /** The revision for the response header. */
   readonly revision: number;
-  /** The keys of the answer in their order; all that could be in it where only values decide. */
+  /** The result's keys, in order. For a sort by value, all candidates. */
   readonly states: readonly KeyState[];
   readonly more: boolean;
   readonly count: number;
 }
 
 /**
- * Reads a range of one revision, however long it is: what takes long is done in several turns of the event loop. Without `countsAll` only
- * those keys are counted that had to be looked at.
- * @throws Refusal, and RecordMissing when it was compacted meanwhile, also as a rejection
+ * Reads a range at one revision. A large read yields to the event loop. Without `countsAll`, the count covers only the
+ * keys that were scanned.
+ * @throws Refusal, or RecordMissing if the revision was compacted meanwhile, possibly as a rejection
  */
 export function readStoredRange(
   store: KeyValueStore,
@@ -58,7 +58,7 @@ export function decodeRange({ header, records, more, count }: StoredRange): etcd
   return { header, kvs: records.map((record) => mvccpb.KeyValue.decode(record)), more, count: BigInt(count) };
 }
 
-/** Finds the keys of a request that lived at the revision `at`. @throws RecordMissing, also as a rejection */
+/** Finds the request's keys that existed at the revision `at`. @throws RecordMissing, possibly as a rejection */
 export function findRange(
   store: KeyValueStore,
   request: etcdserverpb.RangeRequest,
@@ -89,12 +89,12 @@ export function selectKeys(
   });
 }
 
-/** The keys whose records `finishRange` needs: the index knows all the rest. */
+/** Returns the keys whose records `finishRange` needs. A keys-only read is served from the index. */
 export function recordsOf({ request, states }: FoundRange): readonly KeyState[] {
   return request.keysOnly && !range.isByValue(request) ? [] : states;
 }
 
-/** `records` are those of `recordsOf`, in their order. */
+/** Builds the response. `records` correspond to `recordsOf`, in order. */
 export function finishRange(
   { request, revision, states, more, count }: FoundRange,
   records: readonly Uint8Array[],
@@ -109,7 +109,7 @@ export function finishRange(
   return continueWith(withoutValues, (found) => ({ header, records: found, more, count }));
 }
 
-/** The records of these revisions. @throws RecordMissing, also as a rejection */
+/** Reads the records of these revisions. @throws RecordMissing, possibly as a rejection */
 export function readRecords(
   { records }: KeyValueStore,
   states: readonly KeyState[],
@@ -119,8 +119,9 @@ export function readRecords(
 }
 
 /**
- * Finds the first `most` keys that existed at a revision, or the last ones with `reverse`. `count` covers the whole range.
- * @throws RecordMissing, also as a rejection, when the revision was compacted meanwhile
+ * Finds the first `limit` keys that existed at a revision, or the last ones with `reverse`. `count` covers the whole
+ * range.
+ * @throws RecordMissing, possibly as a rejection, if the revision was compacted meanwhile
  */
 export function findKeys(
   store: KeyValueStore,
@@ -155,7 +156,7 @@ export function findKeys(
     return after !== undefined;
   };
   const found = (): { readonly states: KeyState[]; readonly count: number } => {
-    // Also after a single look: who reads several ranges of one revision may have waited between them.
+    // Check even after a single step, because a transaction may have yielded between its ranges.
     if (revision < store.compactRevision) {
       throw new RecordMissing(`revision ${revision} was compacted while it was read`);
     }

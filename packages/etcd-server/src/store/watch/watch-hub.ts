@@ -148,7 +148,10 @@ export class WatchHub {
     if (isLate) this.#sync();
   }
 
-  /** Leaves changes that are too many to match at once to the reads of history, for all watchers that may want some. */
+  /**
+   * Handles a batch that is too large to match at once. Every watcher that may be affected reads it from history
+   * instead.
+   */
   #deferAll(revisions: readonly (readonly Change[])[]): void {
     const { key: firstKey, main: from } = revisions[0]![0]!;
     let [low, high] = [firstKey, firstKey];

@@ -4,7 +4,7 @@ import type { Change } from '../mvcc/key-value-store.js';
 /** Heap bytes of a change and of the event that is built from it, in addition to its key and record. */
 const changeOverheadBytes = 400;
 
-/** Estimates the memory that changes take on their way to one watcher. */
+/** Estimates the memory that changes use while they are being delivered to one watcher. */
 export function memoryOf(changes: readonly Change[]): number {
   let bytes = 0;
   for (const change of changes) bytes += memoryOfChange(change);
