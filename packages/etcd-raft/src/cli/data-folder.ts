@@ -4,8 +4,8 @@ import { dirname } from 'node:path';
 const options = { mode: 0o700 };
 
 /**
- * Makes the folder of a member's data, for its owner alone, and those above it. Others may make the same ones meanwhile. Node's own way
- * never ends where the system lets nobody make folders, as under /proc.
+ * Creates a member's data directory and its parents with mode 0700. Other processes may create them concurrently.
+ * Node's recursive `mkdir` loops forever where directories cannot be created, such as under /proc.
  */
 export async function makeDataFolder(path: string): Promise<void> {
   if (await make(path)) return;
@@ -14,7 +14,7 @@ export async function makeDataFolder(path: string): Promise<void> {
   if (!(await make(path))) await mkdir(path, options);
 }
 
-/** False when the folder above is missing. */
+/** Returns false if the parent directory is missing. */
 async function make(path: string): Promise<boolean> {
   try {
     await mkdir(path, options);
@@ -28,10 +28,10 @@ async function make(path: string): Promise<boolean> {
   }
 }
 
-/** Without it a power failure may take a new folder, with all that is synced in it. */
+/** Without this sync, a power failure can lose a new directory, including the files that were synced in it. */
 async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r').catch((error: NodeJS.ErrnoException) => {
-    // Who may make folders there need not be allowed to read it.
+    // Write permission on a directory does not imply read permission.
     if (error.code === 'EACCES') return undefined;
     throw error;
   });

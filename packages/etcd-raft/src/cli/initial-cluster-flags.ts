@@ -2,7 +2,10 @@ import { FlagError, listOf, urlProblem } from '@tikv-client/etcd-server/internal
 import type { InitialCluster } from '@tikv-client/raft-node';
 import { sameUrls } from '@tikv-client/raft-node/internal';
 
-/** Who the members are, by `--initial-cluster` or, without it, this one alone. What is wrong counts only once a member has to begin. */
+/**
+ * Builds the initial cluster from `--initial-cluster`, or with only this member if the flag is unset. An invalid value
+ * is returned as `mistake`, because it matters only when the member bootstraps.
+ */
 export function initialClusterOf(
   values: Readonly<
     Record<
@@ -33,14 +36,14 @@ export function initialClusterOf(
   }
 }
 
-/** `NAME=URL`, separated by commas, for a member at these URLs. */
+/** Formats one member's peer URLs as comma-separated `NAME=URL` pairs. */
 export function ownMember(name: string, peerUrls: readonly string[]): string {
   return peerUrls.map((url) => `${name}=${url}`).join();
 }
 
 /**
- * The members of a text like `a=http://10.0.0.1:2380,b=http://10.0.0.2:2380`.
- * @throws FlagError for a URL that is none
+ * Parses a member list such as `a=http://10.0.0.1:2380,b=http://10.0.0.2:2380`.
+ * @throws FlagError for an invalid URL
  */
 export function membersOf(written: string): InitialCluster['members'] {
   const members = new Map<string, string[]>();

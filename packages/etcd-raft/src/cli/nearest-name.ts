@@ -1,4 +1,7 @@
-/** The name that a misspelt one was probably meant to be: at most two letters away, or longer or shorter at its end. */
+/**
+ * Suggests a correction for a misspelt name: one within edit distance 2, or else one that is a prefix or an extension
+ * of it.
+ */
 export function nearestName(written: string, names: readonly string[]): string | undefined {
   const begun = names.find((name) => written.length > 1 && (name.startsWith(written) || written.startsWith(name)));
   const [nearest] = names
@@ -8,7 +11,7 @@ export function nearestName(written: string, names: readonly string[]): string |
   return nearest?.name ?? begun;
 }
 
-/** Letters to add, remove or replace to make one of the other. */
+/** Returns the Levenshtein distance. */
 function editDistance(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, at) => at);
   for (let i = 1; i <= one.length; i += 1) {

@@ -23,7 +23,7 @@ export function writtenStatus(status: DatabaseStatus, format: StatusFormat): str
   }
 }
 
-/** One row below its heads. */
+/** Formats a table with a header and one row. */
 function table(heads: readonly string[], cells: readonly string[]): string {
   const widths = heads.map((head, at) => Math.max(head.length, cells[at]!.length));
   const line = (left: string, middle: string, right: string): string =>
@@ -41,7 +41,7 @@ function table(heads: readonly string[], cells: readonly string[]): string {
 
 const units = ['B', 'kB', 'MB', 'GB', 'TB'];
 
-/** Two digits at least from one kilobyte on, with a thousand bytes in each. */
+/** Formats a size in decimal units, with at least two significant digits from 1 kB. */
 function written(bytes: number): string {
   if (bytes < 10) return `${bytes} B`;
   const power = Math.min(Math.floor(Math.log10(bytes) / 3), units.length - 1);

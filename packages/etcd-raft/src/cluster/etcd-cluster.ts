@@ -38,7 +38,7 @@ interface Slot {
   keyEndpoint: string | undefined;
   id: bigint;
   member: EtcdMember | undefined;
-  /** While the member is being opened. */
+  /** Set while the member is being opened. */
   opening: Promise<void> | undefined;
   /** Set while the member has restarted and does not serve yet. */
   joining: Promise<void> | undefined;

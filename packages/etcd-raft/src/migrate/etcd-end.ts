@@ -22,7 +22,7 @@ export interface EtcdEndOptions {
 const defaultRetryTimeoutMs = 60_000;
 const pauseMs = 300;
 const callMs = 30_000;
-/** The time without a response after which `tell` is called. */
+/** The time without a response after which `report` is called. */
 const silenceMs = 1_500;
 /** The errors for a token that has expired or predates a change of users. */
 const outdated = /invalid auth token|revision of auth store is old/;

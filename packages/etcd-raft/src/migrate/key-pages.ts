@@ -2,21 +2,21 @@ import { etcdserverpb, kvMethods } from '@tikv-client/etcd-proto';
 import type { mvccpb } from '@tikv-client/etcd-proto';
 import type { EtcdEnd } from './etcd-end.js';
 
-/** How much a page should hold, in bytes. */
+/** The target size of a page, in bytes. */
 const pageBytes = 1024 * 1024;
 const mostKeys = 5_000;
 
 export interface KeyPage {
   readonly kvs: readonly mvccpb.KeyValue[];
-  /** The page has all keys from here on … */
+  /** The inclusive start of the range that the page covers. */
   readonly from: Uint8Array;
-  /** … to here. One zero byte stands for no end. */
+  /** The exclusive end of that range. A single zero byte means unbounded. */
   readonly to: Uint8Array;
 }
 
 const noEnd = Uint8Array.of(0);
 
-/** All keys of a range in order, in pages that are about as large whatever the values are. */
+/** Reads a range in key order. The key limit adapts to the value sizes, so that pages have similar byte sizes. */
 export async function* keyPages(
   end: EtcdEnd,
   revision: bigint,

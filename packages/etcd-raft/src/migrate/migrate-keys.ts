@@ -6,31 +6,31 @@ import { keyPages } from './key-pages.js';
 import { quoted } from './quoted-key.js';
 
 export interface KeyDifferences {
-  /** Keys at the old place. */
+  /** The number of keys on the source. */
   readonly keys: number;
   /** Keys that were written because they were missing or had another value or lease. */
   readonly written: number;
-  /** Keys that only the new place has, or had. */
+  /** The number of keys that were found only on the destination. */
   readonly extra: number;
-  /** The first few of these. */
+  /** The first few of those keys. */
   readonly firstExtra: readonly Uint8Array[];
 }
 
-/** How many keys are named that only the new place has. */
+/** The maximum length of `firstExtra`. */
 const namedKeys = 5;
 
 export interface KeyCopyOptions {
-  /** Of the old place. */
+  /** The revision at which the source is read. */
   readonly revision: bigint;
-  /** Removes what only the new place has. */
+  /** Whether to delete keys that exist only on the destination. */
   readonly removesExtra: boolean;
-  /** After each page. */
+  /** Called after each page. */
   readonly onProgress: (soFar: KeyDifferences) => void;
 }
 
 interface LeasedKey {
   readonly kv: mvccpb.KeyValue;
-  /** Revision at which the new place has got it; 0 while it has not. */
+  /** The key's create revision on the destination, or 0 if it is missing there. */
   readonly createdThere: bigint;
 }
 
@@ -39,13 +39,13 @@ interface Operation {
   readonly request: NonNullable<DeepPartial<etcdserverpb.RequestOp>['request']>;
 }
 
-/** As many as servers take by default, with some to spare. */
+/** Safely below the default limits of a server. */
 const maxOperations = 100;
 const maxBytes = 512 * 1024;
 
 /**
- * Makes the keys of `to` those that `from` had at a revision, and tells what differed. Keys of leases are written last, one after the other
- * in the order in which they were created: who waits for a lock or an election goes by that.
+ * Copies the keys that `from` had at a revision to `to`, and returns the differences. Keys with leases are written
+ * last, one at a time in creation order, because that order ranks the waiters of locks and elections.
  */
 export async function copyKeys(from: EtcdEnd, to: EtcdEnd, options: KeyCopyOptions): Promise<KeyDifferences> {
   let [keys, written, extra] = [0, 0, 0];
@@ -76,7 +76,7 @@ export async function copyKeys(from: EtcdEnd, to: EtcdEnd, options: KeyCopyOptio
   return { keys, written, extra, firstExtra };
 }
 
-/** Writes the leased keys anew from the first on that is missing or younger than one that should follow it. */
+/** Rewrites the leased keys, starting at the first that is missing or out of creation order on the destination. */
 async function copyInOrder(from: EtcdEnd, to: EtcdEnd, leased: LeasedKey[], revision: bigint): Promise<number> {
   leased.sort((a, b) => Number(a.kv.createRevision - b.kv.createRevision));
   const writer = new KeyWriter(to);
@@ -96,7 +96,7 @@ async function copyInOrder(from: EtcdEnd, to: EtcdEnd, leased: LeasedKey[], revi
   return written;
 }
 
-/** Gathers writes into transactions. */
+/** Batches writes into transactions. */
 class KeyWriter {
   readonly #to: EtcdEnd;
   #operations: Operation[] = [];

@@ -2,14 +2,14 @@ import { etcdserverpb, leaseMethods } from '@tikv-client/etcd-proto';
 import type { Clock, Timer } from '@tikv-client/runtime';
 import type { EtcdEnd } from './etcd-end.js';
 
-/** Questions that are under way at once. */
+/** The maximum number of requests in flight. */
 const atOnce = 50;
 
-/** Leases that stay alive at the new place until their owners come there. Close it when they may. */
+/** Copies leases and keeps them alive on the destination. Close it once their owners can renew them there. */
 export class MigratedLeases {
   readonly #to: EtcdEnd;
   readonly #clock: Clock;
-  /** Seconds by id, of those that the old place has. */
+  /** The granted TTL in seconds of each lease on the source, by ID. */
   #times = new Map<bigint, bigint>();
   #isClosed = false;
   #pause: Timer | undefined;
@@ -19,7 +19,7 @@ export class MigratedLeases {
     this.#clock = clock;
   }
 
-  /** Grants what is missing, with the same ids and for the same time. Resolves with how many those were. */
+  /** Grants the missing leases with the same IDs and TTLs. Resolves with their number. */
   async copy(from: EtcdEnd): Promise<number> {
     const wanted = await idsOf(from);
     const there = new Set(await idsOf(this.#to));
@@ -27,7 +27,7 @@ export class MigratedLeases {
     for (let at = 0; at < wanted.length; at += atOnce) {
       const some = wanted.slice(at, at + atOnce);
       const answers = await Promise.all(some.map((ID) => from.call(leaseMethods.LeaseTimeToLive, { ID })));
-      // One that ended since it was listed has no time.
+      // A lease that has expired since it was listed has a negative TTL.
       for (const { ID, TTL, grantedTTL } of answers) if (TTL >= 0n) times.set(ID, grantedTTL);
     }
     const missing = [...times].filter(([ID]) => !there.has(ID));
@@ -45,7 +45,7 @@ export class MigratedLeases {
     this.#pause?.cancel();
   }
 
-  /** Again and again, three times within the shortest time. */
+  /** Renews the leases repeatedly, about three times per shortest TTL. */
   async #keepAlive(): Promise<void> {
     await this.#renew();
     if (this.#isClosed) return;
@@ -53,7 +53,7 @@ export class MigratedLeases {
     this.#pause = this.#clock.setTimer(Number(shortest) * 300, () => void this.#keepAlive());
   }
 
-  /** One request for each; an answer that does not come is asked for again the next time. */
+  /** Sends one renewal per lease. A failed renewal is left to the next round. */
   async #renew(): Promise<void> {
     const { path, request } = leaseMethods.LeaseKeepAlive;
     const ids = [...this.#times.keys()];

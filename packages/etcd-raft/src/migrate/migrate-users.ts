@@ -3,20 +3,20 @@ import type { authpb } from '@tikv-client/etcd-proto';
 import type { EtcdEnd } from './etcd-end.js';
 
 export interface UserDifferences {
-  /** Users, roles and permissions that were added or taken away. */
+  /** The number of users, roles and permissions that were added or revoked. */
   readonly changes: number;
-  /** Users whose password nobody has told. Those that were made have one that nobody knows. */
+  /** The users for whom no password was supplied. Those that were created got a random one. */
   readonly withoutPassword: readonly string[];
 }
 
 export interface UserCopyOptions {
-  /** By the name of their user. */
+  /** Passwords by user name. */
   readonly passwords: ReadonlyMap<string, string>;
-  /** A password that nobody can guess. */
+  /** Generates a random password. */
   readonly makePassword: () => string;
 }
 
-/** Makes roles and users of `to` those of `from`; what only `to` has stays. No API tells passwords. */
+/** Copies roles and users, and keeps those that exist only on `to`. The API does not expose passwords. */
 export async function copyUsers(from: EtcdEnd, to: EtcdEnd, options: UserCopyOptions): Promise<UserDifferences> {
   let changes = await copyRoles(from, to);
   const { users } = await from.call(authMethods.UserList);
@@ -47,7 +47,7 @@ async function copyRoles(from: EtcdEnd, to: EtcdEnd): Promise<number> {
       await to.call(authMethods.RoleAdd, { name });
       changes += 1;
     }
-    // It may do everything, everywhere.
+    // The root role implicitly has all permissions.
     if (name === 'root') continue;
     const wanted = (await from.call(authMethods.RoleGet, { role: name })).perm;
     const given = (await to.call(authMethods.RoleGet, { role: name })).perm;

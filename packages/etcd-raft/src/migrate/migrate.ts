@@ -10,22 +10,23 @@ import type { UserCopyOptions } from './migrate-users.js';
 import { quoted } from './quoted-key.js';
 
 export interface MigrationOptions extends UserCopyOptions {
-  /** Removes keys that only the new place has. */
+  /** Whether to delete keys that exist only on the destination. */
   readonly removesExtra: boolean;
   readonly clock: Clock;
-  /** What happens, a line at a time. */
+  /** Prints one line of progress. */
   readonly tell: (line: string) => void;
 }
 
-/** Whoever writes faster than differences are copied has to stop for a moment. */
+/** If the source changes faster than it is copied, its writers must be stopped. */
 const maxPasses = 10;
 const toldEveryMs = 1_000;
 
 /**
- * Takes keys, leases, roles and users from one cluster to another, both by etcd's API. Everything is compared and what differs is written,
- * until nothing does: so it may be broken off and begun again, and ends with a check. Revisions are the new place's own.
+ * Copies keys, leases, roles and users from one cluster to another through the etcd API. Each pass compares everything
+ * and writes the differences, until a pass finds none. A migration can therefore be interrupted and rerun, and always
+ * ends with a verification. Revisions are not preserved.
  *
- * Resolves with whether both are equal; why not has been told.
+ * Resolves with whether the clusters are equal. If they are not, the reason has been reported.
  */
 export async function migrate(from: EtcdEnd, to: EtcdEnd, options: MigrationOptions): Promise<boolean> {
   const { clock, tell } = options;
@@ -83,7 +84,7 @@ function counted(count: number | bigint, noun: string): string {
   return `${count} ${noun}${BigInt(count) === 1n ? '' : 's'}`;
 }
 
-/** Undefined when the revision was compacted meanwhile: the next pass reads a newer one. */
+/** Returns `undefined` if the revision was compacted or a lease expired. The next pass reads a newer revision. */
 async function copyPass(
   from: EtcdEnd,
   to: EtcdEnd,
@@ -103,7 +104,7 @@ async function copyPass(
     });
   } catch (error) {
     const { code } = error instanceof StatusError ? error.status : { code: undefined };
-    // A lease that ended meanwhile takes its keys along at the old place too.
+    // NOT_FOUND means that a lease has expired, which deletes its keys on the source too.
     if (code !== StatusCode.OUT_OF_RANGE && code !== StatusCode.NOT_FOUND) throw error;
     return undefined;
   }

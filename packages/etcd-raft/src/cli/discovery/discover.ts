@@ -18,8 +18,8 @@ export interface DiscoverDeps {
 }
 
 /**
- * Who the members of the cluster are that `own` begins in.
- * @throws InitialClusterError, or what a file fails with that cannot be read
+ * Discovers the members of a new cluster. `own` describes this member.
+ * @throws InitialClusterError, or the error of reading a certificate file
  */
 export async function discover(own: InitialCluster, discovery: Discovery, deps: DiscoverDeps): Promise<InitialCluster> {
   if (discovery.kind === 'srv') return findSrvMembers(own, discovery, deps);

@@ -1,4 +1,4 @@
-/** The others were not found through another etcd, and trying again with the same token does not help. */
+/** Discovery through another etcd cluster failed, and a retry with the same token would fail too. */
 export class DiscoveryError extends Error {
   override readonly name = 'DiscoveryError';
 

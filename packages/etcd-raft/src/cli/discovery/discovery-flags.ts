@@ -1,19 +1,19 @@
 import { durationMs, FlagError, isTrue, listOf } from '@tikv-client/etcd-server/internal';
 import type { GivenFlags } from '@tikv-client/etcd-server/internal';
 
-/** Where a member that begins finds out who the others are. */
+/** How a new member discovers its peers. */
 export type Discovery = RegistryDiscovery | SrvDiscovery;
 
-/** In another etcd, where each of them enters itself. */
+/** Discovery through another etcd cluster, in which each member registers itself. */
 export interface RegistryDiscovery {
   readonly kind: 'registry';
   /** `http://host:port`, `https://host:port` or `host:port`. */
   readonly endpoints: readonly string[];
   readonly token: string;
   readonly user: { readonly name: string; readonly password: string } | undefined;
-  /** Names of PEM files, empty for none. */
+  /** Paths of PEM files. An empty path counts as unset. */
   readonly files: { readonly ca: string; readonly cert: string; readonly key: string };
-  /** Endpoints that do not say it speak TLS. */
+  /** Whether endpoints without a scheme use TLS. */
   readonly isSecure: boolean;
   readonly verifiesServer: boolean;
   readonly opensslOnly: boolean;
@@ -23,18 +23,18 @@ export interface RegistryDiscovery {
   readonly keepaliveTimeoutMs: number;
 }
 
-/** In the DNS records of a domain. */
+/** Discovery through a domain's DNS SRV records. */
 export interface SrvDiscovery {
   readonly kind: 'srv';
-  /** Empty where only the name of the service was given: nobody is found then. */
+  /** Empty if only the service name was given. Discovery then finds no members. */
   readonly domain: string;
-  /** Follows the usual names of the services, empty for none. */
+  /** A suffix for the standard service names, or empty. */
   readonly serviceName: string;
 }
 
 /**
- * What the flags say of it; undefined where `--initial-cluster` names the members.
- * @throws FlagError for flags that do not fit together
+ * Returns the discovery method that the flags select, or `undefined` if the members are listed statically.
+ * @throws FlagError for conflicting flags
  */
 export function discoveryOf(values: GivenFlags['values']): Discovery | undefined {
   if (values['discovery-fallback'] === 'proxy') {

@@ -10,23 +10,23 @@ import { gather, registryKeys, sizeOf } from './registry.js';
 import type { Entry, Gathering } from './registry.js';
 
 export interface JoinRegistryDeps {
-  /** The etcd in which members enter themselves. */
+  /** The etcd cluster in which members register. */
   readonly registry: EtcdEnd;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly signal: AbortSignal;
 }
 
-/** How often it is looked who has come. Other than with a watch, nothing needs care: no lost connection, no compaction. */
+/** The interval between polls for new members. Unlike a watch, polling need not handle disconnects or compaction. */
 const lookMs = 500;
-/** After the first failure in a row; the next pauses are twice as long each, until the eighth. */
+/** The first retry delay. It doubles after each consecutive failure, up to the eighth. */
 const firstPauseMs = 2_000;
 const longestPauses = 8;
 
 /**
- * Enters a new member into the cluster of this token, as etcd's members do, and waits until as many are there as it is to have. Whatever
- * cannot be reached is tried again.
- * @throws DiscoveryError when the cluster has no size, or enough members
+ * Registers a new member under a discovery token, as etcd does, and waits until the cluster has reached its configured
+ * size. Failed requests are retried indefinitely.
+ * @throws DiscoveryError if the cluster has no valid size, or is already full
  */
 export async function joinRegistry(
   own: InitialCluster,
@@ -65,7 +65,7 @@ export async function joinRegistry(
   }
 }
 
-/** Who may not log in now never may; who is not heard may be heard later. */
+/** Fails early on bad credentials, which a retry cannot fix. An unreachable registry is retried later. */
 async function refuseBadUser({ registry }: JoinRegistryDeps): Promise<void> {
   try {
     await registry.metadata();
@@ -108,7 +108,7 @@ async function look(
   return { size, gathering };
 }
 
-/** Tries until it works: an operator may still be about to start that etcd. */
+/** Retries until the action succeeds, because an operator may not have started the registry yet. */
 async function persist<T>(reason: string, deps: JoinRegistryDeps, act: () => Promise<T>): Promise<T> {
   for (let pauses = 0; ; pauses += 1) {
     try {
@@ -145,11 +145,11 @@ function membersIn(entries: readonly Entry[]): InitialCluster['members'] {
     throw new DiscoveryError('discovery: invalid peer URL');
   }
   const urls = members.flatMap(({ peerUrls }) => peerUrls);
-  const told = entries.map((entry) => entry.urls).join();
-  if (new Set(urls).size < urls.length) throw new DiscoveryError(`discovery cluster ${told} has duplicate url`);
-  // etcd takes them for one member with several URLs, and each of them for that one.
+  const cluster = entries.map((entry) => entry.urls).join();
+  if (new Set(urls).size < urls.length) throw new DiscoveryError(`discovery cluster ${cluster} has duplicate url`);
+  // etcd would merge them into one member with several URLs, and each process would assume that identity.
   if (new Set(members.map(({ name }) => name)).size < members.length) {
-    throw new DiscoveryError(`discovery cluster ${told} has duplicate member names; give each member a unique --name`);
+    throw new DiscoveryError(`discovery cluster ${cluster} has duplicate member names; give each member a unique --name`);
   }
   return members;
 }

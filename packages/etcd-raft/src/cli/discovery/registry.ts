@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 
-/** Where a cluster that is to be has its place in the etcd through which its members find each other. */
+/** The keys of one new cluster in the discovery registry. */
 export interface RegistryKeys {
-  /** How many members it is to have, as a decimal number. Whoever sets up the cluster writes it. */
+  /** The key that holds the cluster size as a decimal number. The operator writes it. */
   readonly size: string;
-  /** All that begins so is an entry. */
+  /** The prefix of the members' entries. */
   readonly members: string;
 }
 
@@ -13,23 +13,23 @@ export function registryKeys(token: string): RegistryKeys {
   return { size: `${prefix}/_config/size`, members: `${prefix}/members/` };
 }
 
-/** A member as it has entered itself. */
+/** A member's entry in the registry. */
 export interface Entry {
   readonly key: string;
   /** `NAME=URL`, separated by commas. */
   readonly urls: string;
-  /** When it came, beside the others. */
+  /** The entry's create revision, which orders the registrations. */
   readonly revision: bigint;
 }
 
-/** How far a cluster is that still waits for members. */
+/** The registration state of a new cluster. */
 export type Gathering =
   | { readonly state: 'waiting'; readonly found: readonly Entry[] }
   | { readonly state: 'complete'; readonly found: readonly Entry[] }
-  /** Others came first. */
+  /** Other members filled the cluster first. */
   | { readonly state: 'full' };
 
-/** What the entries mean for the member whose key is `own`: those who came first belong to the cluster. */
+/** Returns the state for the member whose key is `own`. The first `size` members to register form the cluster. */
 export function gather(entries: readonly Entry[], size: number, own: string): Gathering {
   const found = entries
     .filter(({ urls }) => urls.includes('='))
@@ -40,7 +40,7 @@ export function gather(entries: readonly Entry[], size: number, own: string): Ga
   return { state: 'complete', found };
 }
 
-/** The size that somebody has written, or undefined when it is none. */
+/** Parses the cluster size. Returns `undefined` unless it is a positive integer. */
 export function sizeOf(written: string): number | undefined {
   const size = /^\+?\d+$/.test(written) ? Number(written) : 0;
   return size > 0 && Number.isSafeInteger(size) ? size : undefined;

@@ -4,24 +4,25 @@ import type { Logger } from '@tikv-client/runtime';
 import { membersOf } from '../initial-cluster-flags.js';
 import type { SrvDiscovery } from './discovery-flags.js';
 
-/** Names of the network. Both reject for those that nobody has. */
+/** A DNS resolver. Both methods reject if the name does not exist. */
 export interface Resolver {
   /** The SRV records of a name like `_etcd-server._tcp.example.com`. */
   services(name: string): Promise<readonly ServiceRecord[]>;
-  /** The address of a host that connections to it would go to. */
+  /** Resolves a host to the address that a connection would use. */
   address(host: string): Promise<string>;
 }
 
 export interface ServiceRecord {
-  /** Name of the host, also with the dot that ends it. */
+  /** The host name, possibly with a trailing dot. */
   readonly host: string;
   readonly port: number;
 }
 
 /**
- * The members that the records of a domain name, as etcd reads them: `_etcd-server-ssl._tcp` for those that speak TLS, `_etcd-server._tcp`
- * for others. This member is the one whose record leads to the address of one of its own peer URLs; the others get numbers as names.
- * @throws InitialClusterError when no record can be read, or none is this member's
+ * Finds members in a domain's SRV records, as etcd does: `_etcd-server-ssl._tcp` for TLS and `_etcd-server._tcp` for
+ * plain text. A record that resolves to one of this member's peer addresses gets this member's name. The others are
+ * named by number.
+ * @throws InitialClusterError if no record can be read, or none matches this member
  */
 export async function findSrvMembers(
   own: InitialCluster,
@@ -54,7 +55,7 @@ export async function findSrvMembers(
   return { ...own, members };
 }
 
-/** `NAME=URL` of each record. One that leads nowhere is passed over, unless there is no other. */
+/** Returns `NAME=URL` for each record. Skips records that do not resolve, and throws if no record is left. */
 async function membersOfService(
   own: InitialCluster,
   scheme: 'http' | 'https',
@@ -87,13 +88,13 @@ async function membersOfService(
   return members;
 }
 
-/** What two names of one port have in common. */
+/** Resolves a host and port to a string that is equal for all names of that address. */
 async function placeOf(host: string, port: number, resolver: Resolver): Promise<string> {
   return `${await resolver.address(host.replace(/^\[|\]$/g, ''))} ${port}`;
 }
 
 function portOf({ port, protocol }: URL): number {
-  // A URL does not keep the port that its scheme has anyway.
+  // `URL` drops the scheme's default port.
   return port === '' ? { 'https:': 443, 'http:': 80 }[protocol]! : Number(port);
 }
 

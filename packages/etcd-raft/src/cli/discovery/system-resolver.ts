@@ -1,7 +1,7 @@
 import { lookup, resolveSrv } from 'node:dns/promises';
 import type { Resolver } from './srv-records.js';
 
-/** The system's, with errors in the words of Go's programs. */
+/** The system's DNS resolver, with Go's error messages. */
 export const systemResolver: Resolver = {
   services: async (name) => {
     const records = await resolveSrv(name).catch((error: unknown) => {

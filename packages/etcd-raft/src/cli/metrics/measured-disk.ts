@@ -4,10 +4,10 @@ import type { Registry } from 'prom-client';
 
 const toldTogether = 256;
 
-/** The disk, and how long it takes until the log of raft is safe there: files whose appends are durable are the log's. */
+/** Wraps a disk to measure WAL latency and bytes written. Only WAL files are opened with `durable`. */
 export function measuredDisk(disk: Disk, clock: Clock, registry: Registry): Disk {
   const registers = [registry];
-  // One by one, each between the work of other programs, they were a hundredth of what a lone put costs.
+  // Observations are buffered. Recording each one at once cost about 1% of a single put.
   let untold: number[] = [];
   const tell = (): void => {
     for (const ms of untold) seconds.observe(ms / 1_000);

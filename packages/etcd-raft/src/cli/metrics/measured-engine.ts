@@ -3,7 +3,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-/** The engine, and how long it takes to write what was applied. One in memory has nothing to wait for. */
+/** Wraps an engine to measure write latency. A memory engine is returned unchanged. */
 export function measuredEngine(engine: OrderedEngine, clock: Clock, registry: Registry): OrderedEngine {
   const seconds = new Histogram({
     name: 'etcd_disk_backend_commit_duration_seconds',

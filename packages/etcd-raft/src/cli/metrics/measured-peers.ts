@@ -8,10 +8,10 @@ import { Counter, Gauge, Histogram, exponentialBuckets } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { SnapshotMetrics } from './snapshot-metrics.js';
 
-/** How often a member that is connected is asked how far it is. */
+/** The interval between round-trip probes of a connected peer. */
 const probeMs = 3_000;
 
-/** The ways to other members, and what is told of them: who is connected, how far they are, how much is said. */
+/** Wraps the peer transport and listener to measure connection state, round-trip time and traffic. */
 export function measuredPeers({ transport, listener }: Ways, clock: Clock, registry: Registry): Ways {
   const metrics = new PeerMetrics(clock, registry);
   return {
@@ -26,7 +26,7 @@ class PeerMetrics {
   readonly #received: BufferedCounter;
   readonly #failures: Counter;
   readonly #active: Gauge;
-  /** Connected ones, by member. */
+  /** The number of connected control streams, by member ID. */
   readonly #streams = new Map<string, number>();
   readonly #disconnected: Counter;
   readonly #roundTrips: Histogram;
@@ -70,7 +70,7 @@ class PeerMetrics {
     });
   }
 
-  /** The same channel, whose stream of raft messages is watched. */
+  /** Wraps a channel to measure its Raft message and snapshot streams. */
   channel(inner: Channel): Channel {
     return {
       get address() {
@@ -98,7 +98,7 @@ class PeerMetrics {
     };
   }
 
-  /** The same handlers, whose raft messages are counted. */
+  /** Wraps the handlers to measure incoming Raft messages and snapshots. */
   handlers(handlers: Handlers): Handlers {
     const inner = handlers.stream?.[peerPaths.messages];
     const innerSnapshot = handlers.stream?.[peerPaths.snapshot];
@@ -162,7 +162,7 @@ class PeerMetrics {
     let timer: Timer | undefined;
     let isOver = false;
     let isConnected = false;
-    /** A link may be replaced, and its stream end after the next one has begun. */
+    /** Counts streams, because a replaced link's stream can close after its successor has opened. */
     const connected = (change: -1 | 0 | 1): void => {
       const streams = (this.#streams.get(To) ?? 0) + change;
       this.#streams.set(To, streams);
@@ -218,7 +218,7 @@ class PeerMetrics {
     };
   }
 
-  /** One for each member, however often it connects. */
+  /** Returns a peer's counter cell, which is reused across reconnects. */
   #tally(counter: BufferedCounter, label: 'From' | 'To', id: string): CounterCell {
     const name = `${label} ${id}`;
     const tally = this.#tallies.get(name) ?? counter.of({ [label]: id });

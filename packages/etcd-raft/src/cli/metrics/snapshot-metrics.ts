@@ -2,7 +2,7 @@ import type { Clock } from '@tikv-client/runtime';
 import { Counter, exponentialBuckets, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
 
-/** Snapshots that go to members which are far behind, or come from one to this member. */
+/** Metrics of snapshot transfers to or from other members. */
 export class SnapshotMetrics {
   readonly #clock: Clock;
   readonly #label: string;
@@ -31,7 +31,7 @@ export class SnapshotMetrics {
     });
   }
 
-  /** A snapshot sets out to or from this member. Call what is returned at its end. */
+  /** Records the start of a transfer to or from `member`. Call the returned function when it finishes. */
   begin(member: string): (hasArrived: boolean) => void {
     const labels = { [this.#label]: member };
     const begun = this.#clock.monotonic();
