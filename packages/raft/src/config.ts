@@ -139,7 +139,7 @@ export function isLocalThread(id: bigint): boolean {
 const method = callable;
 const option = optional(flag);
 const given = record({
-  // A member with the id 1 and not 1n would find itself among no voters, and never stand for election.
+  // With the ID 1 instead of 1n, a member would not find itself among the voters, and would never campaign.
   id: uint64,
   storage: record({
     initialState: method,
@@ -224,7 +224,7 @@ export function resolveConfig(config: RaftConfig, noLogger: RaftLogger): Resolve
   return unknown === undefined ? resolved : refuse(`unknown option ${unknown}`);
 }
 
-/** Reads where a member begins. @throws RaftError `INVALID_CONFIG` when that is not what storage has to say */
+/** Reads and validates the persisted state. @throws RaftError `INVALID_CONFIG` if storage returns invalid values */
 export function readInitialState(storage: Storage): { readonly hardState: HardState; readonly confState: ConfState } {
   const read = <T>(call: string, shape: Shape, value: T): T => {
     const fault = shape(value);

@@ -17,7 +17,7 @@ interface Writes {
 export class MemoryStorage implements Storage {
   #hardState = emptyHardState;
   #snapshot: Snapshot = { data: noBytes, metadata: { confState: emptyConfState, index: 0n, term: 0n } };
-  /** Where the log was cut: the entry before the first one. */
+  /** The index of the last compacted entry, which precedes the first one. */
   #offset = 0n;
   #offsetTerm = 0n;
   #entries: Entry[] = [];
@@ -136,7 +136,7 @@ export class MemoryStorage implements Storage {
     this.#offsetTerm = term;
   }
 
-  /** Where an entry stands in the array. */
+  /** Returns an entry's position in `#entries`. */
   #position(index: bigint): number {
     return Number(index - this.#offset) - 1;
   }

@@ -115,7 +115,7 @@ export class RawNode {
   readonly #async: boolean;
   #softState: SoftState;
   #hardState: HardState;
-  /** What a synchronous caller is told to be done with by `advance`. */
+  /** The outstanding `Ready` in synchronous mode, and the local messages that `advance` will step. */
   #accepted: { readonly ready: Ready; readonly steps: readonly Message[] } | undefined;
 
   /**
@@ -162,7 +162,7 @@ export class RawNode {
     const changes = peers.map(({ id, context }) => ({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context }));
     raft.log.append(changes.map((change, at) => ({ ...encodeConfChange(change), term: 1n, index: BigInt(at + 1) })));
     raft.log.committed = BigInt(changes.length);
-    // Applied at once, so that the member can campaign; it will see them again as committed entries.
+    // Apply them now, so that the member can campaign. They are returned again as committed entries.
     for (const change of changes) applyConfChange(raft, asV2(change));
   }
 
@@ -317,8 +317,9 @@ export class RawNode {
   }
 
   /**
-   * Tells this node that its log is stored up to the end. It says so whenever anything is unstable, not only for new entries: an answer
-   * from an earlier term is ignored, since the entries may have been replaced meanwhile, and then a later one must make up for it.
+   * Builds the response that marks the log as stable up to its last entry. It is built whenever any entry is unstable,
+   * not only for new entries. A response from an earlier term is ignored, because the entries may have been replaced,
+   * so a later response must cover them.
    */
   #appendResponse(snapshot: Snapshot | undefined): Message | undefined {
     const { log, id, term } = this.#raft;

@@ -6,24 +6,27 @@ import type { Inflights } from '../tracker/inflights.js';
 import { Progress } from '../tracker/progress.js';
 import type { ProgressMap } from '../tracker/tracker.js';
 
-/** Where a change starts, and the same after it. */
+/** A configuration and its members' progress: the input and the result of a change. */
 export interface Membership {
   readonly configuration: Configuration;
   readonly progress: ProgressMap;
 }
 
-/** What new members begin with. */
+/** The values from which a new member's progress is initialized. */
 export interface NewMember {
   readonly lastIndex: bigint;
   readonly newInflights: () => Inflights;
 }
 
-/** The change contradicts the configuration it was applied to. */
+/** Thrown for a change that is invalid for the current configuration. */
 export class ConfChangeError extends RaftInvariantError {
   override readonly name = 'ConfChangeError';
 }
 
-/** Changes that together move at most one voter: old and new majorities overlap, so no joint configuration is needed. */
+/**
+ * Applies changes that add or remove at most one voter. The old and new quorums overlap, so joint consensus is not
+ * needed.
+ */
 export function changeSimply(
   before: Membership,
   changes: readonly ConfChangeSingle[],
@@ -38,7 +41,7 @@ export function changeSimply(
   return draft.finish(false);
 }
 
-/** Goes from `(1 2 3)` to `(changed)&&(1 2 3)`. */
+/** Enters joint consensus: `(1 2 3)` becomes `(changed)&&(1 2 3)`. */
 export function enterJoint(
   before: Membership,
   changes: readonly ConfChangeSingle[],
@@ -53,7 +56,7 @@ export function enterJoint(
   return draft.finish(autoLeave);
 }
 
-/** Goes from `(new)&&(old)` to `(new)`. */
+/** Leaves joint consensus: `(new)&&(old)` becomes `(new)`. */
 export function leaveJoint(before: Membership): Membership {
   const draft = new Draft(before);
   if (draft.outgoing.size === 0) throw new ConfChangeError("can't leave a non-joint config");
@@ -61,7 +64,7 @@ export function leaveJoint(before: Membership): Membership {
   return draft.finish(false);
 }
 
-/** A copy of a membership that is being changed. Members keep their progress, whatever becomes of them. */
+/** A mutable copy of a membership. A member keeps its progress when its role changes. */
 class Draft {
   readonly incoming: Set<bigint>;
   readonly outgoing: Set<bigint>;
@@ -79,7 +82,7 @@ class Draft {
 
   apply(changes: readonly ConfChangeSingle[], newMember: NewMember): void {
     for (const { type, nodeId } of changes) {
-      // An application that refuses a change hands it over with the id 0.
+      // The application rejects a change by applying it with the ID 0.
       if (nodeId === 0n) continue;
       if (type === ConfChangeType.ConfChangeAddNode) this.#makeVoter(nodeId, newMember);
       else if (type === ConfChangeType.ConfChangeAddLearnerNode) this.#makeLearner(nodeId, newMember);
@@ -99,7 +102,7 @@ class Draft {
     this.incoming.add(id);
   }
 
-  /** A voter of the outgoing half cannot be a learner yet: it becomes one when that half ends. */
+  /** An outgoing voter cannot be a learner yet. It becomes one when joint consensus ends. */
   #makeLearner(id: bigint, newMember: NewMember): void {
     const progress = this.#progress.get(id) ?? this.#add(id, newMember);
     if (progress.isLearner) return;
@@ -120,7 +123,7 @@ class Draft {
 
   #add(id: bigint, { lastIndex, newInflights }: NewMember): Progress {
     const progress = new Progress(0n, lastIndex > 0n ? lastIndex : 1n, newInflights(), false);
-    // Else a check of the quorum could end the leader's term before the newcomer had a chance to answer.
+    // Otherwise a quorum check could make the leader step down before the new member has had time to respond.
     progress.recentActive = true;
     this.#progress.set(id, progress);
     return progress;

@@ -4,7 +4,7 @@ import { emptyConfiguration } from '../tracker/configuration.js';
 import { changeSimply, enterJoint } from './changer.js';
 import type { Membership, NewMember } from './changer.js';
 
-/** Builds the membership that a `ConfState` describes, by the changes that lead there from nothing. */
+/** Builds the membership of a `ConfState` by applying changes to an empty configuration. */
 export function restore(state: ConfState, newMember: NewMember): Membership {
   const incoming = [
     ...each(ConfChangeType.ConfChangeAddNode, state.voters),
@@ -12,7 +12,7 @@ export function restore(state: ConfState, newMember: NewMember): Membership {
     ...each(ConfChangeType.ConfChangeAddLearnerNode, state.learnersNext),
   ];
   let membership: Membership = { configuration: emptyConfiguration, progress: new Map() };
-  // One by one, since a simple change moves one voter.
+  // Apply them one at a time, because a simple change may affect only one voter.
   const simple = (changes: readonly ConfChangeSingle[]): void => {
     for (const change of changes) membership = changeSimply(membership, [change], newMember);
   };

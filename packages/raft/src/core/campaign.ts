@@ -5,12 +5,12 @@ import { sortedIds } from '../quorum/majority.js';
 import { EntryType, MessageType, nameOf } from '../raftpb/enums.js';
 import type { Raft } from './raft.js';
 
-/** A transfer comes from the leader itself, so voters must not protect that leader. */
+/** The kind of election. The leader itself requests a transfer, so voters then ignore its lease. */
 export type CampaignType = 'CampaignPreElection' | 'CampaignElection' | 'CampaignTransfer';
 
 export const transferContext: Uint8Array = new TextEncoder().encode('CampaignTransfer');
 
-/** Stands for election if this member may. */
+/** Starts an election if this member is eligible. */
 export function hup(raft: Raft, type: CampaignType): void {
   const { name, logger, term } = raft;
   if (raft.state === 'StateLeader') {
@@ -31,7 +31,7 @@ export function hup(raft: Raft, type: CampaignType): void {
   campaign(raft, type);
 }
 
-/** Looks through what is committed and not applied, in pages, for a change of who may vote. */
+/** Scans the committed but unapplied entries, in pages, for a configuration change. */
 function hasUnappliedConfChange({ log }: Raft): boolean {
   let next = log.applied + 1n;
   while (next <= log.committed) {
@@ -49,7 +49,7 @@ export function campaign(raft: Raft, type: CampaignType): void {
   const asking = type === 'CampaignPreElection';
   if (asking) raft.becomePreCandidate();
   else raft.becomeCandidate();
-  // A pre-vote is about the term that would come next.
+  // A pre-vote is for the next term, without incrementing the current one.
   const term = asking ? raft.term + 1n : raft.term;
   const request = asking ? MessageType.MsgPreVote : MessageType.MsgVote;
   const response = asking ? MessageType.MsgPreVoteResp : MessageType.MsgVoteResp;
@@ -58,7 +58,7 @@ export function campaign(raft: Raft, type: CampaignType): void {
   const logTerm = raft.log.lastTerm();
   for (const to of sortedIds(jointIds(raft.tracker.configuration.voters))) {
     if (to === raft.id) {
-      // The own vote counts once it is written.
+      // A candidate's vote for itself counts only once it is durable.
       raft.send({ type: response, to, term });
       continue;
     }

@@ -6,7 +6,7 @@ import { handleFromLeader } from './follower.js';
 import type { Raft } from './raft.js';
 import { broadcastAppend } from './replication.js';
 
-/** For candidates and pre-candidates, which differ in the answers they count. */
+/** Handles a message as a candidate or pre-candidate. They differ only in which vote responses they count. */
 export function stepCandidate(raft: Raft, message: Message): void {
   const { name, logger, term } = raft;
   const asking = raft.state === 'StatePreCandidate';
@@ -17,7 +17,7 @@ export function stepCandidate(raft: Raft, message: Message): void {
     case MessageType.MsgApp:
     case MessageType.MsgHeartbeat:
     case MessageType.MsgSnap:
-      // Somebody else has won this term.
+      // Another member has won this term.
       raft.becomeFollower(message.term, message.from);
       handleFromLeader(raft, message);
       return;

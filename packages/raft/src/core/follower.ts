@@ -45,7 +45,7 @@ export function stepFollower(raft: Raft, message: Message): void {
         `${name} [term ${term}] received MsgTimeoutNow from ${message.from.toString(16)} ` +
           'and starts an election to get leadership.',
       );
-      // The leader wants this, so there is nobody to ask first.
+      // The leader requested this election, so skip the pre-vote.
       hup(raft, 'CampaignTransfer');
       return;
     case MessageType.MsgReadIndex:
@@ -66,7 +66,7 @@ export function stepFollower(raft: Raft, message: Message): void {
   }
 }
 
-/** What only the leader of this term sends. */
+/** Handles an append, heartbeat or snapshot from the current leader. */
 export function handleFromLeader(raft: Raft, message: Message): void {
   if (message.type === MessageType.MsgApp) handleAppend(raft, message);
   else if (message.type === MessageType.MsgHeartbeat) {
@@ -91,7 +91,8 @@ function handleAppend(raft: Raft, message: Message): void {
     `${raft.name} [logterm: ${log.term(index) ?? 0n}, index: ${index}] rejected MsgApp ` +
       `[logterm: ${logTerm}, index: ${index}] from ${to.toString(16)}`,
   );
-  // The best guess where the logs part: whatever has a higher term here cannot be in the leader's log before `index`.
+  // Hint at where the logs diverge. Local entries with a term above `logTerm` cannot be in the leader's log up to
+  // `index`.
   const ownLast = log.lastIndex();
   const hint = log.findConflictByTerm(index < ownLast ? index : ownLast, logTerm);
   raft.send({ type: MessageType.MsgAppResp, to, index, reject: true, rejectHint: hint.index, logTerm: hint.term });
@@ -108,7 +109,7 @@ function handleSnapshot(raft: Raft, message: Message): void {
   raft.acknowledge(message.from, restored ? log.lastIndex() : log.committed);
 }
 
-/** Replaces log and configuration by a snapshot. False when there is no need to, or it is not meant for this member. */
+/** Replaces the log and configuration with a snapshot. Returns false if it is not needed, or lacks this member. */
 function restoreSnapshot(raft: Raft, snapshot: Snapshot): boolean {
   const { log, name, logger } = raft;
   const { index, term, confState } = snapshot.metadata;

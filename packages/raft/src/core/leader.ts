@@ -42,7 +42,7 @@ export function stepLeader(raft: Raft, message: Message): void {
     case MessageType.MsgHeartbeatResp:
       progress.recentActive = true;
       progress.appendPaused = false;
-      // A member that is probed needs an append even if it lacks nothing: its answer ends the probing.
+      // A probed member needs an append even if it is up to date, because only an append response ends probing.
       if (progress.match < raft.log.lastIndex() || progress.state === 'StateProbe') sendAppend(raft, from, progress);
       acknowledgeReads(raft, from, message.context);
       return;
@@ -50,7 +50,7 @@ export function stepLeader(raft: Raft, message: Message): void {
       handleSnapshotStatus(raft, message, progress);
       return;
     case MessageType.MsgUnreachable:
-      // What was sent ahead is probably lost.
+      // The pipelined appends are probably lost.
       if (progress.state === 'StateReplicate') progress.becomeProbe();
       raft.logger.debug?.(
         `${raft.name} failed to send message to ${from.toString(16)} because it is unreachable [${progress.toString()}]`,
@@ -61,7 +61,7 @@ export function stepLeader(raft: Raft, message: Message): void {
   }
 }
 
-/** Steps down when too few voters were heard of since the last time. */
+/** Steps down unless a quorum has been active since the last check. */
 export function checkQuorum(raft: Raft): void {
   if (!raft.tracker.quorumActive()) {
     raft.logger.warn?.(`${raft.name} stepped down to follower since quorum is not active`);
@@ -72,9 +72,9 @@ export function checkQuorum(raft: Raft): void {
 
 type Proposal = Pick<Entry, 'type' | 'data' | 'typeIsWritten'>;
 
-/** Appends and sends what was proposed. False when it was dropped. */
+/** Appends and broadcasts a proposal. Returns false if it was dropped. */
 export function proposeAsLeader(raft: Raft, entries: readonly Proposal[]): boolean {
-  // A leader that was removed leads to the end of its term, but takes nothing new.
+  // A removed leader may keep leading until its term ends, but accepts no proposals.
   if (entries.length === 0 || !raft.tracker.progress.has(raft.id)) return false;
   if (raft.leadTransferee !== 0n) {
     raft.logger.debug?.(
@@ -91,7 +91,7 @@ export function proposeAsLeader(raft: Raft, entries: readonly Proposal[]): boole
   return true;
 }
 
-/** A change that cannot be applied where the group stands now becomes an empty entry. */
+/** Replaces a configuration change with an empty entry if it is not allowed in the current state. */
 function checkConfChange(raft: Raft, entry: Proposal, at: number): Proposal {
   const change = confChangeOf(entry);
   if (change === undefined) return entry;
@@ -124,7 +124,7 @@ function handleRejection(raft: Raft, message: Message, progress: Progress): void
   logger.debug?.(
     `${name} received MsgAppResp(rejected, hint: (index ${rejectHint}, term ${logTerm})) from ${member} for index ${index}`,
   );
-  // The member has `logTerm` at `rejectHint`, so nothing of a higher term before that can be common.
+  // The follower has `logTerm` at `rejectHint`, so no earlier entry with a higher term can match.
   const hint = logTerm > 0n ? log.findConflictByTerm(rejectHint, logTerm).index : rejectHint;
   if (!progress.maybeDecrTo(index, hint)) return;
   logger.debug?.(`${name} decreased progress of ${member} to [${progress.toString()}]`);
@@ -134,12 +134,12 @@ function handleRejection(raft: Raft, message: Message, progress: Progress): void
 
 function handleAcknowledgement(raft: Raft, { from, index }: Message, progress: Progress): void {
   const { name, logger, log } = raft;
-  // An answer that brings nothing new still ends a probe.
+  // A response that does not advance `match` still ends a probe.
   if (!progress.maybeUpdate(index) && !(progress.match === index && progress.state === 'StateProbe')) return;
   if (progress.state === 'StateProbe') progress.becomeReplicate();
   else if (progress.state === 'StateReplicate') progress.inflights.freeTo(index);
   else if (progress.match + 1n >= log.firstIndex()) {
-    // Wherever the member got its state from, the log reaches it again.
+    // The follower can continue from the log again, whichever snapshot it got.
     logger.debug?.(
       `${name} recovered from needing snapshot, resumed sending replication messages to ${from.toString(16)} ` +
         `[${progress.toString()}]`,
@@ -152,7 +152,7 @@ function handleAcknowledgement(raft: Raft, { from, index }: Message, progress: P
     broadcastAppend(raft);
   } else if (from !== raft.id && progress.canBumpCommit(log.committed)) sendAppend(raft, from, progress);
   if (from === raft.id) return;
-  // There may be room now for several messages.
+  // The inflights may now have capacity for several messages.
   while (maybeSendAppend(raft, from, progress, false));
   if (from === raft.leadTransferee && progress.match === log.lastIndex()) {
     logger.info?.(`${name} sent MsgTimeoutNow to ${from.toString(16)} after received MsgAppResp`);
@@ -162,14 +162,14 @@ function handleAcknowledgement(raft: Raft, { from, index }: Message, progress: P
 
 function handleSnapshotStatus(raft: Raft, { from, reject }: Message, progress: Progress): void {
   if (progress.state !== 'StateSnapshot') return;
-  // After a failure the next try must not begin behind the snapshot.
+  // After a failure, probing must not start after the snapshot's index.
   if (reject) progress.pendingSnapshot = 0n;
   progress.becomeProbe();
   raft.logger.debug?.(
     `${raft.name} snapshot ${reject ? 'failed' : 'succeeded'}, resumed sending replication messages to ` +
       `${from.toString(16)} [${progress.toString()}]`,
   );
-  // The member's own answer comes next, or after a failure the next heartbeat.
+  // Wait for the follower's append response or, after a failure, for the next heartbeat.
   progress.appendPaused = true;
 }
 
@@ -195,7 +195,7 @@ function transferLeader(raft: Raft, to: bigint, progress: Progress): void {
     return;
   }
   logger.info?.(`${name} [term ${term}] starts to transfer leadership to ${target}`);
-  // It has one election timeout.
+  // The transfer must complete within one election timeout.
   raft.electionElapsed = 0;
   raft.leadTransferee = to;
   if (progress.match === raft.log.lastIndex()) {

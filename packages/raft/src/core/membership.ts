@@ -21,7 +21,7 @@ function changed(raft: Raft, change: ConfChangeV2): Membership {
     : enterJoint(tracker, change.changes, joint === 'auto-leave', newMember);
 }
 
-/** Goes over to the configuration that storage or a snapshot names. */
+/** Switches to the configuration from storage or from a snapshot. */
 export function restoreConfState(raft: Raft, state: ConfState): void {
   const result = switchTo(raft, raft.membershipOf(state));
   if (!equivalent(state, result)) {
@@ -38,11 +38,11 @@ function switchTo(raft: Raft, { configuration, progress }: Membership): ConfStat
 
   const own = tracker.progress.get(raft.id);
   if (own === undefined || own.isLearner) {
-    // A leader that is no voter goes on leading the others until there is a new one, unless it is told not to.
+    // Without `stepDownOnRemoval`, a leader that is no longer a voter keeps leading until it is replaced.
     if (raft.config.stepDownOnRemoval) raft.becomeFollower(raft.term, 0n);
     return state;
   }
-  // Fewer voters can mean that more is committed.
+  // A smaller quorum may commit more entries.
   if (maybeCommit(raft)) broadcastAppend(raft);
   else {
     // New members should not wait for the next heartbeat.
@@ -53,7 +53,7 @@ function switchTo(raft: Raft, { configuration, progress }: Membership): ConfStat
   return state;
 }
 
-/** The same members in the same roles; order means nothing. */
+/** Returns whether both have the same members in the same roles, in any order. */
 function equivalent(left: ConfState, right: ConfState): boolean {
   const same = (one: readonly bigint[], other: readonly bigint[]): boolean =>
     one.length === other.length && one.every((id) => other.includes(id)) && other.every((id) => one.includes(id));

@@ -24,12 +24,12 @@ export interface ReadState {
 }
 
 /**
- * The state of one member and its changes of role. What messages do to it is in the files beside: `step.ts` sorts them, `leader.ts`,
- * `follower.ts` and `candidate.ts` answer them.
+ * The state of one member, and its role transitions. `step.ts` dispatches messages, and `leader.ts`, `follower.ts` and
+ * `candidate.ts` handle them.
  */
 export class Raft {
   readonly id: bigint;
-  /** The id as log lines have it. */
+  /** The ID in hexadecimal, for log lines. */
   readonly name: string;
   readonly config: ResolvedConfig;
   readonly logger: RaftLogger;
@@ -39,26 +39,28 @@ export class Raft {
   term = 0n;
   vote = 0n;
   state: StateType = 'StateFollower';
-  /** The leader of this term as far as it is known, or 0. */
+  /** The leader of this term, or 0 if it is unknown. */
   lead = 0n;
-  /** Whom this leader is handing over to, or 0. */
+  /** The target of the leadership transfer in progress, or 0. */
   leadTransferee = 0n;
 
-  /** May leave at once. */
+  /** Messages that may be sent immediately. */
   messages: Message[] = [];
-  /** Promise something that is being written, so they leave when it is written. Some are to this node itself. */
+  /** Messages that may be sent only once the pending writes are durable. Some are addressed to this node. */
   messagesAfterAppend: Message[] = [];
   readStates: ReadState[] = [];
   readOnly = new ReadOnly();
-  /** Reads that came before this leader had committed anything. */
+  /** Reads that arrived before this leader had committed an entry in its term. */
   pendingReadIndexMessages: Message[] = [];
 
-  /** Configuration changes are refused until this entry is applied: there may be one that is not. */
+  /**
+   * The index of the last entry that may be a configuration change. Further changes are rejected until it is applied.
+   */
   pendingConfIndex = 0n;
-  /** An estimate of the payload that waits for a majority; kept by leaders. */
+  /** On a leader, the estimated payload size of the uncommitted entries. */
   uncommittedSize = 0;
 
-  /** Ticks since the election timeout began: for a follower, since it heard from its leader. */
+  /** Ticks since the election timer was reset. A follower resets it on each message from its leader. */
   electionElapsed = 0;
   heartbeatElapsed = 0;
   #electionTimeout = 0;
@@ -84,20 +86,20 @@ export class Raft {
     return { term: this.term, vote: this.vote, commit: this.log.committed };
   }
 
-  /** What members that join now begin with. */
+  /** The values from which the progress of a member that joins now is initialized. */
   get newMember(): NewMember {
     return { lastIndex: this.log.lastIndex(), newInflights: () => this.tracker.newInflights() };
   }
 
-  /** The members that a stored configuration names, with nothing known of them. */
+  /** Resets the tracker, and returns the membership of a stored configuration with fresh progress. */
   membershipOf(state: ConfState): Membership {
     this.tracker = this.#newTracker();
     return restore(state, this.newMember);
   }
 
   /**
-   * Goes on where this member stood. What was applied, or cut off the log, was committed, even if the disk missed the last state that said
-   * so: nobody waits for the disk when only the commit index has changed.
+   * Loads the persisted state. Entries that were applied or compacted count as committed even if the stored commit
+   * index is lower, because a change of only the commit index is not synced.
    */
   loadState(state: HardState): void {
     const { log } = this;
@@ -128,27 +130,27 @@ export class Raft {
     return this.electionElapsed >= (this.config.electionTimeout?.() ?? this.#electionTimeout);
   }
 
-  /** Sends a message from this node, in its term unless the message brings one. */
+  /** Sends a message from this node. Its term defaults to the current one. */
   send(fields: Partial<Message> & Pick<Message, 'type' | 'to'>): void {
     this.sendDraft(createMessage(fields));
   }
 
-  /** Says that this node's log is the leader's up to `index`. */
+  /** Acknowledges that this node's log matches the leader's up to `index`. */
   acknowledge(to: bigint, index: bigint): void {
     const message = draft(MessageType.MsgAppResp, to);
     message.index = index;
     this.sendDraft(message);
   }
 
-  /** As `send`. */
+  /** Like `send`, for a message built with `draft`. */
   sendDraft(message: Draft): void {
     const { type } = message;
     if (message.from === 0n) message.from = this.id;
-    // Proposals and reads on their way to the leader belong to no term.
+    // Forwarded proposals and reads carry no term.
     if (message.term === 0n && type !== MessageType.MsgProp && type !== MessageType.MsgReadIndex) {
       message.term = this.term;
     }
-    // Votes and acknowledgements promise that something is on disk.
+    // Votes and acknowledgements must wait until the state that they report is durable.
     if (type === MessageType.MsgAppResp || type === MessageType.MsgVoteResp || type === MessageType.MsgPreVoteResp) {
       this.messagesAfterAppend.push(message);
       return;
@@ -169,7 +171,7 @@ export class Raft {
     this.heartbeatElapsed = 0;
     const { electionTick, random } = this.config;
     const more = random.below(electionTick);
-    // With NaN it would never stand for election.
+    // With NaN, the member would never campaign.
     if (!(more >= 0 && more < electionTick)) {
       const wanted = `an integer from 0 to ${electionTick - 1}`;
       throw new RaftError('INVALID_CONFIG', `random.below(${electionTick}) must return ${wanted}, not ${more}`);
@@ -191,7 +193,7 @@ export class Raft {
 
   becomePreCandidate(): void {
     if (this.state === 'StateLeader') throw new RaftInvariantError('invalid transition [leader -> pre-candidate]');
-    // Only asking: term, vote and timers stay.
+    // A pre-vote changes neither the term, the vote nor the timers.
     this.tracker.votes.clear();
     this.lead = 0n;
     this.state = 'StatePreCandidate';
@@ -214,19 +216,20 @@ export class Raft {
     const own = this.tracker.progress.get(this.id)!;
     own.becomeReplicate();
     own.recentActive = true;
-    // There may be a configuration change in what is not applied yet. Looking for it could take long.
+    // Assume that an unapplied entry may be a configuration change, because scanning for one could be slow.
     this.pendingConfIndex = this.log.lastIndex();
-    // A leader commits by counting only what is of its own term, so it begins with something.
+    // A leader can commit by quorum only entries of its own term, so it appends an empty one.
     this.appendEntries([{ type: EntryType.EntryNormal, data: noBytes }]);
     this.logger.info?.(`${this.name} became leader at term ${this.term}`);
   }
 
-  /** Adds entries to the leader's log. False when too much waits for a majority already. */
+  /** Appends entries to the leader's log. Returns false if they would exceed the limit on uncommitted entries. */
   appendEntries(entries: readonly Pick<Entry, 'type' | 'data' | 'typeIsWritten'>[]): boolean {
     const { term } = this;
     let index = this.log.lastIndex();
     const size = payloadSize(entries, this.config.entryOverheadBytes);
-    // Entries without payload always pass: a new leader's first one, and the end of a joint configuration.
+    // Entries without a payload are always accepted: a new leader's first entry, and the one that leaves joint
+    // consensus.
     if (this.uncommittedSize > 0 && size > 0 && this.uncommittedSize + size > this.config.maxUncommittedEntriesSize) {
       this.logger.warn?.(
         `${this.name} appending new entries to log would exceed uncommitted entry size limit; dropping proposal`,
@@ -240,7 +243,7 @@ export class Raft {
       appended.push(typeIsWritten === true ? { type, term, index, data, typeIsWritten } : { type, term, index, data });
     }
     this.log.append(appended);
-    // The leader's own copy counts once it is written, like everybody else's.
+    // Like a follower's copy, the leader's counts only once it is durable.
     this.acknowledge(this.id, index);
     return true;
   }

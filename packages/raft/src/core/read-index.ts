@@ -5,16 +5,19 @@ import type { Message } from '../raftpb/messages.js';
 import type { Raft } from './raft.js';
 import { broadcastHeartbeat } from './replication.js';
 
-/** Sends a follower's read to its leader. `logTerm`, which reads leave empty otherwise, is the term of the member that it began on. */
+/**
+ * Forwards a read to the leader. With `followersConfirmOwnReads`, the otherwise unused `logTerm` carries the
+ * originating member's term.
+ */
 export function forwardRead(raft: Raft, { from, entries, logTerm }: Message): void {
   const confirms = from === 0n && raft.config.followersConfirmOwnReads;
   raft.send({ type: MessageType.MsgReadIndex, to: raft.lead, from, entries, logTerm: confirms ? raft.term : logTerm });
 }
 
-/** Answers a leader's reader, or lets it wait. */
+/** Handles a read on the leader, or defers it until the leader has committed an entry in its term. */
 export function handleReadIndex(raft: Raft, request: Message): void {
-  // Before it has committed anything in its term, a leader does not know how far the group is; nor, if it is alone, how far it was itself
-  // before it died: what it committed last may not be on its disk as such.
+  // Until then, the leader does not know the group's commit index. This holds for a single voter too, because its
+  // latest commit index may not have been on disk when it crashed.
   const isEarly = raft.tracker.isSingleton && raft.config.earlySingletonReads;
   if (!isEarly && !committedInTerm(raft)) raft.pendingReadIndexMessages.push(request);
   else confirmRead(raft, request);
@@ -46,14 +49,18 @@ function confirmRead(raft: Raft, request: Message): void {
   broadcastHeartbeat(raft);
 }
 
-/** The only voter asks itself. A leader that was removed is not that voter, who may lead a newer term by now. */
+/**
+ * A single voter needs no confirmation, if it is this node. If this leader was removed, that voter may lead a newer
+ * term.
+ */
 function needsNobody({ tracker, config, id }: Raft): boolean {
   return tracker.isSingleton && (config.earlySingletonReads || tracker.configuration.voters.incoming.has(id));
 }
 
 /**
- * The answer to a heartbeat would show no more than that the member was still in this term after the read began, and its request shows
- * that. If it is a majority with the leader, no later leader can have answered a write before.
+ * Returns whether the reading follower and the leader form a quorum. The follower's request shows that it was still in
+ * this term after the read began, which is all that a heartbeat response would show. No later leader can then have
+ * acknowledged a write before the read.
  */
 function isConfirmedByReader({ config, tracker, id, term }: Raft, { from, logTerm }: Message): boolean {
   if (!config.followersConfirmOwnReads || logTerm !== term) return false;
@@ -61,7 +68,7 @@ function isConfirmedByReader({ config, tracker, id, term }: Raft, { from, logTer
   return jointCommittedIndex(tracker.configuration.voters, confirmed) > 0n;
 }
 
-/** A member has answered a heartbeat that asked for the confirmation of reads. */
+/** Handles a heartbeat response that may confirm pending reads. */
 export function acknowledgeReads(raft: Raft, from: bigint, context: Uint8Array): void {
   if (raft.config.readOnlyOption !== 'safe' || context.length === 0) return;
   raft.readOnly.acknowledge(from, context);

@@ -5,13 +5,13 @@ import { noBytes } from '@tikv-client/wire';
 
 export interface ReadRequest {
   readonly request: Message;
-  /** What was committed when the request came: the reader must wait until this is applied. */
+  /** The commit index when the request arrived. The reader must wait until it is applied. */
   readonly index: bigint;
 }
 
 /**
- * Reads that wait until a majority has said that this node still leads. Every read has a position; a heartbeat carries the newest,
- * and its answer confirms all up to there.
+ * Reads that wait for a quorum to confirm this node's leadership. Each read has a sequence number. A heartbeat carries
+ * the newest one, and its response confirms all reads up to that number.
  */
 export class ReadOnly {
   #waiting: ReadRequest[] = [];
@@ -22,7 +22,7 @@ export class ReadOnly {
     this.#waiting.push({ request, index: committed });
   }
 
-  /** The context of a heartbeat: empty when no read waits. */
+  /** Returns the context for a heartbeat, which is empty if no read is waiting. */
   heartbeatContext(): Uint8Array {
     if (this.#waiting.length === 0) return noBytes;
     const context = new Uint8Array(8);
@@ -37,7 +37,7 @@ export class ReadOnly {
     if (before === undefined || before < position) this.#acks.set(from, position);
   }
 
-  /** Takes out the reads that enough voters have confirmed. */
+  /** Removes and returns the reads that a quorum has confirmed. */
   advance(voters: JointConfig): ReadRequest[] {
     const confirmed = jointCommittedIndex(voters, (id) => this.#acks.get(id));
     if (confirmed <= this.#confirmed) return [];

@@ -6,12 +6,12 @@ import type { Entry, Snapshot } from '../raftpb/messages.js';
 import type { Progress } from '../tracker/progress.js';
 import type { Raft } from './raft.js';
 
-/** Sends a member what it lacks, or news of the commit index; nothing while appends to it are paused. */
+/** Sends a follower its missing entries, or only the commit index. Does nothing while the follower is paused. */
 export function sendAppend(raft: Raft, to: bigint, progress: Progress): void {
   maybeSendAppend(raft, to, progress, true);
 }
 
-/** The same, and `sendIfEmpty` says whether a message without entries is worth sending. False when nothing was sent. */
+/** Like `sendAppend`, but sends a message without entries only if `sendIfEmpty` is set. Returns whether it sent one. */
 export function maybeSendAppend(raft: Raft, to: bigint, progress: Progress, sendIfEmpty: boolean): boolean {
   if (progress.paused) return false;
   const { log } = raft;
@@ -19,7 +19,7 @@ export function maybeSendAppend(raft: Raft, to: bigint, progress: Progress, send
   const index = next - 1n;
   const logTerm = log.term(index);
   if (logTerm === undefined) return maybeSendSnapshot(raft, to, progress);
-  // With too much in flight an empty append still goes out: if all of that was lost, its answer is what gets things moving again.
+  // With full inflights, send an empty append. If all appends in flight were lost, its response restarts replication.
   const throttled = progress.state === 'StateReplicate' && progress.inflights.full;
   const entries: Entry[] | undefined = throttled ? [] : log.entries(next, raft.config.maxSizePerMsg);
   if ((entries === undefined || entries.length === 0) && !sendIfEmpty) return false;
@@ -67,20 +67,20 @@ export function broadcastAppend(raft: Raft): void {
   for (const [id, progress] of raft.tracker.progress) if (id !== raft.id) sendAppend(raft, id, progress);
 }
 
-/** Heartbeats also ask for the confirmation of waiting reads. */
+/** Sends heartbeats, which also request confirmation of the pending reads. */
 export function broadcastHeartbeat(raft: Raft): void {
   const context = raft.readOnly.heartbeatContext();
   const { committed } = raft.log;
   for (const [to, progress] of raft.tracker.progress) {
     if (to === raft.id) continue;
-    // A member must not commit what it may not have.
+    // A follower must not commit entries that it may not have.
     const commit = progress.match < committed ? progress.match : committed;
     raft.send({ type: MessageType.MsgHeartbeat, to, commit, context });
     progress.sentCommit(commit);
   }
 }
 
-/** Commits what enough voters have. The caller tells the others when it gives true. */
+/** Advances the commit index to what a quorum has. If it returns true, the caller must broadcast the new index. */
 export function maybeCommit(raft: Raft): boolean {
   return raft.log.maybeCommit(raft.tracker.committed(), raft.term);
 }

@@ -10,7 +10,7 @@ import { checkQuorum, proposeAsLeader, stepLeader } from './leader.js';
 import type { Raft } from './raft.js';
 import { broadcastHeartbeat } from './replication.js';
 
-/** Time passes. */
+/** Advances the election and heartbeat timers by one tick. */
 export function tick(raft: Raft): void {
   raft.electionElapsed++;
   if (raft.state === 'StateLeader') tickLeader(raft);
@@ -26,10 +26,10 @@ function tickLeader(raft: Raft): void {
   if (raft.electionElapsed >= electionTick) {
     raft.electionElapsed = 0;
     if (raft.config.checkQuorum) checkQuorum(raft);
-    // Whoever was to take over has not: this leader goes on.
+    // Abort a leadership transfer that has not completed in time.
     raft.leadTransferee = 0n;
   }
-  // The check may have ended the term.
+  // The quorum check may have made this node step down.
   if (raft.state === 'StateLeader' && raft.heartbeatElapsed >= heartbeatTick) {
     raft.heartbeatElapsed = 0;
     broadcastHeartbeat(raft);
@@ -40,10 +40,10 @@ export function standForElection(raft: Raft): void {
   hup(raft, raft.config.preVote ? 'CampaignPreElection' : 'CampaignElection');
 }
 
-/** Takes in one message. @throws RaftError `PROPOSAL_DROPPED` */
+/** Processes one message. @throws RaftError `PROPOSAL_DROPPED` */
 export function step(raft: Raft, message: Message): void {
   const { term, type } = message;
-  // Term 0: from this node itself, or a proposal on its way to the leader.
+  // Term 0 marks a local message, or a forwarded proposal or read.
   if (term !== 0n && term !== raft.term) {
     if (term < raft.term) {
       handleLowerTerm(raft, message);
@@ -79,7 +79,7 @@ export function step(raft: Raft, message: Message): void {
   else stepCandidate(raft, message);
 }
 
-/** `[logterm: 1, index: 2, vote: 3]`: where this member stands in an election. */
+/** Formats this member's election state for the log, as in `[logterm: 1, index: 2, vote: 3]`. */
 function standing({ log, vote }: Raft): string {
   return `[logterm: ${log.lastTerm()}, index: ${log.lastIndex()}, vote: ${vote.toString(16)}]`;
 }
@@ -88,13 +88,13 @@ function candidate({ from, logTerm, index }: Message): string {
   return `${from.toString(16)} [logterm: ${logTerm}, index: ${index}]`;
 }
 
-/** Usually makes this member a follower in the new term. False when the message is to be ignored. */
+/** Handles a higher term, usually by becoming a follower in it. Returns false if the message must be ignored. */
 function acceptHigherTerm(raft: Raft, message: Message): boolean {
   const { type, term, from } = message;
   const { name, logger, config } = raft;
   const typeName = nameOf(MessageType, type);
   if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
-    // Who hears from a leader does not help to replace it, unless the leader asked for that.
+    // A member with a live leader ignores vote requests, except for a leadership transfer.
     const inLease = config.checkQuorum && raft.lead !== 0n && raft.electionElapsed < config.electionTick;
     if (inLease && !isTransfer(message.context)) {
       logger.info?.(
@@ -104,7 +104,7 @@ function acceptHigherTerm(raft: Raft, message: Message): boolean {
       return false;
     }
   }
-  // A pre-vote is about a term that may never be. A refusal comes from a real one.
+  // A pre-vote and its grant carry a future term, so do not adopt it. A rejection carries the sender's actual term.
   if (type === MessageType.MsgPreVote || (type === MessageType.MsgPreVoteResp && !message.reject)) return true;
   logger.info?.(
     `${name} [term: ${raft.term}] received a ${typeName} message with higher term from ${from.toString(16)} [term: ${term}]`,
@@ -122,14 +122,16 @@ function handleLowerTerm(raft: Raft, message: Message): void {
   const { type, term, from: to } = message;
   const { name, logger, config } = raft;
   if ((config.checkQuorum || config.preVote) && (type === MessageType.MsgHeartbeat || type === MessageType.MsgApp)) {
-    // Votes of this member are ignored while that leader is alive, so this answer is how it learns of the new term.
+    // This member's vote requests are ignored while that leader is alive, so only this response shows it the newer
+    // term.
     raft.send({ type: MessageType.MsgAppResp, to });
   } else if (type === MessageType.MsgPreVote) {
-    // Without an answer a group that has just turned pre-votes on could wait for ever.
+    // Without a response, a group that has just enabled pre-vote could deadlock.
     logger.info?.(`${name} ${standing(raft)} rejected MsgPreVote from ${candidate(message)} at term ${raft.term}`);
     raft.send({ type: MessageType.MsgPreVoteResp, to, reject: true });
   } else if (type === MessageType.MsgStorageAppendResp) {
-    // The entries may have been replaced since they were given out. A snapshot holds for ever.
+    // The entries may have been replaced since they were handed to storage. A snapshot is committed state, and stays
+    // valid.
     if (message.index !== 0n) {
       logger.info?.(
         `${name} [term: ${raft.term}] ignored entry appends from a MsgStorageAppendResp message with lower term [term: ${term}]`,
@@ -150,12 +152,12 @@ function handleVoteRequest(raft: Raft, message: Message): void {
   const response = type === MessageType.MsgVote ? MessageType.MsgVoteResp : MessageType.MsgPreVoteResp;
   const free =
     raft.vote === to || (raft.vote === 0n && raft.lead === 0n) || (type === MessageType.MsgPreVote && term > raft.term);
-  // Learners vote too: the candidate may know better than they that they are voters by now.
+  // Learners vote too, because they may have been promoted without knowing it yet.
   if (free && raft.log.isUpToDate(message.index, message.logTerm)) {
     logger.info?.(
       `${name} ${standing(raft)} cast ${nameOf(MessageType, type)} for ${candidate(message)} at term ${raft.term}`,
     );
-    // The term of the request: a pre-candidate ignores answers from terms before the one it asked about.
+    // Use the request's term, because a pre-candidate would ignore a response with an older one.
     raft.send({ type: response, to, term });
     if (type === MessageType.MsgVote) {
       raft.electionElapsed = 0;
@@ -182,7 +184,7 @@ function appliedTo(raft: Raft, index: bigint, bytes: number): void {
   if (proposeAsLeader(raft, [leaveJointEntry])) {
     logger.info?.(`initiating automatic transition out of joint configuration ${configuration}`);
   } else {
-    // During a transfer nothing is proposed. The next applied entry brings another try.
+    // Proposals are dropped during a leadership transfer. The next applied entry retries.
     logger.debug?.(
       `not initiating automatic transition out of joint configuration ${configuration}: raft proposal dropped`,
     );

@@ -12,7 +12,7 @@ import type {
 } from '../raftpb/messages.js';
 import { quote } from './quote.js';
 
-// The texts are those of etcd's raft, letter for letter.
+// The output matches that of etcd's Raft exactly.
 
 export function describeHardState({ term, vote, commit }: HardState): string {
   return `Term:${term}${vote === 0n ? '' : ` Vote:${vote}`} Commit:${commit}`;
@@ -26,7 +26,7 @@ function describeConfState(state: ConfState): string {
   );
 }
 
-/** Protobuf's own text form, which one log line has. */
+/** Formats a `ConfState` in protobuf text format, which one log line uses. */
 export function protoText(state: ConfState): string {
   const { voters, learners, votersOutgoing, learnersNext, autoLeave } = state;
   const lists = Object.entries({ voters, learners, voters_outgoing: votersOutgoing, learners_next: learnersNext });
@@ -66,7 +66,7 @@ export function describeConfChange(change: AnyConfChange): string {
   return text;
 }
 
-/** One message on one line, or on several when it carries more than one entry, a snapshot or responses. */
+/** Formats a message. It takes several lines if it has more than one entry, a snapshot or responses. */
 export function describeMessage(message: Message, indent = ''): string {
   const { entries, snapshot, responses } = message;
   let text =

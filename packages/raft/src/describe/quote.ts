@@ -10,10 +10,10 @@ const escapes: Readonly<Record<string, string>> = {
   '"': '\\"',
 };
 
-/** Bytes as Go prints them with `%q`: readable text stays, the rest is escaped. */
+/** Quotes bytes as Go's `%q` does: printable text stays, and the rest is escaped. */
 export function quote(bytes: Uint8Array): string {
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('utf8');
-  // A replacement character stands either for itself or for bytes that are no text.
+  // A replacement character is either literal or the result of invalid UTF-8.
   const clean = !text.includes('\ufffd');
   return `"${clean ? escape(text) : escapeMixed(bytes)}"`;
 }
@@ -29,7 +29,7 @@ function escape(text: string): string {
   });
 }
 
-/** Escapes bytes that are no UTF-8 one by one. */
+/** Like `escape`, but escapes invalid UTF-8 byte by byte. */
 function escapeMixed(bytes: Uint8Array): string {
   const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
   let text = '';

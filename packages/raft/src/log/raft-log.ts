@@ -6,19 +6,20 @@ import { countWithin, entriesSize, entrySize } from '../raftpb/entry-size.js';
 import { Unstable } from './unstable.js';
 
 /**
- * The whole log: storage, then what is unstable. Always `applied <= applying <= committed <= lastIndex()`.
+ * The whole log: the stored entries, then the unstable ones. Invariant:
+ * `applied <= applying <= committed <= lastIndex()`.
  */
 export class RaftLog {
   readonly storage: Storage;
   readonly unstable: Unstable;
-  /** The last entry that a majority has. */
+  /** The highest index known to be committed. */
   committed: bigint;
-  /** The last entry that was given out for applying. */
+  /** The highest index that was handed to the application. */
   applying: bigint;
-  /** The last entry that was applied. */
+  /** The highest index that the application has reported as applied. */
   applied: bigint;
   readonly #logger: RaftLogger;
-  /** How many bytes may be given out and not yet applied. */
+  /** The maximum size of the entries that are handed out but not yet applied. */
   readonly maxApplyingBytes: number;
   #applyingBytes = 0;
   #applyingPaused = false;
@@ -47,7 +48,7 @@ export class RaftLog {
     return term;
   }
 
-  /** Undefined when the entry is compacted or not there yet. */
+  /** Returns an entry's term, or `undefined` if the entry is compacted or beyond the end of the log. */
   term(index: bigint): bigint | undefined {
     const unstable = this.unstable.term(index);
     if (unstable !== undefined) return unstable;
@@ -65,19 +66,22 @@ export class RaftLog {
     return this.term(index) === term;
   }
 
-  /** Whether a log that ends like this has at least everything that this one may have committed. */
+  /** Returns whether a log with this last entry is at least as up to date as this one. */
   isUpToDate(lastIndex: bigint, lastTerm: bigint): boolean {
     const ours = this.lastTerm();
     return lastTerm > ours || (lastTerm === ours && lastIndex >= this.lastIndex());
   }
 
-  /** From `from` on, as many as fit into `maxBytes`; undefined when they are compacted. */
+  /** Returns the entries starting at `from` that fit in `maxBytes`, or `undefined` if they are compacted. */
   entries(from: bigint, maxBytes: number): Entry[] | undefined {
     const last = this.lastIndex();
     return from > last ? [] : this.slice(from, last + 1n, maxBytes);
   }
 
-  /** From `lo` up to, not including, `hi`, as many as fit into `maxBytes` but at least one; undefined when they are compacted. */
+  /**
+   * Returns the entries in `[lo, hi)` that fit in `maxBytes`, but at least one. Returns `undefined` if they are
+   * compacted.
+   */
   slice(lo: bigint, hi: bigint, maxBytes: number): Entry[] | undefined {
     const { unstable } = this;
     this.#checkBounds(lo, hi);
@@ -100,7 +104,7 @@ export class RaftLog {
     const room = maxBytes === Infinity ? Infinity : maxBytes - entriesSize(entries);
     if (room <= 0) return entries;
     const more = this.#unstableSlice(unstable.offset, hi, room);
-    // One entry always comes, fitting or not; here it is not needed for progress.
+    // A slice has at least one entry even if that is too large. Drop it, because the result is not empty.
     if (more.length === 1 && entrySize(more[0]!) > room) return entries;
     for (const entry of more) entries.push(entry);
     return entries;
@@ -121,8 +125,8 @@ export class RaftLog {
   }
 
   /**
-   * Takes entries from a leader that follow `(prevIndex, prevTerm)`, dropping whatever contradicts them, and commits up to `commit`.
-   * Gives the index of the last of them, or undefined when the log has no such entry before them.
+   * Appends a leader's entries after `(prevIndex, prevTerm)`, truncates conflicting ones, and commits up to `commit`.
+   * Returns the index of the last new entry, or `undefined` if the log does not match at `prevIndex`.
    */
   maybeAppend(prevIndex: bigint, prevTerm: bigint, entries: readonly Entry[], commit: bigint): bigint | undefined {
     if (!this.matches(prevIndex, prevTerm)) return undefined;
@@ -139,7 +143,7 @@ export class RaftLog {
     return last;
   }
 
-  /** The position of the first entry that is new or differs from the one at its index. */
+  /** Returns the position in `entries` of the first entry that is new or conflicts with the log. */
   #findConflict(entries: readonly Entry[]): number | undefined {
     for (let at = 0; at < entries.length; at++) {
       const { index, term } = entries[at]!;
@@ -165,8 +169,9 @@ export class RaftLog {
   }
 
   /**
-   * The last place at or before `index` where a log that has `term` there could agree with this one. Terms never go down in a log,
-   * so everything with a higher term is skipped at once. A term of 0 means that it is not known.
+   * Returns the highest index up to `index` whose term is at most `term`, which is the last point at which the two logs
+   * can match. Terms never decrease in a log, so all higher terms are skipped at once. A returned term of 0 means
+   * unknown.
    */
   findConflictByTerm(index: bigint, term: bigint): { readonly index: bigint; readonly term: bigint } {
     for (let at = index; at > 0n; at--) {
@@ -188,14 +193,16 @@ export class RaftLog {
     this.committed = index;
   }
 
-  /** Only entries of the leader's own term are committed by counting; the ones before them come along. */
+  /** Commits `index` only if it is from the leader's own term. Earlier entries are committed indirectly. */
   maybeCommit(index: bigint, term: bigint): boolean {
     if (index <= this.committed || term === 0n || !this.matches(index, term)) return false;
     this.commitTo(index);
     return true;
   }
 
-  /** What can be applied next. `allowUnstable`: also what this node itself has not stored yet. */
+  /**
+   * Returns the next entries to apply. `allowUnstable` includes committed entries that this node has not stored yet.
+   */
   nextCommittedEntries(allowUnstable: boolean): Entry[] {
     if (!this.hasNextCommittedEntries(allowUnstable)) return [];
     const room = this.maxApplyingBytes - this.#applyingBytes;
@@ -215,7 +222,7 @@ export class RaftLog {
   }
 
   hasNextCommittedEntries(allowUnstable: boolean): boolean {
-    // With a snapshot to apply first, it would be unclear what comes when.
+    // A pending snapshot must be applied first.
     if (this.#applyingPaused || this.unstable.snapshot !== undefined) return false;
     return this.applying < this.#maxAppliable(allowUnstable);
   }
@@ -233,7 +240,7 @@ export class RaftLog {
     }
     this.applying = index;
     this.#applyingBytes += bytes;
-    // If fewer entries were given out than there are, the next one did not fit.
+    // If committed entries remain, the next one exceeded the size limit.
     this.#applyingPaused = this.#applyingBytes >= this.maxApplyingBytes || index < this.#maxAppliable(allowUnstable);
   }
 

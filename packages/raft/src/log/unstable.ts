@@ -3,8 +3,8 @@ import type { RaftLogger } from '../logger.js';
 import type { Entry, Snapshot } from '../raftpb/messages.js';
 
 /**
- * The end of the log that storage does not have yet, or not for certain: new entries and perhaps a snapshot before them. Once given
- * out for writing they are "in progress", and stay readable here until the write is confirmed.
+ * The tail of the log that is not known to be in storage: new entries, and possibly a snapshot before them. Once handed
+ * to storage they are "in progress", and stay readable here until the write is confirmed.
  */
 export class Unstable {
   snapshot: Snapshot | undefined;
@@ -35,7 +35,7 @@ export class Unstable {
     return this.entries.length === 0 ? undefined : this.entries[Number(index - this.offset)]?.term;
   }
 
-  /** What is not in progress yet. */
+  /** Returns the entries that are not in progress yet. */
   nextEntries(): Entry[] {
     return this.entries.slice(this.inProgress);
   }
@@ -49,7 +49,7 @@ export class Unstable {
     if (this.snapshot !== undefined) this.snapshotInProgress = true;
   }
 
-  /** Storage has the entries up to this one, and no write under way can replace them. */
+  /** Drops the entries up to `index`. Call it once they are stored and no write in flight can overwrite them. */
   stableTo(index: bigint, term: bigint): void {
     const present = this.term(index);
     if (present === undefined) {
@@ -87,7 +87,9 @@ export class Unstable {
     this.snapshotInProgress = false;
   }
 
-  /** Adds entries, of which there is at least one from `start` on, in the place of what is there from its index on. */
+  /**
+   * Appends `entries` from position `start`, which must exist, and replaces any existing entries from that index on.
+   */
   truncateAndAppend(entries: readonly Entry[], start: number): void {
     const from = entries[start]!.index;
     const at = Number(from - this.offset);

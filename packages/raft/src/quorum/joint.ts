@@ -2,8 +2,8 @@ import { describeMajority, majorityCommittedIndex, majorityVoteResult } from './
 import type { MajorityConfig, VoteResult } from './majority.js';
 
 /**
- * Two majorities that must both agree while the group goes from `outgoing` to `incoming`. Outside such a change `outgoing` is empty
- * and agrees to everything.
+ * Two sets of voters whose majorities must both agree during a change from `outgoing` to `incoming`. Outside joint
+ * consensus, `outgoing` is empty and imposes no constraint.
  */
 export interface JointConfig {
   readonly incoming: MajorityConfig;

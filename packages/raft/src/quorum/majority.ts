@@ -1,12 +1,15 @@
-/** Voters of whom more than half decide. */
+/** A set of voters that decides by majority. */
 export type MajorityConfig = ReadonlySet<bigint>;
 
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon';
 
-/** Stands for "no limit" where nobody has to agree. */
+/** The committed index of an empty set of voters, which imposes no limit. */
 export const unlimitedIndex = 0xffff_ffff_ffff_ffffn;
 
-/** The highest index that a majority has acknowledged. `acked` gives undefined for a voter that was not heard of. */
+/**
+ * Returns the highest index that a majority has acknowledged. `acked` returns `undefined` for a voter that has not
+ * responded.
+ */
 export function majorityCommittedIndex(voters: MajorityConfig, acked: (id: bigint) => bigint | undefined): bigint {
   // An empty half of a joint configuration leaves the decision to the other one.
   if (voters.size === 0) return unlimitedIndex;

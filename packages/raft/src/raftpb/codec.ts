@@ -16,9 +16,9 @@ import type {
   SnapshotMetadata,
 } from './messages.js';
 
-/*
- * etcd's raft.proto by hand. The file is proto2, where a field that was set is written even when it is zero: the bytes of entries
- * and configuration changes must agree with etcd's, because their sizes decide what fits into a message.
+/**
+ * Hand-written codecs for etcd's raft.proto. That file is proto2, in which a set field is written even if it is zero.
+ * Entries and configuration changes must encode exactly as in etcd, because their sizes decide what fits in a message.
  */
 
 /** A protobuf codec for one type, compatible with etcd's `raftpb`. */
@@ -50,7 +50,7 @@ function nested<T>(tag: number, value: T, write: Write<T>, writer: BinaryWriter)
   writer.join();
 }
 
-/** Calls `field` with each tag; it gives false for what it does not know. */
+/** Calls `field` for each tag. It returns false for an unknown field, which is then skipped. */
 function readFields(reader: BinaryReader, length: number | undefined, field: (tag: number) => boolean): void {
   const end = reader.open(length);
   while (reader.pos < end) {

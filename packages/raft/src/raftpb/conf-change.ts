@@ -3,7 +3,7 @@ import { confChangeCodec, confChangeV2Codec } from './codec.js';
 import { ConfChangeTransition, EntryType } from './enums.js';
 import type { AnyConfChange, ConfChangeV2, Entry } from './messages.js';
 
-/** The same change in the newer form. */
+/** Converts a change to a `ConfChangeV2`. */
 export function asV2(change: AnyConfChange): ConfChangeV2 {
   if ('changes' in change) return change;
   return { changes: [{ type: change.type, nodeId: change.nodeId }], context: change.context };
@@ -14,7 +14,7 @@ export function leavesJoint(change: ConfChangeV2): boolean {
   return (change.transition ?? 0) === 0 && change.changes.length === 0;
 }
 
-/** Whether the change goes through a joint configuration, and whether raft leaves that by itself. */
+/** Returns how the change leaves joint consensus, or `undefined` if it does not enter it. */
 export function entersJoint(change: ConfChangeV2): 'auto-leave' | 'explicit-leave' | undefined {
   const transition = change.transition ?? ConfChangeTransition.ConfChangeTransitionAuto;
   if (transition === ConfChangeTransition.ConfChangeTransitionJointExplicit) return 'explicit-leave';
@@ -29,7 +29,7 @@ export function encodeConfChange(change: AnyConfChange): Pick<Entry, 'type' | 'd
     : { type: EntryType.EntryConfChange, data: confChangeCodec.encode(change) };
 }
 
-/** What leaves a joint configuration with no data at all, so that no size limit can refuse it. */
+/** The entry that leaves joint consensus. It has no payload, so no size limit can reject it. */
 export const leaveJointEntry: Pick<Entry, 'type' | 'data'> = { type: EntryType.EntryConfChangeV2, data: noBytes };
 
 /**

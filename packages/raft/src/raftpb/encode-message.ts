@@ -2,12 +2,12 @@ import { WireError } from '@tikv-client/wire';
 import { entrySize } from './entry-size.js';
 import type { Message } from './messages.js';
 
-/** The longest tag and varint. */
+/** The maximum size of a tag and a varint. */
 const field = 11;
 
 /**
- * Messages are most of what a member encodes, so they go straight into one buffer instead of through the general writer. `encodePart`
- * gives what is rare: snapshots and responses.
+ * Encodes a message directly into one buffer, because the general writer is too slow for this hot path. `encodePart`
+ * encodes the rare nested parts: snapshots and responses.
  */
 export function encodeMessage(
   message: Message,
@@ -64,7 +64,7 @@ function putBigint(out: Buffer, at: number, value: bigint): number {
   const number = Number(value);
   if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) return putNumber(out, at, number);
   if (BigInt.asUintN(64, value) !== value) throw new WireError('range', `${value} does not fit uint64`);
-  // The ids of etcd's members use all bits, and each step on a bigint makes a new one.
+  // etcd's member IDs use all 64 bits. Split them into numbers, because each bigint operation allocates.
   let low = Number(value & 0xfff_ffffn);
   let next = at;
   for (; next < at + 4; low >>>= 7) out[next++] = (low & 0x7f) | 0x80;

@@ -29,14 +29,14 @@ export function entriesSize(entries: readonly Entry[]): number {
   return size;
 }
 
-/** The bytes that were proposed, plus `overhead` for each entry that has any. */
+/** Returns the total payload size, plus `overhead` for each non-empty entry. */
 export function payloadSize(entries: readonly Pick<Entry, 'data'>[], overhead = 0): number {
   let size = 0;
   for (const { data } of entries) if (data.length > 0) size += data.length + overhead;
   return size;
 }
 
-/** How many of the entries from `start` up to `end` fit into `maxBytes`; at least one, if there is one. */
+/** Counts the entries in `[start, end)` that fit in `maxBytes`. The count is at least 1 unless the range is empty. */
 export function countWithin(entries: readonly Entry[], start: number, end: number, maxBytes: number): number {
   if (maxBytes === Infinity || end - start <= 1) return end - start;
   let size = 0;

@@ -57,7 +57,7 @@ export const ConfChangeTransition = {
 /** A value of `ConfChangeTransition`. */
 export type ConfChangeTransition = (typeof ConfChangeTransition)[keyof typeof ConfChangeTransition];
 
-/** The name of a number in one of the tables above; unknown numbers print as themselves. */
+/** Returns the name of a value in one of the tables above, or the number itself if it is unknown. */
 export function nameOf(table: Readonly<Record<string, number>>, value: number): string {
   for (const name in table) if (table[name] === value) return name;
   return String(value);

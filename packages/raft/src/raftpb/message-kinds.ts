@@ -23,12 +23,12 @@ const responses: ReadonlySet<MessageType> = new Set<MessageType>([
   MessageType.MsgStorageApplyResp,
 ]);
 
-/** Exists only inside a node. */
+/** Returns whether this type is local to a node, and never sent over the network. */
 export function isLocalMessage(type: MessageType): boolean {
   return local.has(type);
 }
 
-/** Answers somebody, so it must come from a member. */
+/** Returns whether this type is a response, whose sender must be a member. */
 export function isResponseMessage(type: MessageType): boolean {
   return responses.has(type);
 }

@@ -166,10 +166,13 @@ export function createMessage(fields: Partial<Message> & Pick<Message, 'type'>):
   };
 }
 
-/** A message that is still being made. */
+/** A mutable message under construction. */
 export type Draft = { -readonly [K in keyof Message]: Message[K] };
 
-/** As `createMessage`, to be filled in: for the messages of every write. Reading fields from objects of many shapes costs more than all else. */
+/**
+ * Like `createMessage`, for the hot path. The caller sets the fields, which avoids slow megamorphic reads of partial
+ * objects.
+ */
 export function draft(type: MessageType, to: bigint, from = 0n): Draft {
   return {
     type,
@@ -189,7 +192,7 @@ export function draft(type: MessageType, to: bigint, from = 0n): Draft {
   };
 }
 
-/** Nothing was ever stored. */
+/** Returns whether the state is that of a node that has never stored anything. */
 export function isEmptyHardState(state: HardState): boolean {
   return state.term === 0n && state.vote === 0n && state.commit === 0n;
 }

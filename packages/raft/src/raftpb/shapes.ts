@@ -2,14 +2,16 @@ import { RaftArgumentError } from '../errors.js';
 import type { Entry, Message } from './messages.js';
 import { ConfChangeTransition, ConfChangeType } from './enums.js';
 
-/** Where a value differs from what it has to be. `path` begins below the value itself: `.voters[1]`. */
+/** A validation failure. `path` is relative to the validated value, such as `.voters[1]`. */
 export interface Fault {
   readonly path: string;
   readonly wanted: string;
   readonly given: unknown;
 }
 
-/** What a value has to be. Programs without types give anything, and what raft took in wrong would come out as lost data or silence. */
+/**
+ * A runtime validator. JavaScript callers can pass anything, and a wrong type would cause data loss or a silent hang.
+ */
 export type Shape = (value: unknown) => Fault | undefined;
 
 function shape(wanted: string, fits: (value: unknown) => boolean): Shape {
@@ -70,7 +72,7 @@ const context = optional(bytes);
 const confState = record({ voters: ids, learners: ids, votersOutgoing: ids, learnersNext: ids, autoLeave: flag });
 const snapshot = record({ data: bytes, metadata: record({ confState, index: uint64, term: uint64 }) });
 const anyEntry = record({ type: number, term: uint64, index: uint64, data: bytes });
-/** Entries come by the thousand, and nearly all pass at this cheap look. */
+/** Validates an entry, with a fast path because entries come in thousands. */
 const entry: Shape = (value) => {
   const { type, term, index, data } = (value ?? {}) as Partial<Entry>;
   const fits =
@@ -99,7 +101,7 @@ const anyMessage = record({
   context: bytes,
   responses: listOf((value) => message(value)),
 });
-/** Every write is a dozen messages, and looking their fields up by name was a fiftieth of what it costs. */
+/** Validates a message, with a fast path. A write takes a dozen messages, and the generic check was 2% of its cost. */
 const message: Shape = (value) => (isUsualMessage((value ?? {}) as Message) ? undefined : anyMessage(value));
 
 function isUsualMessage(given: Message): boolean {
@@ -123,7 +125,7 @@ function isUsualMessage(given: Message): boolean {
   );
 }
 
-/** The types of `messages.ts`. */
+/** The validators for the types in `messages.ts`. */
 export const shapes = {
   confChange: ((value) =>
     (typeof value === 'object' && value !== null && 'changes' in value ? confChangeV2 : confChangeV1)(value)) as Shape,
@@ -138,7 +140,7 @@ export const shapes = {
   snapshot,
 };
 
-/** @throws RaftArgumentError which names the field of `name` that is wrong, and what it has to be */
+/** @throws RaftArgumentError that names the invalid field of `name` and the expected type */
 export function check(one: Shape, value: unknown, name: string): void {
   const fault = one(value);
   if (fault !== undefined) throw new RaftArgumentError(describeFault(fault, name));

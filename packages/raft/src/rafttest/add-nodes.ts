@@ -7,14 +7,14 @@ import { CommandError } from './output.js';
 import { count, flag, id, size } from './script-command.js';
 import type { Arg } from './script-command.js';
 
-/** `add-nodes 3 voters=(1, 2, 3) index=2 …`: members that begin with a snapshot, or with nothing. */
+/** Runs `add-nodes 3 voters=(1, 2, 3) index=2 …`. The new members start from a snapshot, or empty. */
 export function addNodes(env: InteractionEnv, [first, ...args]: readonly Arg[]): void {
   let options: MemberOptions = {
     electionTick: 3,
     heartbeatTick: 1,
     maxSizePerMsg: Infinity,
     maxInflightMsgs: 0x7fff_ffff,
-    // Scripts tell what etcd's Raft does.
+    // The scripts record the behaviour of etcd's Raft.
     earlySingletonReads: true,
   };
   let confState: ConfState = emptyConfState;
@@ -50,7 +50,7 @@ export function addNodes(env: InteractionEnv, [first, ...args]: readonly Arg[]):
       }
       set({ readOnlyOption: value });
     },
-    // These are ours.
+    // The remaining options are not in etcd's scripts.
     'election-tick': (value) => set({ electionTick: count(value) }),
     'heartbeat-tick': (value) => set({ heartbeatTick: count(value) }),
     'max-size-per-msg': (value) => set({ maxSizePerMsg: size(value) }),

@@ -33,7 +33,7 @@ export function performInteraction(env: InteractionEnv, { name, args, input }: C
 
 type Run = (env: InteractionEnv, args: readonly Arg[], input: string) => void;
 
-/** Does one thing with each member that is named; with several, under a heading each. */
+/** Runs an action for each listed member. With several members, each one's output gets a heading. */
 function forEach(heading: string, act: (env: InteractionEnv, member: Member) => void): Run {
   return (env, args) => {
     const chosen = numbers(args);
@@ -48,7 +48,7 @@ function forEach(heading: string, act: (env: InteractionEnv, member: Member) => 
   };
 }
 
-/** Acts on the member that is named first. */
+/** Runs an action for the member in the first argument. */
 function onFirst(act: (env: InteractionEnv, member: Member, args: readonly Arg[], input: string) => void): Run {
   return (env, args, input) => act(env, env.member(count(args[0]?.name ?? '')), args.slice(1), input);
 }
@@ -138,7 +138,7 @@ const commands: Readonly<Record<string, Run>> = {
   },
 };
 
-/** What etcd's scripts have no word for. */
+/** Commands that etcd's scripts do not have. */
 const more: Readonly<Record<string, Run>> = {
   'read-index': onFirst((_, { node }, [context]) => node.readIndex(new TextEncoder().encode(context?.name))),
   'report-snapshot': onFirst((_, { node }, [about, status]) => {

@@ -8,7 +8,7 @@ import { CommandError } from './output.js';
 import { flag } from './script-command.js';
 import type { Command } from './script-command.js';
 
-/** Performs etcd's `confchange` scripts: changes of a configuration, without a log around them. */
+/** Runs etcd's `confchange` scripts, which change a configuration without a log. */
 export class ConfChangeScript {
   #membership: Membership = { configuration: emptyConfiguration, progress: new Map() };
   #lastIndex = 0n;

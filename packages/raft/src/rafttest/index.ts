@@ -1,4 +1,4 @@
-// Performs the scripts in which etcd's Raft is tested. For tests; outside the promises of the package's version.
+// An interpreter for the test scripts of etcd's Raft. It is for tests, and is not covered by semantic versioning.
 export { performInteraction } from './commands.js';
 export { InteractionEnv, type InteractionOptions } from './interaction-env.js';
 export { createPerformer, type Perform } from './performer.js';

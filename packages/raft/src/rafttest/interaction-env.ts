@@ -180,7 +180,7 @@ export class InteractionEnv {
   }
 }
 
-/** Never lost on a network. */
+/** Returns whether a message stays within one node, so that the network cannot drop or duplicate it. */
 function staysInside({ from, to }: Message): boolean {
   return from === to || isLocalThread(from) || isLocalThread(to);
 }

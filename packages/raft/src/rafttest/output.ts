@@ -54,7 +54,7 @@ export class Output {
   }
 }
 
-/** A command could not be done, which it says in its output. */
+/** A command failure, which is printed as the command's output. */
 export class CommandError extends Error {
   override readonly name = 'CommandError';
 }

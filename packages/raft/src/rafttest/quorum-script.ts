@@ -4,7 +4,7 @@ import { majorityCommittedIndex, majorityVoteResult, sortedIds, unlimitedIndex }
 import { id } from './script-command.js';
 import type { Command } from './script-command.js';
 
-/** Performs one command of etcd's `quorum` scripts: what a majority, or two jointly, have agreed to. */
+/** Runs one command of etcd's `quorum` scripts, which compute a vote result or a committed index. */
 export function performQuorumCommand({ name, args }: Command): string {
   const given = new Map(args.inOrder().map((arg) => [arg.name, arg.values]));
   const incoming = (given.get('cfg') ?? []).map(id);
@@ -12,7 +12,7 @@ export function performQuorumCommand({ name, args }: Command): string {
   const outgoing = second === undefined || second[0] === 'zero' ? [] : second.map(id);
   const config: JointConfig = { incoming: new Set(incoming), outgoing: new Set(outgoing) };
 
-  // Values belong to the members in the order in which these are first named; `_` stands for one that was not heard of.
+  // Values map to members in order of first appearance. `_` marks a member that has not responded.
   const members = [...new Set([...incoming, ...outgoing])];
   const values = (name === 'vote' ? given.get('votes') : given.get('idx')) ?? [];
   if (members.length !== values.length) {
@@ -34,7 +34,7 @@ export function performQuorumCommand({ name, args }: Command): string {
   return `${chart(jointIds(config), acked)}${committed === unlimitedIndex ? '∞' : committed}`;
 }
 
-/** A bar for each member, as long as the number of members that are behind it. */
+/** Draws a bar for each member, whose length is the number of members with a lower index. */
 function chart(members: ReadonlySet<bigint>, acked: ReadonlyMap<bigint, bigint>): string {
   const { size } = members;
   if (size === 0) return '<empty majority quorum>';

@@ -3,13 +3,13 @@ import type { JointConfig } from '../quorum/joint.js';
 import { describeMajority, sortedIds } from '../quorum/majority.js';
 import type { ConfState } from '../raftpb/messages.js';
 
-/** Who is in the group and in which role. A voter of either half is never a learner at the same time. */
+/** The members and their roles. An incoming or outgoing voter is never also a learner. */
 export interface Configuration {
   readonly voters: JointConfig;
   readonly learners: ReadonlySet<bigint>;
-  /** Voters of the outgoing half that become learners when it ends. */
+  /** The outgoing voters that become learners when joint consensus ends. */
   readonly learnersNext: ReadonlySet<bigint>;
-  /** The joint configuration is left by itself. */
+  /** Whether joint consensus is left automatically. */
   readonly autoLeave: boolean;
 }
 

@@ -1,13 +1,13 @@
 import { RaftInvariantError } from '../errors.js';
 
 /**
- * The appends that were sent to a member and not acknowledged, each known by the index of its last entry. Limits count and bytes;
- * one message may go over the byte limit.
+ * The unacknowledged appends to one follower, each identified by the index of its last entry. It limits their number
+ * and total size. One message may exceed the size limit.
  */
 export class Inflights {
   readonly #maxCount: number;
   readonly #maxBytes: number;
-  /** The waiting ones are those from `#head` on. */
+  /** The appends in flight are those from `#head` on. */
   #indexes: bigint[] = [];
   #sizes: number[] = [];
   #head = 0;
@@ -33,7 +33,7 @@ export class Inflights {
     this.#bytes += bytes;
   }
 
-  /** Everything up to `index` arrived. */
+  /** Frees the appends that an acknowledgement of `index` covers. */
   freeTo(index: bigint): void {
     const { length } = this.#indexes;
     while (this.#head < length && this.#indexes[this.#head]! <= index) this.#bytes -= this.#sizes[this.#head++]!;

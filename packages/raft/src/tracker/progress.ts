@@ -10,22 +10,22 @@ import type { Inflights } from './inflights.js';
  */
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot';
 
-/** What the leader knows of one member. Always `match < next`. */
+/** The leader's replication state for one member. Invariant: `match < next`. */
 export class Progress {
-  /** Up to here the member's log is known to be the leader's. */
+  /** The highest index at which the member's log is known to match the leader's. */
   match: bigint;
   /** The next entry to send. */
   next: bigint;
   state: ProgressState = 'StateProbe';
   /** In `StateSnapshot`: the index of the snapshot that was sent. */
   pendingSnapshot = 0n;
-  /** Something came from the member since the last check of the quorum. */
+  /** Whether the member has responded since the last quorum check. */
   recentActive = false;
-  /** Appends wait for a sign of life: a probe is out, or too much is in flight. */
+  /** Whether appends wait for a response, because a probe is in flight or the inflights are full. */
   appendPaused = false;
   readonly inflights: Inflights;
   isLearner: boolean;
-  /** The highest commit index that was sent, as far as it can have had an effect. */
+  /** The highest commit index sent to the member, capped at what it can have used. */
   #sentCommit = 0n;
 
   constructor(match: bigint, next: bigint, inflights: Inflights, isLearner: boolean) {
@@ -35,7 +35,7 @@ export class Progress {
     this.isLearner = isLearner;
   }
 
-  /** A copy whose role can change; what is in flight stays shared. */
+  /** Returns a copy whose role can change independently. The inflights stay shared. */
   clone(): Progress {
     const copy = new Progress(this.match, this.next, this.inflights, this.isLearner);
     copy.state = this.state;
@@ -47,7 +47,7 @@ export class Progress {
   }
 
   becomeProbe(): void {
-    // The snapshot may have arrived: then the entry after it is the one to try.
+    // The snapshot may have arrived, so probe from the entry after it.
     const from =
       this.state === 'StateSnapshot' && this.pendingSnapshot > this.match ? this.pendingSnapshot : this.match;
     this.#become('StateProbe');
@@ -78,14 +78,14 @@ export class Progress {
     return this.appendPaused || this.state === 'StateSnapshot';
   }
 
-  /** An append left, with `last` as its last entry (undefined: with none). */
+  /** Records a sent append. `last` is the index of its last entry, or `undefined` if it was empty. */
   sentEntries(last: bigint | undefined, bytes: number): void {
     if (this.state === 'StateReplicate') {
       if (last !== undefined) {
         this.next = last + 1n;
         this.inflights.add(last, bytes);
       }
-      // An append into full inflights is a probe.
+      // With full inflights, a further append acts as a probe.
       this.appendPaused = this.inflights.full;
     } else if (this.state === 'StateProbe') {
       if (last !== undefined) this.appendPaused = true;
@@ -96,12 +96,12 @@ export class Progress {
     this.#sentCommit = commit;
   }
 
-  /** Whether telling the member this commit index can make it commit more. */
+  /** Returns whether sending this commit index can advance the member's own. */
   canBumpCommit(commit: bigint): boolean {
     return commit > this.#sentCommit && this.#sentCommit < this.next - 1n;
   }
 
-  /** The member has everything up to `index`. False when that is old news. */
+  /** Records that the member has all entries up to `index`. Returns false if that was already known. */
   maybeUpdate(index: bigint): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -110,7 +110,10 @@ export class Progress {
     return true;
   }
 
-  /** The member refused an append after `rejected` and may agree up to `hint`. False when the refusal is out of date. */
+  /**
+   * Handles the rejection of an append after `rejected`. The logs may match up to `hint`. Returns false for a stale
+   * rejection.
+   */
   maybeDecrTo(rejected: bigint, hint: bigint): boolean {
     if (this.state === 'StateReplicate') {
       if (rejected <= this.match) return false;
@@ -118,7 +121,7 @@ export class Progress {
       this.#lowerSentCommit();
       return true;
     }
-    // Probes go out one at a time, so only the last one can be refused.
+    // Probes are sent one at a time, so a rejection of any but the last is stale.
     if (this.next - 1n !== rejected) return false;
     const next = rejected < hint + 1n ? rejected : hint + 1n;
     this.next = next > this.match ? next : this.match + 1n;

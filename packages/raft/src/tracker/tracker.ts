@@ -8,7 +8,7 @@ import { Progress } from './progress.js';
 
 export type ProgressMap = ReadonlyMap<bigint, Progress>;
 
-/** The active configuration, the progress of its members in ascending order of their ids, and the votes of an election. */
+/** The active configuration, its members' progress in ID order, and the votes of an election. */
 export class ProgressTracker {
   readonly #maxInflightMessages: number;
   readonly #maxInflightBytes: number;
@@ -39,7 +39,7 @@ export class ProgressTracker {
     return new Inflights(this.#maxInflightMessages, this.#maxInflightBytes);
   }
 
-  /** Forgets what members have: nothing is known of them in a new term. */
+  /** Resets the votes and all progress, which are not valid after a change of term or role. */
   reset(self: bigint, lastIndex: bigint): void {
     this.votes.clear();
     const next = lastIndex + 1n;
@@ -50,18 +50,18 @@ export class ProgressTracker {
     this.#progress = progress;
   }
 
-  /** There is one voter: what it has is committed. */
+  /** Whether there is only one voter, which is then a quorum by itself. */
   get isSingleton(): boolean {
     const { incoming, outgoing } = this.#configuration.voters;
     return incoming.size === 1 && outgoing.size === 0;
   }
 
-  /** The highest index that enough voters have. */
+  /** Returns the highest index that a quorum has. */
   committed(): bigint {
     return jointCommittedIndex(this.#configuration.voters, this.#matchOf);
   }
 
-  /** Whether enough voters were heard of since the last check. */
+  /** Returns whether a quorum has been active since the last check. */
   quorumActive(): boolean {
     const active = new Map<bigint, boolean>();
     for (const [id, { isLearner, recentActive }] of this.#progress) if (!isLearner) active.set(id, recentActive);
