@@ -45,7 +45,7 @@ export const removedMessage = 'the member has been permanently removed from the 
  * This member's connections to one peer. Each kind of traffic has its own, so that heartbeats and votes never wait
  * behind bulk data:
  *
- * - control: all messages without log entries, and calls beside the log
+ * - control: all messages without log entries, and calls outside the log
  * - data: appends and forwarded proposals, which need to stay in order among themselves
  * - snapshot: one connection per transfer
  *
@@ -93,7 +93,7 @@ export class PeerLink {
     return this.#urls;
   }
 
-  /** The control connection, for small calls beside the log. */
+  /** The control connection, for small calls outside the log. */
   get channel(): Channel {
     return this.#channel;
   }

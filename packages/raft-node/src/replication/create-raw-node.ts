@@ -24,7 +24,7 @@ export function createRawNode(
     asyncStorageWrites: true,
     maxInflightMsgs: 512,
     maxInflightBytes,
-    // One call of `apply` cannot be interrupted, and this is up to some thousand small entries.
+    // A call of `apply` cannot be interrupted. This size limits it to a few thousand small entries.
     maxCommittedSizePerReady: 256 * 1024,
     // Proposals outlive callers that time out. Without a bound they would fill memory while a quorum's disks stall.
     maxUncommittedEntriesSize: options.maxPendingBytes,

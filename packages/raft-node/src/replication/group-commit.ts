@@ -17,7 +17,7 @@ export interface BatchQueue {
  * Decides when queued proposals go to Raft. Every member writes, syncs and acknowledges each batch, so the cost of a
  * proposal depends on how many share one.
  *
- * The rule: a batch leaves at the end of the event-loop iteration. While the leader's previous batch is in flight, it
+ * The rule: a batch is sent at the end of the event-loop iteration. While the leader's previous batch is in flight, it
  * waits for that batch instead, for at most `maxBatchDelayMs`.
  */
 export class GroupCommit {

@@ -56,13 +56,13 @@ export class Snapshots {
   readonly #maxRetainedBytes: number;
   readonly #entryOverheadBytes: number;
   #savedIndex: bigint;
-  /** Of the entries that were applied since the last snapshot. */
+  /** The size of the entries that were applied since the last snapshot. */
   #bytes = 0;
-  /** Of the entries that were applied since the last snapshot or truncation. */
+  /** The size of the entries that were applied since the last snapshot or truncation. */
   #recentBytes = 0;
   #snapshotBytes = 0;
   #writing: Promise<void> | undefined;
-  /** Members that install a snapshot, and the entry after which they will ask for more. */
+  /** The members that are installing a snapshot, and the index after which they will need the log. */
   readonly #installing = new Map<bigint, bigint>();
 
   constructor(limits: SnapshotLimits, deps: SnapshotsDeps) {
