@@ -1,4 +1,4 @@
-// What only the embedded cluster needs. This entry point has no compatibility promise.
+// Exports that only the embedded cluster needs. This entry point has no compatibility guarantee.
 export { appliedChanges } from './changes/applied-changes.js';
 export { changeRow } from './changes/change-row.js';
 export { resolvedTsOf } from './changes/resolved-ts.js';

@@ -15,7 +15,7 @@ export interface CommitKey {
   readonly role?: kvrpcpb.CommitRole | undefined;
 }
 
-/** Commits one key of a transaction; the error if that cannot be. A pessimistic lock just goes, without a record. */
+/** Commits one key of a transaction, or returns the error. A pessimistic lock is removed without a commit record. */
 export function commitKey(
   reader: MvccReader,
   writer: MvccWriter,
@@ -43,7 +43,7 @@ export function commitKey(
   return undefined;
 }
 
-/** The commit record that a prewrite lock becomes. */
+/** Writes the commit record for a prewrite lock. */
 export function writeCommit(writer: MvccWriter, key: MvccKey, lock: Lock, commitTs: bigint): void {
   if (lock.kind === 'pessimistic') throw new TypeError('a pessimistic lock becomes no record');
   writer.putWrite(key, commitTs, {
@@ -51,7 +51,7 @@ export function writeCommit(writer: MvccWriter, key: MvccKey, lock: Lock, commit
     startTs: lock.startTs,
     shortValue: lock.shortValue,
     protectedRollback: false,
-    // A protected rollback at this time stamp lies where the record goes.
+    // The commit record overwrites a protected rollback at the same timestamp, so it must represent that too.
     overlappedRollback: lock.rollbackTs.includes(commitTs),
     txnSource: lock.txnSource,
   });

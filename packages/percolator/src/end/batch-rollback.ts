@@ -7,7 +7,7 @@ import type { MvccView } from '../mvcc/mvcc-view.js';
 import { MvccWriter } from '../mvcc/mvcc-writer.js';
 import { rollBackKey } from './roll-back-key.js';
 
-/** KvBatchRollback: all keys of the request or, if one of them is committed, none. */
+/** KvBatchRollback: rolls back all keys of the request, or none if one of them is committed. */
 export function batchRollback(
   view: MvccView,
   request: kvrpcpb.BatchRollbackRequest,
@@ -18,7 +18,7 @@ export function batchRollback(
   return error === undefined ? writer.result(reply) : writer.discard(reply);
 }
 
-/** Rolls keys back without protection; the error of the first that is committed. */
+/** Rolls keys back with unprotected records. Returns an error for the first key that is committed. */
 export function rollBackKeys(
   reader: MvccReader,
   writer: MvccWriter,

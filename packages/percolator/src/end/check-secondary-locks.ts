@@ -24,7 +24,7 @@ export function checkSecondaryLocks(
   for (const raw of keys) {
     const key = new MvccKey(raw);
     const record = reader.lock(key);
-    // Transactions that commit by their locks share none: a shared one says nothing, and stays.
+    // Async commit never uses shared locks, so a shared lock is no evidence of a prewrite and is left in place.
     const lock = record?.kind === 'shared' ? undefined : record;
     const isOwn = lock?.startTs === startTs;
     if (isOwn && lock.kind !== 'pessimistic') {

@@ -16,7 +16,7 @@ import { isExpired } from './expiry.js';
 
 const { Action } = kvrpcpb;
 
-/** What is known of a transaction, read from its primary key as it is asked for. */
+/** A transaction's state on its primary key. The commit record is read lazily. */
 class Status {
   readonly request: kvrpcpb.CheckTxnStatusRequest;
   readonly key: MvccKey;
@@ -53,10 +53,11 @@ interface Locked {
   readonly request: kvrpcpb.CheckTxnStatusRequest;
 }
 
-/** The key carries the transaction's own lock: the first row that holds decides. */
+/** Rules for a key that has the transaction's lock. The first matching row applies. */
 const lockedRows: readonly Row<Locked>[] = [
   {
-    // A prewritten lock names its primary for good: a pessimistic one that names another was left behind by an earlier statement.
+    // A prewrite lock's primary is final. A pessimistic lock that names another primary is stale, from an earlier
+    // statement.
     when: (state) =>
       isOtherPrimary(state) && state.lock.kind === 'pessimistic' && !state.request.resolvingPessimisticLock,
     answer: ({ status, request }) => {
@@ -70,12 +71,12 @@ const lockedRows: readonly Row<Locked>[] = [
     answer: ({ status, lock }) => ({ error: keyErrors.primaryMismatch(lockInfoOf(status.key.raw, lock)) }),
   },
   {
-    // Such a transaction is committed by its locks, all of them: only they can tell.
+    // An async commit is committed once all its locks are written, so only the secondary locks can decide its outcome.
     when: ({ lock, request }) => lock.useAsyncCommit && !request.forceSyncCommit,
     answer: ({ lock }) => alive(lock, Action.NoAction),
   },
   {
-    // A lock request that came too late.
+    // A late lock request left this lock after the transaction had finished.
     when: ({ status, lock }) =>
       lock.lockedWithConflict && lock.kind === 'pessimistic' && status.record.state !== 'none',
     answer: ({ status, request }) => {
@@ -84,7 +85,7 @@ const lockedRows: readonly Row<Locked>[] = [
     },
   },
   {
-    // The primary may still change: only this lock is known to be dead, not the transaction.
+    // The primary may still change, so only this lock is known to be dead, not the transaction.
     when: ({ lock, request }) =>
       isExpired(lock, request.currentTs) && lock.kind === 'pessimistic' && request.resolvingPessimisticLock,
     answer: ({ status, request }) => {
@@ -93,7 +94,7 @@ const lockedRows: readonly Row<Locked>[] = [
     },
   },
   {
-    // No client that keeps to the protocol leaves a lock over its own commit: the commit stands.
+    // A correct client never leaves a lock over its own commit. The commit remains valid.
     when: ({ status, lock, request }) => isExpired(lock, request.currentTs) && status.record.state === 'committed',
     answer: ({ status, request }) => {
       status.writer.notePanic(lockOverCommit(request.lockTs));
@@ -119,7 +120,7 @@ const lockedRows: readonly Row<Locked>[] = [
     },
   },
   {
-    // A read of the newest version may ignore the lock: its commit is still to come.
+    // The reader may ignore the lock, because the transaction can only commit after the read.
     when: ({ lock, request: { callerStartTs } }) =>
       callerStartTs === maxTs || (callerStartTs !== 0n && lock.minCommitTs > callerStartTs),
     answer: ({ lock }) => alive(lock, Action.MinCommitTSPushed),
@@ -127,7 +128,7 @@ const lockedRows: readonly Row<Locked>[] = [
   { when: () => true, answer: ({ lock }) => alive(lock, Action.NoAction) },
 ];
 
-/** The key carries no lock of the transaction, or one that does not count. */
+/** Rules for a key that has no lock of the transaction, or only a stale one. */
 const unlockedRows: readonly Row<Status>[] = [
   {
     when: ({ record }) => record.state === 'committed',
@@ -177,7 +178,7 @@ export function checkTxnStatus(
 
 function tell(status: Status): Partial<kvrpcpb.CheckTxnStatusResponse> {
   const { met, lock, key, request } = status;
-  // Whoever shares the key: it can be nobody's primary.
+  // A key with shared locks cannot be any transaction's primary.
   if (met?.kind === 'shared') return { error: keyErrors.primaryMismatch(lockInfoOf(key.raw, met)) };
   return lock === undefined ? decide(unlockedRows, status) : decide(lockedRows, { status, lock, request });
 }

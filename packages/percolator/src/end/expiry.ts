@@ -2,7 +2,7 @@ import type { Lock } from '../mvcc/lock.js';
 
 const logicalBits = 18n;
 
-/** The lock's time to live is over: strictly, in whole ms. A `currentTs` of 0 lets nothing expire. */
+/** Whether the lock's TTL has passed, compared strictly and in whole ms. With a `currentTs` of 0, nothing expires. */
 export function isExpired(lock: Lock, currentTs: bigint): boolean {
   return (lock.startTs >> logicalBits) + lock.ttlMs < currentTs >> logicalBits;
 }

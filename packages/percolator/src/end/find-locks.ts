@@ -16,7 +16,7 @@ export interface FoundLock {
 
 /** One page of a search for locks. */
 export interface FoundLocks {
-  /** In key order, those that share a key by `startTs`. */
+  /** In key order. Shared locks on one key are ordered by `startTs`. */
   readonly locks: readonly FoundLock[];
   /** The encoded key at which to continue, or `undefined` at the end. */
   readonly next: Uint8Array | undefined;
@@ -57,7 +57,7 @@ export function findPessimisticLocks(
   return gather(view, range, (lock) => isPessimisticLockOf(lock, startTs, forUpdateTs), limit);
 }
 
-/** A pessimistic lock of the transaction that is not newer than the request about it. */
+/** Whether this is a pessimistic lock of the transaction, taken at or before `forUpdateTs`. */
 export function isPessimisticLockOf(lock: Lock, startTs: bigint, forUpdateTs: bigint): boolean {
   return lock.kind === 'pessimistic' && lock.startTs === startTs && lock.forUpdateTs <= forUpdateTs;
 }
@@ -72,7 +72,7 @@ function gather(view: MvccView, range: EngineRange, accept: AcceptLock, limit: n
     for (const [index, lock] of accepted.entries()) {
       locks.push({ key, lock, bundle });
       if (locks.length !== limit) continue;
-      // Who is left of those that share the key is found when the others have gone.
+      // Resume at this key if it has more shared locks. The caller will have removed the ones returned here.
       next = index === accepted.length - 1 ? nextKey(encoded) : encoded;
       return false;
     }
@@ -81,7 +81,7 @@ function gather(view: MvccView, range: EngineRange, accept: AcceptLock, limit: n
   return { locks, next };
 }
 
-/** Visits locks in key order; one in memory hides one of the lock family. */
+/** Visits locks in key order. An in-memory lock hides a stored lock on the same key. */
 function walkLocks({ reader, memoryLocks }: MvccView, range: EngineRange, visit: (met: MetLock) => boolean): void {
   const inMemory = memoryLocks === undefined ? [] : memoryLocksIn(memoryLocks, range);
   let at = 0;
@@ -103,7 +103,7 @@ function walkLocks({ reader, memoryLocks }: MvccView, range: EngineRange, visit:
   visitMemoryUpTo(undefined);
 }
 
-/** Filters all of them: the bounds of a region need not be keys that can be decoded. */
+/** Filters all in-memory locks by encoded key, because a region's bounds may not be decodable. */
 function memoryLocksIn(memoryLocks: LockView, { start, end }: EngineRange): MetLock[] {
   const open = new Uint8Array(0);
   const met: MetLock[] = [];

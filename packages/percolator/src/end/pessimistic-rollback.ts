@@ -8,8 +8,9 @@ import { ownLockOf } from '../mvcc/shared-locks.js';
 import { isPessimisticLockOf } from './find-locks.js';
 
 /**
- * KVPessimisticRollback of the keys given: removes the transaction's pessimistic locks that are not newer than `forUpdateTs`, without
- * a record; everything else stays as it is. For a request without keys the caller finds them, see `findPessimisticLocks`.
+ * KVPessimisticRollback with keys: removes the transaction's pessimistic locks that are not newer than `forUpdateTs`.
+ * It writes no rollback record, and leaves other locks unchanged. For a request without keys, find the keys with
+ * `findPessimisticLocks` first.
  */
 export function pessimisticRollback(
   view: MvccView,

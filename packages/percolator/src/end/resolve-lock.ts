@@ -88,11 +88,11 @@ function resolveOne(
   if (commitTs === 0n) return rollBackKeys(reader, writer, [raw], startTs);
   if (commitTs <= startTs) return keyErrors.invalidTxnTso(startTs, commitTs);
   const error = commitKey(reader, writer, new MvccKey(raw), { startTs, commitTs });
-  // It was taken for a statement that was tried again elsewhere, and has gone since it was found.
+  // A pessimistic lock may be left over from a retried statement, and may have been removed since it was found.
   return wasPessimistic && error?.txnLockNotFound !== undefined ? undefined : error;
 }
 
-/** Commit time stamp, or 0 for rolled back, of each transaction of the request. */
+/** The commit timestamp of each transaction in the request, or 0 if it was rolled back. */
 function outcomesOf({
   startVersion,
   commitVersion,

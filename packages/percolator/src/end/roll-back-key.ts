@@ -13,13 +13,13 @@ export type RollbackObstacle =
 
 export interface RollBackKey {
   readonly startTs: bigint;
-  /** Not 0: a lock whose time to live is not over by then stays. */
+  /** A lock that has not expired by this timestamp is kept. 0 ignores the TTL. */
   readonly currentTs: bigint;
-  /** The record of a rollback without a lock survives collapsing. */
+  /** Whether a rollback record written for a missing lock is protected from collapsing. */
   readonly protect: boolean;
 }
 
-/** Rolls one key of a transaction back, locked or not; what stands against it otherwise. */
+/** Rolls back one key of a transaction, locked or not. If that is impossible, returns the reason. */
 export function rollBackKey(
   reader: MvccReader,
   writer: MvccWriter,
@@ -31,7 +31,7 @@ export function rollBackKey(
   if (own !== undefined && currentTs !== 0n && !isExpired(own.lock, currentTs)) {
     return { kind: 'alive', lock: own.bundle ?? own.lock };
   }
-  // A lock request that came too late may have left a lock over the transaction's own commit: the commit stands.
+  // A late lock request may have left a lock over the transaction's own commit. The commit remains valid.
   const known = reader.commitRecord(key, startTs);
   if (known.state === 'committed') {
     if (own !== undefined) writer.notePanic(lockOverCommit(startTs));

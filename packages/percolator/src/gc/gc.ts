@@ -16,9 +16,12 @@ export interface GcStep {
 }
 
 /**
- * Removes what no read at or above the safe point needs: of every key it keeps the versions above, and below only the newest, if that
- * is a put. A delete goes after all that it hides; records of locks and rollbacks go. A step looks at about `limit` records and removes
- * at most so many; what is no record stays. Locks are not looked at: those of transactions below the safe point must have been resolved.
+ * Removes the versions that no read at or above the safe point needs. For each key it keeps all versions above the safe
+ * point, and the newest of the rest if that is a put. Lock and rollback records are removed. A delete is removed after
+ * all the versions that it hides.
+ *
+ * One step examines about `limit` records and removes about as many. Data that is not a write record is left alone.
+ * Locks are not checked, so those of transactions below the safe point must already be resolved.
  */
 export function gc({ reader }: MvccView, range: EngineRange, safePoint: bigint, limit: number): GcStep {
   const batch = new WriteBatch();
@@ -51,7 +54,7 @@ export function gc({ reader }: MvccView, range: EngineRange, safePoint: bigint, 
   return { batch, removed, next };
 }
 
-/** Goes through one key's records at or below the safe point, newest first. */
+/** Collects one key's records at or below the safe point, newest first. */
 class KeyCollector {
   readonly encoded: Uint8Array;
   readonly #batch: WriteBatch;
@@ -63,7 +66,7 @@ class KeyCollector {
     this.#batch = batch;
   }
 
-  /** The number of records removed by it. */
+  /** Returns the number of records removed. */
   collect(at: Uint8Array, record: WriteRecord): number {
     const isData = record.kind === 'put' || record.kind === 'delete';
     const isNewest = isData && !this.#isHidden;
@@ -79,7 +82,7 @@ class KeyCollector {
     return 1;
   }
 
-  /** All older ones are gone: now the delete hides nothing any more. */
+  /** Removes the newest delete, once all the older versions that it hides are gone. */
   finish(): number {
     if (this.#newestDelete === undefined) return 0;
     this.#batch.delete(this.#newestDelete, 'write');

@@ -5,7 +5,7 @@ import { MvccReader } from '../mvcc/mvcc-reader.js';
 import type { MvccView } from '../mvcc/mvcc-view.js';
 import { decodeWriteRecord } from '../mvcc/write-record.js';
 
-/** MvccGetByKey: the lock of a key, its records and the values outside of them, newest first. */
+/** MvccGetByKey: a key's lock, and its write records and long values, newest first. */
 export function mvccGetByKey(view: MvccView, { key }: kvrpcpb.MvccGetByKeyRequest): kvrpcpb.MvccGetByKeyResponse {
   return { regionError: undefined, error: '', info: infoOf(view, new MvccKey(key)) };
 }

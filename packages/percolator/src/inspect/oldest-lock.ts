@@ -4,9 +4,9 @@ import type { MvccView } from '../mvcc/mvcc-view.js';
 
 const open = new Uint8Array(0);
 
-/** Where a lock is. */
+/** A lock's key and start timestamp. */
 export interface LockPlace {
-  /** Encoded. */
+  /** The encoded key. */
   readonly key: Uint8Array;
   readonly startTs: bigint;
 }
@@ -25,22 +25,22 @@ export function oldestWritingLock(reader: SyncEngineReader, range: EngineRange, 
   return oldest;
 }
 
-/** Whether a lock that `oldestWritingLock` has found is still there. */
+/** Whether a lock that `oldestWritingLock` found still exists. */
 export function mayStillWrite(reader: SyncEngineReader, { key, startTs }: LockPlace): boolean {
   const bytes = reader.get(key, 'lock');
   return bytes !== undefined && startTsOfWritingLock(bytes) === startTs;
 }
 
-/** What a step over locks has seen. */
+/** The result of one step of a lock scan. */
 export interface LockAges {
-  /** The smallest start time stamp; undefined: there was no lock. */
+  /** The smallest start timestamp, or undefined if there was no lock. */
   readonly oldest: bigint | undefined;
   readonly locks: number;
-  /** The encoded key to go on from; undefined: there are no more. */
+  /** The encoded key at which to continue, or undefined at the end. */
   readonly next: Uint8Array | undefined;
 }
 
-/** The age of locks of all kinds, at most `limit` of them at a time, and all those in memory. */
+/** Finds the oldest lock of any kind among at most `limit` stored locks and all in-memory locks. */
 export function oldestOfLocks({ reader, memoryLocks }: MvccView, range: EngineRange, limit: number): LockAges {
   let oldest: bigint | undefined;
   let locks = 0;

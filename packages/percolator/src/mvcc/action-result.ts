@@ -5,15 +5,18 @@ import type { Lock, LockRecord, SharedLocks } from './lock.js';
 export interface ReleasedLock {
   readonly key: Uint8Array;
   readonly startTs: bigint;
-  /** 0: rolled back. */
+  /** 0 if the transaction was rolled back. */
   readonly commitTs: bigint;
 }
 
-/** A pessimistic lock that the action grants. It is not in the batch, unless it is shared: the store decides where it lives. */
+/**
+ * A pessimistic lock that the action grants. Unless it is shared, it is not in the batch: the store decides whether to
+ * keep it in memory or persist it.
+ */
 export interface AcquiredLock {
   readonly key: Uint8Array;
   readonly lock: Lock;
-  /** The first lock of those that share the key: it is in the batch. */
+  /** Set for the first shared lock on a key, which is already in the batch. */
   readonly bundle?: SharedLocks | undefined;
 }
 
@@ -36,8 +39,8 @@ export interface ActionResult<Reply> {
   readonly released: readonly ReleasedLock[];
   readonly acquired: readonly AcquiredLock[];
   readonly guarded: readonly GuardedLock[];
-  /** Set when a pessimistic lock request ran into a lock: `reply` is what it gets if it does not wait. */
+  /** Set if a pessimistic lock request is blocked by a lock. `reply` is its response if it does not wait. */
   readonly wait: LockWait | undefined;
-  /** Set if a real TiKV panics on this request with this data: the cause. The other fields describe a harmless outcome. */
+  /** The cause, if a real TiKV panics on this request with this data. The other fields describe a harmless outcome. */
   readonly panic?: string | undefined;
 }

@@ -25,9 +25,7 @@ export interface Conflict {
 
 const none: KeyError = kvrpcpb.KeyError.fromPartial({});
 
-/*
- * `abort` and `retryable` carry the debug text of the server's error values; clients look for the names in it.
- */
+/** `abort` and `retryable` carry the debug text of TiKV's error values, in which clients search for the error names. */
 const bytes = (value: Uint8Array): string => `[${value.join(', ')}]`;
 const ts = (value: bigint): string => `TimeStamp(${value})`;
 const inTxn = (text: string): string => `Error(Txn(Error(${text})))`;
@@ -95,7 +93,9 @@ export const keyErrors = {
   invalidTxnTso: (startTs: bigint, commitTs: bigint): KeyError =>
     abort(inTxn(`InvalidTxnTso { start_ts: ${ts(startTs)}, commit_ts: ${ts(commitTs)} }`)),
 
-  /** A range, or a key with an empty `end`, that is not inside the region; bounds are encoded, empty ones open. */
+  /**
+   * A range, or a key with an empty `end`, that is outside the region. Bounds are encoded, and empty means unbounded.
+   */
   invalidReqRange: (start: Uint8Array, end: Uint8Array, lower: Uint8Array, upper: Uint8Array): KeyError =>
     abort(
       inTxn(

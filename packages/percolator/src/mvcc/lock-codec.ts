@@ -1,10 +1,10 @@
 import type { Lock, LockKind, LockRecord, SharedLocks } from './lock.js';
 import { readUint64, uint64Size, writeUint64 } from './uint64.js';
 
-/*
- * Two bytes of kind and flags, start time stamp and time to live, then the numbers that are not 0, the primary and the lists, each
- * with its length before it; the short value is what remains. `useOnePc` lives in memory only. Of shared locks: the flags, then
- * each lock with its length before it.
+/**
+ * An encoded lock is two bytes of kind and flags, the start timestamp, the TTL, the other non-zero numbers, the
+ * length-prefixed primary and lists, and finally the short value. `useOnePc` is not stored. Shared locks are the flags,
+ * followed by each lock with a length prefix.
  */
 const kinds: readonly LockKind[] = ['put', 'delete', 'lock', 'pessimistic'];
 const kindBits = 3;
@@ -84,7 +84,7 @@ export function decodeLockRecord(bytes: Uint8Array): LockRecord {
   return isSharedLocks(bytes) ? decodeSharedLocks(bytes) : decodeLock(bytes);
 }
 
-/** Whether a stored record is one of shared locks: those are nothing to ordinary reads. */
+/** Whether a stored record holds shared locks, which ordinary reads ignore. */
 export function isSharedLocks(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & (flag.shared >> 8)) !== 0;
 }
@@ -144,7 +144,10 @@ export function decodeLock(bytes: Uint8Array): Lock {
   };
 }
 
-/** `startTs` of a stored lock, or undefined for one that is pessimistic or shared: a look at locks by the thousand, without the rest. */
+/**
+ * `startTs` of a stored lock, or undefined if it is pessimistic or shared. Decodes nothing else, so that scans are
+ * fast.
+ */
 export function startTsOfWritingLock(bytes: Uint8Array): bigint | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (isSharedLocks(bytes) || (view.getUint16(0) & kindBits) === kinds.indexOf('pessimistic')) return undefined;
@@ -159,7 +162,7 @@ export function startTsOfDataLock(bytes: Uint8Array): bigint | undefined {
   return kind === 'put' || kind === 'delete' ? view.getBigUint64(flagsSize) : undefined;
 }
 
-/** `startTs` of any stored lock; of shared ones that of the oldest. */
+/** `startTs` of any stored lock. For shared locks, that of the oldest. */
 export function startTsOfLock(bytes: Uint8Array): bigint | undefined {
   const at = isSharedLocks(bytes) ? flagsSize + lengthSize + flagsSize : flagsSize;
   return at + uint64Size > bytes.length ? undefined : readUint64(bytes, at);

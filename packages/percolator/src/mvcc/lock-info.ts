@@ -8,7 +8,7 @@ const ops: Readonly<Record<LockKind, kvrpcpb.Op>> = {
   pessimistic: kvrpcpb.Op.PessimisticLock,
 };
 
-/** The kind of a lock as the wire names it. */
+/** The protobuf `Op` for a kind of lock. */
 export function lockOp(kind: LockKind): kvrpcpb.Op {
   return ops[kind];
 }

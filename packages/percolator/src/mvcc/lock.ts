@@ -8,33 +8,33 @@ export interface Lock {
   /** `start_ts` of the transaction. */
   readonly startTs: bigint;
   readonly ttlMs: bigint;
-  /** Value of a put of at most 255 bytes; longer ones are in the default family at `startTs`. */
+  /** The value of a put, if it has at most 255 bytes. A longer one is in the default column family at `startTs`. */
   readonly shortValue: Uint8Array | undefined;
-  /** Not 0: the transaction is pessimistic, also after prewrite. */
+  /** Non-zero if the transaction is pessimistic, even after prewrite. */
   readonly forUpdateTs: bigint;
   readonly txnSize: bigint;
-  /** 0: readers never push it. */
+  /** The lowest commit timestamp allowed. If it is 0, readers never push it. */
   readonly minCommitTs: bigint;
   readonly useAsyncCommit: boolean;
   /** Only on the primary of an async-commit transaction. */
   readonly secondaries: readonly Uint8Array[];
   /** `start_ts` of protected rollbacks that happened under this async-commit lock. */
   readonly rollbackTs: readonly bigint[];
-  /** More than 0: written by a flush. */
+  /** The generation of the flush that wrote the lock, or 0 if no flush did. */
   readonly generation: bigint;
-  /** A pessimistic lock taken over a newer version. */
+  /** Whether this pessimistic lock was acquired despite a newer version. */
   readonly lockedWithConflict: boolean;
-  /** In memory only: of a one-phase commit in flight. */
+  /** Whether the lock belongs to an in-flight one-phase commit. Never persisted. */
   readonly useOnePc: boolean;
   readonly txnSource: bigint;
 }
 
-/** The locks of all transactions that share a key: each is `pessimistic`, or `lock` once it is prewritten. */
+/** The locks of all transactions that share a key. Each is `pessimistic`, or `lock` once it is prewritten. */
 export interface SharedLocks {
   readonly kind: 'shared';
   /** Whether new shared locks are rejected because an exclusive lock is wanted. It is never reset. */
   readonly shrinkOnly: boolean;
-  /** By `startTs`; at least one. */
+  /** Sorted by `startTs`. Never empty. */
   readonly locks: readonly Lock[];
 }
 

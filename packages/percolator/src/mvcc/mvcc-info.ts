@@ -14,7 +14,7 @@ const ops: Readonly<Record<WriteKind, kvrpcpb.Op>> = {
   rollback: kvrpcpb.Op.Rollback,
 };
 
-/** The lock and all records of a key, newest first, without the values of the default family. */
+/** A key's lock and all its write records, newest first, without the values in the default column family. */
 export function mvccInfoOf(reader: MvccReader, key: MvccKey): kvrpcpb.MvccInfo {
   const lock = reader.lock(key);
   const writes: kvrpcpb.MvccWrite[] = [];

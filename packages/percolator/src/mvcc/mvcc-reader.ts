@@ -8,18 +8,18 @@ import { maxTs } from './uint64.js';
 import { decodeWriteRecord, kindOfRecord, longValueKeyOfRecord, shortValueOfRecord } from './write-record.js';
 import type { WriteRecord } from './write-record.js';
 
-/** A record and the time stamp it lies at. */
+/** A write record and its commit timestamp. */
 export interface VersionedWrite {
   readonly commitTs: bigint;
   readonly record: WriteRecord;
 }
 
-/** What is known of one transaction on one key, apart from its lock. */
+/** The outcome of one transaction on one key, according to the write column family. */
 export type CommitRecord =
   | { readonly state: 'committed'; readonly commitTs: bigint; readonly record: WriteRecord }
-  /** A rollback record, or another's commit record that stands for one too. */
+  /** A rollback record, or another transaction's commit record with the overlapped rollback flag. */
   | { readonly state: 'rolledBack' }
-  /** `overlapped`: another transaction's record at this one's start time stamp, in the way of a rollback record. */
+  /** `overlapped` is another transaction's record at this one's start timestamp, where a rollback record would go. */
   | { readonly state: 'none'; readonly overlapped: VersionedWrite | undefined };
 
 const rolledBack: CommitRecord = { state: 'rolledBack' };
@@ -35,7 +35,7 @@ export class MvccReader {
     this.#memoryLocks = memoryLocks;
   }
 
-  /** The lock of a key, or those of all who share it; those in memory included, which nobody shares. */
+  /** A key's exclusive lock or shared locks. Includes in-memory locks, which are never shared. */
   lock(key: MvccKey): LockRecord | undefined {
     const inMemory = this.#memoryLocks?.get(key.raw);
     if (inMemory !== undefined) return inMemory;
@@ -43,7 +43,9 @@ export class MvccReader {
     return bytes === undefined ? undefined : decodeLockRecord(bytes);
   }
 
-  /** The lock of the lock family; all that ordinary reads need, since pessimistic and shared locks never block them. */
+  /**
+   * A key's stored exclusive lock. Ordinary reads need no more, since pessimistic and shared locks never block them.
+   */
   storedLock(key: MvccKey): Lock | undefined {
     const bytes = this.#reader.get(key.encoded, 'lock');
     return bytes === undefined || isSharedLocks(bytes) ? undefined : decodeLock(bytes);
@@ -59,9 +61,9 @@ export class MvccReader {
     return newest;
   }
 
-  /** Visits the records at or below `ts`, newest first, until `visit` says false. */
+  /** Visits the records at or below `ts`, newest first, until `visit` returns false. */
   walkWrites(key: MvccKey, ts: bigint, visit: (write: VersionedWrite) => boolean | void): void {
-    // Looking whose version it is costs less than making an upper bound.
+    // Checking each version's key is cheaper than building an upper bound.
     this.#reader.iterate(
       { start: key.version(ts), family: 'write' },
       (at, bytes) =>
@@ -81,8 +83,8 @@ export class MvccReader {
   }
 
   /**
-   * How the transaction `startTs` ended on this key. Looks from the newest record down: pessimistic transactions do not commit in the
-   * order they start in.
+   * The outcome of transaction `startTs` on this key. Searches from the newest record down, because pessimistic
+   * transactions may commit out of start order.
    */
   commitRecord(key: MvccKey, startTs: bigint): CommitRecord {
     let found = unknown;
@@ -101,15 +103,15 @@ export class MvccReader {
     return found;
   }
 
-  /** The value at `ts`, undefined if there is none. Locks are not looked at. */
+  /** The value at `ts`, or undefined if there is none. Ignores locks. */
   value(key: MvccKey, ts: bigint = maxTs): Uint8Array | undefined {
     return this.versionedValue(key, ts)?.value;
   }
 
-  /** The value at `ts` and the end of the key it was found under, which holds its commit time stamp. */
+  /** The value at `ts` and its version key, which ends in the commit timestamp. */
   versionedValue(key: MvccKey, ts: bigint): { value: Uint8Array; versionKey: Uint8Array } | undefined {
     let found: { value: Uint8Array; versionKey: Uint8Array } | undefined;
-    // As `newestData`, but without decoding what a read does not ask for.
+    // Like `newestData`, but decodes only what a read needs.
     this.#reader.iterate({ start: key.version(ts), family: 'write' }, (versionKey, bytes) => {
       if (!isVersionOf(versionKey, key.encoded)) return false;
       const kind = kindOfRecord(bytes);

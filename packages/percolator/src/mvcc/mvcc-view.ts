@@ -1,7 +1,7 @@
 import type { SyncEngineReader } from '@tikv-client/engine';
 import type { Lock } from './lock.js';
 
-/** Pessimistic locks that live in the leader's memory only, over those of the lock family. Keys are raw. */
+/** The leader's in-memory pessimistic locks, which override the lock column family. Keys are not encoded. */
 export interface LockView {
   get(key: Uint8Array): Lock | undefined;
   /** In key order; empty bounds are open. */

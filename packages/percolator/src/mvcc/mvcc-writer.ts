@@ -7,25 +7,28 @@ import { withLock, withoutLock } from './shared-locks.js';
 import { encodeWriteRecord } from './write-record.js';
 import type { WriteRecord } from './write-record.js';
 
-/** Values of at most this many bytes lie inside lock and write records. */
+/** Values of at most this many bytes are stored inline in lock and write records. */
 export const maxShortValue = 255;
 
-/** Gathers what one action writes. */
+/** Accumulates the writes of one action. */
 export class MvccWriter {
   readonly #batch = new WriteBatch();
   readonly #released: ReleasedLock[] = [];
   readonly #acquired: AcquiredLock[] = [];
   readonly #guarded: GuardedLock[] = [];
-  /** What this action leaves of shared locks, written once it is done: it may take many out of one bundle. */
+  /**
+   * The remaining shared locks of each key. They are written at the end, because an action may remove several from one
+   * key.
+   */
   readonly #left = new Map<string, { readonly key: MvccKey; readonly bundle: SharedLocks }>();
   #panic: string | undefined;
 
-  /** Notes that a real TiKV panics at this point of the action. */
+  /** Records that a real TiKV panics at this point of the action. */
   notePanic(cause: string): void {
     this.#panic ??= cause;
   }
 
-  /** `bundle`: the shared locks that it is one of. */
+  /** Writes a lock. For a shared lock, `bundle` is the key's existing shared locks. */
   putLock(key: MvccKey, lock: Lock, bundle?: SharedLocks): void {
     if (bundle === undefined) this.#batch.put(key.encoded, encodeLock(lock), 'lock');
     else this.putShared(key, withLock(bundle, lock));
@@ -36,8 +39,8 @@ export class MvccWriter {
   }
 
   /**
-   * Removes a lock of `startTs` and wakes who waits for it. `commitTs` 0: it was rolled back. From `bundle` only that lock goes, and
-   * nobody is woken before the last one has.
+   * Removes the lock of `startTs` and wakes its waiters. A `commitTs` of 0 means a rollback. With a `bundle`, only that
+   * transaction's shared lock is removed, and waiters are woken only when none remains.
    */
   unlock(key: MvccKey, startTs: bigint, commitTs: bigint, bundle?: SharedLocks): void {
     if (bundle !== undefined) {
@@ -53,19 +56,19 @@ export class MvccWriter {
     this.#released.push({ key: key.raw, startTs, commitTs });
   }
 
-  /** Grants a pessimistic lock; the store decides where it lives. */
+  /** Grants a pessimistic lock. The store decides whether to keep it in memory or persist it. */
   acquire(key: MvccKey, lock: Lock): void {
     this.#acquired.push({ key: key.raw, lock });
   }
 
-  /** Grants a shared lock, which is never in memory only. `bundle`: those who share the key already. */
+  /** Grants a shared lock, which is always persisted. `bundle` is the key's existing shared locks. */
   acquireShared(key: MvccKey, lock: Lock, bundle: SharedLocks | undefined): void {
     const joined = withLock(bundle, lock);
     this.putShared(key, joined);
     if (bundle === undefined) this.#acquired.push({ key: key.raw, lock, bundle: joined });
   }
 
-  /** Shows a lock to readers from now until the batch is applied. */
+  /** Makes a lock visible to readers from now until the batch is applied. */
   guard(key: MvccKey, lock: Lock): void {
     this.#guarded.push({ key: key.raw, lock });
   }
@@ -110,7 +113,7 @@ export class MvccWriter {
     };
   }
 
-  /** The outcome of an action that gives up what it has written so far. */
+  /** A result that discards the writes accumulated so far. */
   discard<Reply>(reply: Reply): ActionResult<Reply> {
     return { ...unchanged(reply), panic: this.#panic };
   }

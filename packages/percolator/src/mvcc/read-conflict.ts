@@ -16,10 +16,10 @@ export interface ReadScope {
   readonly replicaRead: boolean;
 }
 
-/** `readThrough`: the lock's own value is what the read gets. */
+/** A lock's effect on a read. `readThrough` means that the read returns the lock's pending value. */
 export type LockVerdict = 'ignored' | 'readThrough' | 'blocks';
 
-/** What a lock means to a read. `key` is raw. */
+/** Determines a lock's effect on a read. `key` is not encoded. */
 export function judgeLock(lock: Lock, key: Uint8Array, scope: ReadScope): LockVerdict {
   if (!blocks(lock, key, scope)) return 'ignored';
   return scope.access.includes(lock.startTs) ? 'readThrough' : 'blocks';
@@ -30,7 +30,7 @@ export function readConflict(lock: Lock, key: Uint8Array, scope: ReadScope): kvr
   return judgeLock(lock, key, scope) === 'blocks' ? lockError(lock, key, scope) : undefined;
 }
 
-/** The error of a read of this isolation level that has met a lock. */
+/** The error of a read that a lock blocks, which depends on the isolation level. */
 export function lockError(lock: Lock, key: Uint8Array, { version, isolation }: ReadScope): kvrpcpb.KeyError {
   if (isolation !== kvrpcpb.IsolationLevel.RCCheckTS) return keyErrors.locked(lockInfoOf(key, lock));
   return keyErrors.conflict({
@@ -48,7 +48,7 @@ function blocks(lock: Lock, key: Uint8Array, { version, isolation, bypass, repli
   if (lock.kind === 'lock' || lock.kind === 'pessimistic') return false;
   if (isolation === kvrpcpb.IsolationLevel.RCCheckTS) return !bypass.includes(lock.startTs);
   if (lock.startTs > version || lock.minCommitTs > version || bypass.includes(lock.startTs)) return false;
-  // A read of the newest version may pass its own primary: that lock's commit time stamp is still to be chosen, so it is later.
+  // A read of the newest version may skip a primary lock: its transaction has not committed yet, so it commits later.
   const isLatest = version === maxTs && !replicaRead;
   return !(isLatest && !lock.useAsyncCommit && !lock.useOnePc && equalBytes(key, lock.primary));
 }

@@ -6,14 +6,14 @@ import { equalBytes } from '@tikv-client/codec';
 import type { OwnLock } from './shared-locks.js';
 import { rollbackRecord } from './write-record.js';
 
-/** The cause of TiKV's panic when it rolls back a lock that lies over a commit record of the same transaction. */
+/** The cause of TiKV's panic when it rolls back a lock on a key that the same transaction has committed. */
 export function lockOverCommit(startTs: bigint): string {
   return `txn record found but not expected: a lock of transaction ${startTs} is rolled back on a key that it has committed`;
 }
 
 /**
- * Rolls back the transaction's own lock, of any kind. The record is protected when the lock is on its own primary or came from a
- * flush; where a rollback is recorded already, only the lock goes.
+ * Rolls back the transaction's own lock, of any kind. The rollback record is protected if the lock is on the primary
+ * key or came from a flush. If a rollback is already recorded, only the lock is removed.
  */
 export function rollBackLock(
   reader: MvccReader,
@@ -55,7 +55,7 @@ export function rollBackMissing(
   { overlapped, foreignLock, protect, collapse }: MissingRollback,
 ): void {
   if (collapse) collapseRollback(reader, writer, key, startTs);
-  // The commit of that lock may come to lie on top of our record: the lock has to remember it then.
+  // That lock's commit record may later overwrite this rollback record, so the lock must remember the rollback.
   if (
     protect &&
     overlapped === undefined &&
@@ -67,7 +67,10 @@ export function rollBackMissing(
   putRollback(writer, key, startTs, overlapped, protect);
 }
 
-/** A record of another transaction in the same place takes a protected rollback in; an unprotected one is dropped. */
+/**
+ * If another transaction's record is at `startTs`, a protected rollback sets its flag and an unprotected one is
+ * dropped.
+ */
 function putRollback(
   writer: MvccWriter,
   key: MvccKey,

@@ -1,12 +1,12 @@
 import type { Lock, LockRecord, SharedLocks } from './lock.js';
 
-/** A transaction's own lock on a key, and the bundle that it is part of. */
+/** A transaction's own lock on a key. If the lock is shared, `bundle` holds all shared locks on that key. */
 export interface OwnLock {
   readonly lock: Lock;
   readonly bundle: SharedLocks | undefined;
 }
 
-/** What `startTs` has of what lies under a key. */
+/** The lock that transaction `startTs` holds in a key's lock record, if any. */
 export function ownLockOf(record: LockRecord | undefined, startTs: bigint): OwnLock | undefined {
   if (record === undefined) return undefined;
   if (record.kind === 'shared') {
@@ -16,7 +16,7 @@ export function ownLockOf(record: LockRecord | undefined, startTs: bigint): OwnL
   return record.startTs === startTs ? { lock: record, bundle: undefined } : undefined;
 }
 
-/** The lock that somebody else has all of; those who share one are none. */
+/** Another transaction's exclusive lock, if any. Shared locks do not count. */
 export function foreignLockOf(record: LockRecord | undefined, startTs: bigint): Lock | undefined {
   return record === undefined || record.kind === 'shared' || record.startTs === startTs ? undefined : record;
 }
@@ -26,14 +26,14 @@ export function holdersOf(record: LockRecord): readonly Lock[] {
   return record.kind === 'shared' ? record.locks : [record];
 }
 
-/** The bundle with a lock added, or put in the place of the transaction's last one. */
+/** The bundle with a lock added, replacing any earlier lock of the same transaction. */
 export function withLock(bundle: SharedLocks | undefined, lock: Lock): SharedLocks {
   const locks = [...(bundle?.locks ?? []).filter((one) => one.startTs !== lock.startTs), lock];
   locks.sort((a, b) => (a.startTs < b.startTs ? -1 : 1));
   return { kind: 'shared', shrinkOnly: bundle?.shrinkOnly ?? false, locks };
 }
 
-/** What the others have when one has gone. */
+/** The bundle without the lock of `startTs`. */
 export function withoutLock(bundle: SharedLocks, startTs: bigint): SharedLocks {
   return { ...bundle, locks: bundle.locks.filter((one) => one.startTs !== startTs) };
 }

@@ -1,4 +1,4 @@
-/** Above every time stamp; as a read's version: the newest there is. */
+/** The highest timestamp. As a read's version, it selects the newest committed data. */
 export const maxTs = (1n << 64n) - 1n;
 
 export const uint64Size = 8;
@@ -12,6 +12,8 @@ export function writeUint64(bytes: Uint8Array, offset: number, value: bigint): v
   for (let i = 0; i < uint64Size; i += 1) bytes[offset + i] = scratchBytes[i]!;
 }
 
-/** Holds nothing between calls; a view of the target made for each number would cost several times as much. */
+/**
+ * A scratch buffer with no state between calls. Creating a view of the target for each number is several times slower.
+ */
 const scratch = new DataView(new ArrayBuffer(uint64Size));
 const scratchBytes = new Uint8Array(scratch.buffer);

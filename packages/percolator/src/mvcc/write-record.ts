@@ -8,9 +8,9 @@ export type WriteKind = 'put' | 'delete' | 'lock' | 'rollback';
 export interface WriteRecord {
   readonly kind: WriteKind;
   readonly startTs: bigint;
-  /** Value of a put of at most 255 bytes; longer ones are in the default family at `startTs`. */
+  /** The value of a put, if it has at most 255 bytes. A longer one is in the default column family at `startTs`. */
   readonly shortValue: Uint8Array | undefined;
-  /** A rollback that collapsing must leave alone. */
+  /** Whether this rollback record is protected from collapsing. */
   readonly protectedRollback: boolean;
   /**
    * Whether it also represents a protected rollback of the transaction that started at this record's commit timestamp.
@@ -19,9 +19,9 @@ export interface WriteRecord {
   readonly txnSource: bigint;
 }
 
-/*
- * One byte of kind and flags, the start time stamp, the transaction source if there is one; what remains is the short value. Reads
- * look at the bytes without decoding the rest.
+/**
+ * An encoded record is one byte of kind and flags, the start timestamp, an optional transaction source, and the short
+ * value. Reads access single fields without decoding the rest.
  */
 const kinds: readonly WriteKind[] = ['put', 'delete', 'lock', 'rollback'];
 const kindBits = 3;
@@ -49,7 +49,7 @@ export function encodeWriteRecord(record: WriteRecord): Uint8Array {
   return bytes;
 }
 
-/** Whether the bytes are long enough for what they say they hold. */
+/** Whether the bytes are long enough for the fields that their flags declare. */
 export function isWriteRecord(bytes: Uint8Array): boolean {
   return bytes.length >= restAt && ((bytes[0]! & hasTxnSource) === 0 || bytes.length >= restAt + uint64Size);
 }
@@ -77,7 +77,7 @@ export function shortValueOfRecord(bytes: Uint8Array): Uint8Array | undefined {
   return bytes.subarray((flags & hasTxnSource) === 0 ? restAt : restAt + uint64Size);
 }
 
-/** Where the long value of a put record lies in the default family. */
+/** The key of a put record's long value in the default column family. */
 export function longValueKeyOfRecord(key: MvccKey, bytes: Uint8Array): Uint8Array {
   return key.version(readUint64(bytes, startTsAt));
 }

@@ -9,10 +9,12 @@ import type { MvccWriter } from '../mvcc/mvcc-writer.js';
 
 export interface KeyLocked {
   readonly kind: 'granted';
-  /** Undefined: the key does not exist, or nobody asked. */
+  /** Undefined if the key does not exist or the value was not requested. */
   readonly value: Uint8Array | undefined;
   readonly exists: boolean;
-  /** Where the lock has to be taken for newer than the request: it lies over a version that the request has not seen. */
+  /**
+   * Set if the key was locked despite a version newer than the request's `for_update_ts`: the lock's actual timestamp.
+   */
   readonly conflictTs: bigint | undefined;
 }
 
@@ -24,22 +26,22 @@ export interface KeyRefused {
 
 export interface LockKey {
   readonly request: kvrpcpb.PessimisticLockRequest;
-  /** The lock may be taken over a version newer than `forUpdateTs`. */
+  /** Whether the lock may be acquired despite a version newer than `forUpdateTs`. */
   readonly force: boolean;
   readonly shouldNotExist: boolean;
-  /** With others who want it shared. */
+  /** Whether the request is for a shared lock. */
   readonly shared: boolean;
-  /** The request has waited: then it does not keep others out of a shared key, and does not wait for them. */
+  /** Whether the request has already waited. If it then meets shared locks, it neither closes them nor waits again. */
   readonly resumed: boolean;
 }
 
-/** Others share the key; none may join from now on, and the request has to come again. */
+/** The key has shared locks and is now closed to new holders. The exclusive request must be retried. */
 export interface KeyClosed {
   readonly kind: 'closed';
   readonly bundle: SharedLocks;
 }
 
-/** Takes one key's pessimistic lock, or says why not. */
+/** Acquires one key's pessimistic lock, or returns why it cannot. */
 export function lockKey(
   reader: MvccReader,
   writer: MvccWriter,
@@ -53,20 +55,22 @@ export function lockKey(
   if (lock.kind === 'shared') {
     return asked.shared ? join(reader, writer, key, lock, asked) : lockClosed(key, lock, asked);
   }
-  // Also by an exclusive lock of its own: nobody has both.
+  // A shared request is also blocked by its own exclusive lock, because a transaction cannot hold both.
   if (lock.startTs !== startTs || asked.shared) return blocked(key, lock);
   if (lock.kind !== 'pessimistic') return refused(keyErrors.lockTypeNotMatch(startTs, key.raw, false));
   return lockAgain(reader, writer, key, lock, asked);
 }
 
-/** An exclusive lock of a key that is shared: it waits until all have gone, but not before newcomers are kept out. */
+/**
+ * An exclusive request on a shared key. It first closes the key to new holders, and then waits for the current ones.
+ */
 function lockClosed(key: MvccKey, bundle: SharedLocks, { resumed }: LockKey): KeyRefused | KeyClosed {
   if (resumed) return refused(keyErrors.locked(lockInfoOf(key.raw, bundle)));
   if (bundle.shrinkOnly) return blocked(key, bundle);
   return { kind: 'closed', bundle: { ...bundle, shrinkOnly: true } };
 }
 
-/** A shared lock of a key that is shared. */
+/** A shared request on a key that has shared locks. */
 function join(
   reader: MvccReader,
   writer: MvccWriter,
@@ -79,14 +83,17 @@ function join(
   if (own === undefined) {
     return bundle.shrinkOnly ? blocked(key, bundle) : lockFree(reader, writer, key, asked, bundle);
   }
-  // Whatever the request asks about the key, the server does not look a second time: the key seems to be absent.
+  // TiKV does not read the key again for a repeated request, so it reports the key as absent.
   if (forUpdateTs > own.forUpdateTs) {
     writer.acquireShared(key, newLock(asked.request, forUpdateTs, own.lockedWithConflict), bundle);
   }
   return { kind: 'granted', value: undefined, exists: false, conflictTs: undefined };
 }
 
-/** The transaction has the lock already. Newer versions are no conflict then: they came before it, and the request that took it told. */
+/**
+ * The transaction already holds the lock. Newer versions are not a conflict: the request that acquired it reported
+ * them.
+ */
 function lockAgain(
   reader: MvccReader,
   writer: MvccWriter,

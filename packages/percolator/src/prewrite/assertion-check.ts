@@ -7,12 +7,14 @@ import { skipsConstraint } from './prewrite-rules.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
 import { Refusal } from './refusal.js';
 
-/** The newest record, if a check has loaded it; there may be none. */
+/** The result of loading a key's newest record. `newest` is undefined if the key has none. */
 export interface LoadedRecord {
   readonly newest: VersionedWrite | undefined;
 }
 
-/** Checks what the mutation asserts of the key's data. An error of a constraint check that was skipped before comes first. */
+/**
+ * Checks the mutation's existence assertion. If it fails, an error from a skipped constraint check takes precedence.
+ */
 export function checkAssertion(
   reader: MvccReader,
   key: MvccKey,

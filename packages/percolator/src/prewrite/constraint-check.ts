@@ -7,7 +7,7 @@ import { maxTs } from '../mvcc/uint64.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
 import { Refusal } from './refusal.js';
 
-/** Checks the newest record of a key, of whatever kind, and gives it back: the assertion may want it. */
+/** Checks a key's newest record, of any kind, for conflicts. Returns the record for the assertion check to reuse. */
 export function checkConstraint(
   reader: MvccReader,
   key: MvccKey,
@@ -55,12 +55,12 @@ function judgeRecord(
   if (!pessimistic) return commitTs > startTs ? conflict('Optimistic') : 'fine';
   if (asOptimistic && commitTs > startTs) return conflict('LazyUniquenessCheck');
   if (commitTs <= forUpdateTs) return 'fine';
-  // Anybody may leave a rollback above a lock that is held; it says nothing about the data.
+  // Another transaction can write a rollback record even while the key is locked. It does not change the data.
   if (record.kind === 'rollback') return 'skip';
   return new Refusal('lockNotFound', keyErrors.pessimisticLockNotFound(startTs, key.raw, 'NonLockKeyConflict'));
 }
 
-/** Whether there is a value, seen from the newest record on. */
+/** Whether the key has a value, given its newest record. */
 function exists(reader: MvccReader, key: MvccKey, { commitTs, record }: VersionedWrite): boolean {
   if (record.kind === 'put' || record.kind === 'delete') return record.kind === 'put';
   return reader.newestData(key, commitTs)?.record.kind === 'put';

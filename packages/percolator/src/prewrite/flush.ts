@@ -23,7 +23,7 @@ export function flush(view: MvccView, request: kvrpcpb.FlushRequest): ActionResu
       pessimistic: false,
       forUpdateTs: 0n,
       ttlMs: lockTtl,
-      // How large the transaction will be is not known while it is still being written.
+      // The final size of a pipelined transaction is unknown while it is still being written.
       txnSize: maxTs,
       minCommitTs: startTs + 1n,
       skipConstraintCheck: false,

@@ -13,14 +13,14 @@ import { Refusal } from './refusal.js';
 export type LockCheck =
   /** Nothing locks the key. */
   | { readonly state: 'free' }
-  /** The transaction's pessimistic lock, or one that was lost and could be made up for. `bundle`: those that it shares the key with. */
+  /** The transaction's pessimistic lock, or undefined if a lost one was amended. `bundle` is set for a shared lock. */
   | { readonly state: 'pessimistic'; readonly lock: Lock | undefined; readonly bundle?: SharedLocks | undefined }
-  /** The transaction's lock of an earlier flush, to be overwritten. */
+  /** The transaction's lock from an earlier flush, to be overwritten. */
   | { readonly state: 'flushed'; readonly lock: Lock }
-  /** Prewritten before: nothing is left to do. */
+  /** Already prewritten, so there is nothing to do. */
   | { readonly state: 'done'; readonly lock: Lock };
 
-/** Judges the lock that the mutation meets. */
+/** Checks the existing lock on a mutation's key. */
 export function checkLock(
   reader: MvccReader,
   key: MvccKey,
@@ -31,7 +31,7 @@ export function checkLock(
   const isShared = item.mutation.op === kvrpcpb.Op.SharedLock;
   if (record === undefined) {
     if (item.check !== 'lock') return { state: 'free' };
-    // Shared locks are never in memory only, so that none is lost.
+    // Shared locks are always persisted, so a missing one was not lost and cannot be amended.
     return isShared ? lockNotFound(rules, key, 'LockMissingAmendFail') : amend(reader, key, item, rules);
   }
   if (record.kind !== 'shared') {
@@ -69,13 +69,15 @@ function checkSingleLock(key: MvccKey, item: PrewriteMutation, rules: PrewriteRu
   return { state: 'flushed', lock };
 }
 
-/** A pessimistic transaction is not to wait for the lock to expire: it is told that it has. */
+/** A pessimistic transaction must not wait for the lock to expire, so it gets a TTL of 0. */
 function foreignLockInfo(key: MvccKey, lock: Lock, pessimistic: boolean): kvrpcpb.LockInfo {
   const info = lockInfoOf(key.raw, lock);
   return pessimistic ? { ...info, lockTtl: 0n } : info;
 }
 
-/** A lock that lived in memory may be lost. It is made up for when nothing was written since the transaction began. */
+/**
+ * An in-memory lock can be lost. It is amended (treated as held) if the key has no write since the transaction started.
+ */
 function amend(reader: MvccReader, key: MvccKey, item: PrewriteMutation, rules: PrewriteRules): Refusal | LockCheck {
   const newest = reader.newestWrite(key);
   if (newest !== undefined && newest.commitTs >= rules.startTs) {

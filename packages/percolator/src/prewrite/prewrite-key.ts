@@ -14,17 +14,20 @@ import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
 import { Refusal } from './refusal.js';
 
 export type KeyOutcome =
-  /** The lock to write, as of a two-phase commit. `value`: too long for the lock. `replaces`: the transaction's own lock on the key. */
+  /**
+   * The lock to write, in its two-phase form. `value` is set if it is too long to inline. `replaces` is the
+   * transaction's existing lock on the key.
+   */
   | {
       readonly state: 'write';
       readonly lock: Lock;
       readonly value: Uint8Array | undefined;
       readonly replaces: Lock | undefined;
-      /** The shared locks that it is one of. */
+      /** For a shared lock, the key's existing shared locks. */
       readonly bundle: SharedLocks | undefined;
     }
   | { readonly state: 'done'; readonly lock: Lock }
-  /** A `CheckNotExists` that holds. */
+  /** A `CheckNotExists` that passed. */
   | { readonly state: 'checked' };
 
 const kinds = new Map<kvrpcpb.Op, LockKind>([
@@ -35,7 +38,7 @@ const kinds = new Map<kvrpcpb.Op, LockKind>([
   [kvrpcpb.Op.SharedLock, 'lock'],
 ]);
 
-/** Whether one mutation may be prewritten, and its lock. */
+/** Checks whether one mutation may be prewritten, and builds its lock. */
 export function prewriteKey(
   reader: MvccReader,
   key: MvccKey,
@@ -92,7 +95,7 @@ function makeLock(
     kind,
     primary: rules.primary,
     startTs: rules.startTs,
-    // What others and the heart beat have raised on the pessimistic lock stays raised.
+    // Keep the TTL and `min_commit_ts` that heartbeats and readers have raised on the pessimistic lock.
     ttlMs: max(rules.ttlMs, pessimistic?.ttlMs),
     shortValue: isShort ? value : undefined,
     forUpdateTs: max(rules.forUpdateTs, pessimistic?.forUpdateTs),

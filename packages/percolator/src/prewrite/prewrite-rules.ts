@@ -1,15 +1,15 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
-/** What a mutation is checked against besides its lock. */
+/** The check that a mutation's `pessimistic_actions` entry requests. */
 export type Check =
-  /** `DO_PESSIMISTIC_CHECK`: the key was locked before; its lock is the check. */
+  /** `DO_PESSIMISTIC_CHECK`: the transaction must hold a pessimistic lock on the key. */
   | 'lock'
-  /** `DO_CONSTRAINT_CHECK`: as in an optimistic transaction. */
+  /** `DO_CONSTRAINT_CHECK`: check for conflicts as an optimistic transaction does. */
   | 'constraint'
   /** `SKIP_PESSIMISTIC_CHECK`, and every mutation of an optimistic transaction. */
   | 'none';
 
-/** What is the same for every mutation of one request. */
+/** The parameters that all mutations of one request share. */
 export interface PrewriteRules {
   readonly startTs: bigint;
   readonly primary: Uint8Array;
@@ -23,11 +23,11 @@ export interface PrewriteRules {
   readonly isRetry: boolean;
   readonly assertionLevel: kvrpcpb.AssertionLevel;
   readonly txnSource: bigint;
-  /** More than 0: a flush. */
+  /** The generation of a flush, or 0 for a prewrite. */
   readonly generation: bigint;
 }
 
-/** One mutation with what the request says about it. */
+/** One mutation with its per-key parameters from the request. */
 export interface PrewriteMutation {
   readonly mutation: kvrpcpb.Mutation;
   readonly check: Check;

@@ -11,22 +11,22 @@ import type { KeyOutcome } from './prewrite-key.js';
 import type { PrewriteMutation, PrewriteRules } from './prewrite-rules.js';
 import { Refusal } from './refusal.js';
 
-/** How the transaction wants to commit. */
+/** The commit protocol that the request selects, and the bounds on its commit timestamp. */
 export interface CommitPlan {
   readonly tryOnePc: boolean;
-  /** Set: async commit; the list lies on the primary's lock. */
+  /** Set for async commit. The list is stored in the primary's lock. */
   readonly secondaries: readonly Uint8Array[] | undefined;
-  /** 0: no bound. */
+  /** 0 means unbounded. */
   readonly maxCommitTs: bigint;
-  /** Of the store: no read has seen a later time stamp. */
+  /** The store's `max_ts`: no read has used a later timestamp. */
   readonly maxTs: bigint;
 }
 
 export type PrewriteEnd =
   | { readonly state: 'refused'; readonly errors: readonly kvrpcpb.KeyError[] }
-  /** A request that is repeated after its transaction was committed. */
+  /** The request is a retry, and its transaction is already committed. */
   | { readonly state: 'committed'; readonly commitTs: bigint }
-  /** `minCommitTs` 0: a two-phase commit, asked for or fallen back to. */
+  /** A `minCommitTs` of 0 means two-phase commit, whether requested or as a fallback. */
   | { readonly state: 'prewritten'; readonly minCommitTs: bigint };
 
 interface Prepared {
@@ -37,15 +37,15 @@ interface Prepared {
   readonly bundle: SharedLocks | undefined;
 }
 
-/** Prewrites the mutations of one request, all of them or none. */
+/** Prewrites the mutations of one request atomically. */
 export class PrewriteRun {
   readonly #reader: MvccReader;
   readonly #rules: PrewriteRules;
   readonly #plan: CommitPlan;
   readonly #prepared: Prepared[] = [];
-  /** The largest over the keys so far. */
+  /** The maximum over the keys processed so far. */
   #minCommitTs = 0n;
-  /** Two phases, because they were asked for or because of a fallback. */
+  /** Whether two-phase commit is used, by request or as a fallback. */
   #isTwoPhase: boolean;
 
   constructor(reader: MvccReader, rules: PrewriteRules, plan: CommitPlan) {
@@ -80,7 +80,10 @@ export class PrewriteRun {
     return { state: 'prewritten', minCommitTs };
   }
 
-  /** Takes note of what a mutation will write; the end of the request if it proves to be committed. */
+  /**
+   * Records what a mutation will write. Returns a result if the request must end early, as when it is already
+   * committed.
+   */
   #accept(key: MvccKey, outcome: KeyOutcome): PrewriteEnd | undefined {
     const { startTs, minCommitTs, forUpdateTs } = this.#rules;
     if (outcome.state === 'checked') {
@@ -144,7 +147,7 @@ export class PrewriteRun {
   }
 }
 
-/** Shared locks need two phases: an async commit could not be recovered from them. */
+/** Shared locks need two-phase commit, because an async commit could not be recovered from them. */
 function shortCommitOf({ tryOnePc }: CommitPlan): string {
   if (tryOnePc) return 'shared lock prewrite is incompatible with one-phase commit';
   return 'shared lock prewrite cannot use async-commit, falling back to 2PC';

@@ -23,7 +23,7 @@ export interface PrewriteState {
   readonly knownCommitted?: boolean | undefined;
 }
 
-/** More optimistic mutations than this are worth one look at the whole range of their keys. */
+/** Above this many optimistic mutations, one check of their whole key range is worthwhile. */
 const fewMutations = 12;
 
 const checks: Readonly<Record<kvrpcpb.PrewriteRequest_PessimisticAction, Check>> = {
@@ -93,7 +93,7 @@ function pessimisticItems({
   const expected = new Map(
     forUpdateTsConstraints.map(({ index, expectedForUpdateTs }) => [index, expectedForUpdateTs]),
   );
-  // The server pairs the two lists up and leaves the rest of the longer one out.
+  // TiKV zips the two lists, and ignores the rest of the longer one.
   return mutations.slice(0, pessimisticActions.length).map((mutation, index) => ({
     mutation,
     check: checks[pessimisticActions[index]!] ?? 'none',
@@ -110,7 +110,9 @@ function optimisticItems({ mutations }: kvrpcpb.PrewriteRequest): PrewriteMutati
   return items.length > fewMutations ? items.sort((a, b) => compareBytes(a.mutation.key, b.mutation.key)) : items;
 }
 
-/** Whether no key between the first and the last of many has ever been written, so that none needs a look. */
+/**
+ * Whether the key range of a large request has no write records, so that the per-key constraint checks can be skipped.
+ */
 function isUntouched({ reader }: MvccView, items: readonly PrewriteMutation[]): boolean {
   if (items.length <= fewMutations) return false;
   const start = new MvccKey(items[0]!.mutation.key).encoded;

@@ -1,9 +1,9 @@
 import type { kvrpcpb } from '@tikv-client/kvproto';
 
 /**
- * - `locked`: collected, the other mutations are still looked at
- * - `assertion`: remembered, the other mutations are still looked at
- * - `conflict`, `lockNotFound`, `other`: end the request
+ * - `locked`: all such errors are collected, and the remaining mutations are still checked
+ * - `assertion`: the first such error is kept, and the remaining mutations are still checked
+ * - `conflict`, `lockNotFound`, `other`: the request fails immediately
  */
 export type RefusalCause = 'locked' | 'conflict' | 'lockNotFound' | 'assertion' | 'other';
 
@@ -17,7 +17,7 @@ export class Refusal {
     this.error = error;
   }
 
-  /** Whether a repeated request may run into this because its first run was committed. */
+  /** Whether a retried request could get this error because its first attempt was committed. */
   mayBeCommitted(startTs: bigint): boolean {
     if (this.cause === 'locked' || this.cause === 'lockNotFound') return true;
     return (this.error.conflict?.conflictCommitTs ?? 0n) > startTs;

@@ -9,10 +9,12 @@ export interface EncodedRange {
   readonly end: Uint8Array | undefined;
 }
 
-/** What a walk found under one user key. */
+/** The result of a walk for one user key. */
 export interface Found {
   readonly encoded: Uint8Array;
-  /** The newest put at or below the walk's version, as its encoded record; undefined: a newer record forbids the read. */
+  /**
+   * The encoded record of the newest put at or below the walk's version. Undefined if a newer record forbids the read.
+   */
   readonly record: Uint8Array | undefined;
   /** The newer record's key. */
   readonly newer: Uint8Array | undefined;
@@ -25,10 +27,10 @@ export interface Walk extends EncodedRange {
   readonly forbidNewer: boolean;
 }
 
-/** So many versions in a row of no interest are passed one by one before a seek is worth its price. */
+/** After skipping this many consecutive versions of a key one by one, a seek is cheaper. */
 const stepsBeforeSeek = 32;
 
-/** Visits the keys of a range that have a value at the version, in the walk's order, until `visit` says false. */
+/** Visits the keys of a range that have a value at the version, in the walk's order, until `visit` returns false. */
 export function walkVersions(reader: SyncEngineReader, walk: Walk, visit: (found: Found) => boolean): void {
   if (walk.reverse) walkDown(reader, walk, visit);
   else walkUp(reader, walk, visit);
@@ -63,7 +65,7 @@ function walkUp(reader: SyncEngineReader, walk: Walk, visit: (found: Found) => b
   }
 }
 
-/** Meets the versions of a key oldest first, so a key is known only when the next one begins. */
+/** Sees a key's versions oldest first, so its result is known only when the next key starts. */
 function walkDown(reader: SyncEngineReader, walk: Walk, visit: (found: Found) => boolean): void {
   const { start, end, forbidNewer } = walk;
   const bound = suffixOf(walk.version);
@@ -98,7 +100,7 @@ function walkDown(reader: SyncEngineReader, walk: Walk, visit: (found: Found) =>
   if (!stopped) closeKey();
 }
 
-/** The time stamp as it ends a version's key; comparing bytes saves decoding every version. */
+/** A timestamp encoded as the suffix of a version key. Comparing bytes avoids decoding every version. */
 function suffixOf(ts: bigint): Uint8Array {
   const suffix = new Uint8Array(uint64Size);
   writeUint64(suffix, 0, ts ^ maxTs);

@@ -9,9 +9,9 @@ import { maxTs } from '../mvcc/uint64.js';
 
 export interface PointRead {
   readonly error?: kvrpcpb.KeyError | undefined;
-  /** Undefined: there is none, or an error. */
+  /** Undefined if the key has no value, or on an error. */
   readonly value?: Uint8Array | undefined;
-  /** The engine key of the version; undefined for a value that a lock holds. */
+  /** The engine key of the version, or undefined if the value came from a lock. */
   readonly versionKey?: Uint8Array | undefined;
 }
 
@@ -37,7 +37,9 @@ export function readPoint(reader: MvccReader, key: MvccKey, scope: ReadScope): P
   return reader.versionedValue(key, version) ?? absent;
 }
 
-/** A read that checks its time stamp met a newer record. The key that the server names is the record's, encoded and with its ts. */
+/**
+ * The error of an `RCCheckTS` read that found a newer record. Like TiKV, it reports the encoded key with its timestamp.
+ */
 export function newerVersionError(versionKey: Uint8Array, version: bigint): kvrpcpb.KeyError {
   return keyErrors.conflict({
     startTs: version,

@@ -6,7 +6,9 @@ interface ReadRequest {
   readonly version: bigint;
 }
 
-/** What a request asks to see. With `needCommitTs` nothing is read through: a lock has no commit time stamp to tell yet. */
+/**
+ * A request's visibility rules. With `needCommitTs` no lock is read through, because a lock has no commit timestamp.
+ */
 export function readScopeOf({ context, version }: ReadRequest, needCommitTs = false): ReadScope {
   return {
     version,

@@ -21,7 +21,7 @@ interface MetLock {
   readonly blocks: boolean;
 }
 
-/** Most versions looked at before the locks among them are. */
+/** Maximum number of versions that are read before the locks in their range are checked. */
 const maxChunk = 4096;
 
 /**
@@ -75,7 +75,7 @@ function findVersions(
   return { items, isAll };
 }
 
-/** The part of the range that the versions found speak for, and what is left after it. */
+/** Splits the range into the part that the found versions cover and the remainder. */
 function cutBehind(
   range: EncodedRange,
   { items, isAll }: FoundVersions,
@@ -113,7 +113,7 @@ function findLocks(
   return locks;
 }
 
-/** The reply's pairs, made of versions and the locks among them. */
+/** Merges versions and locks into the response's pairs. */
 class ScanPairs {
   readonly pairs: kvrpcpb.KvPair[] = [];
   readonly #reader: MvccReader;
@@ -127,7 +127,9 @@ class ScanPairs {
     this.#request = request;
   }
 
-  /** Both lists are in the scan's order; a lock hides the version of its key. Gives the error that ends the scan. */
+  /**
+   * Both lists are in scan order, and a lock hides its key's version. Returns an error that aborts the scan, if any.
+   */
   add(found: readonly Found[], locks: readonly MetLock[], reverse: boolean): kvrpcpb.KeyError | undefined {
     let at = 0;
     for (const item of found) {
