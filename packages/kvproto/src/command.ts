@@ -35,7 +35,7 @@ export interface TableCommand<Req, Res> extends Command<Req, Res> {
 /** A command with any request and response type. */
 export type AnyCommand = Command<object, object>;
 
-/** What a row of the table says beyond its name and its two messages. */
+/** The properties of a command table row, besides its name and its two message types. */
 export interface CommandTraits<Req, Res> {
   /** Default `tikvpb.Tikv`. */
   readonly service?: string;

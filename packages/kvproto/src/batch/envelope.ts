@@ -52,7 +52,7 @@ export function encodeBatchRequest(entries: readonly BatchRequestEntry[]): Uint8
     const { command, request } = entries[index]!;
     sizes.push(writePart(command, command.hotRequest, request, command.request, writer));
   }
-  // Not before all are written: where one cannot be, none of them is sent in this frame.
+  // Count traffic only after all requests are encoded. If one fails, the frame is not sent.
   for (const { traffic } of entries) {
     const size = sizes.pop()!;
     if (traffic !== undefined) traffic.sent += size;
@@ -99,7 +99,7 @@ function writeIds(entries: readonly { readonly id: BatchId }[], writer: ReverseW
   writer.wrap(mark, requestIds);
 }
 
-/** Returns how long the message is. */
+/** Returns the size of the encoded message. */
 function writePart(
   command: AnyCommand,
   hot: AnyCommand['hotRequest'],
@@ -119,7 +119,7 @@ function writePart(
 
 function decodeEnvelope(input: Uint8Array, visit: BatchVisitor): BatchResponseTrailer {
   const reader = new BinaryReader(input);
-  // Parts and ids are in step, but nothing says which come first.
+  // Parts and ids correspond by position, but either list may come first on the wire.
   const starts: number[] = [];
   const ids: BatchId[] = [];
   let transportLayerLoad = 0n;

@@ -1,4 +1,4 @@
-/** The length written at `at` in one to three bytes in its shortest form; -1: something else is there. */
+/** Reads a length at `at` that is a minimal varint of one to three bytes. Returns -1 for anything else. */
 export function lengthAt(input: Uint8Array, at: number): number {
   const first = input[at] ?? 0x80;
   if (first < 0x80) return first;

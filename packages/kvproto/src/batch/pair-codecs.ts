@@ -5,9 +5,9 @@ import type { HotCodec } from '../hot/hot-codec.js';
 import type { ReverseWriter } from '../hot/reverse-writer.js';
 import { writeRegionError } from './region-error.js';
 
-/*
- * Reads of many pairs. Keys and values of answers go to the caller, who gets memory of his own: they are copied while they are
- * decoded, and not through a view for each.
+/**
+ * Codecs for reads of many pairs. The caller owns the keys and values of a response, so they are copied directly during
+ * decoding, without creating a view for each.
  */
 
 export const rawScanRequest: HotCodec<kvrpcpb.RawScanRequest> = {
@@ -81,7 +81,7 @@ export const batchGetResponse: HotCodec<kvrpcpb.BatchGetResponse> = {
   decode: copyingDecoder(kvrpcpb.BatchGetResponse),
 };
 
-/** Field 2 of whatever has pairs. */
+/** Writes the pairs as field 2, which is their number in every message that has them. */
 export function writePairs(pairs: readonly kvrpcpb.KvPair[], writer: ReverseWriter): void {
   for (let index = pairs.length - 1; index >= 0; index--) {
     const pair = pairs[index]!;

@@ -24,7 +24,7 @@ export const rawGetResponse: HotCodec<kvrpcpb.RawGetResponse> = {
     writeRegionError(message.regionError, writer);
   },
   decode(input) {
-    // A hit is the value alone, a miss the flag alone; everything else goes the long way.
+    // Fast paths: a hit has only the value, and a miss only the flag. Anything else uses the generated decoder.
     if (input[0] === 0x1a) {
       const length = lengthAt(input, 1);
       const start = 1 + lengthSize(length);

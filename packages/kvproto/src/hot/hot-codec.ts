@@ -1,10 +1,10 @@
 import type { Codec } from '@tikv-client/wire';
 import type { ReverseWriter } from './reverse-writer.js';
 
-/** A hand-written codec of a message, equal to the generated one in bytes and in what it accepts. */
+/** A hand-written codec for a message. It writes the same bytes and accepts the same input as the generated one. */
 export interface HotCodec<T> {
   /** Writes the fields, last one first. */
   write(message: T, writer: ReverseWriter): void;
-  /** Absent where the generated code is as good. */
+  /** Omitted if the generated decoder is as fast. */
   readonly decode?: Codec<T>['decode'];
 }

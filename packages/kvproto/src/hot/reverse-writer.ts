@@ -7,25 +7,25 @@ const lowWord = little ? 0 : 1;
 const highWord = little ? 1 : 0;
 
 /**
- * Writes a message from its last byte to its first: what is nested is complete before its length goes in front of it, so one
- * pass fills one buffer, and no size is computed twice.
+ * Writes a message from its last byte to its first. A nested message is complete before its length is prepended, so one
+ * pass fills one buffer and no size is computed twice.
  */
 export class ReverseWriter {
   private buffer: Uint8Array;
   private start: number;
 
-  /** `hint`: how many bytes are expected. A good one saves a copy, a bad one costs nothing else. */
+  /** `hint` is the expected size in bytes. If it is too small, the buffer grows, which costs a copy. */
   constructor(hint: number) {
     this.buffer = Buffer.allocUnsafe(hint);
     this.start = hint;
   }
 
-  /** Bytes written so far: remember it before the content of a nested message, and give it to `wrap`. */
+  /** Bytes written so far. Read it before writing a nested message's content, and pass it to `wrap`. */
   get size(): number {
     return this.buffer.length - this.start;
   }
 
-  /** Puts length and tag before everything written since `mark`. */
+  /** Prepends a tag and a length to everything written since `mark`. */
   wrap(mark: number, tag: number): void {
     const length = this.size - mark;
     this.reserve(10);
@@ -33,19 +33,19 @@ export class ReverseWriter {
     this.varint(tag);
   }
 
-  /** A field with an unsigned 32-bit number, left out when zero. */
+  /** Writes a uint32 field, unless it is zero. */
   uint32Field(tag: number, value: number): void {
     if (value !== 0) this.uint32(tag, value);
   }
 
-  /** As `uint32Field`, but zero is written too: a member of a oneof. */
+  /** Like `uint32Field`, but writes zero too, as a member of a oneof requires. */
   uint32(tag: number, value: number): void {
     this.reserve(10);
     this.varint(value >>> 0);
     this.varint(tag);
   }
 
-  /** A field with a signed 32-bit number or an enum, left out when zero. */
+  /** Writes an int32 or enum field, unless it is zero. */
   int32Field(tag: number, value: number): void {
     if (value === 0) return;
     this.packedInt32(value);
@@ -53,7 +53,7 @@ export class ReverseWriter {
     this.varint(tag);
   }
 
-  /** One element of a packed field of signed 32-bit numbers or enums. */
+  /** Writes one element of a packed int32 or enum field. */
   packedInt32(value: number): void {
     this.reserve(10);
     if ((value | 0) < 0) this.varint64(value >>> 0, 0xffff_ffff);
@@ -64,9 +64,9 @@ export class ReverseWriter {
     if (value) this.uint32(tag, 1);
   }
 
-  /** A field with a 64-bit number, left out when zero. @throws WireError when it does not fit */
+  /** Writes a uint64 field, unless it is zero. @throws WireError if the value is out of range */
   uint64Field(tag: number, value: bigint): void {
-    // Through the words of a typed array: cheaper than any comparison with 0n, and a number that does not fit comes back changed.
+    // Splitting through a typed array is cheaper than comparing with 0n, and an out-of-range value reads back changed.
     wide[0] = value;
     const low = words[lowWord]!;
     const high = words[highWord]!;
@@ -78,7 +78,10 @@ export class ReverseWriter {
     this.varint(tag);
   }
 
-  /** One element of a packed field of uint64. @throws WireError when it is no whole number below 2^53, or no bigint below 2^64 */
+  /**
+   * Writes one element of a packed uint64 field.
+   * @throws WireError unless the value is a non-negative integer below 2^53, or a non-negative bigint below 2^64
+   */
   compactUint64(value: number | bigint): void {
     if (typeof value === 'bigint') {
       this.wideInteger(value);
@@ -103,7 +106,7 @@ export class ReverseWriter {
     if (value.length > 0) this.bytes(tag, value);
   }
 
-  /** As `bytesField`, but empty bytes are written too: an element of a repeated field. */
+  /** Like `bytesField`, but writes empty bytes too, as an element of a repeated field requires. */
   bytes(tag: number, value: Uint8Array): void {
     this.raw(value);
     this.reserve(10);
@@ -111,7 +114,7 @@ export class ReverseWriter {
     this.varint(tag);
   }
 
-  /** A repeated field of short byte strings. The tag takes one byte. */
+  /** Writes a repeated field of short byte strings. The tag must fit in one byte. */
   manyBytes(tag: number, values: readonly Uint8Array[]): void {
     let most = 0;
     for (let index = 0; index < values.length; index++) most += values[index]!.length + 6;
