@@ -1,10 +1,10 @@
-/** Sorts after every latin1 string: stands for "no upper bound". */
+/** Sorts after every latin1 string, and so represents "no upper bound". */
 export const aboveAllKeys = '\u0100';
 
 /** Up to this length, a loop is faster than a call into Node's native encoder. */
 const maxLoopedKey = 32;
 
-/** Keys live as latin1 strings: their order is byte order, and comparing them is several times faster than comparing buffers. */
+/** Keys are stored as latin1 strings, which sort in byte order and compare several times faster than buffers. */
 export function keyToString(key: Uint8Array): string {
   return asBuffer(key).latin1Slice(0, key.length);
 }
@@ -21,12 +21,12 @@ export function startToString(start: Uint8Array | undefined): string {
   return start === undefined ? '' : keyToString(start);
 }
 
-/** Upper bound of a range; absent and empty mean none. */
+/** Upper bound of a range. An absent or empty one means unbounded. */
 export function endToString(end: Uint8Array | undefined): string {
   return end === undefined || end.length === 0 ? aboveAllKeys : keyToString(end);
 }
 
-/** What `toString('latin1')` ends in; Node has it on every buffer, its types do not. */
+/** The native method behind `toString('latin1')`. Every Buffer has it, but Node's types omit it. */
 interface Latin1Buffer extends Buffer {
   latin1Slice(start: number, end: number): string;
 }

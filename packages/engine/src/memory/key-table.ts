@@ -1,7 +1,10 @@
 import { PackedValues } from './packed-values.js';
 import type { Slot } from './packed-values.js';
 
-/** Sorted keys and their values. Only the table whose `#token` is the owner may change them; clones share chunks without owner. */
+/**
+ * Sorted keys and their values. Only the table whose `#token` equals `owner` may modify it. Shared chunks have no
+ * owner.
+ */
 interface Chunk {
   readonly keys: string[];
   readonly values: Slot[];
@@ -13,7 +16,7 @@ interface Chunk {
 type Visit = (key: string, value: Uint8Array) => boolean | void;
 
 const maxChunk = 512;
-/** What an overlong chunk is cut into: room is left for keys that come in between. */
+/** The target size when an oversized chunk is split, which leaves space for later inserts. */
 const goodChunk = 384;
 const minRecent = 1024;
 const maxRecent = 32_768;
@@ -28,7 +31,7 @@ export class KeyTable {
   /** The first key of each chunk. */
   #firsts: string[] = [];
   #size = 0;
-  /** Undefined: deleted. */
+  /** Writes that are not merged yet. An undefined value marks a deletion. */
   readonly #recent = new Map<string, Uint8Array | undefined>();
   #token = {};
   /** Whether short values are copied into one buffer per chunk. */
@@ -132,14 +135,18 @@ export class KeyTable {
 
   #note(key: string, value: Uint8Array | undefined): void {
     this.#recent.set(key, value);
-    // Packing copies values, so a long merge would stall the event loop. Values that are not packed should also die young.
+    // Packing copies values, so a long merge would stall the event loop. Frequent merges also let V8 free the originals
+    // while they are young.
     const isDue = this.#packsValues
       ? ++this.#recentWrites >= minRecent
       : this.#recent.size >= Math.max(minRecent, Math.min(maxRecent, this.#size >> 3));
     if (isDue) this.#settle();
   }
 
-  /** Merges what is recent into the chunks, those with the highest keys first: what is cut or goes then moves nothing still to come. */
+  /**
+   * Merges recent writes into the chunks, last chunk first, so that splitting or removing one shifts no unprocessed
+   * chunk.
+   */
   #settle(): void {
     if (this.#recent.size === 0) return;
     const run = [...this.#recent.keys()].sort();
@@ -159,7 +166,7 @@ export class KeyTable {
     this.#recentWrites = 0;
   }
 
-  /** Brings `run[from..to)` into one chunk, without a new array unless something was deleted. */
+  /** Merges `run[from..to)` into one chunk, in place. */
   #merge({ keys, values }: Chunk, run: readonly string[], from: number, to: number): void {
     const before = keys.length;
     const fresh: string[] = [];
@@ -186,7 +193,8 @@ export class KeyTable {
       keys.push(key);
       values.push(this.#recent.get(key)!);
     }
-    // From the back, so that each entry is moved once; by place, since comparing keys would fetch each from cold memory.
+    // Go backwards, so that each entry moves once. Use the saved positions, since comparing keys would miss the CPU
+    // cache.
     for (let i = fresh.length - 1; i >= 0; i -= 1) {
       const place = places[i]!;
       for (let old = end - 1; old >= place; old -= 1) {
@@ -200,7 +208,7 @@ export class KeyTable {
     this.#size += keys.length - before;
   }
 
-  /** A chunk too long in parts, an empty one in none. */
+  /** Splits an oversized chunk into parts. An empty chunk gives none. */
   #cut(chunk: Chunk): Chunk[] {
     const { keys } = chunk;
     const parts = Math.ceil(keys.length / goodChunk);
@@ -236,7 +244,7 @@ export class KeyTable {
   }
 }
 
-/** Leaves out the entries at these places. */
+/** Removes the entries at these indexes, in place. */
 function keep(entries: unknown[], without: ReadonlySet<number>): void {
   let at = 0;
   for (let i = 0; i < entries.length; i += 1) {
@@ -257,7 +265,7 @@ function lowerBound(keys: readonly string[], key: string, from: number, to = key
   return low;
 }
 
-/** As `lowerBound`, for an index that is probably near `from`: looks there first. */
+/** Like `lowerBound`, but uses exponential search for an index that is probably near `from`. */
 function gallop(keys: readonly string[], key: string, from: number): number {
   let low = from;
   let step = 1;

@@ -56,7 +56,7 @@ export class MemoryEngine extends TableReader implements SyncOrderedEngine {
    */
   write(batch: WriteBatch | MemoryBatch): void {
     const { operations, sortKeys } = batch instanceof MemoryBatch ? batch : new MemoryBatch(batch);
-    // A refused family must leave nothing behind, so all are looked up before the first change.
+    // Look up all families before the first change, so that an unknown one cannot leave the batch partly applied.
     for (const operation of operations) this.table(operation.family);
     for (const [i, operation] of operations.entries()) {
       const table = this.table(operation.family);

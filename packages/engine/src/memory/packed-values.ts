@@ -1,9 +1,9 @@
 /** A value, or its index in the packed values of its chunk. */
 export type Slot = Uint8Array | number;
 
-/** Longer values keep a buffer to themselves, which is small beside their bytes. */
+/** Longer values are not packed, because the overhead of a separate buffer is small compared with their size. */
 const maxPackedBytes = 4096;
-/** What a short value that is not packed may keep alive: its typed array and a share of Node's buffer pool. */
+/** The memory that an unpacked short value may retain: its typed array and a share of Node's buffer pool. */
 const looseValueBytes = 2048;
 
 /**

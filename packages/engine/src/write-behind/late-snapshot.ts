@@ -1,13 +1,13 @@
 import type { EngineRange, EngineSnapshot, IterateOptions, PairVisitor } from '../engine.js';
 
-/** A state that is on its way into an engine: its readers wait until it is there. */
+/** A snapshot that will be taken once pending writes reach the underlying engine. Reads wait until then. */
 export class LateSnapshot implements EngineSnapshot {
   readonly #taken: Promise<EngineSnapshot>;
   #isClosed = false;
 
   constructor(taken: Promise<EngineSnapshot>) {
     this.#taken = taken;
-    // Who reads it hears of a failure.
+    // A failure is reported by the reads, and must not become an unhandled rejection.
     taken.catch(() => undefined);
   }
 

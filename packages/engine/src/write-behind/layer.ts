@@ -6,7 +6,7 @@ export type PointOperation = Exclude<WriteOperation, { readonly kind: 'deleteRan
 /** Heap bytes of an operation, its two typed arrays, and its map entry with the key as a string. */
 const operationBytes = 360;
 
-/** Changes that are written together: the newest of each key. */
+/** A set of changes that are written as one batch. It keeps only the newest change to each key. */
 export class Layer {
   readonly #families = new Map<string, Map<string, PointOperation>>();
   #size = 0;
@@ -16,7 +16,7 @@ export class Layer {
     return this.#size;
   }
 
-  /** About what it takes in memory. */
+  /** Approximate memory usage. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -32,7 +32,7 @@ export class Layer {
     family.set(name, operation);
   }
 
-  /** Undefined when nothing here is about the key. */
+  /** The change to a key, or undefined if this layer has none. */
   find(name: string, family: string): PointOperation | undefined {
     return this.#families.get(family)?.get(name);
   }

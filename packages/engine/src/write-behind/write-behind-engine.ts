@@ -23,14 +23,14 @@ export interface WriteBehindOptions {
   readonly operations?: number | undefined;
 }
 
-/** Changes that gather take no more than that, in bytes. */
+/** A layer is written once it reaches this many bytes. */
 const layerBytes = 4 * 1024 * 1024;
-/** While as many layers wait for the disk, whoever writes waits too. */
+/** Backpressure: writes wait for the disk once this many layers are queued. */
 const mostLayers = 4;
 
-/** A step of writing to the engine below: steps follow one another. */
+/** One operation on the underlying engine. Steps run in order, one at a time. */
 interface Step {
-  /** What it changes, for readers until then. */
+  /** The step's changes, which reads consult until it has completed. */
   readonly layer: Layer | undefined;
   readonly run: () => Awaitable<void>;
 }
@@ -105,7 +105,7 @@ export class WriteBehindEngine implements OrderedEngine {
     return new LateSnapshot(
       new Promise((resolve, reject) => {
         this.#seal();
-        // In its turn: what is written later must not be in it.
+        // Take it as a step, so that it includes earlier writes and excludes later ones.
         this.#add({ layer: undefined, run: () => resolve(this.#engine.snapshot()) });
         this.#writing!.catch(reject);
       }),
@@ -152,7 +152,7 @@ export class WriteBehindEngine implements OrderedEngine {
     }
   }
 
-  /** The newest change of a key that the engine below may not have. */
+  /** The newest change to a key that may not have reached the underlying engine. */
   #find(name: string, family: string): PointOperation | undefined {
     let found = this.#open.find(name, family);
     for (let place = this.#steps.length - 1; found === undefined && place >= 0; place -= 1) {
@@ -161,7 +161,7 @@ export class WriteBehindEngine implements OrderedEngine {
     return found;
   }
 
-  /** The rest comes from the state below as it is now: with a later one it might show a part of a later batch. */
+  /** Reads the missing keys from a snapshot taken now. A later state could expose part of a later batch. */
   async #complete(
     found: readonly (PointOperation | undefined)[],
     missing: readonly Uint8Array[],
@@ -176,7 +176,7 @@ export class WriteBehindEngine implements OrderedEngine {
     }
   }
 
-  /** Ranges are deleted by the engine below, and it knows what to say of unknown families. */
+  /** Passes a batch to the underlying engine, which handles range deletions and rejects unknown families. */
   async #writeThrough(batch: WriteBatch, durable: boolean): Promise<void> {
     this.#seal();
     await new Promise<void>((resolve, reject) => {
@@ -185,7 +185,7 @@ export class WriteBehindEngine implements OrderedEngine {
           await this.#engine.write(batch);
           resolve();
         } catch (error) {
-          // Nothing of a refused batch is written, and what follows does not depend on it.
+          // A rejected batch writes nothing, so later steps can continue.
           reject(error as Error);
         }
       };
@@ -195,7 +195,7 @@ export class WriteBehindEngine implements OrderedEngine {
     if (durable) await this.flush();
   }
 
-  /** What has gathered is to be written now. */
+  /** Queues the accumulated changes for writing. */
   #seal(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
@@ -210,7 +210,7 @@ export class WriteBehindEngine implements OrderedEngine {
     if (this.#writing !== undefined) return;
     const writing = this.#writeAll();
     this.#writing = writing;
-    // The next write hears of it.
+    // The next write reports the failure.
     writing.catch(() => undefined);
   }
 
@@ -222,13 +222,13 @@ export class WriteBehindEngine implements OrderedEngine {
       }
       this.#writing = undefined;
     } catch (error) {
-      // Readers still find what was not written.
+      // The unwritten steps stay queued, so reads still see their changes.
       this.#failure = { error };
       throw error;
     }
   }
 
-  /** Resolves when the engine below has all that was written until now. */
+  /** Resolves when all earlier writes have reached the underlying engine. */
   async #settle(): Promise<void> {
     this.#refuseWhenClosed();
     this.#seal();
