@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 
-// The part of rocksdb-native that is used here; the package brings no types.
+// Types for the part of rocksdb-native that is used here. The package ships none.
 
 /** The read operations of a database or of one of its snapshots. */
 export interface RocksDbSession {
@@ -44,7 +44,7 @@ export interface RocksDbWriteBatch {
 
 export interface RocksDbRow {
   readonly key: Uint8Array;
-  /** Null when only keys were asked for. */
+  /** Null if only keys were requested. */
   readonly value: Uint8Array | null;
 }
 
@@ -61,7 +61,7 @@ interface RocksDbOptions {
 
 type RocksDbClass = new (path: string, options: RocksDbOptions) => RocksDbDatabase;
 
-/** Loads the native library. Throws where there is none for this system, or where a library that it needs is missing. */
+/** Loads the native library. Throws if there is no build for this system, or a library that it needs is missing. */
 export function loadBinding(): RocksDbClass {
   return createRequire(import.meta.url)('rocksdb-native') as RocksDbClass;
 }

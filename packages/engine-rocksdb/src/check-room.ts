@@ -1,18 +1,19 @@
 import { readdir, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** Bytes that may still be written to the file system of a folder. */
+/** The available bytes of a directory's file system. */
 export async function freeBytesAt(folder: string): Promise<number> {
   const { bavail, bsize } = await statfs(folder);
   return bavail * bsize;
 }
 
 /**
- * Whether everything in the folder can be written a second time. RocksDB would find out half-way, and take no more writes from then on.
+ * Checks that the disk has space for a second copy of the directory. RocksDB would notice a full disk only partway
+ * through a compaction, and then reject all further writes.
  * @throws Error with code `ENOSPC`
  */
 export async function checkRoom(folder: string, freeBytes: (folder: string) => Promise<number>): Promise<void> {
-  // Files come and go meanwhile.
+  // RocksDB may delete a file after it has been listed.
   const sizeOf = (name: string): Promise<number> =>
     stat(join(folder, name)).then(
       ({ size }) => size,

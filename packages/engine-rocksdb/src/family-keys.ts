@@ -7,7 +7,7 @@ const maxFamilies = 255;
  * RocksDB batch and one WAL therefore cover all families.
  */
 export class FamilyKeys {
-  /** The key that stores the family names, in the order of their numbers. No family has its number. */
+  /** The key that stores the family names, in the order of their numbers. No family uses its first byte. */
   static readonly listKey: Uint8Array = Uint8Array.of(maxFamilies);
   readonly names: readonly string[];
   readonly #numbers: ReadonlyMap<string, number>;

@@ -1,6 +1,9 @@
 import type { RocksDbWriteBatch } from './binding.js';
 
-/** The binding says that a batch was not applied. What people need to know, a full disk for one, is the cause, which has its code. */
+/**
+ * Writes a batch. The binding's error is generic, so this throws its cause, which has the reason and code (such as a
+ * full disk).
+ */
 export async function flushBatch(batch: RocksDbWriteBatch): Promise<void> {
   try {
     await batch.flush();

@@ -6,12 +6,12 @@ interface PendingRead {
   readonly reject: (error: unknown) => void;
 }
 
-/** Reads that RocksDB carries out at the same time: more would fill the threads that everybody shares. */
+/** Maximum number of concurrent read batches. More would saturate the process's shared thread pool. */
 const maxRunning = 2;
 
 /**
- * Reads of the newest state. Those that come while others are under way go together: a thread that is asked for one key alone costs ten
- * times the reading.
+ * Reads of the latest state. Reads that arrive while others are in flight are batched, because handing a single key to
+ * a worker thread costs ten times as much as reading it.
  */
 export class GroupedReads {
   readonly #session: RocksDbSession;
@@ -22,7 +22,7 @@ export class GroupedReads {
     this.#session = session;
   }
 
-  /** The values of these keys, all of one state. */
+  /** Reads the values of these keys from one consistent state. */
   read(keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
     return new Promise((resolve, reject) => {
       this.#pending.push({ keys, resolve, reject });
@@ -55,7 +55,7 @@ export class GroupedReads {
   }
 }
 
-/** The values of some keys, all of one state. */
+/** Reads the values of these keys from one consistent state. */
 export async function readKeys(
   session: RocksDbSession,
   keys: readonly Uint8Array[],

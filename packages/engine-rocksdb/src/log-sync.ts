@@ -18,7 +18,7 @@ export class LogSync {
   readonly #db: Pick<RocksDbDatabase, 'currentWalFile'>;
   readonly #folder: string;
   readonly #open: (path: string) => Promise<SyncedFile>;
-  /** The newest log file that was synced. */
+  /** The number of the newest WAL file that was synced. */
   #number = 0;
   #file: SyncedFile | undefined;
   #running: Promise<void> = Promise.resolve();
@@ -56,7 +56,7 @@ export class LogSync {
       await this.#file?.datasync();
       return;
     }
-    // RocksDB has begun another file. What is in those before may not be in tables yet.
+    // RocksDB has switched to a new WAL file. Earlier files may not be flushed to tables yet, so sync them too.
     for (const name of await readdir(this.#folder)) {
       const found = Number(/^(\d+)\.log$/.exec(name)?.[1] ?? -1);
       if (found >= this.#number && found <= number) await this.#syncOnce(join(this.#folder, name));
@@ -76,7 +76,7 @@ export class LogSync {
     }
   }
 
-  /** RocksDB removes a log when its writes are in tables, and those are on the disk. */
+  /** A missing file is fine: RocksDB deletes a WAL file only once its writes are in synced tables. */
   async #openIfThere(path: string): Promise<SyncedFile | undefined> {
     try {
       return await this.#open(path);

@@ -1,10 +1,10 @@
 import type { RocksDbRange, RocksDbRow, RocksDbSession } from './binding.js';
 
-/** Bytes that one read of a range should bring, and rows that it may. */
+/** The target size of one page of a range read, and its maximum number of rows. */
 const pageBytes = 512 * 1024;
 const maxPageRows = 256;
 
-/** How large rows are, as far as reads have shown: how many to ask for at once depends on it. */
+/** A moving average of row sizes, which determines how many rows to request per page. */
 export class RowSize {
   #mean = 1_024;
 
@@ -19,7 +19,7 @@ export class RowSize {
   }
 }
 
-/** Visits the rows of a range, a page at a time, until `visit` answers false. The session has to be a snapshot. */
+/** Visits the rows of a range, a page at a time, until `visit` returns false. The session must be a snapshot. */
 export async function readRows(
   session: RocksDbSession,
   range: RocksDbRange,
@@ -33,7 +33,7 @@ export async function readRows(
     if (rows.length === 0 && rest.reverse === true) await confirmEmpty(session, rest);
     if (rowSize !== 'keys alone') rowSize.learn(rows);
     const isLast = rows.length < limit;
-    // A copy: the visitor may do with its key as it likes.
+    // Copy the key, because the visitor may modify it.
     const last = isLast ? undefined : Uint8Array.from(rows.at(-1)!.key);
     for (const row of rows) if (!visit(row)) return;
     if (last === undefined) return;
@@ -56,7 +56,7 @@ async function confirmEmpty(session: RocksDbSession, range: RocksDbRange): Promi
 function readPage(session: RocksDbSession, range: RocksDbRange, values: boolean): Promise<RocksDbRow[]> {
   return new Promise((resolve, reject) => {
     const rows: RocksDbRow[] = [];
-    // One place more than rows are wanted: the binding takes a read that is not full for the last one, and spares another.
+    // Add one to the capacity. The binding treats a partly filled read as the last one, which saves another read.
     const iterator = session.iterator(range, { capacity: range.limit! + 1, values });
     iterator.on('data', (row) => void rows.push(row));
     iterator.on('error', reject);

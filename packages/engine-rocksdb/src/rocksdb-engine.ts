@@ -32,7 +32,7 @@ export class RocksDbEngine implements OrderedEngine {
   readonly #reads: GroupedReads;
   #pending: PendingWrite[] = [];
   #writing: Promise<void> | undefined;
-  /** After a write that failed nobody knows what RocksDB holds: it is opened anew. */
+  /** After a failed write, the database's state is unknown. Further writes fail until it is reopened. */
   #failure: Error | undefined;
   #closing: Promise<void> | undefined;
 
@@ -87,7 +87,7 @@ export class RocksDbEngine implements OrderedEngine {
   async write({ operations }: WriteBatch, { durable = false }: WriteOptions = {}): Promise<void> {
     this.#refuseWhenClosed();
     if (this.#failure !== undefined) throw this.#failure;
-    // Nothing of a batch may be written whose last operation is refused.
+    // Validate all operations first, so that an invalid one cannot leave the batch partly written.
     for (const { family } of operations) this.#families.check(family);
     if (operations.length > 0) {
       await new Promise<void>((resolve, reject) => {

@@ -7,7 +7,7 @@ import type { RowSize } from './read-rows.js';
 
 const sampledRows = 1_000;
 
-/** A frozen state of the database. RocksDB keeps what it needs until it is closed and its last read has ended. */
+/** A snapshot of the database. RocksDB retains its data until it is closed and its last read has completed. */
 export class RocksDbSnapshot implements EngineSnapshot {
   readonly #session: RocksDbSession;
   readonly #families: FamilyKeys;
@@ -57,7 +57,7 @@ export class RocksDbSnapshot implements EngineSnapshot {
     return count;
   }
 
-  /** Counts all keys, and weighs the first thousand pairs. */
+  /** Extrapolates from the size of the first 1,000 pairs and the number of keys. */
   async approximateSize(range: EngineRange = {}, family = 'default'): Promise<number> {
     let [rows, bytes] = [0, 0];
     await this.iterate({ ...range, family }, (key, value) => {
