@@ -27,7 +27,7 @@ export async function main(print: (line: string) => void): Promise<void> {
       .catch(reject);
   });
 
-  // Stores drop the old versions as they compact. This makes them do it now.
+  // Stores drop the old versions as they compact. This forces a compaction now.
   await client.admin.compact();
   print(`versions after that: ${await versions()}`);
 }

@@ -1,4 +1,4 @@
-// What can go wrong, by what a program does about it.
+// Maps the client's errors to HTTP responses.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import {
   createTikvClient,
@@ -9,11 +9,11 @@ import {
   UndeterminedError,
 } from 'tikv-client';
 
-/** What a service would answer its own caller. */
+/** Returns the response that a service would send for the error. */
 function advice(error: unknown): string {
   if (error instanceof InvalidArgumentError) return `400: ${error.field} must be ${error.limit}`;
   if (error instanceof KeyExistsError) return '409: it already exists';
-  // It may have been written, or may be written later: reading tells, writing again may do it twice.
+  // The write may have been applied, or may be applied later, so a retry could apply it twice.
   if (error instanceof UndeterminedError) return `502: the outcome of ${error.operation} is not known`;
   if (error instanceof DeadlineExceededError) return '503: try again later';
   if (error instanceof TikvError) return `500: ${error.code}`;

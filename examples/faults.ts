@@ -1,4 +1,4 @@
-// What the client does when the cluster misbehaves: regions split, a leader moves, a store dies. No call fails, none needs a restart.
+// The client recovers from a region split, leader transfers and a dead store. No call fails, and no restart is needed.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient } from 'tikv-client';
 

@@ -5,7 +5,7 @@ import type { TikvClient } from 'tikv-client';
 
 const stock = { prefix: 'stock/', codec: json<number>() };
 
-/** Stands for a database or a search index, which outlives the consumer. */
+/** Represents a database or a search index, which outlives the consumer. */
 interface Replica {
   readonly rows: Map<string, number>;
   position?: string;

@@ -1,4 +1,4 @@
-// What programs do with Redis, done with TiKV.
+// Common Redis commands and their equivalents in TiKV.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient, json, text } from 'tikv-client';
 
@@ -18,7 +18,7 @@ export async function main(print: (line: string) => void): Promise<void> {
   const second = await client.raw.compareAndSwap('leader', { previous: undefined, value: 'b' });
   print(`SET NX ${first.swapped}, ${second.swapped}`);
 
-  // HSET, HGETALL: a prefix is a hash that is sorted and may be as large as the cluster
+  // HSET, HGETALL: a prefix acts as a sorted hash that can span the whole cluster
   const users = client.raw.prefix('user/', json<{ age: number }>());
   await users.put('ada', { age: 36 });
   await users.put('grace', { age: 85 });

@@ -1,4 +1,4 @@
-// A large file, one record a line, goes into the store in batches and comes out again page by page.
+// Imports a large file with one record per line in batches, and reads it back page by page.
 import { createReadStream } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -38,7 +38,7 @@ export async function main(print: (line: string) => void): Promise<void> {
   const client = await createTikvClient({ pd: cluster.pdEndpoints });
   print(`imported ${await importLines(client, file)} lines`);
 
-  // A page for somebody who looks at it: the last key is all that has to be kept for the next one.
+  // Pagination: the last key of a page is the cursor for the next one.
   const cities = client.raw.prefix('city/', text());
   const page = await cities.scan({ limit: 3 });
   const next = await cities.scan({ limit: 3, after: page.at(-1)?.key });

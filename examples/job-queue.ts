@@ -1,17 +1,17 @@
-// A queue of jobs whose workers may die: a job is done by one worker, and done again only if that one went silent.
+// A job queue that survives worker crashes. One worker claims a job, and another takes over only if the claim expires.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient, json } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
 
 interface Job {
   readonly task: string;
-  /** Who works on it, and until when nobody else may; absent while it waits. */
+  /** The worker that holds the job, and when its claim expires. Absent while the job is waiting. */
   readonly claim?: { readonly worker: string; readonly until: number };
 }
 
 const jobs = json<Job>();
 
-/** Takes the first job that nobody works on, for `forMs`; undefined when there is none. */
+/** Claims the first available job for `forMs` and returns its ID, or `undefined` if there is none. */
 function claim(client: TikvClient, worker: string, now: number, forMs: number): Promise<string | undefined> {
   return client.runTransaction(async (txn) => {
     for await (const { key, value } of txn.prefix('job/', jobs).scanIterator()) {
@@ -23,7 +23,7 @@ function claim(client: TikvClient, worker: string, now: number, forMs: number): 
   });
 }
 
-/** Ends a job, unless somebody else has taken it over meanwhile. */
+/** Completes a job. Returns false if another worker has taken it over. */
 function finish(client: TikvClient, worker: string, id: string): Promise<boolean> {
   return client.runTransaction(async (txn) => {
     const view = txn.prefix('job/', jobs);
@@ -42,14 +42,14 @@ export async function main(print: (line: string) => void): Promise<void> {
   });
 
   const start = Date.now();
-  // Two workers ask at once: the transactions see to it that they get different jobs.
+  // Two workers claim concurrently. One gets a write conflict, retries, and receives a different job.
   const taken = await Promise.all([claim(client, 'a', start, 30_000), claim(client, 'b', start, 30_000)]);
   print(`taken: ${taken.sort((a = '', b = '') => a.localeCompare(b)).join(', ')}`);
   const [first = ''] = taken;
   const holder = (await client.snapshot().then((snapshot) => snapshot.prefix('job/', jobs).get(first)))?.claim?.worker;
   print(`finished by its worker: ${await finish(client, holder ?? '', first)}`);
 
-  // The other worker dies. A minute later its job is taken over, and if it was only slow, it learns that it is too late.
+  // The other worker stalls. A minute later its job is taken over, so it can no longer complete the job.
   const [, second = ''] = taken;
   const slow = holder === 'a' ? 'b' : 'a';
   print(`taken over: ${await claim(client, 'c', start + 60_000, 30_000)}`);

@@ -29,14 +29,14 @@ class CounterNode {
   readonly #clock: NodeJS.Timeout;
   readonly #ports: Map<bigint, number>;
 
-  /** `ports` says where everybody listens. */
+  /** `ports` maps each node's ID to its UDP port. */
   constructor(id: bigint, folder: string, ports: Map<bigint, number>) {
-    // Every node begins with the same first entry, a snapshot that names the voters. What it has written since comes on top.
+    // Every node starts from the same snapshot, which lists the voters, and then replays its log.
     const confState = { voters, learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
     this.#storage.applySnapshot({ data: new Uint8Array(0), metadata: { confState, index: 1n, term: 1n } });
     this.#file = openSync(join(folder, `${id}.log`), 'a+');
     const log = readFileSync(this.#file);
-    // A record is its length and a message with entries and state. The last one may be torn: nobody was told of it.
+    // A record is a length, then a message with entries and hard state. A torn last record was never acknowledged.
     let end = 0;
     for (let next = 4; next <= log.length; next = end + 4) {
       const length = log.readUInt32LE(end);
@@ -51,7 +51,7 @@ class CounterNode {
       id,
       storage: this.#storage,
       random: { below: (bound) => randomInt(bound) },
-      maxSizePerMsg: 32_768, // What a datagram holds.
+      maxSizePerMsg: 32_768, // Fits in one datagram.
     });
 
     this.#socket.on('message', (bytes) => this.#do(() => this.#raft.step(messageCodec.decode(bytes))));
@@ -60,7 +60,7 @@ class CounterNode {
     this.#ports = ports;
   }
 
-  /** Adds to the counter, whoever leads. Proposals get lost, so they are repeated; each counts once by its name. */
+  /** Adds to the counter through any node. A proposal can be lost, so it is retried, and deduplicated by its name. */
   async add(amount: number): Promise<void> {
     const name = randomUUID();
     while (!this.#applied.has(name)) {
@@ -70,14 +70,14 @@ class CounterNode {
   }
 
   /**
-   * Every change of Raft's state may bring work: write, then send, then apply, in this order. The log is never cut here, so there are
-   * no snapshots to take in.
+   * Runs `change` and handles each resulting `Ready`: persist, then send, then apply. This example never truncates its log, so
+   * there are no snapshots to install.
    */
   #do(change: () => void): void {
     try {
       change();
     } catch (error) {
-      if (!RaftError.is(error)) throw error; // No leader yet, or a message of no use.
+      if (!RaftError.is(error)) throw error; // No leader yet, or a message that Raft rejects.
     }
     while (this.#raft.hasReady()) {
       const ready = this.#raft.ready();

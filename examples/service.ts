@@ -1,4 +1,4 @@
-// A service as Kubernetes wants it: it says when it is ready, and lets what is under way end when it is told to stop.
+// A service for Kubernetes, with liveness and readiness probes, and a shutdown that drains the requests in flight.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,7 +7,7 @@ import { createTikvClient } from 'tikv-client';
 
 interface Service {
   readonly url: string;
-  /** What the handler of SIGTERM calls. */
+  /** Shuts down gracefully. Call it on SIGTERM. */
   stop(): Promise<void>;
 }
 
@@ -15,17 +15,17 @@ async function startService(pd: readonly string[]): Promise<Service> {
   const client = await createTikvClient({ pd });
   let stopping = false;
   const server = createServer((request, response) => {
-    const answer = (status: number, body: string): void => void response.writeHead(status).end(body);
-    if (request.url === '/livez') return answer(200, 'alive');
+    const respond = (status: number, body: string): void => void response.writeHead(status).end(body);
+    if (request.url === '/livez') return respond(200, 'alive');
     if (request.url === '/readyz') {
-      // Not ready while stopping: the load balancer sends nobody here any more.
-      if (stopping) return answer(503, 'stopping');
-      void client.health({ timeoutMs: 1_000 }).then(({ status }) => answer(status === 'down' ? 503 : 200, status));
+      // Readiness fails during shutdown, so that the load balancer stops sending requests.
+      if (stopping) return respond(503, 'stopping');
+      void client.health({ timeoutMs: 1_000 }).then(({ status }) => respond(status === 'down' ? 503 : 200, status));
       return;
     }
     client.raw.get(request.url ?? '/', { timeoutMs: 2_000 }).then(
-      (value) => answer(value === undefined ? 404 : 200, String(Buffer.from(value ?? []))),
-      (error: Error) => answer(503, error.message),
+      (value) => respond(value === undefined ? 404 : 200, String(Buffer.from(value ?? []))),
+      (error: Error) => respond(503, error.message),
     );
   });
   server.listen(0, '127.0.0.1');

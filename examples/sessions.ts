@@ -1,4 +1,4 @@
-// Sessions that end by themselves, and a rate limiter that many processes share.
+// Sessions that expire, and a rate limiter that many processes share.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient, json } from 'tikv-client';
 import type { TikvClient } from 'tikv-client';
@@ -11,12 +11,12 @@ interface Session {
 async function isAllowed(client: TikvClient, name: string, limit: number, now: Date): Promise<boolean> {
   const key = `rate/${name}/${now.toISOString().slice(0, 16)}`;
   let allowed = false;
-  // The minute's counter goes by itself; its time to live is written with each count.
+  // Each minute has a counter that expires. Every write has to set the TTL again.
   await client.raw.update(
     key,
     (counted) => {
       const count = Number(Buffer.from(counted ?? []));
-      allowed = count < limit; // asked again with the newest count if another process was faster
+      allowed = count < limit; // Runs again with the new count if another process wrote first.
       return allowed ? String(count + 1) : undefined;
     },
     { ttlSeconds: 120 },
@@ -34,8 +34,8 @@ export async function main(print: (line: string) => void): Promise<void> {
   print(`session of ${(await sessions.get('4711'))?.user}, ${await client.raw.getKeyTtl('session/4711')} s left`);
 
   const now = new Date();
-  const answers = await Promise.all(Array.from({ length: 8 }, () => isAllowed(client, 'Ada', 5, now)));
-  print(`${answers.filter(Boolean).length} of ${answers.length} calls allowed`);
+  const results = await Promise.all(Array.from({ length: 8 }, () => isAllowed(client, 'Ada', 5, now)));
+  print(`${results.filter(Boolean).length} of ${results.length} calls allowed`);
 
   await client.close();
   await cluster.close();

@@ -1,4 +1,4 @@
-// A test of code that uses TiKV: its own cluster, up in milliseconds, and a fault that production would bring one day.
+// Tests code that uses TiKV on a dedicated embedded cluster, with an injected fault.
 import assert from 'node:assert/strict';
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient } from 'tikv-client';
@@ -26,7 +26,7 @@ export async function main(print: (line: string) => void): Promise<void> {
     txn.put('b', '100');
   });
 
-  // The answers of the next two prewrites are lost on their way. Nothing may be lost or done twice for that.
+  // Drops the responses to the next two prewrites. Each transfer must still be applied exactly once.
   cluster.addFault({ method: 'KvPrewrite', on: 'reply', action: 'drop', times: 2 });
   await Promise.all([transfer(client, 'a', 'b', 10), transfer(client, 'b', 'a', 4)]);
 

@@ -1,4 +1,4 @@
-// Transfers between accounts, many at a time: a transaction that meets another one is run again, and no money is lost.
+// Concurrent transfers between accounts. Conflicting transactions wait or retry, and the total stays the same.
 import { createEmbeddedCluster } from '@tikv-client/embedded-tikv';
 import { createTikvClient } from 'tikv-client';
 
