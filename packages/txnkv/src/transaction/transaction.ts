@@ -347,8 +347,8 @@ export class Transaction {
   }
 
   /**
-   * Discards all writes, cancels lock requests in flight and releases all locks. It has no effect on a finished
-   * transaction.
+   * Discards all writes, cancels lock requests in flight and releases all locks. It has no effect on a transaction
+   * that is rolled back, and rejects with `InvalidArgumentError` in any other state but `active`.
    */
   async rollback(options?: CallOptions): Promise<void> {
     const { components, core, committer } = this.#own;
