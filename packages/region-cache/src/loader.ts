@@ -47,7 +47,7 @@ export interface RegionLoader {
     options?: LoadOptions,
   ): Promise<readonly RegionInfo[]>;
   batchScanRegions(ranges: readonly LoadRange[], limit: number, options?: LoadOptions): Promise<readonly RegionInfo[]>;
-  /** Undefined when the store does not exist (any more). */
+  /** Loads a store. Resolves to `undefined` if it does not exist or was removed. */
   getStore(id: bigint, options?: LoadOptions): Promise<metapb.Store | undefined>;
   getAllStores(options?: LoadOptions): Promise<readonly metapb.Store[]>;
 }

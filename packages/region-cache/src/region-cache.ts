@@ -113,7 +113,7 @@ export class RegionCache {
     return this.#locate(
       options,
       () => this.index.locate(at, this.#clock.monotonic()),
-      // Others wait as well and the last lookup did not answer them: they are spread over regions, so many are fetched.
+      // If other callers are waiting too, their keys are probably in different regions, so fetch many at once.
       () => (this.#waiting > 1 ? this.#lookups.many(at, key) : this.#lookups.one(at, key)),
       (region) => region.contains(at),
     );
@@ -199,7 +199,7 @@ export class RegionCache {
     return this.#locateForScan(key, options);
   }
 
-  /** Fetches every region. Resolves to how many there are; rejects like a lookup. */
+  /** Loads every region, and resolves to their number. Rejects as a lookup does. */
   async loadAll(options: Pick<LocateOptions, 'deadline' | 'signal'>): Promise<number> {
     return this.#lookups.all(options);
   }
@@ -236,7 +236,7 @@ export class RegionCache {
   async onEpochNotMatch(region: Region, storeId: bigint, current: readonly metapb.Region[]): Promise<void> {
     let same = false;
     for (const meta of current) {
-      // Many requests learn of one split at once: only the first answer is news.
+      // Many requests report the same split at once, and only the first needs handling.
       const known = this.index.byId(meta.id, this.#clock.monotonic());
       if (known !== undefined && known !== region && isSameEpoch(known, meta.regionEpoch)) continue;
       const leader = meta.peers.find((peer) => peer.storeId === storeId);
@@ -298,8 +298,8 @@ export class RegionCache {
       this.#waiting += 1;
       try {
         const found = await boundedWait(flight().done, this.#clock, options, this.#lastError);
-        // The cache may know something newer and have refused it: what was found is used all the same, and the store's
-        // answer puts the matter right.
+        // The cache may have rejected the result in favour of a newer entry. Use it anyway: the store's region error
+        // will correct it.
         const region = find() ?? found.find((one) => one.valid && fits(one));
         if (region !== undefined) return region;
       } catch (error) {
@@ -338,7 +338,7 @@ export class RegionCache {
         for (const info of await boundedWait(work, this.#clock, options, this.#lastError))
           await this.#lookups.accept(info);
       } catch (error) {
-        // Whatever is still missing is looked up range by range.
+        // Any ranges that are still missing are then looked up one at a time.
         await this.#afterFailure(error, options);
       }
     }
@@ -349,7 +349,7 @@ export class RegionCache {
     this.#loader.trouble ??
     new PdError({ kind: 'unreachable', message: 'no response to the lookup yet' });
 
-  /** Whoever knows all regions anew in time needs no collector. */
+  /** Reloads all regions periodically, which replaces eviction. */
   async #keepFresh(): Promise<void> {
     const { refreshIntervalMs } = this.#options;
     try {
@@ -377,13 +377,13 @@ function isSameEpoch(region: Region, epoch: metapb.RegionEpoch | undefined): boo
   return epoch !== undefined && region.version === epoch.version && region.confVer === epoch.confVer;
 }
 
-/** Failures that another lookup cannot heal. */
+/** Whether a failure is one that no retry can fix. */
 function isFinal(reason: Error): boolean {
   return reason instanceof TikvError && finalCodes.has(reason.code);
 }
 const finalCodes: ReadonlySet<string> = new Set(['CLUSTER_MISMATCH', 'CONFIG', 'INVALID_ARGUMENT', 'CLOSED']);
 
-/** client-go asks for at most 16 × 128 ranges at once. */
+/** Ranges per request (client-go: 16 × 128). */
 const rangesPerScan = 2048;
 
 /** A region cache over `loader`. Close it to stop its timers. */

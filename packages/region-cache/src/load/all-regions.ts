@@ -31,7 +31,7 @@ export async function* allRegions(
   }
 }
 
-/** Whether the page begins at this key or before, and leaves nothing out. */
+/** Whether the page starts at or before `from`, and has no gaps. */
 function isWhole(page: readonly RegionInfo[], from: Uint8Array): boolean {
   let at = keyToLatin1(from);
   for (const { meta } of page) {

@@ -3,8 +3,8 @@ import { waitWithin } from '@tikv-client/runtime';
 import type { Clock } from '@tikv-client/runtime';
 
 /**
- * Waits for shared work no longer than this caller may: until its deadline or its signal. The work itself goes on. `lastError`
- * tells what it is held up by.
+ * Waits for shared work until this caller's deadline or abort. The work itself continues. `lastError` gives the cause
+ * for the timeout error.
  */
 export function boundedWait<T>(
   work: Promise<T>,

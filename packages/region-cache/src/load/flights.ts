@@ -1,27 +1,27 @@
 import type { Clock } from '@tikv-client/runtime';
 import type { Region } from '../region/region.js';
 
-/** One lookup on its way, and the keys it is presumed to answer. */
+/** A lookup in flight, and the key range that it is expected to cover. */
 export interface Flight {
   readonly start: string;
   readonly end: string;
-  /** What was found, also where the cache knew something newer and refused it. */
+  /** The regions found, including any that the cache rejected because it had newer ones. */
   readonly done: Promise<readonly Region[]>;
   /** On the monotonic scale of the clock. */
   readonly startedAt: number;
 }
 
 /**
- * Lookups that are under way, by the range of keys they will presumably answer. A miss inside such a range waits and looks
- * into the cache again; a miss elsewhere starts a lookup of its own. So does one that comes long after the lookup began: that
- * one may be stuck in something that has healed since.
+ * Tracks lookups in flight by the key range that they are expected to cover. A cache miss inside such a range waits for
+ * that lookup, and then checks the cache again. Any other miss starts a new lookup. So does a miss long after the
+ * lookup began, which may be stuck on a fault that has since healed.
  */
 export class Flights {
   readonly #flights = new Set<Flight>();
   readonly #clock: Clock;
   readonly #joinMs: number;
 
-  /** Lookups older than `joinMs` are left to those who wait for them already. */
+  /** New callers do not join a lookup that is older than `joinMs`. */
   constructor(clock: Clock, joinMs: number) {
     this.#clock = clock;
     this.#joinMs = joinMs;
@@ -38,7 +38,7 @@ export class Flights {
     return undefined;
   }
 
-  /** For the key just before `key`; empty: the end of the key space. */
+  /** Like `covering`, for the key just before `key`. An empty key means the end of the key space. */
   coveringEnd(key: string): Flight | undefined {
     for (const flight of this.#flights) {
       const covers = key === '' ? flight.end === '' : key > flight.start && (flight.end === '' || key <= flight.end);
@@ -50,7 +50,7 @@ export class Flights {
   start(start: string, end: string, run: () => Promise<readonly Region[]>): Flight {
     const startedAt = this.#clock.monotonic();
     const flight: Flight = { start, end, startedAt, done: run().finally(() => this.#flights.delete(flight)) };
-    // Whoever waits sees the failure; a flight that nobody waits for any more fails silently.
+    // Waiters still receive the failure. This prevents an unhandled rejection if all have left.
     flight.done.catch(() => undefined);
     this.#flights.add(flight);
     return flight;

@@ -12,9 +12,9 @@ import { Flights } from './flights.js';
 import { buildRegion } from './region-builder.js';
 
 export interface LookupOptions {
-  /** How long after its start others may join a lookup. */
+  /** How long after its start other callers may join a lookup. */
   readonly joinLookupMs: number;
-  /** Regions asked for at once. */
+  /** Regions per scan request. */
   readonly scanRegions: number;
   readonly loadTimeoutMs: number;
 }
@@ -22,14 +22,14 @@ export interface LookupOptions {
 export interface LookupDeps {
   readonly loader: RegionLoader;
   readonly clock: Clock;
-  /** Takes in what is found. */
+  /** Receives the regions that are found. */
   readonly index: RegionIndex;
   readonly stores: StoreCache;
-  /** Ends all lookups. */
+  /** Cancels all lookups. */
   readonly closing: AbortSignal;
 }
 
-/** Questions to the placement driver, one for all who want to know the same, and what becomes of its answers. */
+/** Looks regions up in PD and adds them to the index. Concurrent callers share a lookup. */
 export class Lookups {
   readonly #options: LookupOptions;
   readonly #loader: RegionLoader;
@@ -52,7 +52,7 @@ export class Lookups {
     this.#flights = new Flights(clock, options.joinLookupMs);
   }
 
-  /** Questions asked so far. */
+  /** Number of requests sent so far. */
   get count(): number {
     return this.#count;
   }
@@ -61,7 +61,7 @@ export class Lookups {
     return this.#flights.size + this.#idFlights.size + this.#leaderFlights.size;
   }
 
-  /** Every region. Resolves to how many there are. */
+  /** Loads every region, and resolves to their number. */
   async all(bounds: Pick<LoadOptions, 'deadline' | 'signal'>): Promise<number> {
     let found = 0;
     const pages = allRegions(this.#loader, () => ({ ...this.#bounds(), ...bounds }));
@@ -73,7 +73,7 @@ export class Lookups {
     return found;
   }
 
-  /** Regions that meet the ranges, as many as the placement driver tells at once. */
+  /** Fetches one page of the regions that overlap the ranges. */
   async inRanges(ranges: readonly LoadRange[]): Promise<readonly RegionInfo[]> {
     this.#count += 1;
     return this.#loader.batchScanRegions(ranges, this.#options.scanRegions, this.#bounds());
@@ -130,7 +130,9 @@ export class Lookups {
     return load;
   }
 
-  /** The store of a region's leader. Nothing is taken in: stores may have told of a newer one. */
+  /**
+   * Queries the store of a region's leader. The result is not cached, because stores may have reported a newer leader.
+   */
   leaderOf(id: bigint): Promise<bigint | undefined> {
     let load = this.#leaderFlights.get(id);
     if (load === undefined) {
@@ -166,13 +168,13 @@ export class Lookups {
     if (region === undefined) {
       throw noRegion(info === undefined ? 'no region for the key' : 'the region has no usable peer');
     }
-    // Asked again at once it would most likely say the same.
+    // Fail so that the caller backs off. An immediate retry would probably get the same result.
     if (!region.contains(keyToLatin1(key)))
       throw noRegion(`PD returned region ${region.id}, which does not hold the key`);
     return region;
   }
 
-  /** Something newer is known of the region. */
+  /** Whether the cache has a newer epoch of the region. */
   #isOutdated({ meta }: RegionInfo): boolean {
     const known = this.#index.peek(keyToLatin1(meta.startKey));
     const epoch = meta.regionEpoch;
@@ -180,18 +182,18 @@ export class Lookups {
     return known.version > epoch.version || known.confVer > epoch.confVer;
   }
 
-  /** Takes in what the placement driver says; resolves to undefined where the region has no usable peer. */
+  /** Caches a region from PD. Resolves to `undefined` if it has no usable peer. */
   async accept(info: RegionInfo): Promise<Region | undefined> {
     const region = await buildRegion(info, this.#stores);
     if (region !== undefined) this.insert(region);
     return region;
   }
 
-  /** Puts an entry into the index and gives it what is known of the ones that it takes the place of. */
+  /** Inserts a region into the index, carrying over state from the entries that it replaces. */
   insert(region: Region): void {
     const known = this.#index.peek(region.start);
     const result = this.#index.insert(region, this.#clock.monotonic());
-    // A part of a region holds what the whole did.
+    // After a split or merge, the region holds the same values, so keep their size estimate.
     if (result.inserted) {
       for (const { valueBytes } of result.displaced) region.valueBytes = Math.max(region.valueBytes, valueBytes);
     }

@@ -7,10 +7,11 @@ import type { StoreCache } from '../store/store-cache.js';
 import { storeEngine } from '../store/store-engine.js';
 
 /**
- * A cache entry from what the placement driver says: peers on stores that are gone, without an address or reported down, and
- * TiFlash peers and witnesses other than the leader, are left out. Resolves to undefined when no peer is left.
+ * Builds a cache entry from PD's description of a region. It omits peers on TiFlash, on removed stores and on stores
+ * without an address. It also omits down peers and witnesses, unless they lead. Resolves to `undefined` if no peer is
+ * left.
  *
- * Stores that were never seen, or were gone, are asked for; without such stores the promise is settled at once.
+ * Stores that are new or were removed are first looked up in PD. Otherwise it resolves immediately.
  */
 export async function buildRegion(info: RegionInfo, stores: StoreCache): Promise<Region | undefined> {
   const { meta } = info;

@@ -10,8 +10,8 @@ export interface BucketRange {
 }
 
 /**
- * The buckets cut to the region: keys outside become the region's boundaries (an old report may describe a larger region). Their
- * keys are copies, which keep no frame alive.
+ * Clamps buckets to the region's boundaries, because an old report may describe a larger region. The keys are copied,
+ * so that they keep no frame alive.
  */
 export function clampBuckets(buckets: metapb.Buckets | undefined, region: Region): metapb.Buckets | undefined {
   if (buckets === undefined) return undefined;
@@ -25,7 +25,7 @@ export function clampBuckets(buckets: metapb.Buckets | undefined, region: Region
   const end = keys[last] ?? '';
   const start = first < region.start ? region.start : first;
   const stop = region.end !== '' && (end === '' || end > region.end) ? region.end : end;
-  // A report of a region that lay elsewhere says nothing about this one.
+  // The reported buckets lie entirely outside this region.
   if (stop !== '' && start >= stop) return { ...buckets, keys: [] };
   return { ...buckets, keys: [start, ...inside, stop].map((key) => copyBytes(latin1ToKey(key))) };
 }

@@ -176,7 +176,7 @@ export class RegionIndex {
   }
 
   #floor(key: string): Region | undefined {
-    // The pair array is reused: this is the path of every request.
+    // Reuse the pair array, because every request takes this path.
     const pair = this.#byStart.getPairOrNextLower(key, this.#found as [string, Region]);
     return pair?.[1];
   }

@@ -65,7 +65,7 @@ export class Region {
   /** Approximate size of recently read values in bytes, or 0 if unknown. Readers update it. */
   valueBytes = 0;
   invalidReason: InvalidReason = 'ok';
-  /** On the monotonic scale of the clock; set when the index takes the region in. */
+  /** Expiry time on the clock's monotonic scale. The index sets it on insertion. */
   expiresAt = 0;
   readonly flags: SyncFlags = {
     reloadOnAccess: false,
@@ -80,7 +80,7 @@ export class Region {
     this.epoch = meta.regionEpoch ?? { confVer: 0n, version: 0n };
     this.confVer = this.epoch.confVer;
     this.version = this.epoch.version;
-    // A view would keep the whole frame alive that it was decoded from.
+    // Copy the keys, because a view would keep its whole frame alive.
     this.start = keyToLatin1(meta.startKey);
     this.end = keyToLatin1(meta.endKey);
     this.startKey = copyBytes(meta.startKey);

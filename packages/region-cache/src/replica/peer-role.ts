@@ -1,2 +1,2 @@
-/** `metapb.PeerRole` by name, as far as the choice of replicas needs it. */
+/** The values of `metapb.PeerRole`, for replica selection. */
 export const PeerRole = { voter: 0, learner: 1, incomingVoter: 2, demotingVoter: 3 } as const;

@@ -9,7 +9,7 @@ export interface PendingBackoff {
 /** Returns the first sleep of a backoff kind, which ranks deferred backoffs. */
 export type BackoffBase = (kind: RegionBackoff) => number;
 
-/** What is owed to the stores of a region by one request that went on without a pause. */
+/** The backoffs that one request has deferred by moving on to another replica, by store. */
 export class PendingBackoffs {
   readonly #byStore = new Map<bigint, PendingBackoff>();
 
@@ -17,14 +17,14 @@ export class PendingBackoffs {
     this.#byStore.set(storeId, pending);
   }
 
-  /** The debt due on returning to a store. */
+  /** Removes and returns a store's backoff, which is due when the request returns to that store. */
   take(storeId: bigint): PendingBackoff | undefined {
     const pending = this.#byStore.get(storeId);
     this.#byStore.delete(storeId);
     return pending;
   }
 
-  /** The largest debt, due when no candidate is left; the others are forgiven. */
+  /** Removes all backoffs and returns the largest, which is due when no candidate is left. */
   takeLargest(base: BackoffBase): PendingBackoff | undefined {
     let largest: PendingBackoff | undefined;
     for (const pending of this.#byStore.values()) {

@@ -16,7 +16,7 @@ export interface SelectOptions {
   readonly matchStores?: readonly bigint[] | undefined;
   /** Selects only the leader. */
   readonly leaderOnly?: boolean | undefined;
-  /** Replicas whose store announced a longer wait are avoided; 0: no limit. */
+  /** Avoids replicas whose store has estimated a longer wait. 0 means no limit. */
   readonly busyThresholdMs?: number | undefined;
   /** Lets another store forward the request while the leader's store is unreachable. @default false */
   readonly forwarding?: boolean | undefined;

@@ -26,10 +26,10 @@ export interface Target {
   readonly proxy?: Replica | undefined;
 }
 
-/** Rules of one choice among all replicas. */
+/** The criteria for choosing among all replicas. */
 interface Contest {
   readonly replicaRead: ReplicaRead;
-  /** Labels and stores that the request prefers count. */
+  /** The labels and stores that the request prefers. */
   readonly preferences: SelectOptions;
   readonly accept?: ((replica: Replica, index: number) => boolean) | undefined;
 }
@@ -46,7 +46,7 @@ export class ReplicaSelector {
   readonly #random: Random;
   readonly #trials: readonly Trial[];
   readonly #debts = new PendingBackoffs();
-  /** Becomes `leader` once somebody has told who leads. */
+  /** Becomes `leader` after a leader hint. */
   #strategy: ReplicaRead;
   #busyThresholdMs: number;
   #attempts = 0;
@@ -168,7 +168,7 @@ export class ReplicaSelector {
     trial.remove('notLeader');
     trial.remove('suspect');
     if (trial.attempts >= leaderAttempts || trial.attemptedMs >= leaderAttemptedMs) {
-      // One more chance: whoever gives hints is asked once, so this ends.
+      // Allow one more attempt. This terminates, because each replica that gives a hint is tried only once.
       trial.attempts = leaderAttempts - 1;
       trial.attemptedMs = 0;
     }
@@ -240,9 +240,10 @@ export class ReplicaSelector {
       return this.#idleReplica(now) ?? { index: leader, replica, replicaRead: false };
     }
     const probe = this.#best({ replicaRead: 'leader', preferences: noPreferences });
-    // A probe is no replica read: who does not lead says who does. After a short timeout any replica will do.
+    // A probe is not a replica read, so a follower responds with a leader hint. After a short timeout, any replica may
+    // serve the read.
     if (probe !== undefined) return { ...probe, replicaRead: this.#options.read && trial.has('deadline') };
-    // Nobody else could be asked whether the busy leader still leads: it is used again rather than the region dropped.
+    // No other replica can confirm whether the busy leader still leads, so retry it instead of dropping the region.
     if (!trial.remove('suspect') || !this.#leads(leader)) return undefined;
     return { index: leader, replica, replicaRead: false };
   }
@@ -257,7 +258,7 @@ export class ReplicaSelector {
     }
     const best = this.#best({ replicaRead: this.#strategy, preferences: this.#options });
     if (best === undefined) return undefined;
-    // Replicas can ask a leader that answers; otherwise what is final at them is all there is.
+    // A replica read needs a responsive leader for its read index. Without one, only a stale read can succeed.
     const leaderAnswers = trial.attempts > 0 && !trial.has('deadline') && !trial.has('busy') && !this.#lacksLeader;
     // From TiKV 7.5 a leader serves a stale read above its safe timestamp without raising max_ts, so a delayed one-phase
     // or async commit could land below the snapshot. The leader gets an ordinary read.
@@ -272,7 +273,7 @@ export class ReplicaSelector {
     return !this.#trials.some((trial) => trial.has('dataNotReady'));
   }
 
-  /** With a busy threshold, a read leaves a leader that announced a longer wait for a replica that did not. */
+  /** If the leader's estimated wait exceeds the busy threshold, picks a replica whose wait does not. */
   #idleReplica(now: number): Target | undefined {
     const threshold = this.#busyThresholdMs;
     const { leader, replicas } = this.region;
@@ -285,12 +286,12 @@ export class ReplicaSelector {
       accept: (replica, index) => index !== leader && !isBusy(replica, index),
     });
     if (idle !== undefined) return { ...idle, replicaRead: true };
-    // All are busy: then it is the leader, and it must not refuse again.
+    // All replicas are busy, so use the leader, without a threshold that would make it reject the read again.
     this.#busyThresholdMs = 0;
     return undefined;
   }
 
-  /** A store that can be reached passes requests on; the one that did so last is asked first. */
+  /** Picks a reachable store to forward the request, preferring the one that did so last. */
   #throughProxy(replica: Replica): Target | undefined {
     const { leader, replicas, proxy: known } = this.region;
     const serves = (one: Replica): boolean =>
@@ -322,12 +323,12 @@ export class ReplicaSelector {
     return best;
   }
 
-  /** Fresh epoch, not known to be dead, attempts left. */
+  /** Whether a replica has a current store epoch, is not known to be down, and has attempts left. */
   #isCandidate(replica: Replica, index: number, replicaRead: ReplicaRead): boolean {
     const { store } = replica;
     const isLeader = index === this.region.leader;
     if (isEpochStale(replica)) {
-      // The store failed and came back, or its leader is here: the region is worth a reload soon.
+      // The failed store has recovered or hosts the leader, so the region should be reloaded soon.
       if (isLeader || (store.liveness === 'reachable' && store.state === 'resolved')) {
         this.region.flags.delayedReload = true;
       }
@@ -337,12 +338,12 @@ export class ReplicaSelector {
     if (!isLeader && (replica.peer.isWitness || this.#options.leaderOnly === true)) return false;
     if (!isLeader && replicaRead === 'preferLeader' && store.slow) return false;
     const trial = this.#trial(index);
-    // A follower without the stale data can still ask the leader. A former leader can still serve a stale read.
+    // A follower whose data was not ready can still serve a replica read. A former leader can still serve a stale read.
     const hasSecondWay = isLeader ? this.#lacksLeader : trial.has('dataNotReady');
     return trial.attempts < (hasSecondWay ? 2 : 1);
   }
 
-  /** Whether this replica can be asked as the leader. One whose store does not answer for sure would only cost time. */
+  /** Whether this replica can be tried as the leader. Its store must be known to be reachable. */
   #leads(index: number): boolean {
     const replica = this.region.replicas[index];
     if (replica === undefined || replica.store.liveness !== 'reachable' || isEpochStale(replica)) return false;

@@ -2,24 +2,24 @@ import type { RegionErrorKind } from '@tikv-client/errors';
 
 /** A mark against a replica that lasts for the rest of one request on one region. */
 export type TrialFlag =
-  /** It said that it does not lead. */
+  /** It responded with `NotLeader`. */
   | 'notLeader'
-  /** It is taken for the leader and has been busy twice: it may have lost the lead and be too busy to know. */
+  /** The presumed leader was busy twice. It may have lost leadership and be too busy to notice. */
   | 'suspect'
-  /** It took longer than the caller allows one attempt. */
+  /** It exceeded the caller's attempt timeout. */
   | 'deadline'
-  /** A stale read came too early for it. */
+  /** Its safe timestamp was below that of a stale read. */
   | 'dataNotReady'
   | 'busy';
 
 const bits: Readonly<Record<TrialFlag, number>> = { notLeader: 1, suspect: 2, deadline: 4, dataNotReady: 8, busy: 16 };
 const noErrors: readonly RegionErrorKind[] = [];
 
-/** What a selector remembers of one replica. One is made for each replica and request, so it is small. */
+/** A selector's state for one replica. It is kept small, because each request creates one per replica. */
 export class Trial {
   attempts = 0;
   attemptedMs = 0;
-  /** The kinds of errors that it gave, each once. */
+  /** The distinct kinds of errors that it returned. */
   errors = noErrors;
   #flags = 0;
 
@@ -31,7 +31,7 @@ export class Trial {
     this.#flags |= bits[flag];
   }
 
-  /** Returns whether it was there. */
+  /** Clears a flag, and returns whether it was set. */
   remove(flag: TrialFlag): boolean {
     const had = this.has(flag);
     this.#flags &= ~bits[flag];

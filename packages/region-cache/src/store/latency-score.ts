@@ -1,19 +1,22 @@
-/** How slow a store is, from 1 to 100. */
+/** The range of slow scores, from healthy to slowest. */
 export const lowestScore = 1;
 export const highestScore = 100;
-/** What a request takes at first sight, and how long one may take at all. */
+/** The initial latency estimate, and the latency that immediately gives the highest score. */
 const usualMs = 500;
 const longestMs = 30_000;
-/** Most that a score rises by in one interval, and that it falls by, before scaling (client-go: locate, slow score). */
+/**
+ * Maximum factor by which a score rises in one interval, and maximum step by which it falls (client-go: locate, slow
+ * score).
+ */
 const steepestRise = 5.43;
 const steepestFall = 2.71;
 
-/** The mean of the last ten values, and how far a new one is off it. */
+/** A moving average of the last ten values. */
 class SlidingMean {
   readonly #values: number[] = [];
   mean = 0;
 
-  /** Returns by what part of the mean so far the value differs from it. */
+  /** Adds a value, and returns its relative difference from the previous mean. */
   append(value: number): number {
     const before = this.mean;
     this.#values.push(value);
@@ -24,8 +27,8 @@ class SlidingMean {
 }
 
 /**
- * A store's slowness as its requests show it: it rises while fewer requests are answered and they take longer, and falls otherwise.
- * Pure: requests are recorded, and `tick` ends an interval.
+ * A store's slow score from measured latency. It rises while throughput falls and latency grows, and falls otherwise.
+ * It is pure: callers record requests, and `tick` ends an interval.
  */
 export class LatencyScore {
   value = lowestScore;

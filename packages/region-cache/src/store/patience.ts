@@ -1,4 +1,4 @@
-/** No attempt waits longer (client-go: what it gives every request). */
+/** Upper limit of the timeout. client-go uses this timeout for every request. */
 const longestMs = 30_000;
 
 /**

@@ -138,7 +138,7 @@ export class StoreCache {
     const { address, failEpoch: epoch } = store;
     const liveness = await this.#probe(address, limit);
     if (this.#abort.signal.aborted) return liveness;
-    // Many requests fail at once and share one probe: its result counts once, and not for a store that has moved meanwhile.
+    // Concurrent failures share one probe. Apply its result only once, and not if the store's address has changed.
     if (store.failEpoch !== epoch || store.address !== address) return store.liveness;
     store.liveness = liveness;
     if (liveness !== 'reachable') {
@@ -148,7 +148,7 @@ export class StoreCache {
     return liveness;
   }
 
-  /** Every region on the store is looked up again when it is used next. */
+  /** Records a store's failure. Each of its regions is looked up again on its next use. */
   failed(store: Store): void {
     store.failEpoch += 1;
     store.health.markSlow();
@@ -196,7 +196,7 @@ export class StoreCache {
       const changed = store.resolve(meta);
       if (changed && before !== '' && before !== meta.address) {
         this.#logger.info('store has a new address', { storeId: store.id, before, address: meta.address });
-        // What is known of the old address says nothing about the new one.
+        // The state of the old address does not apply to the new one.
         store.liveness = 'reachable';
         store.health.reset();
       }
@@ -209,8 +209,8 @@ export class StoreCache {
 
   #recover(store: Store): void {
     if (this.#recovering.has(store) || this.#abort.signal.aborted) return;
-    // Perhaps it only moved: a new address makes it reachable at once.
-    // The placement driver may learn of it later than we do, so it is asked again soon and then more and more rarely.
+    // The store may only have moved, and a new address makes it reachable immediately. PD may learn that address later,
+    // so look it up again at growing intervals.
     const { recoveryIntervalMs, resolveIntervalMs } = this.#options;
     let resolvedAt = this.#clock.monotonic();
     let patienceMs = Math.min(recoveryIntervalMs, resolveIntervalMs);
@@ -262,7 +262,7 @@ export class StoreCache {
     this.#checker.unref();
   }
 
-  /** A store that was slow and has been silent since is asked; one that does not answer is trusted more and more again. */
+  /** Queries the score of a slow store that has not reported since. Without a response, its score decays. */
   async #followHealth(store: Store): Promise<void> {
     const { health, address } = store;
     if (

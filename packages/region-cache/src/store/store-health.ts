@@ -1,11 +1,11 @@
 import { LatencyScore, highestScore, lowestScore } from './latency-score.js';
 
-/** From this score on a store is slow, whoever says so. */
+/** A store is slow if its measured or reported score reaches this. */
 const slowFrom = 80;
-/** A store's word is taken so often at most, and asked for when it is so old, in ms. */
+/** Minimum interval between accepted reports, and the age at which a new report is requested. */
 const reportIntervalMs = 100;
 const reportLifeMs = 15_000;
-/** By what an old word loses, per ms. */
+/** How much an old reported score decays per millisecond. */
 const decay = 20 / 60_000;
 
 /**

@@ -50,7 +50,7 @@ export class Store {
   resolve(meta: metapb.Store): boolean {
     const changed = this.address !== meta.address || !sameLabels(this.labels, meta.labels);
     if (this.state === 'tombstone') {
-      // Nobody has looked after it since.
+      // A removed store was not probed, so its recorded state is outdated.
       this.liveness = 'reachable';
       this.health.reset();
     }
@@ -78,7 +78,7 @@ export class Store {
     this.#estimatedAt = now;
   }
 
-  /** What is left of the wait that the store announced last, in milliseconds. */
+  /** The remainder of the store's last estimated wait, in milliseconds. */
   estimatedWaitMs(now: number): number {
     return Math.max(0, this.#estimatedWaitMs - (now - this.#estimatedAt));
   }

@@ -1,7 +1,7 @@
 import type { RegionErrorKind } from '@tikv-client/errors';
 import type { errorpb } from '@tikv-client/kvproto';
 
-/** Fields of `errorpb.Error` in the order in which they are looked at (client-go: locate, onRegionError). */
+/** Fields of `errorpb.Error`, in the order in which they are checked (client-go: locate, onRegionError). */
 const byField = [
   ['undeterminedResult', 'undeterminedResult'],
   ['notLeader', 'notLeader'],
@@ -26,7 +26,9 @@ const byField = [
   ['mismatchPeerId', 'mismatchPeerId'],
 ] as const satisfies ReadonlyArray<readonly [keyof errorpb.Error, RegionErrorKind]>;
 
-/** Errors without a field of their own, told by what their message contains (TiKV: raftstore and storage error texts). */
+/**
+ * Errors that have no dedicated field, and are identified by their message (TiKV: raftstore and storage error texts).
+ */
 const byText: ReadonlyArray<readonly [text: RegExp, kind: RegionErrorKind]> = [
   [/Deadline is exceeded/, 'deadlineExceeded'],
   [/invalid max_ts update/, 'invalidMaxTsUpdate'],

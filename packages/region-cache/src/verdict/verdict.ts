@@ -178,7 +178,7 @@ export const verdictTable: readonly VerdictRow[] = [
     when: { shortTimeout: true },
     verdict: { action: 'nextReplica', effects: ['flagDeadline'] },
   },
-  // A store that keeps answering so is asked with growing pauses: client-go would spend its attempts at once.
+  // Back off if a store keeps returning this error. client-go would use up its attempts immediately.
   {
     kind: 'deadlineExceeded',
     when: { repeated: true },
