@@ -1,11 +1,11 @@
-/** What wants to know that a signal was aborted. */
+/** A request that is notified when its signal is aborted. */
 export interface Abortable {
   abandon(): void;
 }
 
 /**
- * One listener per signal, however many requests share it: a thousand concurrent requests of one caller are one entry on its
- * signal, and leaving costs the same for all of them.
+ * Registers one listener per signal, however many requests share it. Removing a request then takes constant time, even
+ * with a thousand concurrent requests on one signal.
  */
 export class AbortGroups {
   readonly #groups = new Map<AbortSignal, AbortGroup>();

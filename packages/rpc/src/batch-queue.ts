@@ -2,45 +2,46 @@ import { estimateBytes } from './estimate-bytes.js';
 import type { PendingRequest } from './pending-request.js';
 import { PriorityLanes } from './priority-lanes.js';
 
-/** What the next frame may hold. */
+/** Limits of the next frame. */
 export interface FrameLimits {
   readonly maxSize: number;
   readonly maxBytes: number;
-  /** Requests that the store takes at present: beyond them urgent ones alone leave. */
+  /** Remaining capacity under the in-flight limit. Beyond it, only urgent requests are sent. */
   readonly room: number;
 }
 
 /**
- * Requests that have not been put into a frame. They leave in the order they came while all of them fit into the next frame; when
- * some have to wait, those of a higher priority go first. One that ends while it waits stays in its place, marked `done`, and is
- * passed over later: leaving the queue costs nothing.
+ * Requests that are waiting for a frame. They are sent in arrival order if all fit in the next frame, and otherwise by
+ * priority. A request that completes while queued is only marked `done` and skipped later, so removal costs nothing.
  */
 export class BatchQueue {
-  /** Nobody has had to wait since they came. */
+  /** Requests that have arrived since the last frame, and are not sorted by priority yet. */
   #fresh: PendingRequest[] = [];
   readonly #lanes = new PriorityLanes();
-  /** In the lanes, with those that have ended there. */
+  /** Number of requests in the lanes, including completed ones. */
   #ranked = 0;
   #live = 0;
 
-  /** Requests that still wait. */
+  /** Number of requests that are still waiting. */
   get size(): number {
     return this.#live;
   }
 
   push(request: PendingRequest): void {
-    // Ended requests must not pile up behind a stream that takes nothing.
+    // Completed requests must not accumulate while the stream is blocked.
     if (this.#fresh.length + this.#ranked > 2 * this.#live + 1024) this.#compact();
     this.#fresh.push(request);
     this.#live++;
   }
 
-  /** A request of this queue ended. */
+  /** Records that a queued request has completed. */
   forget(): void {
     this.#live--;
   }
 
-  /** Moves the next frame's requests into `batch`, which it empties first. What is due by `now` goes to `expired` instead. */
+  /**
+   * Replaces the contents of `batch` with the next frame's requests. Those past their deadline go to `expired` instead.
+   */
   take(batch: PendingRequest[], limits: FrameLimits, now: number, expired: PendingRequest[]): void {
     batch.length = 0;
     const fresh = this.#fresh;
@@ -67,7 +68,7 @@ export class BatchQueue {
     }
   }
 
-  /** Empties the queue and returns what still waited. */
+  /** Empties the queue, and returns the requests that were still waiting. */
   drain(): PendingRequest[] {
     this.#compact();
     const all = this.#fresh;

@@ -7,7 +7,7 @@ import type { Watched } from './pending-request.js';
 import { RpcError } from './rpc-error.js';
 import type { StoreFeedback } from './store-rpc.js';
 
-/** What the connections of one client share. */
+/** The components that all connections of one client share. */
 export interface ConnectionDeps {
   readonly transport: MappedTransport;
   /** The async context in which the client was created. Work that serves many callers runs in it. */
@@ -19,16 +19,16 @@ export interface ConnectionDeps {
   readonly settings: StoreRpcSettings;
 }
 
-/** The pool's side of a connection. */
+/** The pool that a connection belongs to. */
 export interface ConnectionPlace {
   readonly address: string;
   readonly poolVersion: number;
-  /** Goes along with every call. */
+  /** Sent with every call. */
   readonly metadata: Metadata | undefined;
   feedback(feedback: StoreFeedback): void;
 }
 
-/** A failure of a request at this place. */
+/** Creates the error for a failed request in this pool. */
 export function failureAt(
   { address, poolVersion }: ConnectionPlace,
   status: StatusCode,

@@ -32,14 +32,14 @@ export function createStoreRpc(options?: StoreRpcOptions, deps: StoreRpcDeps = {
   return new StoreRpcClient(resolveStoreRpcOptions(options), deps);
 }
 
-/** An unused pool is recycled at this many looks in a row, `idleMs` in all. */
+/** A pool is closed after this many consecutive idle checks, which together take `idleMs`. */
 const idleLooks = 4;
 
 class StoreRpcClient implements StoreRpc {
   readonly #deps: ConnectionDeps;
   readonly #settings: StoreRpcSettings;
   readonly #prober: LivenessProber;
-  /** By address, and those that go through another store by both. */
+  /** Pools by address, or by both addresses if requests are forwarded. */
   readonly #pools = new Map<string, StorePool>();
   readonly #listeners = new Set<FeedbackListener>();
   #lastVersion = 0;
@@ -106,7 +106,7 @@ class StoreRpcClient implements StoreRpc {
     const left = deadline - this.#deps.clock.monotonic();
     if (left <= 0) return 'unknown';
     const probe = this.#prober.probe(address);
-    // The probe is shared and goes on; a caller with less time left does not wait for its end.
+    // The probe is shared and continues. A caller with an earlier deadline stops waiting for it.
     return left < this.#settings.livenessTimeoutMs ? this.#within(left, probe) : probe;
   }
 
@@ -121,7 +121,7 @@ class StoreRpcClient implements StoreRpc {
   closeAddress(address: string, version: number, unlessConnected = false): void {
     for (const [key, pool] of this.#pools) {
       if (pool.address !== address || (unlessConnected && pool.connected)) continue;
-      // A version is that of one pool.
+      // A version identifies exactly one pool.
       if (version !== Infinity && pool.poolVersion !== version) continue;
       this.#drop(key, pool, 'the connections to this address were closed');
     }

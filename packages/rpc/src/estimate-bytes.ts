@@ -1,11 +1,11 @@
 import type { AnyCommand } from '@tikv-client/kvproto';
 
-/** What a request without large fields is taken for, its context included. */
+/** Assumed size of a request without large fields, including its context. */
 const small = 128;
 
 /**
- * About how long the encoded request will be: good enough to cut frames by, and far cheaper than encoding twice. Only writes
- * are looked at: reads carry keys alone, and those are bounded where requests are split by region.
+ * Estimates a request's encoded size. That is accurate enough to size frames, and far cheaper than encoding twice. Only
+ * writes are inspected: reads carry only keys, whose size is limited when they are batched by region.
  */
 export function estimateBytes(command: Pick<AnyCommand, 'access'>, request: object): number {
   return command.access === 'write' ? small + bytesIn(request, 3) : small;
@@ -21,7 +21,7 @@ function bytesIn(value: unknown, depth: number): number {
     return sum;
   }
   for (const field in value) {
-    // Contexts are small, many objects deep, and in every request.
+    // Skip the context, which is small but deeply nested.
     if (field !== 'context') sum += bytesIn((value as Readonly<Record<string, unknown>>)[field], depth - 1);
   }
   return sum;

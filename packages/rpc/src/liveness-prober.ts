@@ -3,7 +3,7 @@ import { describeStatus } from '@tikv-client/transport';
 import type { Channel, ChannelOptions, Transport } from '@tikv-client/transport';
 import type { Liveness } from './store-rpc.js';
 
-/** Addresses whose failure is remembered. */
+/** Maximum number of addresses whose last error is kept. */
 const maxLastErrors = 1000;
 
 const healthCheckPath = '/grpc.health.v1.Health/Check';
@@ -16,8 +16,8 @@ export interface LivenessProberOptions {
 }
 
 /**
- * Asks stores whether they serve. Each probe takes a connection of its own, so that a stuck one does not speak for its store;
- * probes of one address at one time are one.
+ * Probes stores through the gRPC health service. Each probe opens a new connection, so that a stuck connection does not
+ * make its store look down. Concurrent probes of one address are merged.
  */
 export class LivenessProber {
   readonly #options: LivenessProberOptions;
@@ -40,12 +40,12 @@ export class LivenessProber {
     return probe;
   }
 
-  /** What the last probe of an address met; undefined when it was answered, or when there was none. */
+  /** The error of an address's last probe, or `undefined` if it got a response or there was none. */
   lastError(address: string): string | undefined {
     return this.#lastErrors.get(address);
   }
 
-  /** Running probes end with `unknown`. */
+  /** Cancels the probes in flight, which resolve to `unknown`. */
   close(): void {
     this.#closed = true;
     for (const channel of this.#channels) channel.close();
@@ -55,7 +55,7 @@ export class LivenessProber {
     this.#lastErrors.delete(address);
     if (lastError === undefined) return;
     this.#lastErrors.set(address, lastError);
-    // Addresses come and go; the oldest failure is forgotten first.
+    // Addresses change over time, so evict the oldest entry.
     const [oldest] = this.#lastErrors.keys();
     if (this.#lastErrors.size > maxLastErrors && oldest !== undefined) this.#lastErrors.delete(oldest);
   }
@@ -73,7 +73,7 @@ export class LivenessProber {
       }
       this.#channels.add(channel);
       const deadline = clock.monotonic() + timeoutMs;
-      // An empty HealthCheckRequest asks for the whole server.
+      // An empty HealthCheckRequest checks the whole server.
       channel.unary(healthCheckPath, new Uint8Array(0), { deadline }, (failure, response) => {
         this.#channels.delete(channel);
         this.#running.delete(address);

@@ -3,7 +3,7 @@ import type { StoreRpcSettings } from './options.js';
 
 type Settings = Pick<StoreRpcSettings, 'maxBatchWaitMs' | 'overloadThreshold' | 'batchWaitSize'>;
 
-/** Lets the requests to a store that says that it is overloaded wait for others: it then gets fewer and fuller frames. */
+/** Delays requests to a store that reports overload, so that it gets fewer and fuller frames. */
 export class OverloadWait {
   readonly #clock: Clock;
   readonly #settings: Settings;
@@ -24,13 +24,13 @@ export class OverloadWait {
     return this.#waits;
   }
 
-  /** What the store has said of its load last. */
+  /** Records the load that the store last reported. */
   heard(load: bigint): void {
     const { maxBatchWaitMs, overloadThreshold } = this.#settings;
     this.#isOverloaded = maxBatchWaitMs > 0 && load > overloadThreshold;
   }
 
-  /** Whether so many requests wait for more. */
+  /** Whether this many queued requests should wait for more. */
   holds(queued: number): boolean {
     if (!this.#isOverloaded || queued >= this.#settings.batchWaitSize) {
       if (this.#timer !== undefined) this.end();

@@ -6,39 +6,39 @@ import type { Abortable } from './abort-groups.js';
 import type { Identified } from './pending-table.js';
 import type { MessageBytes, SendDone, SendOptions } from './store-rpc.js';
 
-/** What the deadline wheel of a client watches. */
+/** An entry of a client's deadline wheel. */
 export interface Watched {
-  /** Its time has come. */
+  /** Called when its timer expires. */
   expire(): void;
 }
 
-/** Whoever holds a request while it waits, and is told when it must not wait any longer. */
+/** The owner of a pending request, which is notified when the request times out or is cancelled. */
 export interface RequestHolder {
   expire(request: PendingRequest): void;
   abandon(request: PendingRequest): void;
 }
 
-/** `expired`: taken out of the queue too late, about to be told. */
+/** `expired` means that it was dequeued after its deadline, and is about to be failed. */
 export type RequestState = 'queued' | 'expired' | 'inFlight' | 'done';
 
 /**
- * One request on its way through a BatchCommands stream. It is the entry of the pending table, the element of the frame,
- * the owner in the deadline wheel and the member of its signal's group, so that a request costs one object and no closure.
- * It also carries its caller's async context, which the shared stream does not have.
+ * One request on a BatchCommands stream. It serves as the entry of the pending table, the frame, the deadline wheel and
+ * its signal's group, so that a request costs one object and no closure. It also carries its caller's async context,
+ * which the shared stream does not have.
  */
 export class PendingRequest extends AsyncResource implements Identified, Abortable, Watched {
   id = 0;
   state: RequestState = 'queued';
-  /** Undefined: not watched. */
+  /** `undefined` while it is not in the deadline wheel. */
   wheelHandle: DeadlineHandle | undefined = undefined;
   readonly command: AnyCommand;
-  /** Let go of once its frame is encoded: an answer may take long. */
+  /** Released once its frame is encoded, because the response may take long. */
   request: object;
-  /** Its end, whatever moves. */
+  /** The absolute deadline, which applies even while data is being transferred. */
   readonly deadline: number;
-  /** How long it waits while nothing moves. */
+  /** The inactivity timeout. */
   readonly silenceMs: number;
-  /** Bytes that its connection had moved when the request was looked at last; -1: not yet. */
+  /** Bytes that its connection had transferred at the last check, or -1 before the first. */
   bytesSeen = -1;
   readonly signal: AbortSignal | undefined;
   readonly traffic: MessageBytes | undefined;
@@ -72,7 +72,7 @@ export class PendingRequest extends AsyncResource implements Identified, Abortab
     this.holder.abandon(this);
   }
 
-  /** Tells the caller. To be called once, after holder, wheel and signal have let go of the request. */
+  /** Calls the caller back. Call it once, after removing the request from its holder, the wheel and its signal. */
   complete(error: TikvError | undefined, response: unknown): void {
     this.state = 'done';
     this.runInAsyncScope(this.done, undefined, error, response);

@@ -1,4 +1,4 @@
-/** What the table needs of its entries: a place for the id it gives out. */
+/** An entry, to which the table assigns an id. */
 export interface Identified {
   id: number;
 }
@@ -6,9 +6,9 @@ export interface Identified {
 const smallest = 64;
 
 /**
- * The requests of one stream that wait for an answer: a ring array indexed by `id & mask`, the whole id checked on the way
- * out. Ids only grow and are never used twice. An id whose slot is still taken (a request far older than its neighbours) is
- * passed over, so the array follows the number of waiting requests and not the distance between the oldest and the newest.
+ * One stream's requests that are waiting for a response. It is a ring array indexed by `id & mask`, and a lookup checks
+ * the full id. Ids only increase and are never reused. An id whose slot still holds a much older request is skipped, so
+ * the array's size depends on the number of pending requests, not on the range of their ids.
  */
 export class PendingTable<Entry extends Identified> {
   #slots: (Entry | undefined)[] = emptySlots<Entry>(smallest);
@@ -27,7 +27,7 @@ export class PendingTable<Entry extends Identified> {
 
   /** Gives the entry a fresh id and keeps it until `take`. */
   add(entry: Entry): void {
-    // Half of the slots stay free, so a free one is near wherever the next id points.
+    // Keep half of the slots free, so that the search for a free one is short.
     if (this.#size * 2 > this.#mask) this.#resize((this.#mask + 1) * 2);
     let id = this.#nextId;
     while (this.#slots[id & this.#mask] !== undefined) id++;
@@ -37,7 +37,7 @@ export class PendingTable<Entry extends Identified> {
     this.#size++;
   }
 
-  /** Removes and returns the entry with this id; undefined when nobody waits under it (any more). */
+  /** Removes and returns the entry with this id, or `undefined` if there is none. */
   take(id: number): Entry | undefined {
     const slot = id & this.#mask;
     const entry = this.#slots[slot];
@@ -47,7 +47,7 @@ export class PendingTable<Entry extends Identified> {
     return entry;
   }
 
-  /** Removes and returns all entries, oldest first. The array shrinks back to its first size. */
+  /** Removes and returns all entries, oldest first. The array shrinks to its initial size. */
   drain(): Entry[] {
     const all: Entry[] = [];
     for (const entry of this.#slots) {
@@ -64,7 +64,7 @@ export class PendingTable<Entry extends Identified> {
     const old = this.#slots;
     this.#slots = emptySlots<Entry>(capacity);
     this.#mask = capacity - 1;
-    // Ids that differ modulo the old capacity differ modulo its double: no two entries meet.
+    // Ids that differ modulo the old capacity also differ modulo its double, so no entries collide.
     for (const entry of old) {
       if (entry !== undefined) this.#slots[entry.id & this.#mask] = entry;
     }

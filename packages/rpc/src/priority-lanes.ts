@@ -3,12 +3,12 @@ import type { PendingRequest } from './pending-request.js';
 
 /** The priorities of resource groups: 1 to 16. */
 const highest = 16;
-/** Requests of this priority and above are for somebody who waits: no limit holds them back (client-go). */
+/** Requests of at least this priority are exempt from the in-flight limit (as in client-go). */
 const urgent = 10;
 
 const { High, Low } = kvrpcpb.CommandPri;
 
-/** That of the resource group, else that of the command: as stores rank what they have to do. */
+/** A request's priority as stores rank it: that of its resource group, or else that of the command. */
 function priorityOf(context: Partial<kvrpcpb.Context> | undefined): number {
   const ofGroup = Number(context?.resourceControlContext?.overridePriority ?? 0n);
   if (ofGroup > 0) return Math.min(ofGroup, highest);
@@ -16,7 +16,7 @@ function priorityOf(context: Partial<kvrpcpb.Context> | undefined): number {
   return context?.priority === Low ? 1 : highest / 2;
 }
 
-/** First come, first served. */
+/** A FIFO queue. */
 class Lane {
   #items: PendingRequest[] = [];
   #head = 0;
@@ -48,7 +48,7 @@ class Lane {
 export class PriorityLanes {
   /** The highest first. */
   readonly #lanes: readonly Lane[] = Array.from({ length: highest }, () => new Lane());
-  /** Of the last request: most share theirs. */
+  /** The last request's context and lane, cached because most requests share a context. */
   #context: Partial<kvrpcpb.Context> | undefined;
   #lane = this.#lanes[highest - priorityOf(undefined)];
 
@@ -61,7 +61,7 @@ export class PriorityLanes {
     this.#lane?.push(request);
   }
 
-  /** The lane whose first request is the next to leave; undefined: there is none, or none that is urgent. */
+  /** The lane with the next request to send, or `undefined` if there is none. `onlyUrgent` skips the lower lanes. */
   next(onlyUrgent: boolean): Pick<Lane, 'first' | 'shift'> | undefined {
     const end = onlyUrgent ? highest - urgent + 1 : highest;
     for (let at = 0; at < end; at += 1) {

@@ -40,7 +40,7 @@ export class RpcError extends TikvError {
     this.address = fields.address;
     this.poolVersion = fields.poolVersion;
     this.sent = fields.sent;
-    // In the words of gRPC's libraries, and of the memory network.
+    // These are the messages of the gRPC libraries and of the in-memory network.
     this.tooLarge = fields.status === resourceExhausted && /larger than max|the limit is/i.test(fields.message);
   }
 }

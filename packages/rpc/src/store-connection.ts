@@ -16,19 +16,21 @@ import type { SendDone, SendOptions, StoreConnectionSnapshot } from './store-rpc
 import { UnaryCalls, notOpened } from './unary-calls.js';
 
 const batchCommandsPath = '/tikvpb.Tikv/BatchCommands';
-/** In place of a request that is in a frame. */
+/** Replaces a request's message once it has been encoded. */
 const encoded: object = {};
 
-/** More than this came since the last whole message: a large one is on its way. */
+/** If this many bytes have arrived since the last complete message, a large one is being received. */
 const partialBytes = 16 * 1024;
 
 /**
- * One channel to a store and the one BatchCommands stream on it.
+ * One channel to a store, and its BatchCommands stream.
  *
- * A request is queued, then put into a frame and into the pending table, then answered. Frames leave in a microtask when
- * nothing is unanswered, else once per turn of the event loop, since one turn often reads many answers and each of them
- * sets a caller free; later where the store is overloaded. When a stream ends, what was sent on it fails and what was not goes onto a fresh one. The next stream is
- * opened by the next request: the channel below connects for it, and keeps a pause between attempts.
+ * A request is queued, and then moved into a frame and the pending table until its response arrives. If no request is
+ * pending, frames are sent in a microtask. Otherwise they are sent once per event-loop iteration, because one iteration
+ * often reads many responses whose callers then send again. An overloaded store delays them further.
+ *
+ * When a stream closes, the requests sent on it fail, and queued ones move to a new stream. The next request opens that
+ * stream. The channel reconnects for it, with a backoff.
  */
 export class StoreConnection implements RequestHolder {
   readonly #deps: ConnectionDeps;
@@ -40,13 +42,13 @@ export class StoreConnection implements RequestHolder {
   readonly #unary: UnaryCalls;
   readonly #overload: OverloadWait;
   #stream: ClientStream | undefined;
-  /** Counts streams; what an older one still says is not heard. */
+  /** Identifies the current stream. Events of older streams are ignored. */
   #epoch = 0;
   #load = 0n;
   #flushing = false;
   #blocked = false;
   #closed = false;
-  /** Bytes that had come with the last whole message. */
+  /** Bytes received up to the last complete message. */
   #receivedBefore = 0;
   #streamsOpened = 0;
   #framesSent = 0;
@@ -60,7 +62,7 @@ export class StoreConnection implements RequestHolder {
     this.#overload = new OverloadWait(deps.clock, deps.settings, () => this.#flush());
   }
 
-  /** Requests that wait here, sent or not. */
+  /** Number of queued and sent requests. */
   get load(): number {
     return this.#queue.size + this.#pending.size;
   }
@@ -114,8 +116,8 @@ export class StoreConnection implements RequestHolder {
   }
 
   /**
-   * Whether a large message is on its way over the stream, to the store or from it, and gets on: then whoever waits behind it has
-   * not been forgotten.
+   * Whether a large message is making progress on the stream, in either direction. Requests behind it are then not
+   * treated as stalled.
    */
   #isMoving(request: PendingRequest): boolean {
     const channel = this.#unary.channel;
@@ -127,7 +129,7 @@ export class StoreConnection implements RequestHolder {
     return before < 0 || request.bytesSeen - before >= partialBytes;
   }
 
-  /** Ends everything with the error that `error` makes. Idempotent. */
+  /** Fails all requests with the error that `error` creates. Idempotent. */
   close(error: (sent: boolean) => TikvError): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -193,7 +195,9 @@ export class StoreConnection implements RequestHolder {
     if (!stream.send(frame) && this.#stream === stream) this.#blocked = true;
   }
 
-  /** Gives ids to the batch and encodes it, without those that cannot be. Undefined: nothing is left to send. */
+  /**
+   * Assigns ids and encodes the batch, failing any request that cannot be encoded. Returns `undefined` if none is left.
+   */
   #encode(batch: PendingRequest[]): Uint8Array | undefined {
     if (batch.length === 0) return undefined;
     for (const request of batch) {
@@ -205,7 +209,7 @@ export class StoreConnection implements RequestHolder {
     } catch {
       this.#failUnencodable(batch);
     }
-    // Callers that were told may have cancelled others of this batch.
+    // The callbacks of the failed requests may have cancelled others in this batch.
     const rest = batch.filter((request) => request.state === 'inFlight');
     batch.splice(0, batch.length, ...rest);
     return batch.length === 0 ? undefined : encodeBatchRequest(batch);
@@ -215,7 +219,7 @@ export class StoreConnection implements RequestHolder {
     for (const request of batch) {
       if (request.state !== 'inFlight') continue;
       try {
-        // A trial, whose bytes are not sent.
+        // Encode it alone to see whether it is the cause. These bytes are not sent.
         encodeBatchRequest([{ id: request.id, command: request.command, request: request.request }]);
       } catch (cause) {
         this.#pending.take(request.id);
@@ -270,12 +274,12 @@ export class StoreConnection implements RequestHolder {
       this.#onEnd({ code: StatusCode.INTERNAL, message: `malformed BatchCommandsResponse: ${textOf(cause)}` });
       stream?.cancel('malformed response');
     }
-    // Answers make room for those that had to wait.
+    // Responses free capacity for queued requests.
     if (this.#queue.size > 0) this.#schedule();
   }
 
   readonly #visit = (id: BatchId, tag: number, body: Uint8Array): void => {
-    // Ours are numbers.
+    // This client's ids are always numbers.
     const request = typeof id === 'number' ? this.#pending.take(id) : undefined;
     if (request === undefined) {
       this.#outdatedAnswers++;
@@ -298,7 +302,7 @@ export class StoreConnection implements RequestHolder {
   #onEnd(status: Status): void {
     const code = status.code === StatusCode.OK ? StatusCode.UNAVAILABLE : status.code;
     const message = `the BatchCommands stream ended: ${status.message}`;
-    // From here on a caller that is told may send again: the state is that of a connection without a stream.
+    // Reset the state first, because the callbacks below may send again.
     this.#epoch++;
     this.#stream = undefined;
     this.#blocked = false;
@@ -308,7 +312,7 @@ export class StoreConnection implements RequestHolder {
     if (this.#queue.size > 0) this.#schedule();
   }
 
-  /** Ends a request that waits here, queued or in flight; does nothing for one that was told already or is about to be. */
+  /** Fails a queued or sent request. It ignores one that has completed or is about to. */
   #leave(request: PendingRequest, code: StatusCode, message: string): void {
     const sent = request.state === 'inFlight';
     if (sent) this.#pending.take(request.id);
@@ -327,7 +331,7 @@ export class StoreConnection implements RequestHolder {
     try {
       request.complete(error, response);
     } catch (thrown) {
-      // One broken caller must not keep the answers of the others.
+      // One caller's exception must not prevent the delivery of other responses.
       this.#deps.logger.error('a callback of a store request threw', { error: thrown });
     }
   }
@@ -345,7 +349,7 @@ export class StoreConnection implements RequestHolder {
   }
 }
 
-/** What the deadline wheel of a client holds. */
+/** Capacity of a client's deadline wheel. */
 const maxWatched = 2 ** 20;
 
 const deadlineText = 'the deadline passed';

@@ -12,24 +12,24 @@ import type { FeedbackListener, StoreFeedback, StorePoolSnapshot } from './store
 export const largestAnswerBytes = 32 * 1024 * 1024;
 
 /**
- * The connections to one address. One is filled up to `fillConnectionTo` waiting requests before the next is opened:
- * packed frames are worth more than parallel sockets.
+ * The connections to one address. Each is filled to `fillConnectionTo` pending requests before the next is opened,
+ * because full frames gain more than parallel sockets.
  */
 export class StorePool implements ConnectionPlace {
   readonly address: string;
   readonly poolVersion: number;
   readonly metadata: Metadata | undefined;
-  /** Looks at the pool that found it unused since the look before. Belongs to whoever recycles pools. */
+  /** Consecutive checks that found the pool idle. The client's idle sweep maintains it. */
   idleLooks = 0;
   readonly #deps: ConnectionDeps;
   readonly #onFeedback: FeedbackListener;
   readonly #connections: StoreConnection[];
-  /** Opened when the first answer is expected to be large. */
+  /** Opened for the first response that is expected to be large. */
   #large: UnaryCalls | undefined;
   #unsure: StoreConnection | undefined;
   #transportLayerLoad = 0;
 
-  /** @param forwardTo The store that requests are for, where the one at `address` passes them on. */
+  /** @param forwardTo The target store, if the store at `address` forwards the requests. */
   constructor(
     deps: ConnectionDeps,
     address: string,
@@ -45,25 +45,25 @@ export class StorePool implements ConnectionPlace {
     this.#connections = [new StoreConnection(deps, this)];
   }
 
-  /** Requests that wait here, unary calls included. */
+  /** Number of pending requests, including unary calls. */
   get load(): number {
     const large = this.#large?.inFlight ?? 0;
     return this.#all().reduce((sum, connection) => sum + connection.load + connection.unaryInFlight, large);
   }
 
-  /** The connection for answers that others would have to wait behind. */
+  /** The connection for large responses, which would delay others on a shared connection. */
   get large(): UnaryCalls {
     this.#large ??= new UnaryCalls(this.#deps, this, this.#limitedChannel(), true);
     return this.#large;
   }
 
-  /** The connection for answers that may be larger than expected, and then end the stream that they come in. */
+  /** The connection for responses that may exceed the receive limit, which would close their stream. */
   get unsure(): StoreConnection {
     this.#unsure ??= new StoreConnection(this.#deps, this, this.#limitedChannel());
     return this.#unsure;
   }
 
-  /** Whether a connection of it is up. */
+  /** Whether any of its ordinary connections is ready. */
   get connected(): boolean {
     return this.#connections.some((connection) => connection.connected);
   }

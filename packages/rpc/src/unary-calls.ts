@@ -8,7 +8,7 @@ import { failureAt, textOf } from './connection-parts.js';
 import type { Watched } from './pending-request.js';
 import type { SendDone, SendOptions } from './store-rpc.js';
 
-/** What must have come or gone since the last look for a connection to count as one that transfers. */
+/** Bytes that a connection must transfer between two checks to count as making progress. */
 const progressBytes = 16 * 1024;
 
 /** Unary calls over one channel to a store. */
@@ -16,7 +16,7 @@ export class UnaryCalls {
   readonly #deps: ConnectionDeps;
   readonly #place: ConnectionPlace;
   readonly #channelOptions: ChannelOptions;
-  /** Whether the channel is for transfers, so that bytes on it speak for whoever waits there. */
+  /** Whether traffic on the channel counts as progress for its calls. */
   readonly #transfers: boolean;
   #channel: Channel | undefined;
   #closing: ((sent: boolean) => TikvError) | undefined;
@@ -37,7 +37,7 @@ export class UnaryCalls {
     return this.#channel;
   }
 
-  /** The channel, opened if it has to be; throws what the transport has against the address or the options. */
+  /** Returns the channel, opening it if needed. Throws if the transport rejects the address or the options. */
   open(): Channel {
     this.#channel ??= this.#deps.transport.open(this.#place.address, this.#channelOptions);
     return this.#channel;
@@ -81,7 +81,7 @@ export class UnaryCalls {
     watch?.start(quietAt, cancel);
   }
 
-  /** The calls under way end with the error that `error` makes. */
+  /** Fails the calls in flight with the error that `error` creates. */
   close(error: (sent: boolean) => TikvError): void {
     this.#closing = error;
     this.#channel?.close();
@@ -112,7 +112,7 @@ export class UnaryCalls {
 
 const silence: Status = { code: StatusCode.DEADLINE_EXCEEDED, message: 'the response stalled' };
 
-/** Ends a call once nothing has moved on its connection for `silenceMs`. */
+/** Cancels a call once its connection has made no progress for `silenceMs`. */
 class Watch implements Watched {
   handle: DeadlineHandle | undefined = undefined;
   silent = false;
@@ -140,10 +140,10 @@ class Watch implements Watched {
     this.handle = undefined;
     const { clock, wheel } = this.#deps;
     const now = clock.monotonic();
-    // The transport ends it.
+    // The transport enforces the deadline.
     if (now >= this.#deadline) return;
     const moved = this.#channel.bytesReceived + this.#channel.bytesSent;
-    // Another connection counts from 0.
+    // After a reconnect, the counters restart from 0.
     if (Math.abs(moved - this.#seen) >= progressBytes) {
       this.#seen = moved;
       this.handle = wheel.add(Math.min(this.#deadline, now + this.#silenceMs), this);
@@ -154,7 +154,7 @@ class Watch implements Watched {
   }
 }
 
-/** The transport refuses the address or the options of the channel. */
+/** The error for a channel whose address or options the transport rejected. */
 export function notOpened(place: ConnectionPlace, cause: unknown): TikvError {
   return cause instanceof TikvError ? cause : failureAt(place, StatusCode.UNAVAILABLE, textOf(cause), false, cause);
 }
