@@ -84,7 +84,7 @@ async function discover(
   const started = clock.monotonic();
   await caller.within(options, async ({ deadline, signal }) => {
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, signal });
-    // A wrong address is told soon; a cluster that answers and is not ready yet is waited for.
+    // Report a wrong address quickly, but wait for a cluster that responds and is not ready yet.
     const limit = () => (directory.heard ? deadline : Math.min(deadline, started + startTimeoutMs));
     const unreachable = (): PdError => {
       const seconds = ((clock.monotonic() - started) / 1000).toFixed(1);
@@ -116,7 +116,7 @@ class DirectPdClient implements PdClient {
   readonly operations: RegionOperationCalls;
   readonly resourceGroups: ResourceGroupCalls;
   readonly readsFollowers: boolean;
-  /** The leader lacks BatchScanRegions; forgotten when another one leads. */
+  /** Whether the leader lacks BatchScanRegions. A leader change resets it. */
   #withoutBatchScan = false;
   #closed = false;
 
@@ -175,7 +175,7 @@ class DirectPdClient implements PdClient {
       } catch (error) {
         if (!(error instanceof PdError) || error.kind !== 'unimplemented') throw error;
       }
-      // Without timestamp services of their own there is one clock.
+      // Without separate timestamp services, the leader's clock is the only one.
       return this.getTimestamp(limits);
     });
   }
@@ -227,7 +227,7 @@ class DirectPdClient implements PdClient {
   ): Promise<RegionInfo[]> {
     checkRanges(ranges);
     checkLimit(limit);
-    // Asked one by one, they are needed after the caller has gone on.
+    // Copy the keys, because the fallback reads them after the caller has regained control.
     const asked = ranges.map(({ startKey, endKey }) => ({
       startKey: new Uint8Array(startKey),
       endKey: new Uint8Array(endKey),
@@ -247,14 +247,14 @@ class DirectPdClient implements PdClient {
       }
       const found: RegionInfo[] = [];
       for (const { startKey, endKey } of asked) {
-        // A limit of zero or less is none, as in PD.
+        // As in PD, zero or less means no limit.
         const left = limit > 0 ? limit - found.length : limit;
         if (limit > 0 && left <= 0) break;
         const fields = { startKey, endKey, limit: left };
         const regions = regionsOf(
           await this.#caller.callWithin(pdMethods.ScanRegions, fields, limits, { regions: true }),
         );
-        // The ranges are sorted: only the last region found can come again.
+        // The ranges are sorted, so only the last region found can be repeated.
         const again = regions[0]?.meta.id === found.at(-1)?.meta.id;
         found.push(...(again ? regions.slice(1) : regions));
       }
@@ -355,7 +355,7 @@ class DirectPdClient implements PdClient {
     return { deadline: this.#caller.deadline(options), signal: options?.signal };
   }
 
-  /** PD has two ways to say that there is no such region. */
+  /** PD reports a missing region either as an empty response or as an error. */
   async #region(answer: Promise<pdpb.GetRegionResponse>): Promise<RegionInfo | undefined> {
     try {
       return regionOf(await answer);
@@ -374,7 +374,7 @@ function isUnknownStore(error: PdError): boolean {
   return error.kind === 'storeTombstone' || /invalid store ID .*not found/.test(error.message);
 }
 
-/** Questions that followers may answer. */
+/** The rules of region lookups, which followers may serve. */
 function byAnybody(options: RegionCallOptions | undefined): CallRules {
   return { followers: options?.leaderOnly !== true, regions: true };
 }

@@ -21,30 +21,30 @@ const states: ReadonlyMap<number, KeyspaceState> = new Map([
   [keyspacepb.KeyspaceState.TOMBSTONE, 'TOMBSTONE'],
 ]);
 const maxKeyspaceId = 0xff_ff_ff;
-/** What stands for all that lies in no keyspace. */
+/** The id that represents data outside any keyspace. */
 const nullKeyspaceId = 0xffff_ffff;
 
-/** Throws `InvalidArgumentError` for a state that cannot be asked for. */
+/** Converts a state to its protobuf value. Throws `InvalidArgumentError` for one that cannot be requested. */
 export function stateNumber(state: KeyspaceState): keyspacepb.KeyspaceState {
   const found = [...states].find(([, name]) => name === state)?.[0];
   if (found === undefined) throw InvalidArgumentError.of('state', `one of ${[...states.values()].join(', ')}`, state);
   return found as keyspacepb.KeyspaceState;
 }
 
-/** Left out: what lies in no keyspace. */
+/** The scope of a keyspace, or by default of the data outside any keyspace. */
 export function scopeOf(keyspaceId = nullKeyspaceId): pdpb.KeyspaceScope {
   return { keyspace: { $case: 'keyspaceId', keyspaceId } };
 }
 
 /**
- * A keyspace from PD's answer. Throws `PdError` `malformedResponse` where it holds none, or one that is named by API v3's
- * identity: taking either for keyspace 0 would mix up data.
+ * Converts a keyspace in PD's response. Throws a `PdError` of kind `malformedResponse` if it is missing or has an API
+ * v3 identity. Treating either as keyspace 0 would mix up data.
  */
 export function keyspaceOf(meta: keyspacepb.KeyspaceMeta | undefined): Keyspace {
   if (meta === undefined) throw malformed('the response has no keyspace');
   const { keyspace, name, state, config } = meta;
   if (keyspace?.$case === 'keyspaceIdentity') throw malformed(`keyspace ${name} uses API v3, which is not supported`);
-  // PD leaves the zero of DEFAULT out.
+  // Protobuf omits the id 0 of `DEFAULT`.
   const id = keyspace?.id ?? 0;
   if (id > maxKeyspaceId) throw malformed(`keyspace ${name} has the id ${id}, which is more than ${maxKeyspaceId}`);
   return { id, name, state: states.get(state) ?? 'UNKNOWN', config };

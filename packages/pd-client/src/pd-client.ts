@@ -261,7 +261,7 @@ export interface PdClient {
 
   /** Undefined when PD does not know the store or has removed it. */
   getStore(id: bigint, options?: PdCallOptions): Promise<metapb.Store | undefined>;
-  /** All stores, those that were removed excepted. */
+  /** All stores, except removed ones. */
   getAllStores(options?: PdCallOptions): Promise<metapb.Store[]>;
 
   /**
@@ -289,10 +289,13 @@ export interface PdClient {
    * PD that predates GC states.
    */
   advanceTxnSafePoint(target: bigint, keyspaceId?: number, options?: PdCallOptions): Promise<AdvanceTxnSafePointResult>;
-  /** Lets stores collect versions below; at most the transaction safe point. Resolves to the GC safe point in force. */
+  /**
+   * Lets stores collect versions below `target`, which must not exceed the transaction safe point. Resolves to the
+   * resulting GC safe point.
+   */
   advanceGcSafePoint(target: bigint, keyspaceId?: number, options?: PdCallOptions): Promise<bigint>;
 
-  /** The keyspace of this name, whatever its state; undefined when there is none. `DEFAULT` is always there. */
+  /** Loads a keyspace in any state, or resolves to `undefined` if it does not exist. `DEFAULT` always exists. */
   loadKeyspace(name: string, options?: PdCallOptions): Promise<Keyspace | undefined>;
 
   readonly keyspaces: Keyspaces;

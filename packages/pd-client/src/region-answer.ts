@@ -11,7 +11,9 @@ interface RegionAnswer {
   readonly buckets: metapb.Buckets | undefined;
 }
 
-/** Fit for `JSON.stringify` when that is asked for: the region cache takes them by the hundred thousand. */
+/**
+ * Prepares itself for `JSON.stringify` only on demand, because the region cache loads hundreds of thousands of these.
+ */
 class KnownRegion implements RegionInfo {
   readonly meta: metapb.Region;
   readonly leader: metapb.Peer | undefined;
@@ -33,18 +35,18 @@ class KnownRegion implements RegionInfo {
   }
 }
 
-/** Undefined when the answer holds no region. PD writes a region without a leader with an empty peer. */
+/** Converts a response, or returns `undefined` if it has no region. PD represents a missing leader as an empty peer. */
 export function regionOf(answer: RegionAnswer): RegionInfo | undefined {
   const { region } = answer;
   return region === undefined || region.id === 0n ? undefined : new KnownRegion(region, answer);
 }
 
-/** A decoded key is a view into its frame, which would stay as long as the key. */
+/** Copies a decoded key, which is a view that would keep its whole frame alive. */
 function ownBytes(key: Uint8Array): Uint8Array {
   return new Uint8Array(key);
 }
 
-/** Older PDs fill `regionMetas` and `leaders` alone. */
+/** Converts a scan response. Older PDs fill only `regionMetas` and `leaders`. */
 export function regionsOf(answer: pdpb.ScanRegionsResponse): RegionInfo[] {
   const full = answer.regions.map(regionOf).filter((region) => region !== undefined);
   if (full.length > 0) return full;

@@ -17,7 +17,7 @@ export interface RegionBreakerOptions {
 /** `RegionBreakerOptions` with the defaults filled in. */
 export type BreakerSettings = { readonly [K in keyof RegionBreakerOptions]-?: number };
 
-/** client-go's, but for the share: there none is set, and nothing is ever held back. */
+/** client-go's defaults. It has no default failure percentage, which disables the breaker there. */
 const defaults = { windowMs: 10_000, leastCalls: 100, pauseMs: 10_000, probes: 1 } as const;
 const least: BreakerSettings = { failurePercent: 1, windowMs: 100, leastCalls: 1, pauseMs: 1, probes: 1 };
 
@@ -41,26 +41,26 @@ export function resolveBreaker(field: string, options: unknown): BreakerSettings
   return values as unknown as BreakerSettings;
 }
 
-/** How a question ended. `unknown`: whoever asked gave up first, which says nothing of PD. */
+/** The result of a lookup. `unknown` means that the caller gave up first, which reveals nothing about PD. */
 export type AskedResult = 'answered' | 'failed' | 'unknown';
 
-/** A span of time in which questions go out, are held back, or are tried. */
+/** A state of the breaker: `closed` admits lookups, `open` pauses them, and `trying` (half-open) admits probes. */
 interface Phase {
   readonly kind: 'closed' | 'open' | 'trying';
   readonly until: number;
   answered: number;
   failed: number;
-  /** Under way. */
+  /** Lookups in flight. */
   asked: number;
 }
 
-/** A question that may go out. */
+/** Permission to send one lookup. */
 export interface Admission {
-  /** To be called once, however it ends. */
+  /** Call it exactly once, whatever the result. */
   readonly ended: (result: AskedResult) => void;
 }
 
-/** Counts how questions end and says whether the next one may go out. Time, in milliseconds, is an argument. */
+/** A circuit breaker for lookups. It is pure: callers pass the time in milliseconds. */
 export class Breaker {
   readonly #settings: BreakerSettings;
   #phase: Phase;
@@ -70,7 +70,7 @@ export class Breaker {
     this.#phase = phase('closed', now + settings.windowMs);
   }
 
-  /** Undefined: the question is to be held back. */
+  /** Admits a lookup, or returns `undefined` if it must wait. */
   admit(now: number): Admission | undefined {
     this.#phase = this.#next(now);
     const current = this.#phase;
@@ -86,7 +86,7 @@ export class Breaker {
     };
   }
 
-  /** When the first question may go out again; undefined: now. */
+  /** When the breaker stops being open, or `undefined` if it is not open. */
   get heldBackUntil(): number | undefined {
     return this.#phase.kind === 'open' ? this.#phase.until : undefined;
   }

@@ -6,7 +6,7 @@ import { checkPathName } from './path-names.js';
 const largest = 2n ** 64n - 1n;
 const largestLimit = 2 ** 31 - 1;
 
-/** What calls take in their options, all of them together. */
+/** The option names of all calls combined. */
 const callOptions: Readonly<Record<keyof BatchScanOptions, true>> = {
   deadline: true,
   timeoutMs: true,
@@ -21,7 +21,7 @@ const servicePoint: Readonly<Record<keyof UpdateServiceGcSafePointArgs, true>> =
   safePoint: true,
 };
 
-/** A number of 64 bits on the wire: an id. */
+/** Validates an unsigned 64-bit integer, such as an id. */
 export function checkUint64(field: string, value: unknown): void {
   if (typeof value === 'bigint' && value >= 0n && value <= largest) return;
   throw InvalidArgumentError.of(field, `a bigint from 0 to ${largest}`, value);
@@ -31,7 +31,7 @@ export function checkKey(field: string, value: unknown, limit = 'a Uint8Array'):
   if (!types.isUint8Array(value)) throw InvalidArgumentError.of(field, limit, value);
 }
 
-/** Zero and less is none, as in PD. */
+/** Validates a limit. As in PD, zero or less means no limit. */
 export function checkLimit(value: unknown): void {
   if (typeof value === 'number' && Number.isInteger(value) && Math.abs(value) <= largestLimit) return;
   throw InvalidArgumentError.of('limit', `an integer up to ${largestLimit}`, value);
@@ -55,7 +55,7 @@ export function checkOptions(options: PdCallOptions | undefined | null): void {
   }
 }
 
-/** A misspelt `ttlSeconds` would be zero, which takes the service's protection away. */
+/** Validates a service safe point. A misspelt `ttlSeconds` would be sent as zero, which removes the protection. */
 export function checkServicePoint(args: UpdateServiceGcSafePointArgs): void {
   checkNames('args', args, servicePoint);
   if (typeof args.serviceId !== 'string') throw InvalidArgumentError.of('serviceId', 'a string', args.serviceId);
@@ -70,7 +70,7 @@ export function checkServicePoint(args: UpdateServiceGcSafePointArgs): void {
   }
 }
 
-/** Refuses what is no object, and names that nobody will look at. */
+/** Rejects a value that is not an object, and unknown field names. */
 export function checkNames(
   field: string,
   value: unknown,

@@ -1,7 +1,7 @@
-/** An attempt is not cut shorter than this for the sake of the next one. */
+/** An attempt's timeout is never shortened below this to leave time for a retry. */
 const shortestCutMs = 1000;
 
-/** How long to wait for an answer with `restMs` until the deadline: a connection that has died must not cost the whole call. */
+/** An attempt's timeout, with `restMs` left until the deadline. A dead connection must not use up the whole call. */
 export function patience(restMs: number, usualMs: number): number {
   return Math.min(usualMs, Math.max(restMs / 2, shortestCutMs));
 }

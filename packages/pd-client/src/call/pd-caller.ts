@@ -29,33 +29,33 @@ export interface CallerDeps {
   readonly settings: PdClientSettings;
 }
 
-/** Limits of a call under way: `close` ends it too. */
+/** Limits of a call in flight. `close` also aborts its signal. */
 export interface RunningLimits extends CallLimits {
   readonly signal: AbortSignal;
 }
 
-/** Pauses do not grow beyond this, so that calls go on soon after PD has come back. */
+/** Maximum backoff, so that calls resume soon after PD recovers. */
 const longestPauseMs = 500;
 
-/** What every response of PD starts with. */
+/** A PD response, which always has a header field. */
 export interface WithHeader {
   readonly header: pdpb.ResponseHeader | undefined;
 }
 
-/** A request without its header, which is the caller's business here. */
+/** A request without its header, which `PdCaller` adds. */
 export type PdFields<Req> = Omit<DeepPartial<Req>, 'header'>;
 
 /** How a call may be served. */
 export interface CallRules {
-  /** Followers know the answer, too. @default false */
+  /** Whether a follower may serve the call. @default false */
   readonly followers?: boolean | undefined;
-  /** It is about regions, which clients ask for in masses when many have moved. @default false */
+  /** Whether it is a region lookup, which the circuit breaker covers because lookups come in bursts. @default false */
   readonly regions?: boolean | undefined;
 }
 
 type Outcome<Res> = { readonly response: Res } | { readonly verdict: Verdict; readonly status: Status | undefined };
 
-/** Makes unary calls to the leader, whoever that is, until one is answered or the caller's deadline has passed. */
+/** Makes unary calls to the current leader, retrying until one succeeds or the deadline passes. */
 export class PdCaller {
   readonly #deps: CallerDeps;
   readonly #running = new Set<AbortController>();
@@ -91,8 +91,8 @@ export class PdCaller {
   }
 
   /**
-   * Runs `work` under the limits of one user call. The signal it gets is aborted by the caller's and by `close`, with the error
-   * that the user is to see.
+   * Runs `work` under the limits of one public call. The caller's signal and `close` abort its signal, with the error
+   * that the caller should receive.
    */
   async within<T>(options: PdCallOptions | undefined, work: (limits: RunningLimits) => Promise<T>): Promise<T> {
     checkOptions(options);
@@ -113,7 +113,7 @@ export class PdCaller {
     }
   }
 
-  /** One call under its own limits. */
+  /** Makes a call whose limits come from `options`. */
   call<Req, Res extends WithHeader>(
     method: Method<Req, Res>,
     fields: PdFields<Req>,
@@ -123,7 +123,10 @@ export class PdCaller {
     return this.within(options, (limits) => this.callWithin(method, fields, limits, rules));
   }
 
-  /** One call as part of another. Throws `PdError`, `ClusterMismatchError`, `DeadlineExceededError` or the signal's reason. */
+  /**
+   * Makes a call under existing limits. Throws `PdError`, `ClusterMismatchError`, `DeadlineExceededError` or the
+   * signal's reason.
+   */
   async callWithin<Req, Res extends WithHeader>(
     method: Method<Req, Res>,
     fields: PdFields<Req>,
@@ -139,11 +142,11 @@ export class PdCaller {
       const metadata: Metadata = [['pd-allow-follower-handle', '']];
       const outcome = await this.#attempt(method, request, follower, limits, rules, metadata);
       if ('response' in outcome) return outcome.response;
-      // Whatever it was, the leader knows better.
+      // After any failure on a follower, fall back to the leader.
       directory.rest(follower);
     }
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, ...limits });
-    // A round that finds another leader is worth an attempt without a pause, but not two in a row.
+    // Retry without a backoff after finding a new leader, but not twice in a row.
     let pauseDue = false;
     for (;;) {
       const leader = directory.leader;
@@ -168,7 +171,7 @@ export class PdCaller {
     }
   }
 
-  /** Asks for the members until any member answers. */
+  /** Refreshes the member list, retrying until any member responds. */
   async refreshMembers(limits: RunningLimits): Promise<void> {
     const { directory, clock, random } = this.#deps;
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, ...limits });
@@ -208,14 +211,14 @@ export class PdCaller {
       if (method.kind === 'bidi') askOnce(channel, method.path, request, options, done);
       else channel.unary(method.path, request, options, done);
     }).catch((error: unknown) => {
-      // There may be no channel to a new member, as while certificates cannot be read.
+      // Opening a channel to a new member can fail, for example if certificates cannot be read.
       admission?.ended('unknown');
       throw error;
     });
     if (limits.signal.aborted) admission?.ended('unknown');
     limits.signal.throwIfAborted();
     const status = 'response' in outcome ? undefined : outcome.status;
-    // A call cut short by its own deadline says nothing about the member.
+    // A call that hit its own deadline does not show that the member is down.
     const impatient = status?.code === StatusCode.DEADLINE_EXCEEDED && deadline === limits.deadline;
     if ('response' in outcome || status === undefined || !isUnreachable(status)) directory.noteSuccess(endpoint);
     else if (!impatient) directory.noteFailure(endpoint, outcome.verdict.reason, channel);
@@ -224,7 +227,7 @@ export class PdCaller {
     return outcome;
   }
 
-  /** Waits while questions about regions are held back. */
+  /** Waits while the circuit breaker pauses region lookups. */
   async #admission(what: string, limits: RunningLimits): Promise<Admission | undefined> {
     const breaker = this.#breaker;
     if (breaker === undefined) return undefined;
@@ -251,7 +254,7 @@ function heldBack(): PdError {
   return new PdError({ kind: 'unreachable', message }, { trace: false });
 }
 
-/** One question on a stream of its own. */
+/** Sends one request on a new stream, and reports its first response. */
 function askOnce(
   channel: Channel,
   path: string,

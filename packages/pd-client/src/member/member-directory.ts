@@ -9,7 +9,7 @@ import { judgeHeader } from './verdict.js';
 import type { PdClientSettings } from '../options.js';
 import type { PdHealth, PdMember } from '../pd-client.js';
 
-/** Stores serve other methods on their ports, and so does etcd. */
+/** Explains UNIMPLEMENTED, which a TiKV store or a plain etcd returns for PD's methods. */
 const noPd = 'the server at this address is not PD';
 
 export interface DirectoryDeps {
@@ -27,20 +27,20 @@ interface MembersAnswer {
   readonly leader: readonly string[];
 }
 
-/** The way to a leader that cannot be reached from here: a follower passes calls on to whoever the metadata name. */
+/** A route to an unreachable leader, through a follower that forwards calls to the host named in the metadata. */
 export interface Detour {
   readonly via: string;
   readonly metadata: Metadata;
 }
 
-/** A follower that could not answer is left alone for so long. Milliseconds. */
+/** How long a follower is skipped after a failure. */
 const restMs = 10_000;
-/** How often a leader that cannot be reached is tried again, while a detour is in use. Milliseconds. */
+/** How often an unreachable leader is probed while calls are forwarded. */
 const lookMs = 1000;
 
 /**
- * Who the members of PD are and who leads them. Rounds of GetMembers are shared by all who ask at one time and keep a
- * distance, so that any number of failing calls asks PD at a bounded rate.
+ * Tracks PD's members and their leader. Concurrent callers share a round of GetMembers, and rounds have a minimum
+ * interval, so any number of failing calls queries PD at a bounded rate.
  */
 export class MemberDirectory {
   readonly #deps: DirectoryDeps;
@@ -60,7 +60,7 @@ export class MemberDirectory {
   #heard = false;
   #refreshes = 0;
   #leaderChanges = 0;
-  /** Attempts in a row that found nobody at the leader's address. */
+  /** Consecutive attempts that could not reach the leader. */
   #leaderFailures = 0;
   /** The error of the last of those attempts. */
   #leaderFailure: PdError | ClusterMismatchError | undefined;
@@ -90,7 +90,7 @@ export class MemberDirectory {
     return this.#members;
   }
 
-  /** Where the leader is to be asked; undefined while there is none. */
+  /** The leader's address, or `undefined` while there is no leader. */
   get leader(): string | undefined {
     return this.#endpoints.leader;
   }
@@ -99,7 +99,7 @@ export class MemberDirectory {
     return this.#endpoints.addresses;
   }
 
-  /** Somebody has answered, whatever it was. */
+  /** Whether any member has responded, even with an error. */
   get heard(): boolean {
     return this.#heard;
   }
@@ -141,7 +141,7 @@ export class MemberDirectory {
     return this.#transport;
   }
 
-  /** Nobody answered there, on this channel. */
+  /** Records that an address did not respond on this channel. */
   noteFailure(address: string, reason: PdError | ClusterMismatchError, channel?: Channel): void {
     if (this.#endpoints.isLeader(address)) {
       this.#leaderFailures += 1;
@@ -157,7 +157,7 @@ export class MemberDirectory {
     if (!this.#isClosed()) this.#health = 'ready';
   }
 
-  /** The follower whose turn it is to answer what followers know; undefined when it is the leader's. */
+  /** The next follower in round-robin order, or `undefined` when it is the leader's turn. */
   nextFollower(): string | undefined {
     const now = this.#deps.clock.monotonic();
     const able = this.endpoints.filter((address) => {
@@ -167,12 +167,12 @@ export class MemberDirectory {
     return able[this.#turn % (able.length + 1)];
   }
 
-  /** A follower could not answer: others are asked for a while. */
+  /** Skips a follower for a while, after it has failed. */
   rest(address: string): void {
     this.#resting.set(address, this.#deps.clock.monotonic() + restMs);
   }
 
-  /** Undefined while the leader can be reached, and where nobody else can. */
+  /** A route through a follower, or `undefined` if the leader is reachable or there is no other member. */
   detour(): Detour | undefined {
     const { leader } = this;
     if (this.#leaderFailures === 0 || leader === undefined) return undefined;
@@ -181,13 +181,13 @@ export class MemberDirectory {
     const now = this.#deps.clock.monotonic();
     if (now - this.#lookedAt >= lookMs) {
       this.#lookedAt = now;
-      // Its answer ends the detour.
+      // A response from the leader stops the forwarding.
       void this.#ask(leader);
     }
     return this.#through(via, leader);
   }
 
-  /** A follower that passes calls on to the leader, each in turn; undefined when it is the leader's own turn. */
+  /** A route through the next follower in round-robin order, or `undefined` when it is the leader's turn. */
   throughFollower(): Detour | undefined {
     const { leader } = this;
     const via = leader === undefined ? undefined : this.nextFollower();
@@ -206,8 +206,8 @@ export class MemberDirectory {
   }
 
   /**
-   * One question to every configured endpoint. Resolves to whether any answered; rejects with `ClusterMismatchError` when two
-   * belong to different clusters. Endpoints that are silent are waited for no longer than half of the time until `deadline`.
+   * Queries every configured endpoint once, and resolves to whether any responded. Rejects with `ClusterMismatchError`
+   * if two belong to different clusters. It waits for at most half of the time until `deadline`.
    */
   async discover(deadline: number): Promise<boolean> {
     const { clock, settings } = this.#deps;
@@ -228,7 +228,7 @@ export class MemberDirectory {
     return true;
   }
 
-  /** Asks who the members are, once for all who call at the same time. Never rejects. */
+  /** Refreshes the member list. Concurrent callers share one refresh. Never rejects. */
   refresh(): Promise<void> {
     this.#round ??= this.#context
       .runInAsyncScope(() => this.#refreshOnce())
@@ -269,7 +269,7 @@ export class MemberDirectory {
     return this.#health === 'closed';
   }
 
-  /** Undefined: no answer that can be used; `lastFailure` says why. */
+  /** Queries one member. Without a usable response, it resolves to `undefined` and sets `lastFailure`. */
   #ask(address: string, timeoutMs = this.#deps.settings.memberTimeoutMs): Promise<MembersAnswer | undefined> {
     const { clock, logger } = this.#deps;
     const { path, request, response } = pdMethods.GetMembers;

@@ -5,19 +5,19 @@ import { StatusCode, describeStatus } from '@tikv-client/transport';
 import type { Status } from '@tikv-client/transport';
 
 /**
- * What a failed attempt at a member means. `retry`: later, after asking who leads. `elsewhere`: the member said that it is
- * not the one to ask. `refuse`: no repetition will help.
+ * How to handle a failed attempt on a member. `retry` means later, after a member refresh. `elsewhere` means that the
+ * member is not the leader. `refuse` means that no retry can help.
  */
 export type Verdict =
   | { readonly kind: 'retry' | 'elsewhere'; readonly reason: PdError }
   | { readonly kind: 'refuse'; readonly reason: PdError | ClusterMismatchError };
 
-/** Texts by which PD says, in whatever field, that another member leads. */
+/** Messages by which PD reports, in a status or a header, that this member is not the leader. */
 const elsewhereTexts = ['not leader', 'no leader', 'is not served', 'not primary', 'mismatch callee'];
 
 /**
- * Errors that no retry heals. PD sends them with the status UNKNOWN, like transient failures of its storage, so only the text
- * distinguishes them. Releases up to 8.5 send many of them without an error code. The first match applies.
+ * Errors that no retry can fix. PD sends them with the status UNKNOWN, like transient failures of its storage, so only
+ * the text distinguishes them. Releases up to 8.5 send many of them without an error code. The first match applies.
  */
 const permanentErrors: readonly (readonly [RegExp, PdErrorKind])[] = [
   [/ErrRegionNotFound|ErrEmptyRegion|^region not found$|^empty region$/, 'regionNotFound'],
@@ -29,7 +29,7 @@ const permanentErrors: readonly (readonly [RegExp, PdErrorKind])[] = [
   [/^cannot remove service safe point of gc_worker|^don't allow update (gc|service) safe point/, 'invalidValue'],
 ];
 
-/** A gRPC status that is not OK. */
+/** Classifies a gRPC status other than OK. */
 export function judgeStatus(status: Status, endpoint: string, clusterId: bigint): Verdict {
   const { code, message } = status;
   const text = describeStatus(status);
@@ -66,7 +66,7 @@ export function judgeStatus(status: Status, endpoint: string, clusterId: bigint)
   }
 }
 
-/** A response header with an error in it; undefined when there is none. */
+/** Classifies the error in a response header. Returns `undefined` if there is none. */
 export function judgeHeader(header: pdpb.ResponseHeader | undefined, endpoint: string): Verdict | undefined {
   const error = header?.error;
   if (error === undefined || error.type === pdpb.ErrorType.OK) return undefined;
@@ -97,7 +97,7 @@ function judgeText(message: string): 'noLeader' | 'notLeader' | undefined {
   return lower.includes('no leader') ? 'noLeader' : 'notLeader';
 }
 
-/** PD's words are `mismatch cluster id, need 1 but got 2`. */
+/** Parses PD's message, `mismatch cluster id, need 1 but got 2`. */
 function mismatch(message: string, endpoint: string, clusterId: bigint): ClusterMismatchError {
   const needed = /need (\d+)/.exec(message)?.[1];
   return new ClusterMismatchError({

@@ -8,13 +8,13 @@ import type { PdCaller } from '../call/pd-caller.js';
 import { scopeOf } from '../keyspace.js';
 import type { GcBarrier, GcBarrierScope, GcBarriers, PdCallOptions } from '../pd-client.js';
 
-/** Seconds that stand for no end. */
+/** The TTL that means no expiry. */
 export const forEver = 2n ** 63n - 1n;
 
 const barrierNames: Readonly<Record<keyof GcBarrier, true>> = { id: true, timestamp: true, ttlSeconds: true };
 const scopeNames: Readonly<Record<keyof GcBarrierScope, true>> = { keyspaceId: true, everywhere: true };
 
-/** Barriers of a keyspace, of what has no keyspace, or of the whole cluster. */
+/** GC barriers of a keyspace, of the data outside keyspaces, or of the whole cluster. */
 export class GcBarrierCalls implements GcBarriers {
   readonly #caller: PdCaller;
 
@@ -23,7 +23,7 @@ export class GcBarrierCalls implements GcBarriers {
   }
 
   async set(barrier: GcBarrier, scope: GcBarrierScope = {}, options?: PdCallOptions): Promise<GcBarrier> {
-    // A misspelt `ttlSeconds` would keep all versions for ever.
+    // A misspelt `ttlSeconds` would keep all versions forever.
     checkNames('barrier', barrier, barrierNames);
     checkNames('scope', scope, scopeNames);
     const { id: barrierId, timestamp: barrierTs, ttlSeconds = forEver } = barrier;

@@ -8,7 +8,7 @@ import type { Keyspaces, PdCallOptions } from '../pd-client.js';
 
 const maxId = 0xff_ff_ff;
 
-/** Keyspaces of an API v2 cluster, looked up and moved through their states. */
+/** Looks up the keyspaces of an API v2 cluster, and changes their states. */
 export class KeyspaceCalls implements Keyspaces {
   readonly #caller: PdCaller;
 

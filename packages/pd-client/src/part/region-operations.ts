@@ -31,7 +31,7 @@ export function guardSplitKeys(operations: RegionOperations, guard: SplitKeyGuar
   Object.defineProperty(operations, splitKeyGuard, { value: guard, configurable: true });
 }
 
-/** Splits and moves of regions that PD sees to. */
+/** Region splits and scatters that PD carries out. */
 export class RegionOperationCalls implements RegionOperations {
   readonly #caller: PdCaller;
 

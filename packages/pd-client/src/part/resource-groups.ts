@@ -18,7 +18,7 @@ import type {
 const nullKeyspaceId = 0xffff_ffff;
 const mostUnits = 2_147_483_647;
 const highestPriority = 16;
-/** Where PD keeps what its resource control is configured to. */
+/** The key of PD's resource control configuration. */
 const configPath = 'resource_group/controller';
 const costNames = {
   read: 'read-base-cost',
@@ -38,7 +38,7 @@ const groupNames: Readonly<Record<keyof ResourceGroup, true>> = {
 };
 const bursts = { no: undefined, moderated: -2n, unlimited: -1n } as const;
 
-/** Shares of the cluster, and the tokens that its clients spend. */
+/** Manages resource groups, and acquires their tokens. */
 export class ResourceGroupCalls implements ResourceGroups {
   readonly #caller: PdCaller;
 
@@ -138,7 +138,7 @@ export class ResourceGroupCalls implements ResourceGroups {
     }
   }
 
-  /** This service has errors of its own in the place of PD's header. */
+  /** This service reports errors in its own field, instead of in PD's header. */
   async #call<Req, Res extends { readonly error: resource_manager.Error | undefined }>(
     method: Method<Req, Res>,
     fields: PdFields<Req>,
@@ -206,7 +206,7 @@ function groupOf({ name, priority, rUSettings, backgroundSettings }: resource_ma
   };
 }
 
-/** Numbers of at least 0 count; whatever else is there is not for this client. */
+/** Parses the prices in PD's configuration, ignoring any that is not a number of at least 0. */
 function costsOf(config: Uint8Array | undefined): RequestUnitCosts {
   if (config === undefined) return {};
   let text: unknown;

@@ -3,16 +3,16 @@ import { PdError, TimestampFallbackError } from '@tikv-client/errors';
 const logicalBits = 18n;
 const logicalEnd = 1n << logicalBits;
 
-/** What PD answers to `Tso{count}`: the last of `count` stamps. */
+/** PD's response to `Tso{count}`: the last of `count` timestamps. */
 export interface TsoAnswer {
   readonly physical: bigint;
   readonly logical: bigint;
-  /** Bits at the low end of `logical` that are the same in all stamps of one allocator; 0 in today's PD. */
+  /** Number of low bits of `logical` that identify the allocator. It is 0 in current PD. */
   readonly suffixBits: number;
   readonly count: number;
 }
 
-/** `count` stamps from `first` on, `step` apart. */
+/** `count` timestamps that start at `first` and are `step` apart. */
 export interface TimestampRange {
   readonly first: bigint;
   readonly step: bigint;
@@ -20,26 +20,27 @@ export interface TimestampRange {
 }
 
 /**
- * Lets only ranges pass that lie above everything that passed before, whichever member or leader they came from. One for
- * each stream at a time: a timestamp that steps back, handed out, would let a transaction miss what was committed before it.
+ * Accepts only timestamps above all that it accepted before, whichever member issued them. Each stream has a guard. A
+ * timestamp that goes backwards would let a transaction miss earlier commits.
  */
 export class TimestampGuard {
   #last = 0n;
 
-  /** The highest timestamp that passed. */
+  /** The highest timestamp accepted so far. */
   get last(): bigint {
     return this.#last;
   }
 
   /**
-   * Throws `TimestampFallbackError`, or `PdError` for an answer that is none; the guard stays where it was.
-   * @param floor What was known from elsewhere when the question was sent: the answer has to lie above that, too.
+   * Validates a response. Throws `TimestampFallbackError`, or `PdError` for a malformed one, and leaves the guard
+   * unchanged.
+   * @param floor The highest timestamp from any stream when the request was sent. The response must also exceed that.
    */
   accept(answer: TsoAnswer, floor = 0n): TimestampRange {
     const { physical, logical, suffixBits, count } = answer;
     const step = 1n << BigInt(suffixBits);
     const firstLogical = logical - BigInt(count - 1) * step;
-    // Outside of its 18 bits a logical part would run into another millisecond, whose stamps PD gives to others.
+    // A logical part beyond 18 bits would overlap another millisecond, whose timestamps PD issues to other clients.
     if (physical <= 0n || firstLogical < 0n || logical >= logicalEnd) {
       const message = `timestamp out of range: physical ${physical}, logical ${logical}, count ${count}`;
       throw new PdError({ kind: 'malformedResponse', message });

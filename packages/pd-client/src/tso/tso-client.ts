@@ -24,11 +24,11 @@ export interface TsoDeps {
   readonly logger: Logger;
   readonly settings: PdClientSettings;
   readonly header: () => pdpb.RequestHeader;
-  /** What all streams of one client together have handed out. */
+  /** The highest timestamp that any stream of this client has returned. */
   readonly highest: HighestTimestamp;
 }
 
-/** Whoever asks after a timestamp was handed out gets a later one, over whatever stream. */
+/** Ensures that a call made after a timestamp was returned gets a higher one, on any stream. */
 export class HighestTimestamp {
   value = 0n;
 
@@ -37,40 +37,42 @@ export class HighestTimestamp {
   }
 }
 
-/** Looks for the leader, and pauses between attempts that fail. */
+/** The state of looking for the leader, with a backoff between failed attempts. */
 interface Seeking {
   readonly kind: 'seeking';
-  /** Ends the pause under way. */
+  /** Cancels the current backoff. */
   pause: AbortController | undefined;
-  /** A call has come since the last attempt: it is worth one at once. */
+  /** Whether a new call has arrived, which justifies an immediate attempt. */
   isWorthIt: boolean;
 }
 
-/** A stream to the member that leads. */
+/** The state of having a stream to the leader. */
 interface Open {
   readonly kind: 'open';
   readonly endpoint: string;
-  /** The member that is asked: the one that leads, or one that passes calls on to it. */
+  /** The member that the stream connects to: the leader, or a follower that forwards to it. */
   readonly at: string;
   call: ClientStream | undefined;
-  /** Requests without an answer, oldest first: answers come in their order. */
+  /** Requests in flight, oldest first. Responses arrive in the same order. */
   readonly batches: TsoBatch<WaitingCall>[];
-  /** What the answer to each of them has to lie above. */
+  /** For each request, the timestamp that its response must exceed. */
   readonly floors: bigint[];
-  /** Encoded, by the number of timestamps that they ask for. */
+  /** Encoded requests, cached by their count of timestamps. */
   readonly requests: Map<number, Uint8Array>;
-  /** Looks whether the oldest request is answered in time. */
+  /** Checks that the oldest request gets a response in time. */
   stall: Timer | undefined;
 }
 
 /**
- * | from | to | when |
+ * The state of the connection.
+ *
+ * | From | To | When |
  * | --- | --- | --- |
- * | resting | seeking | a call waits |
+ * | resting | seeking | a call is waiting |
  * | seeking | open | there is a leader |
- * | seeking | resting | nobody waits any more, or no repetition helps |
- * | open | seeking | the stream has failed and calls wait |
- * | open | resting | it has failed and nobody waits; another member leads |
+ * | seeking | resting | no call is waiting, or the error is permanent |
+ * | open | seeking | the stream has failed, and calls are waiting |
+ * | open | resting | the stream has failed and no call is waiting, or the leader has changed |
  * | any | closed | `close` |
  */
 type Connection = { readonly kind: 'resting' } | Seeking | Open | { readonly kind: 'closed' };
@@ -81,9 +83,9 @@ const keptRequests = 256;
 const resting: Connection = { kind: 'resting' };
 
 /**
- * Timestamps over one stream to the leader. What is asked for within one turn of the event loop becomes one request; answers
- * come in the order of requests. When the stream fails, or another member leads, what is unanswered is asked for again on the
- * next stream: a timestamp of later is as good.
+ * Fetches timestamps over one stream to the leader. The calls of one event-loop iteration are batched into one request,
+ * and responses arrive in request order. If the stream fails or the leader changes, requests in flight are sent again
+ * on the next stream, because a later timestamp is equally valid.
  */
 export class TsoClient {
   readonly #deps: TsoDeps;
@@ -92,9 +94,9 @@ export class TsoClient {
   /** The stream serves all callers, so it runs in the async context in which the client was created. */
   readonly #context = new AsyncResource('PdTso');
   #connection: Connection = resting;
-  /** The next turn of the event loop will dispatch. */
+  /** Whether a dispatch is scheduled for the next event-loop iteration. */
   #isScheduled = false;
-  /** Since the last answer. */
+  /** Failures since the last response. */
   #failures = 0;
   #lastFailure: FailedAttempt | undefined;
   #batchesSent = 0;
@@ -131,8 +133,8 @@ export class TsoClient {
   }
 
   /**
-   * Asks for `count` timestamps, increasing. Throws or rejects with `DeadlineExceededError`, `TimestampFallbackError`, `PdError`, or the
-   * signal's reason.
+   * Requests `count` increasing timestamps. Throws or rejects with `DeadlineExceededError`, `TimestampFallbackError`,
+   * `PdError` or the signal's reason.
    */
   ask(
     count: number,
@@ -154,7 +156,7 @@ export class TsoClient {
     this.#calls.close(new ClosedError('client'));
   }
 
-  /** The only way from one state to another: what the old one holds is let go of here. */
+  /** Changes the state, and releases the resources of the previous one. All transitions go through it. */
   #moveTo(next: Connection, why: string): void {
     const left = this.#connection;
     this.#connection = next;
@@ -189,7 +191,7 @@ export class TsoClient {
     if (open.stall === undefined) this.#watchForStall(open);
   }
 
-  /** One is sent each turn of the event loop, and its count is all that differs. */
+  /** Encodes a request, with a cache: one is sent in each event-loop iteration, and only the count differs. */
   #request({ requests }: Open, count: number): Uint8Array {
     const known = requests.get(count);
     if (known !== undefined) return known;
@@ -211,8 +213,8 @@ export class TsoClient {
         if (this.#failures > 0 || directory.leader === undefined) await directory.refresh();
         if (isOver()) return;
         const { leader } = directory;
-        // A leader that has failed once may have been restarted; the second time only another one is worth an attempt at once, or
-        // a call that has just come. The members are asked at a bounded rate all the same.
+        // A leader that failed once may have restarted, so retry immediately. After a second failure, back off unless
+        // the leader has changed or a new call has arrived. Member refreshes are rate-limited either way.
         if (leader === undefined || (this.#failures > 1 && leader === failed && !seeking.isWorthIt)) {
           await this.#pause(seeking, leader === undefined ? directory.lastFailure : undefined);
           if (isOver()) return;
@@ -227,7 +229,7 @@ export class TsoClient {
       }
       this.#moveTo(resting, 'no call is waiting');
     } catch (error) {
-      // A pause ends with an error for reasons that no repetition heals.
+      // A backoff throws only for errors that no retry can fix.
       if (isOver()) return;
       this.#moveTo(resting, 'hopeless');
       this.#calls.rejectAll(error);
@@ -239,7 +241,7 @@ export class TsoClient {
     if (reason !== undefined) this.#lastFailure = { kind: backoffKinds.pdRpc.name, reason, time: clock.now() };
     const pause = new AbortController();
     seeking.pause = pause;
-    // A new one each time: the pause must not grow with the time that PD is away.
+    // Use a new backoffer each time, so that the pause does not grow during a long outage.
     const backoffer = new Backoffer({ maxSleepMs: 0 }, { clock, random, signal: pause.signal });
     try {
       await backoffer.backoff(backoffKinds.pdRpc, this.#lastFailure?.reason ?? new Error('no leader'));
@@ -268,7 +270,7 @@ export class TsoClient {
     };
     this.#moveTo(open, 'found');
     this.#streamsOpened += 1;
-    // What a stream that was left still says is not heard.
+    // Ignore the events of a stream that has been replaced.
     const isCurrent = (): boolean => this.#connection === open;
     open.call = directory.channel(at).stream(
       pdMethods.Tso.path,
@@ -325,7 +327,7 @@ export class TsoClient {
     } catch (error) {
       logger.error('PD issued invalid timestamps', { endpoint, error });
       this.#calls.refuse(batch, error);
-      // An old leader is one way to get here.
+      // One possible cause is a deposed leader.
       if (error instanceof TimestampFallbackError) void directory.refresh();
     }
   }
@@ -337,7 +339,7 @@ export class TsoClient {
     if (ended.code === StatusCode.UNAVAILABLE || ended.code === StatusCode.DEADLINE_EXCEEDED) {
       this.#deps.directory.noteFailure(at, verdict.reason);
     }
-    // Another one is taken for the next stream.
+    // Skip this follower for the next stream.
     if (at !== endpoint) this.#deps.directory.rest(at);
     this.#afterFailure(verdict, endpoint);
   }
@@ -352,7 +354,7 @@ export class TsoClient {
     else if (this.#calls.size > 0) void this.#seek();
   }
 
-  /** A stream whose oldest request gets no answer in time is taken for dead. */
+  /** Fails the stream if its oldest request gets no response in time. */
   #watchForStall(open: Open): void {
     const { clock, settings } = this.#deps;
     const [oldest] = open.batches;

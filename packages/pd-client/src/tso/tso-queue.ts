@@ -3,32 +3,32 @@ export interface TsoRequest {
   readonly count: number;
   /** Absolute, on the clock's monotonic scale. */
   readonly deadline: number;
-  /** Not yet part of any batch. */
+  /** Number of its timestamps that are not in a batch yet. */
   undispatched: number;
-  /** What has been answered so far, in order. */
+  /** The timestamps received so far, in order. */
   readonly values: bigint[];
-  /** Set once the caller was told, however. */
+  /** Set once the call has been resolved or rejected. */
   done: boolean;
 }
 
-/** Part of a request that travels in one batch. */
+/** The part of a call that belongs to one batch. */
 export interface TsoSlice<Request extends TsoRequest> {
   readonly request: Request;
   readonly count: number;
 }
 
-/** What one `Tso{count}` asks for. */
+/** The contents of one `Tso{count}` request. */
 export interface TsoBatch<Request extends TsoRequest> {
   readonly slices: readonly TsoSlice<Request>[];
   readonly count: number;
   readonly sentAt: number;
 }
 
-/** Calls that wait for timestamps, first come first served. A call larger than a batch is spread over several. */
+/** A FIFO queue of calls that need timestamps. A call larger than a batch is spread over several. */
 export class TsoQueue<Request extends TsoRequest> {
   #requests: Request[] = [];
 
-  /** Calls with something left to ask for. Those that ended meanwhile are counted until they come to the front. */
+  /** Number of calls with undispatched timestamps. A completed call counts until it reaches the front. */
   get size(): number {
     return this.#requests.length;
   }
@@ -37,7 +37,7 @@ export class TsoQueue<Request extends TsoRequest> {
     this.#requests.push(request);
   }
 
-  /** The next batch of at most `maxCount` timestamps; undefined when nobody waits. */
+  /** Takes the next batch of at most `maxCount` timestamps, or returns `undefined` if no call is waiting. */
   cut(maxCount: number, now: number): TsoBatch<Request> | undefined {
     const slices: TsoSlice<Request>[] = [];
     let count = 0;
@@ -57,7 +57,7 @@ export class TsoQueue<Request extends TsoRequest> {
     return count === 0 ? undefined : { slices, count, sentAt: now };
   }
 
-  /** Puts batches that will not be answered back to the front, oldest first. */
+  /** Returns batches that will get no response to the front of the queue, oldest first. */
   putBack(batches: readonly TsoBatch<Request>[]): void {
     const again = new Set<Request>();
     for (const { slices } of batches) {
@@ -71,7 +71,7 @@ export class TsoQueue<Request extends TsoRequest> {
     this.#requests = [...again, ...this.#requests.filter((request) => !again.has(request))];
   }
 
-  /** Forgets calls that ended. */
+  /** Removes completed calls. */
   prune(): void {
     this.#requests = this.#requests.filter((request) => !request.done);
   }

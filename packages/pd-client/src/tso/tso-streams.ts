@@ -3,7 +3,7 @@ import type { PdClientSnapshot } from '../pd-client.js';
 import { HighestTimestamp, TsoClient } from './tso-client.js';
 import type { TsoDeps } from './tso-client.js';
 
-/** Timestamps over one stream or several. Calls go where the fewest wait. */
+/** Fetches timestamps over one or more streams. Each call uses the stream with the fewest waiting calls. */
 export class TsoStreams {
   readonly #first: TsoClient;
   readonly #all: readonly TsoClient[];
@@ -15,12 +15,12 @@ export class TsoStreams {
     this.#all = [this.#first, ...Array.from({ length: deps.settings.tsoStreams - 1 }, open)];
   }
 
-  /** `count` timestamps: see `TsoClient.ask`. */
+  /** Gets `count` timestamps. See `TsoClient.request`. */
   get(count: number, limits: CallLimits): Promise<bigint[]> {
     return new Promise((resolve, reject) => this.#leastBusy().ask(count, limits, resolve, reject));
   }
 
-  /** A single one: every transaction asks for one or two. */
+  /** Gets one timestamp. This is the hot path, as every transaction needs one or two. */
   getOne(limits: CallLimits): Promise<bigint> {
     return new Promise((resolve, reject) => {
       this.#leastBusy().ask(1, limits, ([timestamp]) => resolve(timestamp as bigint), reject);

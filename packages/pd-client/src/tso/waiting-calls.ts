@@ -4,25 +4,28 @@ import type { CallLimits, Clock, DeadlineHandle } from '@tikv-client/runtime';
 import { TsoQueue } from './tso-queue.js';
 import type { TsoBatch, TsoRequest } from './tso-queue.js';
 
-/** One `getTimestamps` call until it is told. */
+/** A pending `getTimestamps` call. */
 export interface WaitingCall extends TsoRequest {
   readonly resolve: (timestamps: bigint[]) => void;
   readonly reject: (error: unknown) => void;
   readonly signal: AbortSignal | undefined;
-  /** Listens to the signal; undefined without one. */
+  /** The listener on the signal, if there is a signal. */
   abort: (() => void) | undefined;
   wheelHandle: DeadlineHandle | undefined;
 }
 
 export interface WaitingCallsOptions {
   readonly clock: Clock;
-  /** More are refused. */
+  /** Maximum number of waiting calls. More are rejected. */
   readonly maxWaiting: number;
   /** The error of a call whose deadline has passed. */
   readonly late: () => Error;
 }
 
-/** The calls that wait for timestamps: each ends once, by its answer, its deadline, its signal, or with all others. */
+/**
+ * The calls that are waiting for timestamps. Each completes once: by a response, its deadline, its signal, or
+ * `rejectAll`.
+ */
 export class WaitingCalls {
   readonly #options: WaitingCallsOptions;
   readonly #queue = new TsoQueue<WaitingCall>();
@@ -45,7 +48,7 @@ export class WaitingCalls {
     return this.#size;
   }
 
-  /** Calls with something left to ask for. */
+  /** Number of calls with undispatched timestamps. */
   get queued(): number {
     return this.#queue.size;
   }
@@ -54,7 +57,7 @@ export class WaitingCalls {
     return this.#handedOut;
   }
 
-  /** Throws where the call cannot wait; afterwards `resolve` or `reject` is called, once. */
+  /** Queues a call, or throws if it cannot wait. Exactly one of `resolve` and `reject` is called later. */
   add(
     count: number,
     { deadline, signal }: CallLimits,
@@ -88,22 +91,22 @@ export class WaitingCalls {
     }
     if (deadline !== Infinity) call.wheelHandle = this.#wheel.add(deadline, call);
     this.#size += 1;
-    // Calls that ended while nothing could be sent must not pile up.
+    // Completed calls must not accumulate while nothing can be sent.
     if (this.#queue.size > 2 * this.#size + 1024) this.#queue.prune();
     this.#queue.push(call);
   }
 
-  /** The next batch to be asked for; undefined when nothing is left to ask for. */
+  /** Takes the next batch to request, or returns `undefined` if there is none. */
   cut(maxCount: number): TsoBatch<WaitingCall> | undefined {
     return this.#queue.cut(maxCount, this.#options.clock.monotonic());
   }
 
-  /** Batches that will not be answered are asked for again, first of all. */
+  /** Requeues batches that will get no response, ahead of all other calls. */
   putBack(batches: readonly TsoBatch<WaitingCall>[]): void {
     this.#queue.putBack(batches);
   }
 
-  /** Hands a batch's timestamps out: `first`, and then always `step` more. */
+  /** Distributes a batch's timestamps, which start at `first` and are `step` apart. */
   deliver(batch: TsoBatch<WaitingCall>, first: bigint, step: bigint): void {
     let next = first;
     for (const { request, count } of batch.slices) {
@@ -118,12 +121,12 @@ export class WaitingCalls {
     }
   }
 
-  /** Ends the calls of a batch whose answer cannot be used. */
+  /** Rejects the calls of a batch whose response is unusable. */
   refuse(batch: TsoBatch<WaitingCall>, error: unknown): void {
     for (const { request } of batch.slices) this.#reject(request, error);
   }
 
-  /** Ends all that have something left to ask for. */
+  /** Rejects all queued calls. */
   rejectAll(error: unknown): void {
     for (const call of this.#queue.drain()) this.#reject(call, error);
   }
