@@ -18,42 +18,44 @@ export interface Grant {
   readonly isLimited: boolean;
 }
 
-/** Tokens are asked for so often at most, unless they run out, ms (pd/client: defaultTargetPeriod). */
+/** Interval between token requests, unless the tokens run out earlier (pd/client: defaultTargetPeriod). */
 export const periodMs = 5000;
-/** A client that uses little says so this often, ms. */
+/** Interval between reports of a client with little consumption. */
 const quietPeriodMs = 4 * periodMs;
-/** Units whose use is told without waiting for that. */
+/** Unreported consumption of this many units is reported after `periodMs` instead. */
 const worthTelling = 100;
-/** Tokens that trickle in are asked for anew so long before they end, ms. */
+/** A grant that is spread over time is renewed this long before it ends. */
 const trickleReserveMs = 1250;
-/** More is asked for when only so much of the last grant is left. */
+/** More tokens are requested when only this fraction of the last grant is left. */
 const lowShare = 0.1;
-/** Of what is there at first: nothing has been granted yet. */
+/** The same threshold for the initial tokens, before the first grant. */
 const lowShareAtFirst = 0.8;
-/** Asked for beyond the average use. */
+/** Factor by which a request exceeds the average consumption. */
 const ahead = 1.1;
-/** Weight of what the average was before. */
+/** Weight of the previous value in the moving average. */
 const memory = 0.5;
 /** Differences of up to this many units are floating-point error. */
 const roundingUnits = 1e-6;
 
-/** What one client uses of one resource group, what it may still use, and when it has to ask for more. Synchronous. */
+/**
+ * Tracks one client's consumption and tokens in one resource group, and decides when to request more. It does no I/O.
+ */
 export class GroupAccount {
   settings: GroupSettings;
-  /** What the requests that wait for tokens cost together. */
+  /** Total cost of the requests that are waiting for tokens. */
   waitingUnits = 0;
   readonly #bucket: TokenBucket;
   readonly #used = nothingUsed();
   readonly #told = nothingUsed();
-  /** Told in the question under way. */
+  /** The consumption reported by the token request in flight. */
   #telling: Consumption | undefined;
-  /** Before the first grant the group's own settings say it. */
+  /** Until the first grant, it follows the group's settings. */
   #isLimited: boolean;
   #isGranted = false;
   #trickles = false;
-  /** Below so many tokens more are asked for. */
+  /** More tokens are requested below this balance. */
   #low: number;
-  /** When the tokens that trickle in end. */
+  /** When the grant that is spread over time ends. */
   #endsAt = Infinity;
   #askedAt = -Infinity;
   #askedFor = 0;
@@ -73,7 +75,7 @@ export class GroupAccount {
     this.#countedAt = now;
   }
 
-  /** Whether the tokens come slower than they are wanted. */
+  /** Whether tokens arrive more slowly than they are needed. */
   get isThrottled(): boolean {
     return this.#isLimited && this.#trickles;
   }
@@ -105,7 +107,7 @@ export class GroupAccount {
     return this.waitingUnits - this.#bucket.available(now) - this.#outstanding(now) > roundingUnits;
   }
 
-  /** Whether it is time to tell what was used and to ask for more. */
+  /** Whether it is time to report the consumption and request more tokens. */
   isDue(now: number): boolean {
     if (this.#telling !== undefined) return false;
     if (!this.#isGranted || this.needsMore(now) || this.#isShort(now)) return true;
@@ -114,7 +116,7 @@ export class GroupAccount {
     return sinceMs >= periodMs && unitsOf(this.#used) - unitsOf(this.#told) >= worthTelling;
   }
 
-  /** The question; `answered` or `unanswered` has to follow. */
+  /** Starts a token request, and returns its contents. `onGrant` or `onRequestFailed` must follow. */
   ask(now: number): { readonly units: number; readonly used: Consumption } {
     this.#count(now);
     const used = increase(this.#told, this.#used);
@@ -125,7 +127,7 @@ export class GroupAccount {
     return { units: this.#askedFor, used };
   }
 
-  /** Undefined: the group is gone, and nothing is limited any more. */
+  /** Applies PD's response. Without a grant, the group no longer exists and the limit is lifted. */
   answered(grant: Grant | undefined, now: number): void {
     if (this.#telling !== undefined) addTo(this.#told, this.#telling);
     this.#telling = undefined;
@@ -143,13 +145,16 @@ export class GroupAccount {
     this.#low = enough * lowShare;
   }
 
-  /** Nobody can be asked: the group's rate holds for this client alone until somebody can. */
+  /** Handles a failed token request. Until PD responds again, this client uses the group's full rate. */
   unanswered(now: number): void {
     this.#telling = undefined;
     this.#useOwnRate(now);
   }
 
-  /** The question under way has no answer yet, and is taken for unanswered until it has. False: there is none, or tokens come anyway. */
+  /**
+   * Uses the group's full rate until the pending token request gets a response. Returns `false` if none is pending, or
+   * if tokens are still arriving.
+   */
   goOnWithout(now: number): boolean {
     if (this.#telling === undefined || this.#trickles) return false;
     this.#useOwnRate(now);
@@ -175,7 +180,7 @@ export class GroupAccount {
     return this.#bucket.available(now) < Math.max(this.#low, this.waitingUnits);
   }
 
-  /** Brings the average up to date; what happened within less than a second says little. */
+  /** Updates the average consumption. Intervals under a second are too noisy, and are skipped. */
   #count(now: number): void {
     const seconds = (now - this.#countedAt) / 1000;
     if (seconds < 1 && this.#isGranted) return;

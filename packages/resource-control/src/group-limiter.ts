@@ -22,7 +22,7 @@ export interface Claim extends Waiter {
   readonly isRetry: boolean;
   /** Monotonic time at which it was made. */
   readonly since: number;
-  /** Its units have been taken. */
+  /** Called once its units have been charged. */
   grant(): void;
   deny(error: Error): void;
 }
@@ -118,7 +118,7 @@ export class GroupLimiter {
     claim.grant();
   }
 
-  /** Rejects new work that has no units in sight. Each claim is checked once, after PD has had time to respond. */
+  /** Rejects new work whose expected wait is too long. Each claim is checked once, after PD has had time to respond. */
   #review(now: number): void {
     const checkedUntil = this.#checkedUntil;
     const dueUntil = now - grantDelayMs;
@@ -131,9 +131,9 @@ export class GroupLimiter {
     }
     const fresh = queue.waiters('new');
     const started = queue.waiters('started');
-    // A PD that has not responded has denied nothing.
+    // While PD has not responded, assume the group's full rate instead of rejecting requests.
     if ([...started, ...fresh].some(({ since }) => since <= dueUntil)) account.goOnWithout(now);
-    // Nor has one that granted all that was requested: the check waits for its response to the present demand.
+    // If PD granted the last request in full, it may have more. Postpone the check until its next response.
     if (account.needsMore(now)) return;
     this.#checkedUntil = dueUntil;
     let ahead = started.reduce((sum, { units }) => sum + units, 0);

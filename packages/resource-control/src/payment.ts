@@ -47,7 +47,7 @@ export class Payment implements Permit {
     });
   }
 
-  /** Lets the attempt go without paying. */
+  /** Lets the attempt proceed without a charge. */
   waive(): void {
     if (this.#state === 'pending') this.#state = 'free';
     this.#resolve?.();

@@ -2,21 +2,21 @@ import { addTo, nothingUsed } from './request-cost.js';
 import type { Consumption } from './request-cost.js';
 
 /**
- * What a group has used at other stores since one store was last asked: each store schedules by what a group uses everywhere, and hears
- * of it with the requests.
+ * Tracks what a group has consumed at other stores since the last request to each store. Stores schedule by a group's
+ * total consumption, so each request reports that amount as its penalty.
  */
 export class Penalties {
   readonly #everywhere = nothingUsed();
-  /** What each store knows. */
+  /** The consumption that each store already knows of. */
   readonly #known = new Map<bigint, Consumption>();
 
-  /** What the store has to be told; it knows from then on. Undefined: nothing. */
+  /** Returns the penalty to send to a store, and marks it as reported. Returns `undefined` if there is none. */
   tell(storeId: bigint): Consumption | undefined {
     const before = this.#known.get(storeId);
     const now = nothingUsed();
     addTo(now, this.#everywhere);
     this.#known.set(storeId, now);
-    // A store begins with what it is asked itself.
+    // The first request to a store carries no penalty.
     if (before === undefined) return undefined;
     const news = nothingUsed();
     addTo(news, now);
@@ -24,7 +24,7 @@ export class Penalties {
     return Object.values(news).some((value) => Number(value) !== 0) ? news : undefined;
   }
 
-  /** Used at this store, which knows it by itself. */
+  /** Records consumption at a store, which need not be reported to that store. */
   count(storeId: bigint, used: Consumption): void {
     addTo(this.#everywhere, used);
     const known = this.#known.get(storeId);

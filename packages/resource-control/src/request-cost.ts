@@ -18,7 +18,7 @@ export interface UnitCosts {
   readonly workMs: number;
 }
 
-/** PD's, unless it is configured otherwise. */
+/** PD's default prices. */
 export const usualCosts: UnitCosts = Object.freeze({
   read: 1 / 8,
   readBatch: 1 / 2,
@@ -29,7 +29,7 @@ export const usualCosts: UnitCosts = Object.freeze({
   workMs: 1 / 3,
 });
 
-/** How many batches a request is taken for: stores serve several together. */
+/** The fraction of a batch's base cost that each request pays, because stores serve several together. */
 const batchShare = 0.7;
 
 /** Resources that requests have consumed, as reported to PD. */
@@ -39,7 +39,7 @@ export function nothingUsed(): Consumption {
   return resource_manager.Consumption.fromPartial({});
 }
 
-/** What is known of a request before it is sent. */
+/** The part of a request's cost that is known before it is sent. */
 export function costBefore({ command, request, target }: RpcCall, costs: UnitCosts): Consumption {
   const used = nothingUsed();
   if (command.access === 'read') {
@@ -54,7 +54,7 @@ export function costBefore({ command, request, target }: RpcCall, costs: UnitCos
   return used;
 }
 
-/** What only the answer tells. */
+/** The part of a request's cost that depends on its response. */
 export function costAfter({ command }: RpcCall, answer: unknown, costs: UnitCosts): Consumption {
   const used = nothingUsed();
   // As in PD's client, the work of a write is covered by its base price.
@@ -70,7 +70,7 @@ export function unitsOf({ rRU, wRU }: Consumption): number {
   return rRU + wRU;
 }
 
-/** `sum` and `factor` times `more`, in place. */
+/** Adds `factor` times `more` to `sum`, in place. */
 export function addTo(sum: Consumption, more: Consumption, factor: 1 | -1 = 1): void {
   const fields = sum as unknown as Record<string, number | bigint>;
   for (const [name, value] of Object.entries(more) as [string, number | bigint][]) {
@@ -80,7 +80,7 @@ export function addTo(sum: Consumption, more: Consumption, factor: 1 | -1 = 1): 
   }
 }
 
-/** What `now` has more than `before`. A field that a refund has reduced counts as 0. */
+/** The increase from `before` to `now`. A field that a refund has reduced counts as 0. */
 export function increase(before: Consumption, now: Consumption): Consumption {
   const more = { ...now };
   addTo(more, before, -1);

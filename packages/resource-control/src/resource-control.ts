@@ -49,13 +49,13 @@ export interface GroupUse {
   readonly throttled: boolean;
 }
 
-/** Accounts are looked at so often, ms. */
+/** Interval between checks of the accounts. */
 const tickMs = 1000;
-/** Settings of groups and unit costs are read again so often, ms. */
+/** Interval between reloads of group settings and unit costs. */
 const refreshMs = 30_000;
-/** Groups without requests for so long are forgotten, ms. */
+/** A group without requests for this long is evicted. */
 const idleMs = 300_000;
-/** Part of the source of requests that nobody is to wait for: they keep the cluster manageable. */
+/** Requests whose source contains this are never throttled, because they keep the cluster manageable. */
 const unmetered = 'internal_others';
 
 interface Group {
@@ -245,7 +245,7 @@ export class ResourceControl implements RpcInterceptor, Admission {
     this.#timer.unref();
   }
 
-  /** Priority and background work may have changed; the rate comes with the tokens. */
+  /** Reloads a group's priority and background jobs. Its rate comes with each grant. */
   async #refresh(group: Group): Promise<void> {
     group.refreshedAt = this.#now();
     const { account } = group;
@@ -279,12 +279,12 @@ function wasNotSent(error: unknown): boolean {
   return error.code === 'CLOSED' || error.code === 'STORE_LIMIT' || ('sent' in error && error.sent === false);
 }
 
-/** Stores hold such work back by themselves. */
+/** Whether the request is background work, which stores throttle themselves. */
 function isBackground(source: string, { backgroundJobs = [] }: GroupSettings): boolean {
   return backgroundJobs.includes(source.slice(source.lastIndexOf('_') + 1));
 }
 
-/** Stores serve by the priority of the group, unless the caller has set one, and by what it uses everywhere. */
+/** Adds the fields that stores schedule by: the group's priority, unless the caller has set one, and the penalty. */
 function withControl(
   call: RpcCall,
   context: kvrpcpb.Context,

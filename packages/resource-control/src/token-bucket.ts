@@ -1,11 +1,11 @@
-/** What a bucket is filled with from now on. */
+/** A refill of a bucket, and its fill rate from now on. */
 export interface Filling {
-  /** To spend at once. */
+  /** Tokens that are available immediately. */
   readonly tokens: number;
   readonly tokensPerMs: number;
 }
 
-/** Tokens that are there or will be. Synchronous; `now` is monotonic time in milliseconds. */
+/** A token bucket that can go into debt. It is pure: `now` is the monotonic time in milliseconds. */
 export class TokenBucket {
   #tokens: number;
   #perMs = 0;
@@ -16,7 +16,7 @@ export class TokenBucket {
     this.#at = now;
   }
 
-  /** Below zero: spent before they were there. */
+  /** The balance, which is negative while the bucket is in debt. */
   available(now: number): number {
     return this.#tokens + this.#perMs * Math.max(0, now - this.#at);
   }
@@ -28,7 +28,7 @@ export class TokenBucket {
     return this.#perMs > 0 ? missing / this.#perMs : Infinity;
   }
 
-  /** Takes what has been used already, whether or not it is there. A negative count is given back. */
+  /** Takes tokens, whether or not they are available. A negative count refunds them. */
   take(count: number, now: number): void {
     this.#set(this.available(now) - count, now);
   }

@@ -3,11 +3,11 @@ export type LaneName = 'started' | 'new';
 
 export interface Waiter {
   readonly units: number;
-  /** Of its transaction, if it has one. */
+  /** The start timestamp of its transaction, if it has one. */
   readonly startTs: bigint | undefined;
 }
 
-/** The most requests that wait in one lane. */
+/** Maximum number of waiting requests per lane. */
 export const maxWaiters = 65_536;
 /** While both lanes wait, new work gets this part of the units, so that a bulk load cannot starve it. */
 const newWorkShare = 0.1;
@@ -39,7 +39,7 @@ export class WaitQueue<W extends Waiter> {
     return this.#links.size;
   }
 
-  /** What all waiters cost together. */
+  /** Total cost of all waiters. */
   get units(): number {
     return this.#lanes.started.units + this.#lanes.new.units;
   }
