@@ -3,7 +3,7 @@ import type { RegionCache } from '@tikv-client/region-cache';
 import type { CallLimits, Clock, Logger, Random } from '@tikv-client/runtime';
 import type { MinimalChannel } from '@tikv-client/transport';
 
-/** What feeds need to know and control of garbage collection. */
+/** The garbage collection operations that feeds need. */
 export interface FeedGc {
   /** Fetches the safe point. It must not be cached: history after it is taken to be complete. */
   safePoint(limits: CallLimits): Promise<bigint>;
@@ -66,7 +66,7 @@ export interface FeedObserver {
   onPause(): void;
 }
 
-/** What the feeds of one kind of data, raw or transactional, work with. */
+/** Dependencies of the feeds of one kind of data, raw or transactional. */
 export interface FeedDeps {
   readonly clusterId: bigint;
   /** The API version, mode and keyspace of the keys. */

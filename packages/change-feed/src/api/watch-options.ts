@@ -50,7 +50,7 @@ export interface ResolvedWatchOptions {
 
 const minBufferBytes = 64 * 1024;
 const defaultBufferBytes = 64 * 1024 * 1024;
-/** What TiCDC uses. */
+/** TiCDC's default. */
 const defaultTtlSeconds = 86_400n;
 const maxTtlSeconds = 2n ** 63n - 1n;
 

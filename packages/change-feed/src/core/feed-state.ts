@@ -121,7 +121,7 @@ export class FeedState {
     registration.part.retry = retry;
   }
 
-  /** Takes in rows. Throws `TooLargeError`, or `ServerError` for a change at or below a resolved timestamp. */
+  /** Processes rows. Throws `TooLargeError`, or `ServerError` for a change at or below a resolved timestamp. */
   accept({ matcher }: Registration, rows: readonly cdcpb.Event_Row[]): void {
     for (const row of rows) {
       const before = matcher.bytes;
@@ -132,7 +132,7 @@ export class FeedState {
     }
   }
 
-  /** Takes in a resolved timestamp. Stores report regions in groups with their lowest value, so it may step back. */
+  /** Records a resolved timestamp. Stores report the lowest value of a group of regions, so it may decrease. */
   resolve(registration: Registration, timestamp: bigint): void {
     const { matcher, part } = registration;
     if (!matcher.isInitialized || matcher.isIncomplete) return;
@@ -147,7 +147,10 @@ export class FeedState {
     if (this.#registrations.has(registration)) this.#advance(registration);
   }
 
-  /** Removes the next batch of about `maxBytes` at most. It is empty if only time has passed, and undefined if not even that. */
+  /**
+   * Removes the next batch of about `maxBytes` at most. It is empty if only the timestamp has advanced, and undefined
+   * if nothing has.
+   */
   take(maxBytes: number): StoredBatch | undefined {
     const { resolvedTs } = this;
     if (resolvedTs <= this.#deliveredTs) return undefined;

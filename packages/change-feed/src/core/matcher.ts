@@ -30,7 +30,9 @@ interface Prewrite {
   readonly value: string;
   readonly previous: string;
   readonly generation: bigint;
-  /** The scan and the live stream brought different values, in an order that means nothing. */
+  /**
+   * Whether the scan and the live stream delivered different values, whose arrival order does not show which is newer.
+   */
   readonly isAmbiguous: boolean;
 }
 
@@ -49,7 +51,7 @@ interface Commit {
   readonly value: string;
 }
 
-/** What V8 needs beside the bytes of a prewrite or a held outcome, including its id and its entry in a `Map`. */
+/** V8's memory overhead for a prewrite or a held outcome, including its id and its entry in a `Map`. */
 const overheadBytes = 384;
 
 /**

@@ -10,7 +10,7 @@ export interface PositionScope {
   readonly range: Span;
 }
 
-/** Stands for the timestamp in the position of a consumer whose copy is incomplete. */
+/** Replaces the timestamp in the position of a consumer whose copy is incomplete. */
 export const copying = 'copying';
 
 const format = /^tikv1\.(\d{1,20})\.(none|\d{1,8})\.(copying|\d{1,19})\.([\da-f]{16})$/;

@@ -17,7 +17,9 @@ export interface StoredChange {
   readonly expiresAtSeconds: bigint;
 }
 
-/** What V8 needs beside the bytes: the object, its bigints, the headers of its strings, and its slot in the buffer. */
+/**
+ * V8's memory overhead for a change: the object, its bigints, the headers of its strings, and its slot in the buffer.
+ */
 const overheadBytes = 256;
 /** V8 keeps arrays up to this length on its heap, and a native call on one would move it off. */
 const maxOnHeapBytes = 64;

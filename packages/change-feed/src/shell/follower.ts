@@ -25,7 +25,10 @@ export interface FollowerParts<C> {
   readonly signal: AbortSignal;
 }
 
-/** Keeps a callback's error apart from the feed's. A `TooLargeError` of the user's own transaction is no reason to copy. */
+/**
+ * Distinguishes a callback's error from the feed's. A `TooLargeError` from the user's own transaction must not start a
+ * new copy.
+ */
 class CallbackFailure extends Error {}
 
 /** How long the hold of a consumer without `protect` outlives a crash. */
@@ -45,7 +48,7 @@ const outageCodes: ReadonlySet<string> = new Set([
 export class Follower<C> {
   readonly #parts: FollowerParts<C>;
   readonly #deps: FeedDeps;
-  /** The timestamp that the copy has reached, or why it has to be made. */
+  /** The timestamp that the copy has reached, or the reason why a new copy is needed. */
   #next: bigint | CopyReason;
   /** An earlier process may have applied changes that it did not save. They were all committed before this timestamp. */
   #exactFrom: bigint | undefined;

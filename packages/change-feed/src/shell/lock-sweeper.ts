@@ -2,11 +2,11 @@ import type { FeedDeps, FeedLocks } from '../api/feed-deps.js';
 import { toBytes } from '../core/stored-change.js';
 import type { StoreStream, Subscription } from './store-stream.js';
 
-/** Longer than the 3 s that a small transaction's locks live. */
+/** Longer than the 3 s TTL of a small transaction's locks. */
 const stalledMs = 4000;
 /** How often the open prewrites of a region that advances are checked. */
 const checkIntervalMs = 30_000;
-/** A region that stands still for this long is worth a warning, and a new registration if no lock explains it. */
+/** A region that is stalled for this long gets a warning, and a new registration if no lock explains it. */
 const stuckMs = 60_000;
 const timeoutMs = 30_000;
 
@@ -23,7 +23,10 @@ export class LockSweeper {
   readonly #signal: AbortSignal;
   readonly #locks: FeedLocks;
   readonly #reopen: (stream: StoreStream, error: Error) => void;
-  /** When a lock or a failed request last gave a reason to stand still. Stores report regions in groups, so any region's counts. */
+  /**
+   * When a lock or a failed request last explained a stall. Stores report regions in groups, so one in any region
+   * counts.
+   */
   #explainedAt = -Infinity;
   #isRunning = false;
 

@@ -9,10 +9,10 @@ import type { FeedDeps, FeedRetryReason } from '../api/feed-deps.js';
 
 /** The receiver of the regions that a registrar has located. */
 export interface RegistrarListener {
-  /** Subscribes to a region at a store. Returns false while an older subscription is in the way. */
+  /** Subscribes to a region at a store. Returns false while an older subscription conflicts with it. */
   subscribe(region: Region, store: Store): boolean;
   onLookupFailed(error: Error): void;
-  /** Receives an error that no retry can heal. */
+  /** Receives an error that no retry can fix. */
   fail(error: unknown): void;
 }
 
@@ -51,7 +51,7 @@ export class Registrar {
     });
   }
 
-  /** The backoff of parts that have failed together. An unreachable store is left alone for as long. */
+  /** The backoff of parts that have failed together. An unreachable store is skipped for the same time. */
   retryOf(parts: readonly Part[], reason: FeedRetryReason, unreachableStoreId?: bigint): Retry {
     const { clock, random } = this.#deps;
     const failures = parts.reduce((most, { retry }) => Math.max(most, retry.failures), 0) + 1;

@@ -21,7 +21,7 @@ export class Watchdog {
   readonly #deps: FeedDeps;
   readonly #signal: AbortSignal;
   readonly #watched: Watched;
-  /** When PD was last asked about a stream's silent scan. */
+  /** When PD was last queried about a stream's silent scan. */
   readonly #askedAt = new WeakMap<StoreStream, number>();
   readonly #sweeper: LockSweeper | undefined;
   #timer: Timer;
@@ -57,7 +57,7 @@ export class Watchdog {
     void this.#sweeper?.sweep(streaming);
   }
 
-  /** A store that hangs can still answer pings. Unlike one with a long queue of scans, it loses its leaders. */
+  /** A store that hangs can still respond to pings. Unlike one with a long queue of scans, it loses its leaders. */
   async #checkLeader(stream: StoreStream, now: number): Promise<void> {
     const scan = stream.oldestScan;
     const since = Math.max(stream.scanHeardAt, this.#awakeSince, this.#askedAt.get(stream) ?? -Infinity);
