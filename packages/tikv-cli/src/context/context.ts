@@ -16,7 +16,7 @@ export interface CommonFlags extends ConnectionFlags, FormatFlags {
   readonly quiet?: boolean;
 }
 
-/** What one run of a command works with. */
+/** The state and I/O of one run of a command. */
 export class Context {
   readonly io: CommandIo;
   readonly clock: Clock;

@@ -52,7 +52,7 @@ export class SnapshotHold {
     const { clock, print, signal } = this.#context;
     if (this.#isStopped || clock.monotonic() >= this.#renewUntil) return;
     this.#timer = clock.setTimer(delayMs, () => {
-      // No signal cancels it: a request that is still on its way could set the hold again after its release.
+      // No signal cancels it: a request that is still in flight could set the hold again after its release.
       this.#renewal = this.#set(this.#settings.ttlMs, { timeoutMs: pdTimeoutMs }).then(
         () => this.#renewLater(),
         (error: unknown) => {

@@ -1,5 +1,6 @@
-// A store reports and takes the time that a raw key has left. A dump holds the moment of its expiry, so that a restore does not
-// prolong or revive a key. PD's clock converts between the two, whatever the clocks of the dumping and restoring hosts show.
+// Stores report and accept a raw key's remaining TTL. A dump holds the absolute expiry, so that a restore does not
+// prolong or revive a key. PD's clock converts between the two, regardless of the clocks of the dumping and restoring
+// hosts.
 import { extractPhysical } from '@tikv-client/codec';
 import type { TikvClient } from 'tikv-client';
 import type { Context } from '../context/context.js';

@@ -99,7 +99,7 @@ export class RestoreTarget {
     this.expired += pairs.length - live.length;
     this.expiredBytes += sizeOf(pairs) - sizeOf(live);
     if (live.length === 0) return;
-    // A lasting key is missing only from the last block that an interrupted restore has reached.
+    // A key that has not expired can be missing only from the last block that an interrupted restore reached.
     if (live.some(({ ttlSeconds }) => ttlSeconds === undefined || ttlSeconds > expiryToleranceSeconds)) {
       await this.#remaining?.assertNoMore();
     }

@@ -5,7 +5,7 @@ import type { Context } from '../context/context.js';
 import type { Range } from '../format/range.js';
 import { inBlocks } from './blocks.js';
 
-/** A scan fails once this many snapshots in a row were collected before they gave a block. */
+/** A scan fails once this many consecutive snapshots were garbage-collected before they yielded a block. */
 const maxFruitlessSnapshots = 3;
 
 /**

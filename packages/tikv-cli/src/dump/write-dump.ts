@@ -37,7 +37,7 @@ export async function writeDump(
     onOpen();
     if (resume?.position.header === undefined) {
       await append({ kind: 'header', header });
-      // After a power failure, a file with a damaged header could not be told from another program's file.
+      // After a power failure, a file with a damaged header would be indistinguishable from another program's file.
       await sink.sync();
     } else {
       const { discardedBytes } = resume;
