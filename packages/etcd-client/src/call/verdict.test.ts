@@ -8,9 +8,9 @@ test.each([
   ['refuse', UNKNOWN, 'etcdserver: re-configuration failed due to not enough started members'],
   ['refuse', RESOURCE_EXHAUSTED, 'etcdserver: mvcc: database space exceeded'],
   ['refuse', RESOURCE_EXHAUSTED, 'grpc: received message larger than max (3000008 vs. 2097152)'],
-  // The server has done its work, only the answer is too long.
+  // The server has executed the request, but the response is too large.
   ['fault', RESOURCE_EXHAUSTED, 'Received message larger than max (100047 vs 10000)'],
-  // A member that stops between handing a proposal to raft and hearing of it.
+  // The member stopped after it proposed the request to Raft, before it learned the result.
   ['fault', UNKNOWN, 'raft: stopped'],
   ['again', UNKNOWN, 'raft proposal dropped'],
   ['again', UNKNOWN, 'etcdserver: too many requests'],
@@ -26,9 +26,9 @@ test.each([
 test.each([
   [UNAUTHENTICATED, 'etcdserver: invalid auth token', 'refuse'],
   [INVALID_ARGUMENT, 'etcdserver: user name is empty', 'refuse'],
-  // A certificate needs no renewal, and the change of rights is over by the next try.
+  // A certificate needs no renewal, and a retry sees the new permissions.
   [INVALID_ARGUMENT, 'etcdserver: revision of auth store is old', 'again'],
-])('%i %s: a client with a user renews its token, one without: %s', (code, message, kind) => {
+])('%i %s: a client with a user renews its token, and one without gets the verdict %s', (code, message, kind) => {
   const kinds = [true, false].map((hasUser) => judgeStatus({ code, message }, 'etcd:2379', hasUser).kind);
   expect(kinds).toEqual(['authenticate', kind]);
 });

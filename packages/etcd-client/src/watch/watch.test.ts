@@ -22,7 +22,7 @@ test('resumeFrom moves past a batch only when the consumer has finished it', asy
   expect([queue.resumeFrom, queue.position]).toEqual([9n, 10n]);
 });
 
-test('tiny events and progress notices count as the memory of their objects', async () => {
+test('tiny events and progress notifications count with their object overhead', async () => {
   const queue = queueFrom(1n);
   queue.push({ revision: 1n, events: [] });
   expect(queue.bytes).toBeGreaterThan(100);
@@ -34,7 +34,7 @@ test('tiny events and progress notices count as the memory of their objects', as
   expect(queue.bytes).toBe(0);
 });
 
-test('the queue keeps its order while items come and go', () => {
+test('the queue keeps its order under interleaved pushes and shifts', () => {
   const fifo = new Fifo<number>();
   const taken = [1, 2, 3, 4].map((item) => (fifo.push(item), fifo.push(-item), fifo.shift()));
   while (fifo.length > 0) taken.push(fifo.shift());
