@@ -5,10 +5,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createHttp2Listener, createHttp2Transport } from '../src/index.js';
 import type { Channel } from '../src/index.js';
 
-/** A frame that no server may send: it opens the connection's window by nothing. */
+/** An illegal frame: a WINDOW_UPDATE with an increment of 0. */
 const wrongFrame = Buffer.from([0, 0, 4, 8, 0, 0, 0, 0, 0, 0, 0, 0, 0]);
 
-/** A server behind a proxy, which hands on what `change` makes of its bytes. The calls that the server carried out are in `ran`. */
+/**
+ * Starts a server behind a proxy that passes its bytes through `change`. `ran` lists the calls that the server
+ * executed.
+ */
 async function start(
   change: (bytes: Buffer, ran: readonly string[], client: Socket) => Buffer,
   maxConcurrentStreams?: number,
@@ -48,14 +51,14 @@ const put = (channel: Channel, text: string): Promise<number | undefined> =>
     channel.unary('/test/Put', Buffer.from(text), { deadline }, (failure) => resolve(failure?.code));
   });
 
-test('a call that begins while the connection breaks is carried out once', async () => {
+test('a call that starts while the connection breaks is executed once', async () => {
   let isSpoilt = false;
   const { channel, ran } = await start((bytes, done) => {
     if (isSpoilt || done.length === 0) return bytes;
     isSpoilt = true;
     return Buffer.concat([bytes, wrongFrame]);
   });
-  // The second one is made as soon as the first is answered, before the client has read what follows the answer.
+  // The second call starts as soon as the first has its response, before the client has read the bytes that follow.
   const second = new Promise<number | undefined>((resolve) => {
     const deadline = systemClock.monotonic() + 60_000;
     channel.unary('/test/Put', Buffer.from('one'), { deadline }, () => void put(channel, 'two').then(resolve));
@@ -64,7 +67,7 @@ test('a call that begins while the connection breaks is carried out once', async
   expect(ran).toEqual(['one', 'two']);
 });
 
-test('calls that wait for a free stream go elsewhere when the connection breaks', async () => {
+test('calls that wait for a free stream move to a new connection when theirs breaks', async () => {
   let client: Socket | undefined;
   const { channel, ran, finish } = await start((bytes, _ran, socket) => {
     client ??= socket;
@@ -79,7 +82,7 @@ test('calls that wait for a free stream go elsewhere when the connection breaks'
   expect(ran).toEqual(['one', 'two']);
 });
 
-test('a server that speaks HTTP/1 is told as such', async () => {
+test('a server that speaks HTTP/1 is reported as such', async () => {
   const { channel } = await start(() => Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n'));
   const failure = await new Promise<string | undefined>((resolve) => {
     const deadline = systemClock.monotonic() + 60_000;

@@ -8,7 +8,7 @@ import { preface } from '../src/frames/frame.js';
 import { frame, framesOf, plainBlock, requestBlock, uint32 } from './frames.js';
 import { Exchange, RawPeer, SilentStream } from './raw-peers.js';
 
-/** Hands over what one side has to say, cut at random, and changed if asked for. Returns how much it was. */
+/** Delivers one side's output in random pieces, optionally corrupted. Returns the number of bytes. */
 function carry(
   from: RawPeer,
   to: RawPeer,
@@ -26,7 +26,7 @@ function carry(
 }
 
 describe('two peers', () => {
-  test('exchange bodies of any size over any windows, cut anywhere', () => {
+  test('exchange bodies of any size over any windows, split anywhere', () => {
     const body = fc.array(fc.constantFrom(0, 1, 100, 3000, 20_000, 100_000), { maxLength: 4 });
     const property = fc.property(
       fc.array(body, { minLength: 1, maxLength: 8 }),
@@ -55,7 +55,7 @@ describe('two peers', () => {
     fc.assert(property, { numRuns: 60 });
   });
 
-  test('survive whatever the other side says: no exception, and every stream ends once', () => {
+  test('survive any input: nothing throws, and every stream ends once', () => {
     const property = fc.property(fc.nat(), fc.boolean(), (seed, fromClient) => {
       const random = new SeededRandom(seed);
       const [client, server] = [new RawPeer(false), new RawPeer(true)];
@@ -88,7 +88,7 @@ const settings = frame(4, 0, 0);
 const request = frame(1, 5, 1, requestBlock);
 const openRequest = frame(1, 4, 1, requestBlock);
 
-/** What a server that has had a preface and these frames says of it: the code of its GOAWAY or RST_STREAM. */
+/** Returns the code of the GOAWAY or RST_STREAM that a server sends after the preface and these frames. */
 function verdict(frames: readonly Buffer[]): string {
   const server = new RawPeer(true);
   server.connection.receive(Buffer.concat([preface, ...frames]), 0);
@@ -111,7 +111,7 @@ test.each<[string, string, readonly Buffer[]]>([
   ['a frame of 16,385 bytes', 'GOAWAY 6', [settings, frame(0, 0, 1, Buffer.alloc(16_385))]],
   ['DATA of no stream', 'GOAWAY 1', [settings, frame(0, 0, 0, Buffer.alloc(1))]],
   ['RST_STREAM of no stream', 'GOAWAY 1', [settings, frame(3, 0, 0, uint32(8))]],
-  ['DATA for nobody', 'GOAWAY 1', [settings, frame(0, 0, 1, Buffer.alloc(1))]],
+  ['DATA for an idle stream', 'GOAWAY 1', [settings, frame(0, 0, 1, Buffer.alloc(1))]],
   [
     'DATA after the end',
     'RST_STREAM 5',
@@ -159,7 +159,7 @@ test.each<[string, string, readonly Buffer[]]>([
   ],
   ['a broken header block', 'GOAWAY 9', [settings, frame(1, 5, 1, Buffer.from([0xff, 0xff, 0xff]))]],
   ['PRIORITY on itself', 'GOAWAY 1', [settings, frame(2, 0, 1, Buffer.from([0, 0, 0, 1, 0]))]],
-  ['RST_STREAM of nobody', 'GOAWAY 1', [settings, frame(3, 0, 1, uint32(8))]],
+  ['RST_STREAM for an idle stream', 'GOAWAY 1', [settings, frame(3, 0, 1, uint32(8))]],
   ['PING of 7 bytes', 'GOAWAY 6', [settings, frame(6, 0, 0, Buffer.alloc(7))]],
   ['PUSH_PROMISE', 'GOAWAY 1', [settings, frame(5, 4, 1, Buffer.alloc(4))]],
   ['a window update of nothing', 'GOAWAY 1', [settings, frame(8, 0, 0, uint32(0))]],
@@ -170,7 +170,7 @@ test.each<[string, string, readonly Buffer[]]>([
   expect(verdict(frames)).toBe(expected);
 });
 
-describe('what costs work and brings nothing', () => {
+describe('a flood of useless frames', () => {
   const ids = (i: number) => 2 * i + 1;
 
   test.each<[string, (i: number) => Buffer]>([
@@ -186,7 +186,7 @@ describe('what costs work and brings nothing', () => {
     ['DATA of one byte', (i) => (i === 0 ? openRequest : frame(0, 0, 1, Buffer.alloc(1)))],
     ['CONTINUATION without end', (i) => (i === 0 ? frame(1, 0, 1, requestBlock) : frame(9, 0, 1, Buffer.alloc(0)))],
     ['unknown frames', () => frame(77, 0, 0)],
-  ])('ends the connection: %s', (_what, make) => {
+  ])('closes the connection: %s', (_what, make) => {
     const server = new RawPeer(true, {}, () => new SilentStream());
     server.connection.receive(Buffer.concat([preface, settings]), 0);
     let frames = 0;
@@ -197,7 +197,7 @@ describe('what costs work and brings nothing', () => {
     expect(server.error?.code).toBe(11);
   });
 
-  test('and a lively peer may ping with every message', () => {
+  test('does not include an active peer that pings with every message', () => {
     const [client, server] = [new RawPeer(false), new RawPeer(true)];
     const random = new SeededRandom(1);
     for (let i = 0; i < 20_000; i++) {
@@ -210,7 +210,7 @@ describe('what costs work and brings nothing', () => {
   });
 });
 
-test('header blocks longer than a frame go in several', () => {
+test('header blocks longer than a frame are split into several frames', () => {
   const seen: (number | undefined)[] = [];
   class Listening extends SilentStream {
     override onHeaders(block: HeaderBlock): void {
@@ -231,7 +231,7 @@ test('header blocks longer than a frame go in several', () => {
   expect(seen).toEqual([40_000]);
 });
 
-test('ids end: a connection at its last stream takes no more', () => {
+test('a connection that has exhausted its stream IDs accepts no more streams', () => {
   const [client, server] = [new RawPeer(false, { firstStreamId: 2 ** 31 - 3 }), new RawPeer(true)];
   const random = new SeededRandom(1);
   const exchanges = [new Exchange(), new Exchange()];
@@ -241,7 +241,7 @@ test('ids end: a connection at its last stream takes no more', () => {
   expect(exchanges.map(({ outcome }) => outcome)).toEqual(['trailers', 'trailers']);
 });
 
-test('a server that drains serves what was opened before the client heard of it, and tells what it passes over', () => {
+test('a draining server serves the streams opened before the client saw GOAWAY, and reports which it ignores', () => {
   const [client, server] = [new RawPeer(false), new RawPeer(true)];
   const random = new SeededRandom(1);
   const exchanges = [new Exchange(), new Exchange()];

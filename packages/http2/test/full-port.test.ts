@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { createHttp2Listener } from '../src/index.js';
 
-test('a port that has all the connections it may have turns others away, and says so once', async () => {
+test('a port at its connection limit rejects new connections, and logs that once', async () => {
   const lines: string[] = [];
   const note = (line: string): void => void lines.push(line);
   const logger = { debug: note, info: note, warn: note, error: note };

@@ -54,7 +54,7 @@ test('a reason in the second GOAWAY of a graceful shutdown is reported', async (
   expect(failure?.message).toContain('GOAWAY NO_ERROR "max_age"');
 });
 
-test('a call that every connection turns away reports why, and that it was not processed', async () => {
+test('a call that every connection refuses reports why, and that it was not processed', async () => {
   const failure = await failureAfter(goaway(0, 99, 'overloaded'));
   expect(failure).toMatchObject({ code: StatusCode.UNAVAILABLE, unsent: true });
   expect(failure?.message).toContain('GOAWAY error 99 "overloaded"');

@@ -28,7 +28,7 @@ const echo: Handlers = {
   },
 };
 
-/** A client and a server of gRPC in one process, without sockets: the test carries the bytes. */
+/** A gRPC client and server in one process, without sockets. The test delivers the bytes. */
 export class GrpcPair implements CallHost {
   readonly session: ClientSession;
   readonly server: ServerSession;
@@ -36,7 +36,7 @@ export class GrpcPair implements CallHost {
   readonly #deadlines: DeadlineWheel<ServerCall>;
   /** Calls that have not ended. */
   open = 0;
-  /** Calls that the server gave back. */
+  /** The number of calls that were returned for a transparent retry. */
   returned = 0;
 
   constructor(compression?: 'gzip') {
@@ -105,7 +105,7 @@ export class GrpcPair implements CallHost {
     call.end();
   }
 
-  /** Hands over what both sides have to say, cut at random and changed if asked for. Returns how much that was. */
+  /** Delivers both sides' output in random pieces, optionally corrupted. Returns the number of bytes. */
   exchange(
     random: Random,
     spoilRequests?: (bytes: Buffer) => Buffer,
@@ -144,7 +144,7 @@ function carry(from: Side, to: Side, random: Random, now: number, spoil?: (bytes
   return bytes.length;
 }
 
-/** Another byte, another bit, or a piece that is missing or comes twice. */
+/** Changes a byte, flips a bit, or drops or duplicates a piece. */
 function spoilOnce(bytes: Buffer, random: Random): Buffer {
   const at = random.below(bytes.length);
   const end = Math.min(bytes.length, at + 1 + random.below(40));
@@ -165,8 +165,9 @@ function spoilOnce(bytes: Buffer, random: Random): Buffer {
 }
 
 /**
- * One conversation in which what `to` hears changes on its way. Throws when a call is left without an end, or anything else is
- * thrown. Returns how many inputs were changed while it still listened: soon after that it mostly has ended the connection.
+ * Runs one conversation in which the input of `to` is corrupted. Throws if a call never ends or anything else throws.
+ * Returns the number of inputs that were corrupted while `to` was still reading, because it usually closes the
+ * connection soon after the first.
  */
 export function spoiledConversation(random: Random, to: 'client' | 'server'): number {
   const pair = new GrpcPair(random.below(4) === 0 ? 'gzip' : undefined);

@@ -6,7 +6,7 @@ import { decodeStatusText, encodeStatusText } from '../src/grpc/status-text.js';
 import { readTimeout, writeTimeout } from '../src/grpc/timeout.js';
 import { GrpcPair, spoiledConversation } from './grpc-pair.js';
 
-test.each([undefined, 'gzip'] as const)('calls of all kinds, with messages packed: %s', (compression) => {
+test.each([undefined, 'gzip'] as const)('calls of all kinds work with the compression %s', (compression) => {
   const pair = new GrpcPair(compression);
   const random = new SeededRandom(7);
   const answers: (number | undefined)[] = [];
@@ -35,13 +35,13 @@ test.each([undefined, 'gzip'] as const)('calls of all kinds, with messages packe
   ]);
   expect(echoed).toEqual(sizes);
   expect(ended?.code).toBe(StatusCode.OK);
-  // What repeats itself is packed to nearly nothing.
+  // Repetitive data compresses to almost nothing.
   if (compression === 'gzip') expect(bytes).toBeLessThan(100_000);
   else expect(bytes).toBeGreaterThan(4_000_000);
   pair.close();
 });
 
-test('a server that goes away gives back what it has not looked at', () => {
+test('a server that sends GOAWAY returns the calls that it has not processed', () => {
   const pair = new GrpcPair();
   const random = new SeededRandom(1);
   pair.exchange(random);
@@ -58,7 +58,7 @@ test('a server that goes away gives back what it has not looked at', () => {
   pair.close();
 });
 
-test('a connection that breaks gives back the calls of which nothing has left', () => {
+test('a connection that breaks returns its unsent calls', () => {
   const pair = new GrpcPair();
   const random = new SeededRandom(1);
   pair.exchange(random);
@@ -73,7 +73,7 @@ test('a connection that breaks gives back the calls of which nothing has left', 
 });
 
 test.each(['client', 'server'] as const)(
-  'spoiled bytes to a %s throw nothing and leave no call without an end',
+  'corrupted bytes sent to a %s throw nothing, and every call ends',
   (to) => {
     const random = new SeededRandom(20_260);
     let inputs = 0;
@@ -82,7 +82,7 @@ test.each(['client', 'server'] as const)(
 );
 
 test.each([0.2, 1, 59.9, 60, 1234, 4999.98, 100_000_000, 1e13])(
-  'a time limit of %d ms is told, at most a twentieth too long',
+  'a timeout of %d ms is sent rounded up by at most 5 percent',
   (ms) => {
     const text = writeTimeout(ms);
     expect(text).toMatch(/^\d{1,8}[mS]$/);
@@ -93,7 +93,7 @@ test.each([0.2, 1, 59.9, 60, 1234, 4999.98, 100_000_000, 1e13])(
   },
 );
 
-test.each(['plain', '100 % "right"\n', 'nö €', ''])('a status says %j', (text) => {
+test.each(['plain', '100 % "right"\n', 'nö €', ''])('the status message %j round-trips', (text) => {
   expect(encodeStatusText(text)).toMatch(/^[ -~]*$/);
   expect(decodeStatusText(encodeStatusText(text))).toBe(text);
 });

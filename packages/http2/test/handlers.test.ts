@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { StatusCode, createHttp2Listener, createHttp2Transport } from '../src/index.js';
 import type { Handlers, ServerOptions, Status } from '../src/index.js';
 
-/** A server that lets one client have two calls, and whose handlers end when they are told to. */
+/** Starts a server that allows two calls per client, and whose handlers finish on demand. */
 async function serveSlowly() {
   const atWork: (() => void)[] = [];
   const work = () => new Promise<void>((resolve) => atWork.push(resolve));
@@ -26,7 +26,7 @@ async function serveSlowly() {
 
 const options = () => ({ deadline: systemClock.monotonic() + 20_000 });
 
-test.each(['Unary', 'Stream'])('calls given up count as long as their handlers work: %s', async (kind) => {
+test.each(['Unary', 'Stream'])('cancelled calls count against the limit while their handlers run: %s', async (kind) => {
   const { atWork, channel } = await serveSlowly();
   const giveUps = [0, 1].map(() => {
     if (kind === 'Unary') return channel.unary('/e.E/Unary', Buffer.alloc(1), options(), () => {});
@@ -45,7 +45,7 @@ test.each(['Unary', 'Stream'])('calls given up count as long as their handlers w
   while ((await quick()) !== undefined) await systemClock.sleep(1);
 });
 
-test('before gRPC is served clients wait, and who gives up leaves nothing behind', async () => {
+test('clients wait until gRPC is served, and one that disconnects leaks nothing', async () => {
   let open = (): void => {};
   const grpcFrom = new Promise<void>((resolve) => (open = resolve));
   const handlers = { unary: { '/e.E/Unary': (request: Uint8Array) => request } };
@@ -60,13 +60,13 @@ test('before gRPC is served clients wait, and who gives up leaves nothing behind
   });
   const impatient = connect(Number(server.address.split(':')[1]), '127.0.0.1');
   impatient.end('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
-  // The server lets go of it, too.
+  // The server closes its side too.
   await once(impatient.resume(), 'close');
   open();
   expect(Buffer.from((await answered) as Uint8Array).toString()).toBe('late');
 });
 
-describe('programs without types are told what they got wrong', () => {
+describe('untyped programs get clear errors', () => {
   const untyped = <Value>(value: unknown): Value => value as Value;
 
   test.each([

@@ -2,8 +2,8 @@ import { systemClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { createHttp2Listener, createHttp2Transport } from '../src/index.js';
 
-test('connections are made from the address that is asked for', async () => {
-  // Linux has all of 127.0.0.0/8; elsewhere the second one is not there.
+test('connections originate from localAddress', async () => {
+  // Linux has all of 127.0.0.0/8. Other systems may have only 127.0.0.1.
   const localAddress = process.platform === 'linux' ? '127.0.0.9' : '127.0.0.1';
   const unary = { '/a.Service/WhoAmI': (_: Uint8Array, { peer }: { readonly peer: string }) => Buffer.from(peer) };
   const server = await createHttp2Listener().listen({ unary }, { address: '127.0.0.1:0' });

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { StatusCode, createHttp2Listener, createHttp2Transport } from '../src/index.js';
 import type { Channel, ChannelOptions, Handlers, Metadata, Status } from '../src/index.js';
 
-/** What Node's own HTTP/2 says and hears, where ours is the other end. */
+/** A server on Node's own HTTP/2, as the peer of our client. */
 interface NodeServer {
   readonly server: Http2Server;
   readonly channel: Channel;
@@ -36,7 +36,7 @@ async function nodeServer(
   return { server, channel };
 }
 
-/** Sends back what comes, and says OK. */
+/** Echoes the request, and ends with OK. */
 function echo(stream: ServerHttp2Stream): void {
   stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
   stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' }));
@@ -61,7 +61,7 @@ test('a call waits for a server that allows no streams yet, and begins as soon a
   expect(await answer).toBe('hello');
 });
 
-test('a call that the server never takes says why', async () => {
+test('a call that the server never accepts reports why', async () => {
   const { channel } = await nodeServer({ maxConcurrentStreams: 1 }, (stream) => {
     stream.respond({ ':status': 200, 'content-type': 'application/grpc' });
     stream.write(Buffer.alloc(5));
@@ -79,7 +79,7 @@ test('a call that the server never takes says why', async () => {
   });
 });
 
-test('a server that only takes its time keeps its connection', async () => {
+test('a server that is only slow keeps its connection', async () => {
   let sessions = 0;
   const { server, channel } = await nodeServer({}, () => {}, { keepaliveTimeoutMs: 60_000 });
   server.on('session', () => (sessions += 1));
@@ -94,7 +94,7 @@ test('a server that only takes its time keeps its connection', async () => {
   expect(sessions).toBe(1);
 });
 
-test('a stream that the server has not looked at begins anew with what was sent', async () => {
+test('a stream that the server has not processed is retried with its messages', async () => {
   let streams = 0;
   const { channel } = await nodeServer({}, (stream) => {
     streams += 1;
@@ -114,7 +114,7 @@ test('a stream that the server has not looked at begins anew with what was sent'
   expect([streams, heard]).toEqual([2, ['one', 'two']]);
 });
 
-test('what was sent is not kept for ever in case that the server has not looked at it, however short it is', async () => {
+test('the retry buffer is bounded, even for very short messages', async () => {
   let streams = 0;
   const { channel } = await nodeServer({}, (stream) => {
     streams += 1;
@@ -130,8 +130,8 @@ test('what was sent is not kept for ever in case that the server has not looked 
 
 test.each<[string, boolean, string]>([
   ['and the messages follow it', true, 'hello'],
-  ['and a frame of its own ends the stream', false, 'gone'],
-])('a server tells the status in its head already, %s', async (_what, hasBody, heard) => {
+  ['and a separate frame ends the stream', false, 'gone'],
+])('a server sends the status in its response headers, %s', async (_what, hasBody, heard) => {
   const { channel } = await nodeServer({}, (stream) => {
     const status = { 'grpc-status': hasBody ? '0' : '5', 'grpc-message': 'gone' };
     stream.respond({ ':status': 200, 'content-type': 'application/grpc', ...status });
@@ -148,7 +148,7 @@ async function serve(handlers: Handlers): Promise<string> {
 }
 
 test.each<[string, Handlers]>([
-  ['an answer', { unary: { '/e.E/Say': () => Buffer.alloc(100) } }],
+  ['a response', { unary: { '/e.E/Say': () => Buffer.alloc(100) } }],
   [
     'a stream that goes on',
     {
@@ -176,7 +176,7 @@ test.each<[string, Handlers]>([
   expect(stream.rstCode).toBe(constants.NGHTTP2_CANCEL);
 });
 
-test('a status belongs to the call that it ended', async () => {
+test('each call gets a separate status object', async () => {
   const details = Buffer.from('details');
   const address = await serve({
     stream: {
@@ -199,7 +199,7 @@ test('a status belongs to the call that it ended', async () => {
   }
 });
 
-test('spaces around the value of metadata are not sent', async () => {
+test('spaces around a metadata value are not sent', async () => {
   const seen: unknown[] = [];
   const { channel } = await nodeServer({}, (stream, headers) => {
     seen.push(headers['x-name']);
@@ -218,8 +218,8 @@ test.each(['connection', 'Transfer-Encoding', 'te'])('metadata cannot be named %
   expect(failure).toMatchObject({ code: StatusCode.INVALID_ARGUMENT, unsent: true });
 });
 
-// Go's servers take that: a signed token names all groups of its user.
-test('a call may bring a token of a million bytes', async () => {
+// Go's servers accept this, and a signed token lists all of its user's groups.
+test('a call may carry a token of a million bytes', async () => {
   const lengths: number[] = [];
   const address = await serve({
     unary: {

@@ -27,7 +27,7 @@ async function ask(
   body?: Buffer,
 ): Promise<{ readonly headers: IncomingHttpHeaders & { ':status'?: number }; readonly body: Buffer }> {
   const stream = session.request(headers, { endStream: body === undefined });
-  // What is refused need not be sent to its end.
+  // The server may reset a rejected request before it has been sent completely.
   stream.on('error', () => undefined);
   if (body !== undefined) stream.end(body);
   const [answered] = (await once(stream, 'response')) as [IncomingHttpHeaders & { ':status'?: number }];
@@ -36,7 +36,7 @@ async function ask(
   return { headers: answered, body: Buffer.concat(chunks) };
 }
 
-test('what is no gRPC is answered as over HTTP/1.1', async () => {
+test('a non-gRPC request gets the same response as over HTTP/1.1', async () => {
   const asked: HttpRequest[] = [];
   const session = await serve((request) => {
     asked.push(request);
@@ -62,7 +62,7 @@ test('a body that is too long and a handler that fails', async () => {
   expect((await ask(session, { ':path': '/' })).headers[':status']).toBe(500);
 });
 
-test('an answer that goes on ends with its client', async () => {
+test('a streamed response stops when its client disconnects', async () => {
   let hasEnded = (): void => undefined;
   const ended = new Promise<void>((resolve) => (hasEnded = resolve));
   const session = await serve(({ signal }) => ({
@@ -92,7 +92,7 @@ test('headers that come more than once are joined as over HTTP/1.1', async () =>
   expect(asked[0]?.headers).toMatchObject({ cookie: 'a=1; b=2', 'x-name': 'one, two', constructor: 'mine' });
 });
 
-test('who gives requests up gets no more handlers at work than who waits for them', async () => {
+test('a client cannot exceed the handler limit by cancelling requests', async () => {
   const most = 3;
   let begun = 0;
   let onBegun = (): void => undefined;

@@ -10,7 +10,9 @@ import type { SentFrame } from './frames.js';
 const [go, java, other] = ['02041010090e0707', '00000000000004d2', '0707070707070707'];
 const ping = (payload: string): Buffer => frame(FrameType.PING, 0, 0, Buffer.from(payload, 'hex'));
 
-/** A client by hand, of a server that answers with as many KiB as the request says. It has measured `pings` times before. */
+/**
+ * Connects a raw client to a server that responds with the requested number of KiB, and sends `pings` BDP pings first.
+ */
 async function connected(pings = 9, options: { deferBdpPingAcks?: boolean } = { deferBdpPingAcks: true }) {
   const unary = { '/x': (request: Uint8Array) => new Uint8Array(request[0]! * 1024) };
   const clock = new SimulatedClock();
@@ -25,7 +27,7 @@ async function connected(pings = 9, options: { deferBdpPingAcks?: boolean } = { 
   let streamId = -1;
   socket.on('data', (bytes) => (received = Buffer.concat([received, bytes])));
   socket.write(Buffer.concat([preface, frame(FrameType.SETTINGS, 0, 0)]));
-  /** The payloads of the pings that are answered until a frame ends the wait. */
+  /** Returns the payloads of the ping acks that arrive until a frame satisfies `ends`. */
   const answersUntil = async (ends: (frame: SentFrame) => boolean): Promise<string[]> => {
     while (!framesOf(received).slice(seen).some(ends)) await once(socket, 'data');
     const frames = framesOf(received).slice(seen);
@@ -70,7 +72,7 @@ test('by default a BDP ping is acknowledged immediately', async () => {
   await client.close();
 });
 
-test.each([go, java])('a ping that measures (%s) is answered with the data that fills 16 KiB', async (payload) => {
+test.each([go, java])('a BDP ping (%s) is acknowledged with the data that reaches 16 KiB', async (payload) => {
   const client = await connected();
   client.send(ping(payload));
   expect([await client.call(1), await client.call(14), await client.call(1)]).toEqual([[], [], [payload]]);
@@ -79,7 +81,7 @@ test.each([go, java])('a ping that measures (%s) is answered with the data that 
   await client.close();
 });
 
-test('the first nine are answered at once: a late one would keep the window of grpc-go small', async () => {
+test('the first nine are acknowledged immediately, because a late ack would keep the window of grpc-go small', async () => {
   const client = await connected(0);
   for (let sent = 0; sent < 9; sent += 1) {
     client.send(ping(go));
@@ -90,7 +92,7 @@ test('the first nine are answered at once: a late one would keep the window of g
   await client.close();
 });
 
-test('after a long answer it is answered at once: the window may be too small', async () => {
+test('after a long response it is acknowledged immediately, because the window may be too small', async () => {
   const client = await connected();
   await client.call(20);
   client.send(ping(go));
@@ -98,7 +100,7 @@ test('after a long answer it is answered at once: the window may be too small', 
   await client.close();
 });
 
-test('all other pings are answered at once, and none before an earlier one', async () => {
+test('all other pings are acknowledged immediately, and in order', async () => {
   const client = await connected();
   client.send(ping(other));
   expect(await client.call(0)).toEqual([other]);
@@ -107,7 +109,7 @@ test('all other pings are answered at once, and none before an earlier one', asy
   await client.close();
 });
 
-test('a client that gets no data is answered after a second', async () => {
+test('a client that gets no data receives the ack after a second', async () => {
   const client = await connected();
   client.send(ping(go));
   expect(await client.call(0)).toEqual([]);

@@ -16,7 +16,7 @@ function send(connection: Connection, stream: Stream, bytes: Buffer): void {
   }
 }
 
-/** Sends back what comes, some thousand bytes at a time, then trailers. */
+/** Echoes the body in pieces of a few thousand bytes, and then sends trailers. */
 class EchoStream extends Stream {
   readonly #connection: Connection;
   #held: Buffer[] = [];
@@ -45,17 +45,17 @@ class EchoStream extends Stream {
   onReset(): void {}
 }
 
-/** Takes everything and answers nothing. */
+/** Accepts everything and never responds. */
 export class SilentStream extends Stream {
   onHeaders(_block: HeaderBlock, _isEnd: boolean): void {}
   onData(): void {}
   onReset(): void {}
 }
 
-/** Sends a body and keeps what comes back. */
+/** Sends a body and records the response. */
 export class Exchange extends Stream {
   readonly received: Buffer[] = [];
-  /** `trailers`, or why it was broken off. */
+  /** `trailers`, or the reason why the stream was reset. */
   outcome: string | undefined;
 
   begin(connection: Connection, body: readonly Buffer[]): void {
@@ -120,7 +120,7 @@ export class RawPeer {
     );
   }
 
-  /** What this side has to say now. */
+  /** Returns this side's pending output. */
   take(): Buffer {
     const bytes = Buffer.concat(this.connection.sender.take());
     this.connection.sender.reuse();

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { createHttp2Listener } from '../src/index.js';
 
-test('servers share a port if all of them say so, and Node can', async () => {
+test('servers share a port if all set reusePort and Node supports it', async () => {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   const canShare = process.platform === 'linux' && (major > 23 || (major === 23 && minor >= 1));
   const listen = async (address: string, reusePort: boolean): Promise<string> => {

@@ -14,9 +14,9 @@ afterEach(() => rm(folder, { recursive: true }));
 
 const listen = (path: string) => createHttp2Listener().listen({}, { address: `unix:${path}` });
 
-test('a server takes the place of one that was killed', async () => {
+test('a server replaces the socket file of one that was killed', async () => {
   const path = join(folder, 'socket');
-  // Closing removes a socket under its first name alone: what is left is what a killed process leaves.
+  // Closing removes a socket only under its original name, which leaves the same file as a killed process would.
   const killed = createServer().listen(`${path}-`);
   await once(killed, 'listening');
   await rename(`${path}-`, path);
@@ -27,7 +27,7 @@ test('a server takes the place of one that was killed', async () => {
   await (await listen(path)).close();
 });
 
-test('neither a server that answers nor a file that is no socket is removed', async () => {
+test('neither a live socket nor a regular file is removed', async () => {
   const path = join(folder, 'socket');
   const server = await listen(path);
   await expect(listen(path)).rejects.toMatchObject({ code: 'EADDRINUSE' });

@@ -7,7 +7,7 @@ import { FrameType } from '../src/frames/frame.js';
 import { SocketLink } from '../src/sockets/socket-link.js';
 import { frame, framesOf } from './frames.js';
 
-test('what an awaited answer leads to leaves together with what the answer itself asks for', async () => {
+test('output that follows an awaited response is sent together with the frames that the response triggered', async () => {
   const written: Buffer[] = [];
   const socket = new Duplex({
     read() {},
@@ -38,7 +38,7 @@ test('what an awaited answer leads to leaves together with what the answer itsel
     () => {},
   );
   socket.push(frame(FrameType.SETTINGS, 0, 0));
-  // The preface and SETTINGS, and the answer to theirs.
+  // The preface, our SETTINGS, and the ack of the peer's.
   await vi.waitFor(() => expect(Buffer.concat(written).subarray(-9)).toEqual(frame(FrameType.SETTINGS, 1, 0)));
   written.length = 0;
 
@@ -50,9 +50,9 @@ test('what an awaited answer leads to leaves together with what the answer itsel
     connection.ping(() => {});
   };
   void caller();
-  // From the event loop, as sockets do it: ticks run before promises then.
+  // Push from the event loop, as a socket does, where ticks run before promises.
   systemClock.setTimer(0, () => socket.push(frame(FrameType.PING, 0, 0, Buffer.alloc(8, 7))));
-  // Their ping answered, and ours.
+  // The ack of the peer's ping, and our own ping.
   const flags = (bytes: Buffer): number[] => framesOf(bytes).map((sent) => sent.flags);
   await vi.waitFor(() => expect(flags(Buffer.concat(written))).toEqual([1, 0]));
   expect(written).toHaveLength(1);

@@ -36,7 +36,7 @@ test("OpenSSL's code and source location are left out", () => {
   );
 });
 
-test('in plain text a server that has sent a frame speaks no TLS', () => {
+test('a plain-text server that has sent a frame is not reported as speaking TLS', () => {
   expect(explainBreak(false, 'closed', 7)).toBe('this port may speak TLS, not plain text: closed');
   expect(explainBreak(false, 'closed', 9)).toBe('closed');
 });

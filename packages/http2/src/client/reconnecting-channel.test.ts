@@ -6,7 +6,7 @@ import type { StreamHandlers } from './channel.js';
 import { ReconnectingChannel } from './reconnecting-channel.js';
 import type { DialEvents, Dialed, Driver, OnOver, Runnable } from './reconnecting-channel.js';
 
-/** A connection that stands at once and on which calls run until they are ended. */
+/** A connection that is ready immediately, and whose calls run until they are ended. */
 class Standing implements Dialed {
   readonly startedAt = 0;
   ready = true;
@@ -51,7 +51,7 @@ test.each([
   [undefined, 'got undefined'],
   [new Date(0), 'must be a number'],
   [Number.NaN, 'got NaN'],
-])('a deadline of %s is refused before anything is dialed', async (deadline, words) => {
+])('a deadline of %s is rejected before connecting', async (deadline, words) => {
   const clock = new SimulatedClock({ startMs: 1_700_000_000_000 });
   const driver: Driver<Standing> = {
     refusal: undefined,
@@ -70,7 +70,7 @@ test.each([
   expect(status).toMatchObject({ code: StatusCode.INVALID_ARGUMENT, message: expect.stringContaining(words) });
 });
 
-test('a call that ends with its channel hears what the last attempt has met', async () => {
+test('a call that fails because its channel closes reports the last connection error', async () => {
   const clock = new SimulatedClock();
   const driver: Driver<Standing> = {
     refusal: undefined,
@@ -94,14 +94,14 @@ test('a call that ends with its channel hears what the last attempt has met', as
     );
   open();
   await clock.advance(5);
-  // Its own attempt is still to come.
+  // This call's own connection attempt has not started yet.
   open();
   await clock.advance(10);
   channel.close();
   expect(heard).toEqual(['certificate has expired', 'the channel was closed; last attempt: certificate has expired']);
 });
 
-test('a connection is closed once no call has run for the idle time-out, and the next call makes a new one', async () => {
+test('a connection is closed after the idle timeout, and the next call reconnects', async () => {
   const clock = new SimulatedClock();
   const dialed: Standing[] = [];
   const driver: Driver<Standing> = {
@@ -139,9 +139,9 @@ test('a connection is closed once no call has run for the idle time-out, and the
 });
 
 test.each([
-  ['answers', 50, 1],
+  ['responds', 50, 1],
   ['stays silent', Infinity, 2],
-])('while a connection finds out whether it is dead, calls wait: the peer %s', async (_what, answerMs, connections) => {
+])('calls wait while a connection is probed: the peer %s', async (_what, answerMs, connections) => {
   const clock = new SimulatedClock();
   const dialed: Standing[] = [];
   const ranOn: Standing[] = [];
@@ -178,7 +178,7 @@ test.each([
   await clock.advance(10);
   expect(dialed).toHaveLength(connections);
   expect(ranOn).toEqual([doubted, dialed.at(-1)]);
-  // What runs on it stays, and its end is the connection's.
+  // Calls in flight stay on the connection, which closes after the last one.
   expect(doubted.ready).toBe(true);
   first.end();
   expect(doubted.ready).toBe(connections === 1);

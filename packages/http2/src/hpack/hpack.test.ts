@@ -10,7 +10,10 @@ const hex = (text: string): Buffer => Buffer.from(text.replaceAll(/\s/g, ''), 'h
 const pairs = (block: HeaderBlock): string[] => block.fields.map(({ name, value }) => `${name}: ${value}`);
 const whole = (decoder: HpackDecoder, bytes: Buffer): HeaderBlock => decoder.decode(bytes, 0, bytes.length);
 
-/** RFC 7541, appendix C: the size of the table, then blocks in their order, what each means, and how large it leaves the table. */
+/**
+ * The examples of RFC 7541, appendix C: the table's capacity, and for each block its bytes, its fields and the
+ * resulting table size.
+ */
 const examples: readonly [string, number, readonly [string, readonly string[], number][]][] = [
   [
     'C.2.1',
@@ -127,7 +130,7 @@ const octets = fc.string({
   maxLength: 60,
 });
 
-test('Huffman code gives back every text', () => {
+test('every text round-trips through the Huffman code', () => {
   fc.assert(
     fc.property(octets, (text) => {
       const bytes = Buffer.alloc(huffmanLength(text));
@@ -137,7 +140,7 @@ test('Huffman code gives back every text', () => {
   );
 });
 
-describe('what an encoder sends, a decoder of any table understands', () => {
+describe('the decoder reads what the encoder sends, at any table size', () => {
   const name = fc.constantFrom(':path', 'x-a', 'x-b', 'grpc-timeout', 'authorization', 'te');
   const value = fc.oneof(fc.constantFrom('/a.B/C', '5000m', 'trailers', ''), octets, fc.constant('long'.repeat(300)));
   const fields = fc.array(fc.tuple(name, value), { maxLength: 5 });
@@ -164,7 +167,7 @@ describe('what an encoder sends, a decoder of any table understands', () => {
     );
   });
 
-  test('the second call of a kind takes a byte a field', () => {
+  test('a repeated call takes one byte per field', () => {
     const encoder = new HpackEncoder();
     const template = new HeaderTemplate([
       [':method', 'POST'],
@@ -185,7 +188,7 @@ describe('what an encoder sends, a decoder of any table understands', () => {
 });
 
 test.each([
-  ['an index that nobody set', 'be'],
+  ['an unassigned index', 'be'],
   ['index 0', '80'],
   ['a text longer than the block', '400a 61'],
   ['an integer without end', 'ff ffff ffff ffff'],
@@ -197,7 +200,7 @@ test.each([
   expect(() => whole(new HpackDecoder(4096, 65_536), hex(bytes))).toThrow(expect.objectContaining({ code: 9 }));
 });
 
-test('a list too large comes without fields and leaves the table right; one far too large ends the connection', () => {
+test('an oversized list loses its fields and keeps the table correct, and a far larger one fails the connection', () => {
   const decoder = new HpackDecoder(4096, 1000);
   const big = hex(`400161 7f81 02 ${'62'.repeat(384)}`);
   expect(whole(decoder, Buffer.concat([big, hex('be be')]))).toMatchObject({ isTooLarge: true, fields: [] });

@@ -13,7 +13,7 @@ test.each([
 });
 
 test.each(['', ':1', 'host', 'host:', 'host:65536', 'host:-1', 'host:1x', '::1:2379', '[::1]', 'a b:1', 'http://h:1'])(
-  '%j is none',
+  '%j is not an address',
   (address) => {
     expect(parseAddress(address)).toBeUndefined();
   },

@@ -2,7 +2,9 @@ import { SimulatedClock } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { Arrivals } from './arrivals.js';
 
-/** A connection comes in each of so many turns; what is said meanwhile is noted with the number that had come. */
+/**
+ * Simulates one new connection in each of `turns` iterations, and records how many had arrived when deferred input ran.
+ */
 async function connect(turns: number, msPerTurn: number): Promise<number[]> {
   const clock = new SimulatedClock();
   const arrivals = new Arrivals(clock);
@@ -22,15 +24,15 @@ async function connect(turns: number, msPerTurn: number): Promise<number[]> {
   return heard;
 }
 
-test('who is there waits for those who come', async () => {
+test('existing connections wait while new ones arrive', async () => {
   expect(await connect(5, 0)).toEqual([5, 5, 5, 5, 5]);
 });
 
-test('and not for those who come later', async () => {
+test('they do not wait for connections that arrive later', async () => {
   expect(await connect(3, 1)).toEqual([1, 2, 3]);
 });
 
-test('nor for ever', async () => {
+test('they do not wait forever', async () => {
   const clock = new SimulatedClock({ maxEventsPerInstant: Infinity });
   const arrivals = new Arrivals({ monotonic: () => clock.monotonic(), nextTurn: (act) => void clock.setTimer(1, act) });
   let heardAt: number | undefined;

@@ -17,7 +17,7 @@ function setUp() {
 }
 
 describe('a silent peer', () => {
-  test('is found when the answer to the next ping is overdue', async () => {
+  test('is detected when the next ping ack is overdue', async () => {
     const { clock, silent, watch } = setUp();
     watch.begin();
     await clock.advance(12_999);
@@ -28,7 +28,7 @@ describe('a silent peer', () => {
     expect([silent.length, clock.pendingTimers]).toEqual([1, 0]);
   });
 
-  test('is found sooner by a call after a long rest, which begins with a ping', async () => {
+  test('is detected sooner after a long idle period, because the call begins with a ping', async () => {
     const { clock, silent, watch } = setUp();
     await clock.advance(10_000);
     watch.begin();
@@ -36,7 +36,7 @@ describe('a silent peer', () => {
     expect(silent).toHaveLength(1);
   });
 
-  test('is not one from whom anything comes, nor one who goes on taking a long transfer', async () => {
+  test('is not reported while data arrives or a long upload advances', async () => {
     const { clock, traffic, silent, watch } = setUp();
     watch.begin();
     for (let i = 0; i < 10; i += 1) {
@@ -54,7 +54,7 @@ describe('a silent peer', () => {
     expect(silent).toHaveLength(1);
   });
 
-  test('is found although the system still takes what is written', async () => {
+  test('is detected although the operating system still accepts writes', async () => {
     const { clock, traffic, silent, watch } = setUp();
     watch.begin();
     for (let i = 0; i < 14; i += 1) {
@@ -64,7 +64,7 @@ describe('a silent peer', () => {
     expect(silent).toHaveLength(1);
   });
 
-  test('matters only while calls run, however many, and they set no timer each', async () => {
+  test('is monitored only while calls are in flight, without a timer per call', async () => {
     const { clock, silent, watch } = setUp();
     for (let i = 0; i < 100; i += 1) {
       watch.begin();

@@ -1,14 +1,17 @@
 import { SeededRandom } from '@tikv-client/runtime';
 import { spoiledConversation } from '../grpc-pair.js';
 
-/** The whole process, Node and its compiler included, at its largest. */
+/** The limit on the peak memory of the whole process, including Node and its compiler. */
 const mostMiB = 400;
 
-/** `main.ts [inputs] [seed]`: spoils that many inputs, half of them to clients and half to servers, and says which seed failed. */
+/**
+ * `main.ts [inputs] [seed]` corrupts that many inputs, half for clients and half for servers, and reports a failing
+ * seed.
+ */
 const [wanted = '1000000', first = '1'] = process.argv.slice(2);
 const inputs = { client: 0, server: 0 };
 let seed = Number(first);
-// An error is made for most inputs, and where it was made is a tenth of the work. A seed alone tells it.
+// Most inputs create an error, and stack traces are a tenth of the work. Rerun a single seed to get one.
 if (Number(wanted) > 1000) Error.stackTraceLimit = 0;
 for (; inputs.client + inputs.server < Number(wanted); seed += 1) {
   const to = seed % 2 === 0 ? 'client' : 'server';

@@ -5,8 +5,9 @@ import type { AddressInfo, Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import { createHttpFront } from './http-front.js';
 
-// Watches over HTTP were cut off after a minute without changes, and who polls every five seconds met connections that were being closed.
-test('silence ends a connection that owes a request, and none that waits for an answer or for the next time', async () => {
+// An HTTP watch must survive minutes without changes, and a client that polls every five seconds must not race with the
+// idle timeout.
+test('inactivity closes a connection with an incomplete request, but not one that awaits a response or is kept alive', async () => {
   let socket: Socket | undefined;
   const allowed: (number | undefined)[] = [];
   async function* body(): AsyncGenerator<Uint8Array> {
@@ -33,8 +34,8 @@ test('silence ends a connection that owes a request, and none that waits for an 
   await new Promise((resolve) => server.close(resolve));
 });
 
-// Tokens that name many groups, and the cookies of a whole domain, were answered with 400.
-test('a head may take 1 MiB, and a longer one hears that it is too long', async () => {
+// Tokens that list many groups, and domain-wide cookies, exceed Node's default limit.
+test('headers may take 1 MiB, and longer ones are rejected as too large', async () => {
   const front = createHttpFront(
     { http: async ({ headers }) => ({ status: 200, body: String(headers['cookie']?.length) }) },
     { maxBodyBytes: 10, handshakeTimeoutMs: 10_000 },
