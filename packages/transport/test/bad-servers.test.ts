@@ -17,7 +17,7 @@ const settingsFrame = Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]);
 const settingsAck = Buffer.from([0, 0, 0, 4, 1, 0, 0, 0, 0]);
 
 let certificates: Certificates;
-/** What both ends are of. */
+/** The implementation of both ends. */
 let implementation: GrpcImplementation = 'grpc-js';
 beforeAll(async () => {
   certificates = await makeCertificates();
@@ -28,7 +28,7 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
 });
 
-/** A port that misbehaves until it is healed; sockets from before stay as they are. */
+/** A port that misbehaves until it is healed. Healing does not affect existing sockets. */
 class FaultyPort {
   readonly #net: NetServer;
   readonly #sockets = new Set<Socket>();
@@ -133,7 +133,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
         false,
         (s) => void s.write(Buffer.concat([settingsFrame, noise])),
       ],
-      ['answers in HTTP/1.1', [UNAVAILABLE], true, (s) => void s.end('HTTP/1.1 400 Bad Request\r\n\r\n')],
+      ['responds in HTTP/1.1', [UNAVAILABLE], true, (s) => void s.end('HTTP/1.1 400 Bad Request\r\n\r\n')],
       ['sends a frame longer than allowed', [UNAVAILABLE], false, (s) => void s.write(tooLong)],
       ['closes at once', [UNAVAILABLE], true, (s) => void s.end()],
       ['resets at once', [UNAVAILABLE], true, (s) => void s.resetAndDestroy()],
@@ -154,11 +154,11 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       async (_name, codes, unsent, behave) => {
         const port = new FaultyPort(behave);
         const channel = open(await port.listen());
-        // What fails by itself gets the time to do so on a busy machine.
+        // A call that should fail without its deadline gets enough time to do so on a busy machine.
         const first = await callTimed(channel, codes.includes(DEADLINE_EXCEEDED) ? 250 : 2000);
         expect(codes).toContain(first.failure?.code);
         if (unsent) expect(first.failure?.unsent).toBe(true);
-        // Far from what any of the connection's own time limits would take.
+        // This is well below any of the connection's own timeouts.
         expect(first.tookMs).toBeLessThan(2500);
         port.healTo(await echoServer());
         const second = await callTimed(channel, 5000);
@@ -182,7 +182,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(swallowed.accepted).toBe(2);
     });
 
-    test('a slow handler is no black hole while anything comes from the peer', async () => {
+    test('a slow handler is not treated as a black hole while data arrives from the peer', async () => {
       const server = await echoServer();
       const port = new FaultyPort((socket) => forward(port, socket, server, true));
       const channel = open(await port.listen());
@@ -195,7 +195,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(port.accepted).toBe(1);
     });
 
-    test('an attempt longer than connectTimeoutMs is given up, and says in what phase', async () => {
+    test('an attempt that exceeds connectTimeoutMs fails, and reports its phase', async () => {
       const port = new FaultyPort(() => {});
       const channel = open(await port.listen(), { connectTimeoutMs: 400 });
       const { failure, tookMs } = await callTimed(channel, 5000);
@@ -256,7 +256,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
     });
   });
 
-  describe('TLS that does not fit', () => {
+  describe('TLS mismatches', () => {
     const { UNAVAILABLE } = StatusCode;
 
     test.each<[string, RegExp, (c: Certificates) => Partial<ServerOptions>, (c: Certificates) => ChannelOptions]>([
@@ -305,14 +305,14 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(tookMs).toBeLessThan(5000);
     });
 
-    test('a TLS alert in answer to plain text is told as what it is', async () => {
+    test('a TLS alert in response to plain text is reported as such', async () => {
       const alert = Buffer.from([0x15, 3, 1, 0, 2, 2, 70]);
       const port = new FaultyPort((socket) => void socket.once('data', () => socket.end(alert)));
       const { failure } = await callTimed(open(await port.listen()), 5000);
       expect(failure?.message).toMatch(/^this port may speak TLS, not plain text: /);
     });
 
-    test('the reason of a refused certificate is told', async () => {
+    test('the reason for a rejected certificate is reported', async () => {
       const server = await echoServer({ tls: certificates.server });
       const wrongName = open(server.address, { tls: { ca: certificates.ca, serverName: 'other.example' } });
       expect((await callTimed(wrongName, 5000)).failure?.message).toMatch(/TLS: .*other\.example/);
@@ -326,7 +326,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       }
     });
 
-    test('what is not PEM is refused when it is read, by name, at either end', async () => {
+    test('a value that is not PEM is rejected by name when it is read, at either end', async () => {
       const { ca, server } = certificates;
       const der = Buffer.from(ca.replace(/-----.*?-----|\s/g, ''), 'base64');
       const encodings = [der, der.toString('base64'), Buffer.from(`\ufeff${ca}`, 'utf16le'), '', 'no pem'];
@@ -346,13 +346,13 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
   });
 
   describe('names and addresses', () => {
-    test.each(['', 'host', 'host:99999', 'a b:1', 'http://x:1', ':20160'])('%j is no address', async (address) => {
+    test.each(['', 'host', 'host:99999', 'a b:1', 'http://x:1', ':20160'])('%j is not an address', async (address) => {
       const { failure } = await callTimed(open(address), 200);
       expect(failure).toMatchObject({ code: StatusCode.UNAVAILABLE, unsent: true });
       expect(failure?.message).toContain('host:port');
     });
 
-    test('a server that says it is everywhere is told of as what it is', async () => {
+    test('a wildcard address is reported as such', async () => {
       // The local port of an open connection belongs to this test, and nothing listens on it.
       const address = await new FaultyPort(() => {}).listen();
       const holder = connect(Number(address.split(':')[1]), '127.0.0.1').on('error', () => {});
@@ -373,7 +373,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(failure?.message).toContain('name resolution of nowhere.invalid failed: ENOTFOUND');
     });
 
-    test('name resolution that never answers is bounded by the deadline; a later answer heals', async () => {
+    test('name resolution that hangs is bounded by the deadline, and a later lookup recovers', async () => {
       const server = await echoServer();
       let silent = true;
       const lookup = (_host: string, done: (error: Error | null, found: string[]) => void) => {
@@ -387,7 +387,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect((await callTimed(channel, 5000)).failure).toBeUndefined();
     });
 
-    test('addresses of a name are tried until one answers', async () => {
+    test('the addresses of a name are tried until one connects', async () => {
       const server = await echoServer();
       const lookup = (_host: string, done: (error: Error | null, found: string[]) => void) =>
         queueMicrotask(() => done(null, ['127.0.0.2', '127.0.0.1']));
@@ -398,7 +398,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
   });
 
   describe('resources', () => {
-    test('closing gives every socket back, those of stuck attempts too', async () => {
+    test('closing releases every socket, including those of stuck attempts', async () => {
       // Reading is what lets a server see the other side close.
       const port = new FaultyPort((socket) => void socket.resume());
       const channel = open(await port.listen());
@@ -410,7 +410,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(port.accepted).toBeLessThanOrEqual(4);
     });
 
-    test('every channel has a connection of its own', async () => {
+    test('every channel has a separate connection', async () => {
       const server = await echoServer();
       const port = new FaultyPort((socket) => forward(port, socket, server, true));
       const address = await port.listen();

@@ -64,7 +64,7 @@ export function within(clock: Clock, ms: number): RpcOptions {
   return { deadline: clock.monotonic() + ms };
 }
 
-/** A promise with its resolver outside. */
+/** Creates a promise together with its `resolve` function. */
 export function signalled<T = void>(): { readonly promise: Promise<T>; readonly resolve: (value: T) => void } {
   let resolve: (value: T) => void = () => {};
   const promise = new Promise<T>((settle) => {

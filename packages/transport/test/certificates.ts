@@ -7,9 +7,9 @@ export interface Certificates {
 }
 
 /**
- * An authority, a server certificate for localhost and 127.0.0.1, and a client certificate.
- * @param serverUntil When the server's ends; a year from now if left out.
- * @param clientUntil The same of the client's.
+ * Creates a CA, a server certificate for localhost and 127.0.0.1, and a client certificate.
+ * @param serverUntil When the server's certificate expires. The default is a year from now.
+ * @param clientUntil The same for the client's certificate.
  */
 export async function makeCertificates(serverUntil?: Date, clientUntil?: Date): Promise<Certificates> {
   const common = { keyType: 'ec', algorithm: 'sha256' } as const;

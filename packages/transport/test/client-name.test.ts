@@ -41,13 +41,13 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('whom a %s port knows it
     return [overGrpc, overHttp];
   };
 
-  test('the name in a certificate that the port has asked for and verified', async () => {
+  test('is the name in a certificate that the port has requested and verified', async () => {
     const { ca, server, client } = certificates;
     const names = await answers({ ...server, clientCa: ca }, { ca, ...client });
     expect(names).toEqual(['I am a client', 'I am a client']);
   });
 
-  test('nobody, where it does not ask for one', async () => {
+  test('is undefined if the port requests no certificate', async () => {
     const { ca, server, client } = certificates;
     expect(await answers(server, { ca, ...client })).toEqual(['I am undefined', 'I am undefined']);
   });

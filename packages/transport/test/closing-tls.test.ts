@@ -14,7 +14,7 @@ beforeAll(async () => {
   certificates = await makeCertificates();
 });
 
-test('a server that closes answers what it was asked over TLS', async () => {
+test('a closing server responds to requests in flight over TLS', async () => {
   let begin = (): void => {};
   let answer = (): void => {};
   const begun = new Promise<void>((resolve) => (begin = resolve));
@@ -39,11 +39,11 @@ test('a server that closes answers what it was asked over TLS', async () => {
   channel.close();
 });
 
-test('a client that has said nothing does not hold up a server that closes', async () => {
+test('a client that has sent nothing does not delay a closing server', async () => {
   const closing = await createGrpcListener().listen({}, { address: '127.0.0.1:0', tls: certificates.server });
   const client = connectPlain(portOf(closing), '127.0.0.1');
   await once(client, 'connect');
-  // It has been accepted, as a later one is served.
+  // A later connection being served shows that it has been accepted.
   const later = connect({ port: portOf(closing), host: '127.0.0.1', rejectUnauthorized: false });
   await once(later, 'secureConnect');
   later.destroy();
@@ -51,7 +51,7 @@ test('a client that has said nothing does not hold up a server that closes', asy
   client.destroy();
 });
 
-test('a client whose handshake ends after the server began to close is sent away', async () => {
+test('a client whose handshake completes after the server began to close is disconnected', async () => {
   const closing = await createGrpcListener().listen({}, { address: '127.0.0.1:0', tls: certificates.server });
   let closed: Promise<void> | undefined;
   const relay = createServer((near) => {
@@ -59,7 +59,7 @@ test('a client whose handshake ends after the server began to close is sent away
     near.on('data', (chunk) => void far.write(chunk)).on('error', () => undefined);
     far.on('error', () => undefined).on('close', () => near.destroy());
     far.on('data', (chunk) => {
-      // The server's part of the handshake; the client's end of it comes later.
+      // This is the server's part of the handshake. The client completes it later.
       closed ??= closing.close({ graceMs: 600_000 });
       near.write(chunk);
     });

@@ -31,7 +31,7 @@ export interface Fixture {
   http(address: string, method: string, url: string, body?: string): Promise<{ status: number; body: string }>;
 }
 
-/** What every front and transport has to do alike. */
+/** The behaviour that every transport and listener must have. */
 export function describeCompliance(fixture: Fixture): void {
   const { clock, drive } = fixture;
   const open: Channel[] = [];
@@ -106,7 +106,7 @@ export function describeCompliance(fixture: Fixture): void {
       expect(call.messages.map(text)).toEqual(['a', 'b', 'c', 'd']);
     });
 
-    test('client streaming: messages sent before the connection stands arrive in order', async () => {
+    test('client streaming: messages sent before the connection is ready arrive in order', async () => {
       const channel = connect(await serve(echo));
       const call = new OpenStream(channel, '/test.Echo/ClientStream', within(clock, 5000));
       const words = Array.from({ length: 50 }, (_, i) => `w${i}`);
@@ -128,7 +128,7 @@ export function describeCompliance(fixture: Fixture): void {
       expect(text(call.messages[19])).toBe('m20');
     });
 
-    test("what was sent is the caller's again at once, also before there is a connection", async () => {
+    test('the caller may modify a message right after sending it, even before there is a connection', async () => {
       const channel = connect(await serve(echo));
       for (const when of ['first', 'later']) {
         const [request, message] = [bytes(when), bytes(when)];
@@ -315,7 +315,7 @@ export function describeCompliance(fixture: Fixture): void {
       expect(failure?.code).toBe(StatusCode.DEADLINE_EXCEEDED);
       expect(clock.monotonic() - begun).toBeLessThan(1000);
       await drive(aborted.promise);
-      // The way there counts on a busy machine; a wrong unit would be seconds off.
+      // The latency can be large on a busy machine, but a wrong unit would be off by seconds.
       expect(Math.abs((calls[0]?.deadline ?? 0) - options.deadline)).toBeLessThan(2000);
     });
 
@@ -352,7 +352,7 @@ export function describeCompliance(fixture: Fixture): void {
       await drive(aborted.promise);
     });
 
-    test('cancelling a stream tells the handler', async () => {
+    test('cancelling a stream notifies the handler', async () => {
       const closed = signalled();
       const channel = connect(
         await serve({
@@ -385,7 +385,7 @@ export function describeCompliance(fixture: Fixture): void {
       expect(channel.state).toBe('closed');
     });
 
-    test('both sides refuse messages over their limit with RESOURCE_EXHAUSTED', async () => {
+    test('both sides reject messages over their limit with RESOURCE_EXHAUSTED', async () => {
       const server = await serve(
         { unary: { ...echo.unary, '/a.B/Big': () => new Uint8Array(3000) } },
         { maxReceiveBytes: 2000 },
@@ -399,7 +399,7 @@ export function describeCompliance(fixture: Fixture): void {
       expect(fits.response?.byteLength).toBe(1000);
     });
 
-    test('a message of 24 MiB goes there and back', async () => {
+    test('a message of 24 MiB round-trips', async () => {
       const channel = connect(await serve(echo));
       const big = new Uint8Array(24 * 1024 * 1024);
       for (let i = 0; i < big.length; i += 4099) big[i] = i % 251;
@@ -426,7 +426,7 @@ export function describeCompliance(fixture: Fixture): void {
       expect(answers.map(({ response }) => text(response))).toEqual(answers.map((_, i) => `u${i}`));
     });
 
-    test('send tells when to wait, on both sides, and onDrain when to go on', async () => {
+    test('send signals backpressure on both sides, and onDrain signals when to continue', async () => {
       const drained = signalled();
       let serverWaited = false;
       const channel = connect(
@@ -462,11 +462,11 @@ export function describeCompliance(fixture: Fixture): void {
       expect((await drive(call.status)).code).toBe(StatusCode.OK);
     });
 
-    test('who takes time for a message gets the next one after it, and the sender waits', async () => {
+    test('a slow consumer gets messages one at a time, and the sender waits', async () => {
       const chunk = new Uint8Array(64 * 1024);
       const gate = signalled();
       let isOpen = false;
-      /** Takes one message, and the others only once the gate is open. */
+      /** Consumes one message, and the others only once the gate is open. */
       const slowTaker = () => {
         const counts = { taking: 0, most: 0, taken: 0 };
         const take = async () => {
@@ -478,7 +478,7 @@ export function describeCompliance(fixture: Fixture): void {
         };
         return { counts, take };
       };
-      /** Sends as long as it is not asked to wait, and ends after that. */
+      /** Sends until backpressure is signalled, and ends after that. */
       const sender = (stream: { send(message: Uint8Array): boolean; end(): void }) => {
         const flood = {
           sent: 0,
@@ -520,11 +520,11 @@ export function describeCompliance(fixture: Fixture): void {
       const handlers = { onMessage: atClient.take, onEnd: downloaded.resolve };
       channel.stream('/a.B/Flood', within(clock, 20_000), handlers).send(bytes('go'));
 
-      // What is held back holds nobody else back.
+      // Backpressure on one stream does not block other calls.
       const other = () => drive(callUnary(channel, '/test.Echo/Unary', chunk, within(clock, 10_000)));
       while (atServer.counts.taking + atClient.counts.taking < 2) await other();
       for (let i = 0; i < 20; i++) expect((await other()).failure).toBeUndefined();
-      // Windows, and what either side's sockets and queues hold: far from all that could have been sent meanwhile.
+      // Only windows, sockets and queues fill up, which is far less than could have been sent meanwhile.
       expect(upload.sent).toBeLessThan(32);
       expect(download?.sent).toBeLessThan(32);
       isOpen = true;
@@ -535,7 +535,7 @@ export function describeCompliance(fixture: Fixture): void {
       expect(atClient.counts).toEqual({ taking: 0, most: 1, taken: download?.sent });
     });
 
-    test('a grace period lets running calls finish and takes no new connection', async () => {
+    test('a grace period lets calls in flight finish and accepts no new connection', async () => {
       const started = signalled();
       const finish = signalled<Uint8Array>();
       const server = await serve({
@@ -559,7 +559,7 @@ export function describeCompliance(fixture: Fixture): void {
       await drive(closed);
     });
 
-    test('a server that does not serve gRPC yet lets calls wait, and answers HTTP', async () => {
+    test('a server that does not serve gRPC yet lets calls wait, and serves HTTP', async () => {
       const begun = signalled();
       const http = async (): Promise<HttpResponse> => ({ status: 200, body: 'soon' });
       const server = await serve({ ...echo, http }, { grpcFrom: begun.promise });
@@ -572,13 +572,13 @@ export function describeCompliance(fixture: Fixture): void {
       expect(text((await drive(patient)).response)).toBe('b');
     });
 
-    test('what was to be waited for may fail: gRPC is served from then on', async () => {
+    test('gRPC is served also after grpcFrom rejects', async () => {
       const server = await serve(echo, { grpcFrom: Promise.reject(new Error('it did not come')) });
       const call = callUnary(connect(server), '/test.Echo/Unary', bytes('a'), within(clock, 5000));
       expect(text((await drive(call)).response)).toBe('a');
     });
 
-    test('after the grace period calls are broken with UNAVAILABLE', async () => {
+    test('after the grace period calls fail with UNAVAILABLE', async () => {
       const started = signalled();
       const aborted = signalled();
       const server = await serve({
@@ -600,7 +600,7 @@ export function describeCompliance(fixture: Fixture): void {
       await drive(aborted.promise);
     });
 
-    test('a server that comes back on its address serves the next call of the same channel', async () => {
+    test('a server that restarts on its address serves the next call of the same channel', async () => {
       const server = await serve(echo);
       const channel = connect(server);
       await drive(callUnary(channel, '/test.Echo/Unary', bytes('x'), within(clock, 5000)));

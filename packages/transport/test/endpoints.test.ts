@@ -21,7 +21,7 @@ function setUp(configured: readonly string[] = addresses) {
 }
 
 describe('endpoints', () => {
-  test('a round asks the next one beside one that is silent, and ends with the first final answer', async () => {
+  test('a round hedges to the next member when one is silent, and ends with the first final response', async () => {
     const { clock, endpoints } = setUp();
     const asked: [string, number][] = [];
     const ask = async (address: string) => {
@@ -39,7 +39,7 @@ describe('endpoints', () => {
     expect(asked).toHaveLength(3);
   });
 
-  test('without a final answer the first of all counts, and without any there is none', async () => {
+  test('without a final response the first one is used, and without any the result is undefined', async () => {
     const { clock, endpoints } = setUp();
     const later = (address: string) => clock.sleep(address === 'a:1' ? 500 : 10).then(() => address);
     expect(await clock.runUntil(endpoints.firstAnswer(later, () => false))).toBe('b:1');
@@ -53,7 +53,7 @@ describe('endpoints', () => {
     ).toBeUndefined();
   });
 
-  test('those that failed come last until they answer again', () => {
+  test('members that failed come last until they respond again', () => {
     const { endpoints } = setUp();
     endpoints.noteFailure('a:1');
     expect(endpoints.inOrder()).toEqual(['b:1', 'c:1', 'a:1']);
@@ -63,7 +63,7 @@ describe('endpoints', () => {
     expect(endpoints.inOrder()).toEqual(['c:1', 'a:1', 'b:1']);
   });
 
-  test('a leader is asked where the user has reached it before, and at its next address when that fails', () => {
+  test("a leader's configured address is preferred, and its next address is used when that fails", () => {
     const { endpoints } = setUp(['proxy:1', 'a:1']);
     endpoints.learnLeader(['inner:1', 'proxy:1']);
     expect(endpoints.leader).toBe('proxy:1');
@@ -75,7 +75,7 @@ describe('endpoints', () => {
     expect(endpoints.leader).toBeUndefined();
   });
 
-  test('a channel is replaced after two failures, and what ended with it tells nothing of the next one', () => {
+  test('a channel is replaced after two failures, and its late failures do not count against the new one', () => {
     const { endpoints } = setUp(['a:1']);
     const first = endpoints.channel('a:1');
     for (const _ of [1, 2]) endpoints.noteFailure('a:1', first);
@@ -87,7 +87,7 @@ describe('endpoints', () => {
     expect(endpoints.channel('a:1')).not.toBe(second);
   });
 
-  test('members come and go, and what the user configured stays', () => {
+  test('members are added and removed, and configured addresses stay', () => {
     const { endpoints } = setUp(['a:1']);
     endpoints.learnMembers(['b:1', 'c:1']);
     const gone = endpoints.channel('c:1');
@@ -100,7 +100,7 @@ describe('endpoints', () => {
     expect(kept.state).toBe('closed');
   });
 
-  test('who is asked by name alone is nobody for other calls, until it is a member', () => {
+  test('an address that is only called by name is not used for other calls until it is a member', () => {
     const { endpoints } = setUp(['a:1']);
     const guest = endpoints.channel('elsewhere:1');
     expect(endpoints.channel('elsewhere:1')).toBe(guest);
@@ -112,7 +112,7 @@ describe('endpoints', () => {
     expect(guest.state).toBe('closed');
   });
 
-  test('a call that was never sent is told of by what went before it', () => {
+  test('a call that was never sent reports the previous failure', () => {
     const { endpoints } = setUp();
     const late = { code: StatusCode.DEADLINE_EXCEEDED, message: 'too late', unsent: true } as const;
     expect(endpoints.reasonOf('a:1', late)).toBe('DEADLINE_EXCEEDED: too late');
@@ -131,7 +131,7 @@ describe('typed calls', () => {
     unary: { [check.path]: methodHandler(check, async ({ service }) => ({ status: (await run(service)) as 1 })) },
   });
 
-  test('messages go in and come out; a refusal is a StatusError', async () => {
+  test('messages are encoded and decoded, and a failure is a StatusError', async () => {
     const { clock, network } = setUp();
     await network.listen(
       serve((service) => {
@@ -147,7 +147,7 @@ describe('typed calls', () => {
     await expect(call('x')).rejects.toMatchObject({ name: 'StatusError', status: { code: StatusCode.NOT_FOUND } });
   });
 
-  test('what cannot be decoded is INTERNAL, and what was never sent says so', async () => {
+  test('a malformed request is INTERNAL, and an unsent call is marked as such', async () => {
     const { clock, network } = setUp();
     await network.listen(
       serve(() => 1),

@@ -40,7 +40,7 @@ const folder = mkdtempSync(join(tmpdir(), 'sockets-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 let sockets = 0;
 
-/** Both ends may be of either kind: they have to get on with each other. */
+/** Every combination of client and server implementations must interoperate. */
 const ends: readonly (readonly [client: GrpcImplementation, server: GrpcImplementation])[] = [
   ['grpc-js', 'grpc-js'],
   ['http2', 'http2'],
@@ -65,7 +65,7 @@ for (const [client, server] of ends) {
     channelTls: () => ({ tls: { ca: certificates.ca } }),
     http: http(true),
   });
-  // grpc-js knows names of its own for sockets in the file system.
+  // grpc-js has its own address syntax for Unix sockets.
   if (client === 'http2') {
     describeCompliance({
       ...shared,

@@ -44,7 +44,7 @@ test('headers arrive by lower-case name', async () => {
 test.each([
   [10, 204],
   [11, 413],
-])('a body of %i bytes is answered %i', async (length, status) => {
+])('a body of %i bytes gets the status %i', async (length, status) => {
   expect((await fetch(url('/'), { method: 'POST', body: new Uint8Array(length) })).status).toBe(status);
 });
 
@@ -71,7 +71,7 @@ test('a malformed head is a 400', async () => {
   expect(answer).toMatch(/^HTTP\/1\.1 400 /);
 });
 
-test('a server that closes waits for answers, not for connections on which nothing is asked', async () => {
+test('a closing server waits for responses, but not for idle connections', async () => {
   let begin!: () => void;
   let answer!: () => void;
   const begun = new Promise<void>((resolve) => (begin = resolve));
@@ -83,7 +83,7 @@ test('a server that closes waits for answers, not for connections on which nothi
   };
   const closing = await createGrpcListener().listen({ http }, { address: '127.0.0.1:0' });
   const [host, port] = closing.address.split(':');
-  // Connections are kept by `fetch`, and one says nothing.
+  // `fetch` keeps its connections alive, and another connection sends nothing.
   await (await fetch(`http://${closing.address}/quick`)).text();
   const silent = connect(Number(port), host);
   await once(silent, 'connect');

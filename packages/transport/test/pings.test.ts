@@ -7,7 +7,9 @@ import { createGrpcTransport } from '../src/index.js';
 import type { GrpcImplementation } from '../src/index.js';
 import { callUnary, within } from './calls.js';
 
-/** Answers every call with an empty message, except those to `/x/Open`, which stay open. Counts pings by session. */
+/**
+ * Responds to every call with an empty message, except those to `/x/Open`, which stay open. Counts pings by session.
+ */
 async function countingServer(): Promise<{ address: string; open: ServerHttp2Session[]; pings: number[] }> {
   const server: Http2Server = createServer();
   const sessions: ServerHttp2Session[] = [];
@@ -66,7 +68,7 @@ test.each(implementations)('%s pings a connection while calls run, and never wit
 });
 
 test.each(implementations)(
-  'what %s has to say of excess pings goes to the logger, and nothing to the console',
+  '%s reports excess pings to the logger, and not to the console',
   async (implementation) => {
     const { address, open } = await countingServer();
     const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
@@ -86,7 +88,7 @@ test.each(implementations)(
   },
 );
 
-test('calls that get no answer in time do not ping until the server has enough of it', async () => {
+test('calls that time out do not exceed the ping limit of the server', async () => {
   const server = createServer();
   const ended: string[] = [];
   const counts: number[] = [];
@@ -95,7 +97,8 @@ test('calls that get no answer in time do not ping until the server has enough o
     onTestFinished(() => session.destroy());
     session.on('error', () => {});
     session.on('ping', () => {
-      // Servers of gRPC take three pings between two answers. This one is patient, as a busy machine may see another one.
+      // gRPC servers allow three pings between two responses. This one allows four, because a busy machine may cause
+      // another.
       if ((counts[index] = (counts[index] ?? 0) + 1) <= 4) return;
       session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
       session.destroy();

@@ -31,7 +31,7 @@ class Renewal {
     await before?.close();
   }
 
-  /** A call over the one channel that there is: undefined when it was answered. */
+  /** Returns a function that makes a call on one shared channel, and resolves to `undefined` on success. */
   client(): () => Promise<Status | undefined> {
     const read = (): ChannelTls => this.files;
     const tls: ChannelTls = {
@@ -63,7 +63,7 @@ class Renewal {
 }
 
 describe.each<GrpcImplementation>(['http2', 'grpc-js'])('certificates are renewed while a %s client runs', (kind) => {
-  test('an expired one is named; the first call after the renewal is answered, and what is connected stays', async () => {
+  test('an expired certificate is reported, the first call after renewal succeeds, and existing connections stay open', async () => {
     const [old, renewed] = [await makeCertificates(new Date(systemClock.now() - 1000)), await makeCertificates()];
     const on = new Renewal(kind, old);
     await on.serve(old);
@@ -73,12 +73,12 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('certificates are renewe
     expect((await call())?.message).toMatch(/certificate/);
     on.files = { ca: renewed.ca, ...renewed.client };
     expect(await call()).toBeUndefined();
-    // These would not be trusted: nobody connects anew because files have changed.
+    // These certificates would not be trusted, so success shows that changed files cause no reconnection.
     on.files = { ca: old.ca, ...old.client };
     expect(await call()).toBeUndefined();
   });
 
-  test('a file that is half written counts for nothing', async () => {
+  test('a half-written file is ignored', async () => {
     const certificates = await makeCertificates();
     const on = new Renewal(kind, certificates);
     await on.serve(certificates);
@@ -113,7 +113,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('what a %s port with TLS
     return outcome;
   };
 
-  test('renewed certificates and authorities, for the next connection', async () => {
+  test('renewed certificates and CAs apply to the next connection', async () => {
     const [old, renewed] = [await makeCertificates(), await makeCertificates()];
     let files = old;
     const address = await serve({
@@ -136,7 +136,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('what a %s port with TLS
     expect(await call(address, after)).toBeUndefined();
   });
 
-  test('who the client is, with the authority that signed for it, and says why it turns one away', async () => {
+  test('checkClient gets the client and its CA, and a rejection is reported with its reason', async () => {
     const { ca, server, client } = await makeCertificates();
     const seen: unknown[] = [];
     const warnings: unknown[] = [];
@@ -160,7 +160,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('what a %s port with TLS
     expect(warnings).toHaveLength(1);
   });
 
-  test('which TLS is spoken', async () => {
+  test('TLS versions and ciphers can be restricted', async () => {
     const { ca, server } = await makeCertificates();
     const modern = await serve({ ...server, minVersion: 'TLSv1.3' });
     expect(await call(modern, { ca, maxVersion: 'TLSv1.2' })).toMatchObject({ code: StatusCode.UNAVAILABLE });
@@ -171,7 +171,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('what a %s port with TLS
     expect(await call(picky, { ca, ciphers: one })).toBeUndefined();
   });
 
-  test('plain text beside it, where that is wanted', async () => {
+  test('alsoPlain serves plain text on the same port', async () => {
     const { ca, server, client } = await makeCertificates();
     const both = await serve({ ...server, clientCa: ca, alsoPlain: true });
     expect([await call(both), await call(both, { ca, ...client })]).toEqual([undefined, undefined]);
@@ -181,7 +181,7 @@ describe.each<GrpcImplementation>(['http2', 'grpc-js'])('what a %s port with TLS
     expect(await call(secure)).toBeDefined();
   });
 
-  test('a channel looks at its server too, and may trust anybody', async () => {
+  test('a channel can check its server too, or skip verification', async () => {
     const { ca, server } = await makeCertificates();
     const address = await serve(server);
     const checkServer: ChannelTls['checkServer'] = ({ subject }) => new Error(`not ${subject}`);

@@ -6,7 +6,7 @@ import { createGrpcListener } from '../src/index.js';
 import { makeCertificates } from './certificates.js';
 
 test.each<SecureVersion>(['TLSv1.2', 'TLSv1.3'])(
-  'who comes back with a session of %s is looked at anew',
+  'a client that resumes a %s session is verified again',
   async (maxVersion) => {
     const expires = systemClock.now() + 5_000;
     const { ca, server, client } = await makeCertificates(undefined, new Date(expires));
@@ -25,7 +25,7 @@ test.each<SecureVersion>(['TLSv1.2', 'TLSv1.3'])(
     onTestFinished(() => port.close());
     const [host, number] = port.address.split(':');
     let session: Buffer | undefined;
-    /** The first line of the answer, if there is one. */
+    /** Returns the first line of the response, if there is one. */
     const ask = async (): Promise<string | undefined> => {
       const options = { ca, ...client, session, maxVersion, ALPNProtocols: ['http/1.1'] };
       const socket = connect({ ...options, host, port: Number(number) });

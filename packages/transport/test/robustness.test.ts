@@ -8,7 +8,7 @@ import { createGrpcListener, createGrpcTransport } from '../src/index.js';
 import type { Channel, GrpcImplementation, Server } from '../src/index.js';
 import { bytes, callUnary, text, within } from './calls.js';
 
-/** What both ends are of. */
+/** The implementation of both ends. */
 let implementation: GrpcImplementation = 'grpc-js';
 
 const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
@@ -56,7 +56,7 @@ function goodConversation(random: Random): Buffer[] {
 
 const mutationsPerInput = 4;
 
-/** Flips, cuts, repeats and inserts; the preface mostly stays, so that what follows is looked at. */
+/** Flips, truncates, repeats and inserts bytes. The preface usually stays intact, so that the rest is parsed. */
 function mutate(random: Random, conversation: readonly Buffer[]): Buffer {
   const parts: Buffer[] = conversation.map((part) => Buffer.from(part));
   for (let i = 0; i < mutationsPerInput; i++) {
@@ -83,7 +83,7 @@ function mutate(random: Random, conversation: readonly Buffer[]): Buffer {
         );
         break;
       case 5:
-        // A frame that promises far more than it brings, or a gRPC message that does.
+        // A frame or gRPC message that declares a far greater length than it has.
         parts.splice(at, 0, Buffer.from([0xff, 0xff, 0xff, random.below(10), 0, 0, 0, 0, 1]));
         break;
       default:
@@ -124,7 +124,7 @@ function oneInput(random: Random): { readonly bytes: Buffer; readonly faults: nu
   }
 }
 
-/** Whether an answer holds a GOAWAY frame, whole frames being what the server sends. */
+/** Whether the server's output, which consists of whole frames, contains a GOAWAY. */
 function saysGoAway(answer: Buffer): boolean {
   for (let at = 0; at + 9 <= answer.byteLength; at += 9 + answer.readUIntBE(at, 3)) {
     if (answer[at + 3] === 7) return true;
@@ -192,7 +192,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(text(response)).toBe('good');
     }
 
-    /** At least so many faults, over 32 connections at a time. */
+    /** Sends at least `faults` faults, over 32 connections at a time. */
     async function bombard(random: Random, faults: number): Promise<void> {
       let left = faults;
       const worker = async () => {
@@ -211,7 +211,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       while (sockets() > 2) await systemClock.sleep(10);
     }
 
-    test('the server answers the next good call each time, and memory stays flat', async () => {
+    test('the server serves the next valid call each time, and memory stays flat', async () => {
       setFlagsFromString('--expose-gc');
       const collect: unknown = runInNewContext('gc');
       const heapAfterGc = () => {
@@ -237,7 +237,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
       expect(failure).toBeUndefined();
     });
 
-    test('the conversation that is mutated is a good one: unmutated it is answered', async () => {
+    test('the unmutated conversation is valid and gets a response', async () => {
       const random = new SeededRandom(4);
       const answered = await new Promise<boolean>((resolve) => {
         const socket = connect(port(), '127.0.0.1');
@@ -258,7 +258,7 @@ describe.each<GrpcImplementation>(['grpc-js', 'http2'])('%s', (name) => {
 
   describe('silent connections', () => {
     test.each([
-      ['says nothing', ''],
+      ['sends nothing', ''],
       ['stops within the HTTP/2 preface', 'PR'],
       ['sends the preface and no settings', preface.toString()],
       ['stops within an HTTP/1.1 head', 'GET / HTTP/1.1\r\nhost: x'],

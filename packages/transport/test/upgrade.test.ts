@@ -9,7 +9,7 @@ import type { Handlers, Server } from '../src/index.js';
 import { makeCertificates } from './certificates.js';
 import type { Certificates } from './certificates.js';
 
-/** `echo` is spoken at `/echo` alone. */
+/** Only `/echo` accepts an upgrade to `echo`. */
 const handlers: Handlers = {
   http: ({ method, url, headers, body }) => ({
     status: 200,
@@ -44,7 +44,7 @@ const optionsOf = (way: string) => {
   return { host, port, ca: certificates.ca, servername: 'localhost' };
 };
 
-test.each(['plain', 'secure'])('a connection is handed on with all that came over it: %s', async (way) => {
+test.each(['plain', 'secure'])('a connection is handed over with all bytes received so far: %s', async (way) => {
   const asked = (way === 'plain' ? ask : askSecurely)({
     ...optionsOf(way),
     path: '/echo',
@@ -58,7 +58,7 @@ test.each(['plain', 'secure'])('a connection is handed on with all that came ove
   socket.destroy();
 });
 
-test.each(['plain', 'secure'])('what nobody takes is a request like others, with its body: %s', async (way) => {
+test.each(['plain', 'secure'])('a declined upgrade is served as an ordinary request, with its body: %s', async (way) => {
   const { Agent: SecureAgent } = await import('node:https');
   const agent = new (way === 'plain' ? Agent : SecureAgent)({ keepAlive: true, maxSockets: 1 });
   const ports = new Set<number | undefined>();
@@ -81,7 +81,7 @@ test.each(['plain', 'secure'])('what nobody takes is a request like others, with
   expect(ports.size).toBe(1);
 });
 
-test('answers come in the order of their requests, also behind one that has none yet', async () => {
+test('responses are sent in request order, even behind a pending one', async () => {
   const { host, port } = optionsOf('plain');
   const socket = connect(Number(port), host);
   const asks = (protocol: string): string => `host: a\r\nconnection: upgrade\r\nupgrade: ${protocol}\r\n`;
@@ -106,7 +106,7 @@ test.each(['/throws', '/rejects'])('a handler that fails ends its connection: %s
   expect(socket.bytesRead).toBe(0);
 });
 
-test('a server that closes ends the connections that it has handed on', async () => {
+test('a closing server closes its upgraded connections', async () => {
   const server = await createGrpcListener().listen(handlers, { address: '127.0.0.1:0' });
   const [host, port] = server.address.split(':');
   const socket = connect(Number(port), host);

@@ -17,7 +17,7 @@ async function setUp() {
   return { clock, statuses, channel, options, server };
 }
 
-test('Check tells the status of a known service', async () => {
+test('Check returns the status of a known service', async () => {
   const { clock, statuses, channel, options } = await setUp();
   expect(await clock.runUntil(checkHealth(channel, '', options()))).toBe(ServingStatus.SERVING);
   statuses.set('tikvpb.Tikv', ServingStatus.NOT_SERVING);
@@ -31,7 +31,7 @@ test('Check of an unknown service is NOT_FOUND', async () => {
   expect((failure as StatusError).status).toEqual({ code: StatusCode.NOT_FOUND, message: 'unknown service' });
 });
 
-test('Check with bytes that are no request is an error, and the next Check works', async () => {
+test('Check with a malformed request fails, and the next Check works', async () => {
   const { clock, channel, options } = await setUp();
   const failure = await clock.runUntil(
     new Promise<number | undefined>((resolve) =>
@@ -49,7 +49,7 @@ test('an aborted check rejects with the reason of the signal', async () => {
   expect(await clock.runUntil(checked.catch((error: unknown) => error))).toBe(reason);
 });
 
-test('List tells all services', async () => {
+test('List returns all services', async () => {
   const { clock, channel, options } = await setUp();
   const bytes = await clock.runUntil(
     new Promise<Uint8Array | undefined>((resolve) =>
@@ -63,7 +63,7 @@ test('List tells all services', async () => {
   ]);
 });
 
-test('Watch tells the status at once and then every change, also of a service that appears later', async () => {
+test('Watch sends the current status and then every change, also for a service that appears later', async () => {
   const { clock, statuses, channel } = await setUp();
   const seen: number[] = [];
   let ended = false;

@@ -29,7 +29,7 @@ describe('Link', () => {
     );
   });
 
-  test('a stalled packet holds those behind it until wake, and breaks the link when nobody wakes it', async () => {
+  test('a stalled packet holds later ones until wake, and breaks the link if wake is never called', async () => {
     const clock = new SimulatedClock();
     let verdict: LinkVerdict = 'stall';
     let broken = 0;
@@ -78,7 +78,7 @@ describe('MemoryNetwork under a link policy', () => {
       channel.unary('/a.B/C', new Uint8Array(5), { deadline }, (failure) => resolve(failure?.code ?? 0)),
     );
 
-  test('hosts are told apart, and one call is four kinds of packet', async () => {
+  test("the policy sees each host's name, and one call has four kinds of packet", async () => {
     const { clock, network, log } = setUp();
     await network.listen({ unary: { '/a.B/C': () => new Uint8Array(7) } }, { address: 'store-1:1' });
     const code = await clock.runUntil(call(network.from('tidb-0').open('store-1:1'), 1000));
@@ -92,7 +92,7 @@ describe('MemoryNetwork under a link policy', () => {
     ]);
   });
 
-  test('a request whose caller gave up is still carried out when the link heals', async () => {
+  test('a cancelled request is still executed when the link heals', async () => {
     const { clock, state, network } = setUp();
     let served = 0;
     const handler = () => {
@@ -134,7 +134,7 @@ describe('MemoryNetwork under a link policy', () => {
     expect(aborted).toBe(true);
   });
 
-  test('breakConnections resets what runs between two hosts, and the next call reconnects', async () => {
+  test('breakConnections resets the connections between two hosts, and the next call reconnects', async () => {
     const { clock, network } = setUp();
     await network.listen({ unary: { '/a.B/C': () => new Uint8Array(0) } }, { address: 's:1' });
     const [near, far] = [network.from('near').open('s:1'), network.from('far').open('s:1')];
@@ -157,7 +157,7 @@ describe('MemoryNetwork under a link policy', () => {
     expect(await run()).toEqual(await run());
   });
 
-  test('listening twice on a name is refused; HTTP is served past the links', async () => {
+  test('listening twice on an address is rejected, and HTTP bypasses the links', async () => {
     const { network } = setUp();
     const http = () => ({ status: 200, body: 'config' });
     await network.listen({ http }, { address: 's:1' });

@@ -3,8 +3,8 @@ import { parseJsonObject, writeJson } from './json.js';
 import { HttpQuery } from './query.js';
 import { matchRoute } from './routes.js';
 
-describe('what HTTP services share', () => {
-  test('JSON: digits for 64-bit numbers, escapes as Go writes them, indentation, nothing for what is undefined', () => {
+describe('HTTP helpers', () => {
+  test('JSON has bigints as numbers, Go escapes and indentation, and omits undefined members', () => {
     expect(writeJson({ id: 2n ** 64n - 1n, text: '<a&b>"', none: undefined, list: [], null: null }, 0)).toBe(
       '{"id":18446744073709551615,"text":"\\u003ca\\u0026b\\u003e\\"","list":[],"null":null}',
     );
@@ -13,7 +13,7 @@ describe('what HTTP services share', () => {
     );
   });
 
-  test('a body is a JSON object or none', () => {
+  test('a body parses to a JSON object or undefined', () => {
     const parsed = (text: string) => parseJsonObject(new TextEncoder().encode(text));
     expect(parsed('{"a":[1]}')).toEqual({ a: [1] });
     expect(['', '{', '1', 'null', '[1]'].map(parsed)).toEqual([undefined, undefined, undefined, undefined, undefined]);
@@ -31,7 +31,7 @@ describe('what HTTP services share', () => {
     expect(query.all('x')).toEqual(['1', '2']);
   });
 
-  test('a route is found by its parts, the first that fits', () => {
+  test('the first route whose segments match is chosen', () => {
     const routes = [
       { path: '/members' },
       { path: '/members/leader' },
