@@ -72,7 +72,7 @@ describe('the deadline wheel', () => {
     );
   });
 
-  test('answered requests cost no timer each', async () => {
+  test('completed requests do not each cost a timer', async () => {
     const simulated = new SimulatedClock();
     const clock = counting(simulated);
     const wheel = new DeadlineWheel<number>({ clock, onExpired: () => expect.unreachable() });
@@ -87,7 +87,7 @@ describe('the deadline wheel', () => {
     wheel.close();
   });
 
-  test('an entry rounds of the wheel away wakes it once a round', async () => {
+  test('an entry several rotations away wakes the wheel once per rotation', async () => {
     const simulated = new SimulatedClock();
     const clock = counting(simulated);
     const expired: number[] = [];
@@ -128,7 +128,7 @@ describe('the deadline wheel', () => {
     wheel.close();
   });
 
-  test('an infinite deadline never comes', async () => {
+  test('an infinite deadline never expires', async () => {
     const clock = new SimulatedClock();
     const seen: string[] = [];
     const wheel = new DeadlineWheel<string>({ clock, onExpired: (name) => seen.push(name) });
@@ -141,7 +141,7 @@ describe('the deadline wheel', () => {
     wheel.close();
   });
 
-  test('is bounded, and closed for good', async () => {
+  test('is bounded, and cannot be used after close', async () => {
     const clock = new SimulatedClock();
     const wheel = new DeadlineWheel<number>({ clock, onExpired: () => expect.unreachable(), maxEntries: 2 });
     const handle = wheel.add(10, 1);

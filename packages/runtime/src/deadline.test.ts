@@ -18,7 +18,7 @@ describe('deadlines', () => {
     expect(resolveCall(clock, { timeoutMs: Infinity }, 70).deadline).toBe(Infinity);
   });
 
-  test.each([0, -1, Number.NaN, '5', null])('the timeout %j is refused', (timeoutMs) => {
+  test.each([0, -1, Number.NaN, '5', null])('the timeout %j is rejected', (timeoutMs) => {
     const clock = new SimulatedClock();
     const options = { timeoutMs } as { timeoutMs: number };
     if (timeoutMs === null) expect(resolveCall(clock, options, 70).deadline).toBe(70);
@@ -30,12 +30,12 @@ describe('deadlines', () => {
     }
   });
 
-  test.each([{}, null, 5, new EventTarget()])('the signal %j is refused', (signal) => {
+  test.each([{}, null, 5, new EventTarget()])('the signal %j is rejected', (signal) => {
     const options = { signal } as unknown as { signal: AbortSignal };
     expect(() => resolveCall(new SimulatedClock(), options, 70)).toThrow('signal must be an AbortSignal');
   });
 
-  test('an aborted signal comes first, with its own reason', () => {
+  test('an aborted signal takes precedence, and throws its reason', () => {
     const reason = { stop: 1 };
     let thrown: unknown;
     try {

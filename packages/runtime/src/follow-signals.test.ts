@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { followSignals } from './follow-signals.js';
 
 describe('a signal that follows others', () => {
-  test('is aborted with the first of them, with its reason, and lets go of all', () => {
+  test('aborts with the reason of the first, and removes all its listeners', () => {
     const [one, two] = [new AbortController(), new AbortController()];
     const { signal } = followSignals(one.signal, undefined, two.signal);
     expect(signal.aborted).toBe(false);
@@ -13,14 +13,14 @@ describe('a signal that follows others', () => {
     expect([one, two].flatMap((each) => getEventListeners(each.signal, 'abort'))).toEqual([]);
   });
 
-  test('is aborted from the start behind one that is', () => {
+  test('is aborted from the start if one of them already is', () => {
     const open = new AbortController();
     const { signal } = followSignals(open.signal, AbortSignal.abort('gone'));
     expect(signal.reason).toBe('gone');
     expect(getEventListeners(open.signal, 'abort')).toEqual([]);
   });
 
-  test('released, it follows no more and leaves nothing behind', () => {
+  test('stops following after release, and leaks nothing', () => {
     const one = new AbortController();
     const before = Reflect.ownKeys(one.signal);
     const { signal, release } = followSignals(one.signal);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { jsonReady } from './json-ready.js';
 
-test('numbers of 64 bits become texts in JSON, at any depth, and stay what they are in the answer', () => {
+test('bigints become strings in JSON at any depth, and stay bigints in the object', () => {
   const answer = jsonReady({
     id: 2n ** 63n,
     list: [{ id: 1n, name: 'a' }, null],

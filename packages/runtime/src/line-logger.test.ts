@@ -41,7 +41,7 @@ describe('the line logger', () => {
     });
   });
 
-  test('writes text for people', () => {
+  test('writes human-readable text', () => {
     const [line] = lines({ format: 'text' }, (logger) =>
       logger.info('ready', { port: 2379, text: 'two words', plain: 'x', nothing: undefined, id: 1n }),
     );
@@ -50,7 +50,7 @@ describe('the line logger', () => {
     );
   });
 
-  test('drops what is below its level', () => {
+  test('drops lines below its level', () => {
     const all = (logger: ReturnType<typeof createLineLogger>) => {
       for (const level of ['debug', 'info', 'warn', 'error'] as const) logger[level](level);
     };

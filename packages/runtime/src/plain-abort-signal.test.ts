@@ -5,7 +5,7 @@ import { SimulatedClock } from './simulated/simulated-clock.js';
 
 type Listener = Parameters<AbortSignal['addEventListener']>[1];
 
-/** What listeners hear, and what can be asked afterwards, of a signal whose listeners come, go and take others along. */
+/** Returns the listener calls and final state of a signal whose listeners are added and removed, also by each other. */
 function heard(
   signal: AbortSignal,
   abort: (reason: unknown) => void,
@@ -15,7 +15,7 @@ function heard(
   const listeners: Listener[] = Array.from({ length: 4 }, (_, name) => {
     const hear = (event: Event): void => {
       log.push(name, event.type, signal.aborted, signal.reason);
-      // Takes away one that may be still to come.
+      // Remove a listener that may not have been called yet.
       if (name === 1) signal.removeEventListener('abort', listeners[2] as Listener);
     };
     return name % 2 === 0 ? { handleEvent: hear } : hear;
@@ -33,7 +33,7 @@ function heard(
   return log;
 }
 
-test('property: tells its listeners what Node’s own signal tells them', () => {
+test('property: notifies its listeners as a native signal does', () => {
   const steps = fc.array(fc.tuple(fc.nat(2), fc.nat(3)), { maxLength: 12 });
   fc.assert(
     fc.property(steps, (list) => {

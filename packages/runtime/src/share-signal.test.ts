@@ -13,14 +13,14 @@ describe('shareSignal', () => {
     const shared = new AbortController().signal;
     await clock.runUntil(Promise.all(Array.from({ length: 50 }, () => clock.sleep(10, shared))));
     expect(warnings).toEqual([]);
-    // Without it Node does, but for later ones than 20, which set no limit to signals.
+    // Without `shareSignal`, Node 20 warns. Later versions have no listener limit on signals.
     const plain = new AbortController().signal;
     for (let i = 0; i < 50; i += 1) plain.addEventListener('abort', () => i);
     await clock.runUntil(clock.sleep(10));
     expect(warnings).toEqual(getMaxListeners(plain) === 0 ? [] : ['MaxListenersExceededWarning']);
   });
 
-  test('what only looks like a signal is left alone', () => {
+  test('a non-native signal is left unchanged', () => {
     const double = { aborted: false, addEventListener: () => undefined };
     expect(shareSignal(double as unknown as AbortSignal)).toBe(double);
   });

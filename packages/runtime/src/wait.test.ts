@@ -7,7 +7,7 @@ const late = () => new Error('late');
 const never = new Promise<never>(() => {});
 
 describe('a bounded wait', () => {
-  test('ends as its work does, and leaves no timer and no listener behind', async () => {
+  test('settles as its work does, and leaves no timer or listener behind', async () => {
     const clock = new SimulatedClock();
     const { signal } = new AbortController();
     const limits = { deadline: 1000, signal };
@@ -18,7 +18,7 @@ describe('a bounded wait', () => {
     expect([clock.pendingTimers, getEventListeners(signal, 'abort').length]).toEqual([0, 0]);
   });
 
-  test('ends at the deadline with the error that the caller makes, whatever the work does later', async () => {
+  test("rejects at the deadline with the caller's error, whatever the work does later", async () => {
     const clock = new SimulatedClock();
     const failing = clock.sleep(2000).then(() => {
       throw new Error('too late to be told');
@@ -28,7 +28,7 @@ describe('a bounded wait', () => {
     await clock.advance(2000);
   });
 
-  test('ends with the reason of its signal, before the start as well', async () => {
+  test('rejects with the reason of its signal, even one that is already aborted', async () => {
     const clock = new SimulatedClock();
     const controller = new AbortController();
     const limits = { deadline: Infinity, signal: controller.signal };
@@ -39,7 +39,7 @@ describe('a bounded wait', () => {
     await expect(runWithin(() => expect.unreachable(), clock, limits, late)).rejects.toBe('enough');
   });
 
-  test('work that knows signals hears of the deadline and of the abort, and is waited for', async () => {
+  test('cancellable work is aborted at the deadline or by the signal, and is awaited', async () => {
     const clock = new SimulatedClock();
     const tidy = async (signal: AbortSignal) => {
       const reason = await clock.sleep(5000, signal).catch((error: unknown) => error);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSystemDisk } from '../src/index.js';
 
-/** A process that has the lock of `folder` when it has written a line. */
+/** Starts a process that prints a line once it holds the lock of `folder`. */
 async function owner(folder: string) {
   const program = `
     const { createSystemDisk } = await import('./src/index.ts');
@@ -23,7 +23,7 @@ async function owner(folder: string) {
   return child;
 }
 
-test('another process is refused while the first one lives, stopped or not, and gets the lock once it was killed', async () => {
+test('another process is rejected while the owner is alive, even if stopped, and gets the lock once it is killed', async () => {
   const top = await mkdtemp(join(tmpdir(), 'lock-'));
   onTestFinished(() => rm(top, { recursive: true, force: true }));
   // Longer than a socket's path may be.

@@ -27,7 +27,7 @@ const text = (some: Uint8Array) => new TextDecoder().decode(some);
 
 describe.each(disks)('the %s disk', (_name, make) => {
   test.each([{}, { durable: true }, { durable: true, zerosAhead: 16 }])(
-    'files grow at their end and are read from anywhere %o',
+    'files are appended to and read at any offset %o',
     async (options) => {
       const disk = await make();
       const file = await disk.open('log', options);
@@ -45,7 +45,7 @@ describe.each(disks)('the %s disk', (_name, make) => {
     },
   );
 
-  test('what was written is there when the file is opened again', async () => {
+  test('written data is there when the file is reopened', async () => {
     const disk = await make();
     const file = await disk.open('log');
     await file.append(bytes('one'));
@@ -58,7 +58,7 @@ describe.each(disks)('the %s disk', (_name, make) => {
     await again.close();
   });
 
-  test('zeros behind the end are seen by nobody but who opens the file before it was closed', async () => {
+  test('preallocated zeros are visible only if the file is opened before it was closed', async () => {
     const disk = await make();
     const file = await disk.open('log', { durable: true, zerosAhead: 64 });
     let written = '';
@@ -83,7 +83,7 @@ describe.each(disks)('the %s disk', (_name, make) => {
     await again.close();
   });
 
-  test.each([{}, { durable: true, zerosAhead: 64 }])('a file is cut and grows on from there %o', async (options) => {
+  test.each([{}, { durable: true, zerosAhead: 64 }])('a truncated file grows from its new end %o', async (options) => {
     const disk = await make();
     const file = await disk.open('log', options);
     await file.append(bytes('abcdef'));
@@ -93,7 +93,7 @@ describe.each(disks)('the %s disk', (_name, make) => {
     await file.close();
   });
 
-  test('folders list their names, files move over others and vanish', async () => {
+  test('directories list their names, and files can be renamed over others and removed', async () => {
     const disk = await make();
     await disk.makeFolder('a/b');
     await disk.makeFolder('a/b');
@@ -121,7 +121,7 @@ describe.each(disks)('the %s disk', (_name, make) => {
     expect(await disk.list('')).toEqual([]);
   });
 
-  test('what is not there is named so', async () => {
+  test('a missing path is reported as such', async () => {
     const disk = await make();
     await expect(disk.list('none')).rejects.toMatchObject({ code: 'ENOENT' });
     await expect(disk.open('none/file')).rejects.toMatchObject({ code: 'ENOENT' });
@@ -145,14 +145,14 @@ describe.each(disks)('the %s disk', (_name, make) => {
     }
   });
 
-  test.each(['..', '../x', 'a/../b', '/etc', 'a//b', './a', 'a\\b', 'a\0'])('the path %j is refused', async (path) => {
+  test.each(['..', '../x', 'a/../b', '/etc', 'a//b', './a', 'a\\b', 'a\0'])('the path %j is rejected', async (path) => {
     const disk = await make();
     await expect(disk.open(path)).rejects.toThrow(RangeError);
     await expect(disk.remove(path)).rejects.toThrow(RangeError);
   });
 });
 
-test('who appends to a log without end lets the event loop go round', async () => {
+test('continuous appends do not starve the event loop', async () => {
   const file = await (await disks[2]![1]()).open('log', { durable: true, zerosAhead: 1 << 20 });
   let [appends, mostInOneTurn] = [0, 0];
   let left = 200;

@@ -11,7 +11,7 @@ async function contents(disk: Disk, path: string): Promise<string> {
   return new TextDecoder().decode(await file.read(0, 1000));
 }
 
-/** Every outcome that some crash has, sorted. */
+/** Returns all distinct outcomes of crashes, sorted. */
 async function outcomes(write: (disk: MemoryDisk) => Promise<void>, look: (disk: MemoryDisk) => Promise<string>) {
   const seen = new Set<string>();
   for (let seed = 0; seed < 200; seed += 1) {
@@ -23,7 +23,7 @@ async function outcomes(write: (disk: MemoryDisk) => Promise<void>, look: (disk:
 }
 
 describe('a crash of the memory disk', () => {
-  test('loses, keeps or tears what was appended and not synced, and nothing before it', async () => {
+  test('loses, keeps or tears unsynced appends, and keeps all earlier data', async () => {
     const write = async (disk: MemoryDisk) => {
       const file = await disk.open('log');
       await disk.syncFolder('');
@@ -34,7 +34,7 @@ describe('a crash of the memory disk', () => {
     expect(await outcomes(write, (disk) => contents(disk, 'log'))).toEqual(['ab', 'ab\0\0', 'abc', 'abc\0', 'abcd']);
   });
 
-  test('leaves what was appended to a durable file', async () => {
+  test('keeps appends to a durable file', async () => {
     const write = async (disk: MemoryDisk): Promise<void> => {
       const file = await disk.open('log', { durable: true });
       await disk.syncFolder('');
@@ -43,7 +43,7 @@ describe('a crash of the memory disk', () => {
     expect(await outcomes(write, (disk) => contents(disk, 'log'))).toEqual(['abcd']);
   });
 
-  test('may undo a cut that was not synced', async () => {
+  test('may undo an unsynced truncation', async () => {
     const write = async (disk: MemoryDisk) => {
       const file = await disk.open('log');
       await disk.syncFolder('');
@@ -56,7 +56,7 @@ describe('a crash of the memory disk', () => {
     expect(await outcomes(write, (disk) => contents(disk, 'log'))).toEqual(['a', 'a\0', 'aX', 'abcd']);
   });
 
-  test('may undo names that were not synced, the later first, and a move as a whole', async () => {
+  test('may undo unsynced directory changes, latest first, and a rename atomically', async () => {
     const write = async (disk: MemoryDisk) => {
       for (const name of ['old', 'new']) {
         const file = await disk.open(name);
@@ -77,7 +77,7 @@ describe('a crash of the memory disk', () => {
     expect(await contents(disk.crash(), 'log')).toBe('abc');
   });
 
-  test('ends the old process: its files fail, its lock is gone, and what it still tries changes nothing', async () => {
+  test('disables the old disk: its files fail, its lock is released, and later operations have no effect', async () => {
     const disk = new MemoryDisk();
     await disk.lock();
     const file = await disk.open('log');
@@ -90,7 +90,7 @@ describe('a crash of the memory disk', () => {
     expect(await contents(next, 'log')).toBe('');
   });
 
-  test('whatever was done: what is found begins with what was synced last', async () => {
+  test('after any operations, the file begins with its last synced contents', async () => {
     const step = fc.oneof(
       fc.uint8Array({ minLength: 1, maxLength: 20 }).map((appended) => ({ appended })),
       fc.constant('sync' as const),
@@ -118,7 +118,7 @@ describe('a crash of the memory disk', () => {
 });
 
 describe('faults of the memory disk', () => {
-  test('a step fails as it is told; half of an append that failed is in the file', async () => {
+  test('an operation fails as the hook specifies, and a failed append leaves half of its data', async () => {
     let full = false;
     const disk = new MemoryDisk({
       before: (step) => {
@@ -131,7 +131,7 @@ describe('faults of the memory disk', () => {
     expect(await contents(disk, 'log')).toBe('ab');
   });
 
-  test('what rots is one bit of one file', async () => {
+  test('rot flips one bit of one file', async () => {
     const disk = new MemoryDisk();
     expect(disk.rot(new SeededRandom(1))).toBeUndefined();
     const texts = { 'a/one': 'abcd', two: 'efgh' };
@@ -146,7 +146,7 @@ describe('faults of the memory disk', () => {
     expect(bits).toEqual(Array.from(before, (_, at) => (at === offset ? 1 : 0)));
   });
 
-  test('no later sync makes up for one that failed', async () => {
+  test('a later sync does not repair a failed one', async () => {
     const found = new Set<string>();
     for (let seed = 0; seed < 50; seed += 1) {
       let broken = false;

@@ -20,7 +20,7 @@ describe('seeded randomness', () => {
     `);
   });
 
-  test('forks do not depend on what was drawn, and differ by name and by depth', () => {
+  test('forks do not depend on earlier use of the parent, and differ by name and by depth', () => {
     const fresh = new SeededRandom(1);
     const used = new SeededRandom(1);
     draw(used);
@@ -37,7 +37,7 @@ describe('seeded randomness', () => {
     expect(Math.abs(mean - 0.5)).toBeLessThan(0.02);
   });
 
-  test('draws lie within their bounds and reach every value', () => {
+  test('samples lie within their bounds and reach every value', () => {
     fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 2 ** 32 }), (seed, bound) => {
         const random = new SeededRandom(seed);
@@ -61,7 +61,7 @@ describe('seeded randomness', () => {
     for (const count of counts.values()) expect(Math.abs(count - 1000)).toBeLessThan(150);
   });
 
-  test.each([0, -1, 1.5, 2 ** 32 + 1, Number.NaN])('the bound %s is refused', (bound) => {
+  test.each([0, -1, 1.5, 2 ** 32 + 1, Number.NaN])('the bound %s is rejected', (bound) => {
     expect(() => new SeededRandom(1).below(bound)).toThrow(RangeError);
   });
 

@@ -42,7 +42,7 @@ describe('the event heap', () => {
 });
 
 describe('the simulated clock', () => {
-  test('runs timers in order of time, then of creation, and stands where it was told', async () => {
+  test('runs timers in order of time, then of creation, and stops at the requested time', async () => {
     const clock = new SimulatedClock();
     const seen: [string, number][] = [];
     const note = (name: string) => () => seen.push([name, clock.monotonic()]);
@@ -142,7 +142,7 @@ describe('the simulated clock', () => {
     await expect(clock.runUntil(Promise.reject(failure))).rejects.toBe(failure);
   });
 
-  test('runUntil asks a predicate after every event', async () => {
+  test('runUntil checks a predicate after every event', async () => {
     const clock = new SimulatedClock();
     let count = 0;
     for (let i = 1; i <= 5; i++) clock.setTimer(i, () => (count += 1));
@@ -162,14 +162,14 @@ describe('the simulated clock', () => {
     await expect(stalled).rejects.toMatchObject({ atMs: 100 });
   });
 
-  test('a loop at one instant is told', async () => {
+  test('an endless loop at one instant is reported', async () => {
     const clock = new SimulatedClock({ maxEventsPerInstant: 100 });
     const again = () => clock.nextTurn(again);
     again();
     await expect(clock.advance(1)).rejects.toThrow(/time is stuck/);
   });
 
-  test('what a timer throws fails the run, and the clock can go on', async () => {
+  test('an error from a timer fails the run, and the clock stays usable', async () => {
     const clock = new SimulatedClock();
     const failure = new Error('in a timer');
     let fired = false;
@@ -183,7 +183,7 @@ describe('the simulated clock', () => {
     expect(fired).toBe(true);
   });
 
-  test('two runs at once, and endless advances, are refused', async () => {
+  test('concurrent runs and infinite advances are rejected', async () => {
     const clock = new SimulatedClock();
     const first = clock.advance(1);
     expect(() => clock.advance(1)).toThrow(/already running/);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { InlineWritePolicy } from './inline-write-policy.js';
 
-test('the event loop waits for a disk that was quick the last time, and not for one it does not know', () => {
+test('writes are inline after a fast write, and not before the first measurement', () => {
   const policy = new InlineWritePolicy();
   expect(policy.allowsInlineWrite(0)).toBe(false);
   policy.recordWrite(0.2, 10);
@@ -11,7 +11,7 @@ test('the event loop waits for a disk that was quick the last time, and not for 
   expect([21, 219, 221].map((now) => policy.allowsInlineWrite(now))).toEqual([false, false, true]);
 });
 
-test('a millisecond is forgiven a disk that is quick in between, and not one that never is', () => {
+test('a 1 ms write is tolerated only on a disk with recent fast writes', () => {
   const isInlineAfter = (usualMs: number, everyEighthMs: number): boolean => {
     const policy = new InlineWritePolicy();
     for (let now = 0; now < 100; now += 1) policy.recordWrite(now % 8 === 0 ? everyEighthMs : usualMs, now);
@@ -20,7 +20,7 @@ test('a millisecond is forgiven a disk that is quick in between, and not one tha
   expect([isInlineAfter(0.9, 0.2), isInlineAfter(0.9, 0.9)]).toEqual([true, false]);
 });
 
-test('a slow write now and then changes nothing, several in a row do', () => {
+test('an occasional slow write is absorbed, but several in a row are not', () => {
   const policy = new InlineWritePolicy();
   policy.recordWrite(0.2, 0);
   const isInlineAfter = (now: number): boolean => {
@@ -30,7 +30,7 @@ test('a slow write now and then changes nothing, several in a row do', () => {
   expect([1_000, 1_100, 1_104].map(isInlineAfter)).toEqual([true, true, false]);
 });
 
-test('slow writes hold the event loop up for a twentieth of the time at most, and one write', () => {
+test('slow writes block the event loop for at most 5 percent of the time, plus one write', () => {
   const write = fc.record({ ms: fc.double({ min: 0, max: 50, noNaN: true }), pauseMs: fc.nat(100) });
   fc.assert(
     fc.property(fc.array(write, { maxLength: 200 }), (writes) => {
@@ -42,7 +42,7 @@ test('slow writes hold the event loop up for a twentieth of the time at most, an
         const isInline = policy.allowsInlineWrite(now);
         now += ms;
         policy.recordWrite(ms, now);
-        // So long a write to a quick disk may seem to take.
+        // Up to 1 ms is tolerated on a fast disk.
         if (isInline) blockedMs += Math.max(ms - 1, 0);
         slowest = Math.max(slowest, ms);
         now += pauseMs;

@@ -6,7 +6,7 @@ import { systemClock } from './system-clock.js';
 import { systemRandom } from './system-random.js';
 
 describe('the system clock', () => {
-  test('fires timers no earlier than asked, in order, and not when cancelled', async () => {
+  test('fires timers in order, never early, and not when cancelled', async () => {
     const start = systemClock.monotonic();
     const seen: string[] = [];
     const cancelled = systemClock.setTimer(1, () => seen.push('cancelled'));
@@ -31,7 +31,7 @@ describe('the system clock', () => {
     expect(fired).toBe(false);
   });
 
-  test('what has come over a socket is read before a timer fires, however busy the process was', async () => {
+  test('pending socket data is read before a timer fires, however busy the process was', async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const near = connect((server.address() as AddressInfo).port, '127.0.0.1');
