@@ -9,7 +9,7 @@ const lengths = fc.array(
   },
 );
 
-describe('copies out of an answer', () => {
+describe('copies of the byte strings in a response', () => {
   test('property: equal the message, and each can be overwritten without touching the others or the message', () => {
     fc.assert(
       fc.property(lengths, fc.boolean(), (sizes, isBuffer) => {
@@ -33,7 +33,7 @@ describe('copies out of an answer', () => {
     );
   });
 
-  test('property: whoever keeps one keeps at most 2 KiB with it, and nothing where it is long itself', () => {
+  test('property: a retained copy keeps at most 2 KiB alive, and a long one only itself', () => {
     fc.assert(
       fc.property(lengths, (sizes) => {
         const memory = new AnswerMemory(new Uint8Array(sizes.reduce((sum, size) => sum + size, 0)));
@@ -49,7 +49,7 @@ describe('copies out of an answer', () => {
     );
   });
 
-  test('keys between long values do not take a piece each', () => {
+  test('keys between long values do not each take a chunk', () => {
     const memory = new AnswerMemory(new Uint8Array(100 * 1020));
     const keys = Array.from({ length: 100 }, (_, index) => {
       const key = memory.copy(index * 1020, index * 1020 + 20);
@@ -66,7 +66,7 @@ describe('copies out of an answer', () => {
     try {
       structuredClone(first, { transfer: [first.buffer as ArrayBuffer] });
     } catch (error) {
-      // Node 20 copies, later ones refuse.
+      // Node 20 copies the buffer, and later versions throw.
       expect(error).toMatchObject({ name: 'DataCloneError' });
     }
     expect(second).toEqual(new Uint8Array(100).fill(7));

@@ -30,7 +30,7 @@ describe('64-bit numbers', () => {
     ['int64', i64],
     ['sint64', i64],
     ['sfixed64', i64],
-  ] as const)('%s comes back', (kind, values) => {
+  ] as const)('%s round-trips', (kind, values) => {
     fc.assert(
       fc.property(values, fc.bigInt(0n, 70n), (value, shift) => {
         const each = value >> shift;
@@ -65,7 +65,7 @@ describe('64-bit numbers', () => {
     ['int64', 1n << 63n],
     ['sint64', -(1n << 63n) - 1n],
     ['sfixed64', 1n << 63n],
-  ] as const)('%s refuses %d', (kind, value) => {
+  ] as const)('%s rejects %d', (kind, value) => {
     expect(() => new BinaryWriter()[kind](value)).toThrow(wireError('range'));
   });
 
@@ -84,7 +84,7 @@ describe('64-bit numbers', () => {
 });
 
 describe('other scalars', () => {
-  test('come back', () => {
+  test('round-trip', () => {
     const scalars = fc.record({
       uint32: fc.integer({ min: 0, max: 0xffff_ffff }),
       int32: fc.integer(),
@@ -112,7 +112,7 @@ describe('other scalars', () => {
     );
   });
 
-  test('an int32 below zero takes ten bytes, and comes back from them', () => {
+  test('a negative int32 takes ten bytes, and round-trips', () => {
     expect(hex((writer) => writer.int32(-1))).toBe('ffffffffffffffffff01');
     expect(new BinaryReader(written((writer) => writer.int32(-5))).int32()).toBe(-5);
   });
@@ -166,7 +166,7 @@ describe('malformed input', () => {
     expect(reader.pos).toBe(reader.len);
   });
 
-  test('WireError.is knows its own and nothing else', () => {
+  test('WireError.is recognises only a WireError', () => {
     expect(WireError.is(new WireError('range', 'x'))).toBe(true);
     expect([new Error('x'), null, 'WIRE', {}].map((value) => WireError.is(value))).toEqual([
       false,
@@ -252,7 +252,7 @@ describe('limits', () => {
   });
 });
 
-test('numbers at the head of a message are read without what stands between them', () => {
+test('numberFields reads the leading numbers and skips other fields', () => {
   const message = written((writer) => {
     writer.uint32(10).bytes(Buffer.from('passed over'));
     writer.uint32(16).uint64(7n);
