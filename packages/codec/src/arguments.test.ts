@@ -16,7 +16,10 @@ import {
 
 const v2 = createKeyspaceCodec({ apiVersion: 'v2', mode: 'raw', keyspaceId: 7 });
 
-/** What makes bytes of bytes; a Buffer's `slice` is a view, so one that trusts it changes its argument and Node's pool. */
+/**
+ * The functions from bytes to bytes. A Buffer's `slice` is a view, so a function that expects a copy would modify its
+ * argument and Node's pool.
+ */
 const makers: Readonly<Record<string, (bytes: Uint8Array) => readonly Uint8Array[]>> = {
   copyBytes: (bytes) => [copyBytes(bytes)],
   nextKey: (bytes) => [nextKey(bytes)],
@@ -28,7 +31,7 @@ const makers: Readonly<Record<string, (bytes: Uint8Array) => readonly Uint8Array
   'a keyspace': (bytes) => [v2.encodeKey(bytes), v2.encodeRegionKey(bytes), v2.prefix],
 };
 
-describe('arguments stay as they are, and results have nothing to do with them', () => {
+describe('arguments are not modified and share no memory with results', () => {
   test.each(Object.entries(makers))('%s', (_name, make) => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 20 }), (given) => {

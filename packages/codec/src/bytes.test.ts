@@ -5,7 +5,7 @@ import { compareBytes, concatBytes, equalBytes, startsWith } from './bytes.js';
 const bytes = fc.uint8Array({ maxLength: 80 });
 
 describe('byte strings', () => {
-  test('order as Buffer.compare says, short and long', () => {
+  test('sort like Buffer.compare, both short and long', () => {
     const near = fc
       .tuple(bytes, bytes, bytes)
       .map(([common, a, b]) => [concatBytes(common, a), concatBytes(common, b)] as const);

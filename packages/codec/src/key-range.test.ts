@@ -55,7 +55,7 @@ describe('ranges', () => {
     );
   });
 
-  test('the empty end is beyond all others', () => {
+  test('an empty end key sorts last', () => {
     expect(compareEndKeys(key(''), key('zzz'))).toBeGreaterThan(0);
     expect(compareEndKeys(key('a'), key(''))).toBeLessThan(0);
     expect(compareEndKeys(key(''), key(''))).toBe(0);
@@ -64,7 +64,7 @@ describe('ranges', () => {
 });
 
 describe('client-go: kv/key_test.go', () => {
-  test('the next key is the least above', () => {
+  test('nextKey is the smallest greater key', () => {
     expect(nextKey(key(''))).toEqual(Uint8Array.of(0));
     fc.assert(
       fc.property(keys, keys, (a, b) => {
@@ -85,7 +85,7 @@ describe('client-go: kv/key_test.go', () => {
     ],
     [[255], []],
     [[255, 255], []],
-  ])('TestPrefixNextKey: the prefix next to %j is %j', (prefix, next) => {
+  ])('TestPrefixNextKey: prefixNext of %j is %j', (prefix, next) => {
     const given = Uint8Array.from(prefix);
     expect([...prefixNext(given)]).toEqual(next);
     expect([...given]).toEqual(prefix);

@@ -61,7 +61,7 @@ describe('memcomparable bytes', () => {
     );
   });
 
-  test('order as the strings do, or in reverse, and none begins another', () => {
+  test('preserve or reverse the order, and no encoding is a prefix of another', () => {
     fc.assert(
       fc.property(bytes, bytes, (a, b) => {
         const order = Buffer.compare(a, b);
@@ -83,15 +83,15 @@ describe('memcomparable bytes', () => {
     ['a marker out of range', [0, 0, 0, 0, 0, 0, 0, 0, 246]],
     ['a marker far out of range', [0, 0, 0, 0, 0, 0, 0, 0, 0]],
     ['padding that is not zero', [1, 2, 3, 0, 0, 0, 0, 1, 250]],
-  ])('%s is refused in both directions', (_name, encoded) => {
+  ])('%s is rejected in both directions', (_name, encoded) => {
     expect(() => decodeBytes(Uint8Array.from(encoded))).toThrow(DecodeError);
     expect(() => decodeBytesDesc(Uint8Array.from(encoded.map((byte) => 255 - byte)))).toThrow(DecodeError);
-    // Whatever stands before it, such as what a marker out of range would take for padding.
+    // Preceding bytes must not matter, even zeros that an out-of-range marker would treat as padding.
     const behind = Uint8Array.from([...Array.from({ length: 16 }, () => 0), ...encoded]);
     expect(() => decodeBytes(behind, 16)).toThrow(DecodeError);
   });
 
-  test('says what is wrong and where', () => {
+  test('an error names the problem and its offset', () => {
     const full = [1, 2, 3, 4, 5, 6, 7, 8, 255];
     expect(() => decodeBytes(Uint8Array.from(full))).toThrow('insufficient bytes');
     expect(() => decodeBytes(Uint8Array.from([...full, 0, 0, 0, 0, 0, 0, 0, 0]))).toThrow('insufficient bytes');

@@ -13,7 +13,7 @@ import {
 } from './timestamp.js';
 
 describe('client-go: oracle/oracle.go', () => {
-  test('a timestamp is taken apart into what it was composed of', () => {
+  test('a timestamp splits into the parts that it was composed from', () => {
     const physical = fc.integer({ min: 0, max: 2 ** 46 - 1 });
     fc.assert(
       fc.property(physical, fc.integer({ min: 0, max: maxLogical - 1 }), (ms, logical) => {
@@ -37,7 +37,7 @@ describe('client-go: oracle/oracle.go', () => {
     expect(timestampToDate(ts).toISOString()).toBe('2018-05-09T15:15:06.250Z');
   });
 
-  test('the least start timestamp that may still be uncommitted', () => {
+  test('the lowest start timestamp that may still be uncommitted', () => {
     expect(lowerLimitStartTimestamp(new Date(10_000), 4_000)).toBe(composeTimestamp(6_000, 0));
   });
 });
@@ -46,14 +46,14 @@ describe('client-go: oracle/oracles/local_test.go', () => {
   const lock = composeTimestamp(1_000, 7);
   const now = composeTimestamp(1_010, 0);
 
-  test('TestIsExpired: a lock is expired when its time to live is over', () => {
+  test('TestIsExpired: a lock is expired when its TTL has passed', () => {
     expect(isExpired(lock, 5, now)).toBe(true);
     expect(isExpired(lock, 10, now)).toBe(true);
     expect(isExpired(lock, 11, now)).toBe(false);
     expect(isExpired(lock, 200, now)).toBe(false);
   });
 
-  test('TestLocalOracle_UntilExpired: what is left may be negative', () => {
+  test('TestLocalOracle_UntilExpired: the remaining time may be negative', () => {
     expect(untilExpiredMs(lock, 6, now)).toBe(-4);
     expect(untilExpiredMs(lock, 14, now)).toBe(4);
   });

@@ -43,7 +43,7 @@ const encoded = (one: KeyRange): KeyRange => range(encodeBytes(one.startKey), en
 const keys = fc.uint8Array({ maxLength: 12 });
 
 describe('client-go: internal/apicodec/codec_test.go', () => {
-  test('TestParseKeyspaceID: the id stands behind the mode byte', () => {
+  test('TestParseKeyspaceID: the ID follows the mode byte', () => {
     expect(parseKeyspaceId(bytes('x', 1, 2, 3, 1, 2, 3))).toBe(0x010203);
     expect(parseKeyspaceId(bytes('r', 1, 2, 3, 1, 2, 3, 4))).toBe(0x010203);
     expect(() => parseKeyspaceId(bytes('t', 0, 0))).toThrow(DecodeError);
@@ -51,7 +51,7 @@ describe('client-go: internal/apicodec/codec_test.go', () => {
     expect(() => parseKeyspaceId(bytes('t', 0, 0, 1, 1, 2, 3))).toThrow(DecodeError);
   });
 
-  test('TestDecodeKey: a key is taken apart under v2 and left alone under v1', () => {
+  test('TestDecodeKey: a key is split under v2 and unchanged under v1', () => {
     expect(splitKey(bytes('r', 1, 2, 3, 1, 2, 3, 4), 'v2')).toEqual({
       prefix: bytes('r', 1, 2, 3),
       key: bytes(1, 2, 3, 4),
@@ -75,7 +75,7 @@ describe('client-go: internal/apicodec/codec_test.go', () => {
 });
 
 describe('client-go: internal/apicodec/codec_v1_test.go', () => {
-  test('TestV1DecodeBucketKey: bucket borders are region keys, the outermost empty', () => {
+  test('TestV1DecodeBucketKey: bucket boundaries are region keys, and the outermost are empty', () => {
     expect(v1.txn.decodeBucketKeys([empty, encodeBytes(bytes('a')), encodeBytes(bytes('b')), empty])).toEqual([
       empty,
       bytes('a'),
@@ -86,7 +86,7 @@ describe('client-go: internal/apicodec/codec_v1_test.go', () => {
     expect(() => v1.txn.decodeBucketKeys([bytes('a')])).toThrow(DecodeError);
   });
 
-  test('keys and ranges are left alone, whatever the mode', () => {
+  test('keys and ranges are unchanged in every mode', () => {
     for (const codec of Object.values(v1)) {
       expect(codec.keyspaceId).toBe(nullKeyspaceId);
       expect(codec.prefix).toEqual(empty);
@@ -101,7 +101,7 @@ describe('client-go: internal/apicodec/codec_v1_test.go', () => {
     }
   });
 
-  test('region borders are memcomparable for transactions only, and an empty end stays empty', () => {
+  test('region boundaries are memcomparable for transactions only, and an empty end stays empty', () => {
     expect(v1.raw.encodeRegionRange(range(bytes('a'), empty))).toEqual(range(bytes('a'), empty));
     expect(v1.txn.encodeRegionRange(range(bytes('a'), empty))).toEqual(range(encodeBytes(bytes('a')), empty));
     expect(v1.txn.encodeRegionRange(range(empty, bytes('b')))).toEqual(
@@ -139,11 +139,11 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     expect(codec.encodeRange(range(empty, empty))).toEqual(range(Uint8Array.from(first), Uint8Array.from(behind)));
   });
 
-  test.each([2 ** 32 - 1, 2 ** 24, -1, 1.5, Number.NaN])('TestNewCodecV2: keyspace %s is refused', (keyspaceId) => {
+  test.each([2 ** 32 - 1, 2 ** 24, -1, 1.5, Number.NaN])('TestNewCodecV2: keyspace %s is rejected', (keyspaceId) => {
     expect(() => createKeyspaceCodec({ apiVersion: 'v2', mode: 'raw', keyspaceId })).toThrow(RangeError);
   });
 
-  test('TestNewCodecV2: an unknown mode is refused under every version, and so is a keyspace without v2', () => {
+  test('TestNewCodecV2: an unknown mode is rejected under every version, and so is a keyspace without v2', () => {
     const mode = 'other' as KeyMode;
     expect(() => createKeyspaceCodec({ apiVersion: 'v2', mode })).toThrow(RangeError);
     expect(() => createKeyspaceCodec({ apiVersion: 'v1', mode })).toThrow(RangeError);
@@ -173,7 +173,7 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     }
   });
 
-  test('TestDecodeEpochNotMatch: the first and last region of a cluster have empty borders', () => {
+  test('TestDecodeEpochNotMatch: the first and last region of a cluster have empty boundaries', () => {
     expect(v2.decodeRegionRange(range(empty, empty))).toEqual(range(empty, empty));
     expect(v2.decodeRegionRange(range(empty, encodeBytes(insideLeft)))).toEqual(range(empty, insideLeft.subarray(4)));
   });
@@ -196,14 +196,14 @@ describe('client-go: internal/apicodec/codec_v2_test.go', () => {
     expect(v2.decodeBucketKeys(wire)).toEqual([empty, bytes('a'), bytes('b'), bytes('c'), empty]);
   });
 
-  test('TestDecodeBucketKeys: borders inside stay as they are', () => {
+  test('TestDecodeBucketKeys: boundaries inside the keyspace are kept', () => {
     expect(v2.decodeBucketKeys([ka, kb, kc])).toEqual([bytes('a'), bytes('b'), bytes('c')]);
     expect(v2.decodeBucketKeys([k0, ka])).toEqual([empty, bytes('a')]);
     expect(v2.decodeBucketKeys([ka, encodeBytes(end)])).toEqual([bytes('a'), empty]);
     expect(() => v2.decodeBucketKeys([bytes('a')])).toThrow(DecodeError);
   });
 
-  test('TestCodecV2: keys survive the round trip and those of others are refused', () => {
+  test('TestCodecV2: keys round-trip, and keys of other keyspaces are rejected', () => {
     fc.assert(
       fc.property(keys, keys, (a, b) => {
         expect(v2.decodeKey(v2.encodeKey(a))).toEqual(a);

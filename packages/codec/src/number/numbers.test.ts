@@ -24,7 +24,7 @@ import { decodeUvarint, decodeVarint, encodeUvarint, encodeVarint } from './vari
 type Encode = (value: bigint) => Uint8Array;
 type Decode = (encoded: Uint8Array, offset?: number) => Decoded<bigint>;
 
-/** Borders at every byte length, and random values of every bit length. */
+/** The boundary values of every byte length, and random values of every bit length. */
 const uints = fc.oneof(
   fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
   fc
@@ -69,7 +69,7 @@ describe.each(codings)('%s', (_name, encode, decode, values, order) => {
     );
   });
 
-  test('is refused when cut short', () => {
+  test('is rejected when truncated', () => {
     fc.assert(
       fc.property(values, (value) => {
         const encoded = encode(value);
@@ -82,7 +82,7 @@ describe.each(codings)('%s', (_name, encode, decode, values, order) => {
     );
   });
 
-  test('refuses numbers beyond 64 bits', () => {
+  test('rejects numbers beyond 64 bits', () => {
     for (const value of [2n ** 64n, -(2n ** 63n) - 1n]) expect(() => encode(value)).toThrow(RangeError);
   });
 });
@@ -111,7 +111,7 @@ describe('bytes on the wire', () => {
     expect([...encode(value)]).toEqual(bytes);
   });
 
-  test('comparable numbers come back on both sides of where they take a byte more', () => {
+  test('comparable numbers round-trip on both sides of each length boundary', () => {
     for (const value of [0n, 238n, 239n, 240n, 255n, 256n]) {
       expect(decodeComparableUvarint(encodeComparableUvarint(value)).value).toBe(value);
       expect(decodeComparableVarint(encodeComparableVarint(value)).value).toBe(value);
@@ -125,7 +125,7 @@ describe('bytes on the wire', () => {
     ['a negative comparable uvarint', decodeComparableUvarint, [7, 255]],
     ['a comparable varint above int64', decodeComparableVarint, [255, 128, 0, 0, 0, 0, 0, 0, 0]],
     ['a comparable varint below int64', decodeComparableVarint, [0, 127, 255, 255, 255, 255, 255, 255, 255]],
-  ])('%s is refused', (_name, decode, bytes) => {
+  ])('%s is rejected', (_name, decode, bytes) => {
     expect(() => decode(Uint8Array.from(bytes))).toThrow(DecodeError);
   });
 });

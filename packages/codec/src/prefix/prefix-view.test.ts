@@ -39,7 +39,7 @@ const bytes = (value: string): Uint8Array => new Uint8Array(Buffer.from(value));
 const piece = fc.string({ unit: fc.constantFrom('a', 'b', '\0', '/', 'ÿ', '😀', '\ufeff'), maxLength: 4 });
 
 describe('a view of a prefix', () => {
-  test('whatever the keys: it has those under its prefix, in order, and pages join without a gap', async () => {
+  test('returns exactly the keys under its prefix, in order, and pages have no gaps', async () => {
     const prefixes = fc.uint8Array({ minLength: 1, maxLength: 3 });
     const strangers = fc.array(fc.uint8Array({ maxLength: 3 }), { maxLength: 8 });
     await fc.assert(
@@ -120,7 +120,7 @@ describe('how a view reads', () => {
   const stored = Array.from({ length: 5 }, (_, i) => ({ key: bytes(`p/${i}`), value: bytes(`${i}`) }));
   const strangers = ['o', 'p', 'p0'].map((key) => ({ key: bytes(key), value: bytes('foreign') }));
 
-  /** Names of the calls that arrive at the source, with the options they bring. */
+  /** Records the name and options of each call to the source. */
   function watched(): { readonly view: PrefixView<string, object>; readonly calls: [string, unknown][] } {
     const calls: [string, unknown][] = [];
     const source = new Proxy(sourceOf([...stored, ...strangers]), {
@@ -151,7 +151,7 @@ describe('how a view reads', () => {
     await expect(watched().view.scan({ prefix: 'a' } as never)).rejects.toThrow('call view.prefix()');
   });
 
-  test('a count asks for keys alone, and no more than it needs; nothing at all asks for nothing', async () => {
+  test('a count reads only keys and no more than it needs, and an empty selection reads nothing', async () => {
     const { view, calls } = watched();
     expect(await view.count({ limit: 2 })).toBe(2);
     expect(await view.count({ reverse: true })).toBe(5);
@@ -178,13 +178,13 @@ describe('how a view reads', () => {
     expect([await view.count({ after: '#2' }), await view.count({ start: '#1', end: '#4' })]).toEqual([2, 3]);
   });
 
-  test("its range is the caller's own", () => {
+  test('the caller owns the bytes of its range', () => {
     const { view } = watched();
     view.range.start.fill(0);
     expect(view.range).toEqual({ start: bytes('p/'), end: bytes('p0') });
   });
 
-  test('what makes no sense is refused by name', async () => {
+  test('an invalid argument is rejected by name', async () => {
     const { view } = watched();
     const source = sourceOf([]);
     expect(() => new PrefixView(source, new Uint8Array(0), text(), refuse)).toThrow('prefix must be');
@@ -198,7 +198,7 @@ describe('how a view reads', () => {
 });
 
 describe('values', () => {
-  test('come back as they went in', () => {
+  test('round-trip', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.string({ unit: 'grapheme' }), fc.bigInt(), (value, word, number) => {
         const stored = (encoded: Uint8Array | string): Uint8Array => bytes(String(encoded));
@@ -250,7 +250,7 @@ describe('values', () => {
     expect([7, '7', { toString: () => '7' }].map((value) => bigint().encode(value as never))).toEqual(['7', '7', '7']);
   });
 
-  test('that do not decode name their key, for code that asks and not for logs', async () => {
+  test('that do not decode name their key in a field that logs omit', async () => {
     const pairs = [
       { key: bytes('p/fine'), value: bytes('1') },
       { key: bytes('p/secret'), value: bytes('{') },
@@ -277,7 +277,7 @@ describe('values', () => {
     [json(), '{', 'not JSON'],
     [bigint(), '1.5', 'not an integer'],
     [bigint(), '', 'not an integer'],
-  ])('of another kind are refused without being quoted', (codec, stored, problem) => {
+  ])('of another type are rejected without being quoted', (codec, stored, problem) => {
     expect(() => codec.decode(bytes(stored))).toThrow(problem);
     expect(() => codec.decode(Uint8Array.of(0xff))).toThrow(/JSON|UTF-8/);
   });
