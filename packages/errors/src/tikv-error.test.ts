@@ -163,7 +163,7 @@ describe('the tree', () => {
     ).toEqual(tree.map(([, name]) => name).sort());
   });
 
-  test('other values are no TikvError', () => {
+  test('other values are not instances of TikvError', () => {
     for (const value of [undefined, null, 1, 'CONFIG', {}, new Error('x'), { code: 'CONFIG' }]) {
       expect(value instanceof errors.TikvError).toBe(false);
       expect(value instanceof errors.ConfigError).toBe(false);
@@ -178,19 +178,19 @@ describe('the tree', () => {
   });
 });
 
-describe('what people read', () => {
+describe('messages', () => {
   const attempts = ['refused', 'no leader', 'refused'].map((text, time) => {
     return { kind: 'regionMiss', reason: new errors.RegionError({ kind: 'unknown', message: text }), time };
   });
 
-  test('what stood in the way comes first, and each reason once', () => {
+  test('the last failure comes first, and each reason appears once', () => {
     expect(new errors.DeadlineExceededError({ what: 'raw get', attempts }).message).toBe(
       'unknown: refused (deadline exceeded: raw get; before that unknown: no leader)',
     );
     expect(new errors.DeadlineExceededError({ what: 'raw get' }).message).toBe('deadline exceeded: raw get');
   });
 
-  test('an error that nobody catches fits on a screen', () => {
+  test('an uncaught error fits on a screen', () => {
     const cause = new errors.DeadlineExceededError({ what: 'commit', attempts });
     // As Node prints it.
     const printed = inspect(new errors.UndeterminedError('commit', { cause }), { customInspect: false, depth: 5 });
@@ -199,7 +199,7 @@ describe('what people read', () => {
     expect(printed.split('\n').length).toBeLessThan(40);
   });
 
-  test('an undetermined write says what became of the answer', () => {
+  test('an undetermined write includes its cause', () => {
     const { message } = new errors.UndeterminedError('put', { cause: new Error('the connection broke') });
     expect(message).toBe('the outcome of put is undetermined: it may have been applied (the connection broke)');
   });
@@ -214,7 +214,7 @@ describe('what people read', () => {
   });
 });
 
-describe('subclasses elsewhere', () => {
+describe('subclasses in other packages', () => {
   class Coded extends errors.TikvError {
     static readonly codes = ['RPC'] as const;
     constructor() {
@@ -268,7 +268,7 @@ describe('redaction', () => {
     expect(errors.redactKey(new Uint8Array())).toBe('');
   });
 
-  test('fields with keys stay readable by name and leave inspection and JSON', () => {
+  test('fields with keys stay readable by name, but are hidden from inspection and JSON', () => {
     const shown = new errors.KeyExistsError({ key, value: key });
     const hidden = new errors.KeyExistsError({ key, value: key }, { redact: 'on' });
     expect(inspect(shown)).toContain('171');
@@ -283,7 +283,7 @@ describe('redaction', () => {
 });
 
 describe('JSON', () => {
-  test('name, message, code, fields and causes; 64 bits as texts, bytes as hex', () => {
+  test('has the name, message, code, fields and causes, with bigints as strings and bytes as hex', () => {
     const cause = new errors.WriteConflictError({
       startTs: 2n ** 63n,
       conflictTs: 2n,
@@ -307,19 +307,19 @@ describe('JSON', () => {
     expect((json.error['cause'] as { primary: string }).primary).toBe(`${'00'.repeat(64)}… (7000 bytes)`);
   });
 
-  test('causes that go round end', () => {
+  test('cyclic causes are cut off', () => {
     const error = new errors.ClosedError('client');
     error.cause = error;
     expect(JSON.stringify(error)).toContain('…');
   });
 });
 
-describe('a wrong argument in a message', () => {
+describe('an invalid argument in a message', () => {
   test.each<[string, unknown, string]>([
     ['nothing', undefined, 'undefined'],
     ['null', null, 'null'],
     ['a number', Number.NaN, 'NaN'],
-    ['a bigint, which is no number', 10n, '10n'],
+    ['a bigint, which is not a number', 10n, '10n'],
     ['a symbol', Symbol('x'), 'Symbol(x)'],
     ['an object that has no text', Object.create(null), 'an object'],
     ['bytes', new Uint8Array(100_000), 'an object (Uint8Array)'],
@@ -330,11 +330,11 @@ describe('a wrong argument in a message', () => {
     expect(errors.InvalidArgumentError.of('field', 'right', value).message).toBe(`field must be right, got ${text}`);
   });
 
-  test.each([' ', '1e0', '1'])('never grows with a text of %j alone', (start) => {
+  test.each([' ', '1e0', '1'])('has a bounded length for a long text of only %j', (start) => {
     expect(errors.describeValue(start.padEnd(1e6, start.at(-1))).length).toBeLessThan(200);
   });
 
-  test('however it is given', () => {
+  test('has a bounded length however it is passed', () => {
     expect(new errors.InvalidArgumentError('field', 'right', 'x'.repeat(1e6)).message.length).toBeLessThan(200);
   });
 });
