@@ -31,7 +31,7 @@ async function run<T>(promise: Promise<T>): Promise<T> {
   return (await clock.runUntil(promise)) as T;
 }
 
-/** What `backoff` throws. */
+/** Returns the error that a backoff throws. */
 async function failure(promise: Promise<unknown>): Promise<unknown> {
   return run(
     promise.then(
@@ -77,7 +77,7 @@ describe('client-go: config/retry/backoff_test.go', () => {
     expect(b.excludedSleepMs).toBeGreaterThanOrEqual(1000);
   });
 
-  test('TestBackoffDeepCopy: forks and clones carry the numbers and fail as their origin would', async () => {
+  test('TestBackoffDeepCopy: forks and clones inherit the totals and fail as their origin would', async () => {
     const b = backoffer(4);
     for (let i = 0; i < 3; i++) await run(b.backoff(backoffKinds.regionNotInitialized, new Error('not initialized')));
     for (const copy of [b.fork(), b.clone()]) {
@@ -87,7 +87,7 @@ describe('client-go: config/retry/backoff_test.go', () => {
     }
   });
 
-  test('TestBackoffUpdateUsingFork: a parent takes over what its fork has slept', async () => {
+  test('TestBackoffUpdateUsingFork: a parent takes over the sleep totals of its fork', async () => {
     const b = backoffer(40);
     for (let i = 0; i < 3; i++) await run(b.backoff(backoffKinds.regionNotInitialized, new Error('not initialized')));
     const fork = b.fork();
@@ -99,7 +99,7 @@ describe('client-go: config/retry/backoff_test.go', () => {
     expect(numbers(b)).not.toEqual(numbers(fork));
   });
 
-  test('TestBackoffWithMaxExcludedExceed: excluded sleep has a limit of its own', async () => {
+  test('TestBackoffWithMaxExcludedExceed: excluded sleep has a separate limit', async () => {
     const busy: BackoffKind = { ...backoffKinds.tikvServerBusy, excludedUpToMs: 1 };
     const b = backoffer(1);
     await run(b.backoff(busy, new Error('server is busy')));
@@ -194,7 +194,7 @@ describe('budget', () => {
     expect(b.failures).toBe(2);
   });
 
-  test('0 is no limit', async () => {
+  test('0 means no limit', async () => {
     const b = backoffer(0);
     for (let i = 0; i < 50; i++) await run(b.backoff(backoffKinds.isWitness, new Error('w')));
     expect(b.totalSleepMs).toBeGreaterThan(200_000);
@@ -209,7 +209,7 @@ describe('budget', () => {
     expect(error).toEqual(new Error('busy'));
   });
 
-  test('kinds do not move each other along their curves', async () => {
+  test('each kind advances only its own curve', async () => {
     const b = backoffer(10_000);
     await run(b.backoff(backoffKinds.regionMiss, new Error('1')));
     await run(b.backoff(backoffKinds.regionMiss, new Error('2')));
@@ -232,7 +232,7 @@ describe('budget', () => {
     expect(usual.totalSleepMs).toBeLessThan(10);
   });
 
-  test('reset starts curves and totals anew and keeps the history', async () => {
+  test('reset restarts the curves and totals and keeps the history', async () => {
     const b = backoffer({ maxSleepMs: 2, weight: 3 });
     await run(b.backoff(backoffKinds.regionMiss, new Error('1')));
     await run(b.backoff(backoffKinds.regionMiss, new Error('2')));
@@ -245,8 +245,8 @@ describe('budget', () => {
   });
 });
 
-describe('what ends a backoff', () => {
-  test('cancellation during the sleep throws the reason untouched, charges nothing and keeps the curve where it was', async () => {
+describe('termination', () => {
+  test("cancellation during a sleep throws the signal's reason, charges nothing and does not advance the curve", async () => {
     const controller = new AbortController();
     const b = backoffer(20_000, { signal: controller.signal });
     await run(b.backoff(backoffKinds.regionMiss, new Error('1')));
@@ -258,7 +258,7 @@ describe('what ends a backoff', () => {
     expect(await failure(b.backoff(backoffKinds.regionMiss, new Error('3')))).toBe(reason);
   });
 
-  test('a cancelled fork leaves its parent as it was', async () => {
+  test('a cancelled fork does not affect its parent', async () => {
     const b = backoffer(20_000);
     const fork = b.fork();
     const pending = failure(fork.backoff(backoffKinds.regionMiss, new Error('1')));
@@ -268,7 +268,7 @@ describe('what ends a backoff', () => {
     expect(b.totalSleepMs).toBe(2);
   });
 
-  test('the deadline: a sleep that would reach it is not begun', async () => {
+  test('a sleep that would reach the deadline is not started', async () => {
     const b = backoffer(20_000, { deadline: clock.monotonic() + 7 });
     await run(b.backoff(backoffKinds.regionMiss, new Error('1')));
     await run(b.backoff(backoffKinds.regionMiss, new Error('2')));
@@ -278,7 +278,7 @@ describe('what ends a backoff', () => {
     expect(clock.monotonic()).toBe(6);
   });
 
-  test('the kill flag, after the sleep', async () => {
+  test('the kill flag is checked after the sleep', async () => {
     let flag = 0;
     const b = backoffer({ maxSleepMs: 100, killed: () => flag });
     await run(b.backoff(backoffKinds.regionMiss, new Error('1')));
@@ -288,7 +288,7 @@ describe('what ends a backoff', () => {
     expect([error.killSignal, b.totalSleepMs]).toEqual([2, 6]);
   });
 
-  test('a wrong cluster, whatever the budget', async () => {
+  test('a cluster mismatch is thrown regardless of the budget', async () => {
     const mismatch = new ClusterMismatchError({ expected: 1n, actual: 2n });
     const wrapped = new Error('pd failed', { cause: mismatch });
     const text = new Error('rpc error: mismatch cluster id, need 1 but got 2');
@@ -299,7 +299,7 @@ describe('what ends a backoff', () => {
     expect([b.failures, clock.monotonic()]).toEqual([0, 0]);
   });
 
-  test('noop: the reason comes back at once, for copies too', async () => {
+  test('a no-op backoffer and its copies throw the reason immediately', async () => {
     const noop = Backoffer.noop({ clock, random });
     const reason = new Error('once');
     for (const b of [noop, noop.fork(), noop.clone()])
@@ -309,7 +309,7 @@ describe('what ends a backoff', () => {
 });
 
 describe('forks', () => {
-  test('cancelling a fork ends its own forks and not its parent', async () => {
+  test('cancelling a fork cancels its descendants but not its parent', async () => {
     const controller = new AbortController();
     const b = backoffer(1000, { signal: controller.signal });
     const fork = b.fork();
@@ -321,7 +321,7 @@ describe('forks', () => {
     expect(other.signal?.reason).toBe('all');
   });
 
-  test('a grandchild updates the root, a stranger updates nobody', async () => {
+  test('a grandchild updates the root, and an unrelated backoffer does not', async () => {
     const root = backoffer(1000);
     const grandchild = root.fork().fork();
     await run(grandchild.backoff(backoffKinds.regionMiss, new Error('1')));
@@ -363,7 +363,7 @@ describe('forks', () => {
     }
   });
 
-  test('sleeps are reported, those of forks included', async () => {
+  test('sleeps are reported, including those of forks', async () => {
     const seen: [string, number][] = [];
     const root = backoffer(1000, { onSleep: (kind, ms) => seen.push([kind.name, ms]) });
     await run(root.backoff(backoffKinds.regionMiss, new Error('1')));
@@ -385,7 +385,7 @@ describe('budgets of operations', () => {
     expect(fullRefreshBudget(30).maxSleepMs).toBe(30_000);
   });
 
-  test('those without a weight are the ones client-go builds without variables', () => {
+  test('the unweighted budgets are those that client-go builds without variables', () => {
     const plain = Object.entries(backoffBudgets).filter(([, budget]) => budget.weighted === false);
     expect(plain.map(([name]) => name).sort()).toEqual([
       'asyncResolve',

@@ -37,7 +37,7 @@ describe('curves', () => {
     expect(sleeps(one, highest, 6)).toEqual(high);
   });
 
-  test('every draw lies within its bounds', () => {
+  test('every sleep lies within its bounds', () => {
     const jitters = fc.constantFrom<Jitter>('none', 'full', 'equal', 'decorrelated');
     const shapes = fc.record({
       baseMs: fc.integer({ min: 0, max: 5000 }),
