@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { chain } from './interceptor.js';
 import type { Interceptor } from './interceptor.js';
 
-/** Interceptors that write down when they begin and end. */
+/** Creates interceptors that record when they begin and end. */
 function recorder() {
   const log: string[] = [];
   const make = (name: string, mark = name): Interceptor<string, string> => ({
@@ -22,7 +22,7 @@ function recorder() {
 const echo = async (request: string) => request;
 
 describe('client-go: tikvrpc/interceptor/interceptor_test.go', () => {
-  test('TestInterceptor: members run in the order of linking, as an onion', async () => {
+  test('TestInterceptor: interceptors nest in chain order', async () => {
     const { log, make } = recorder();
     const both = chain(make('1'), make('2'));
     expect(await both.intercept('r', echo)).toBe('r>1>2<2<1');
@@ -31,7 +31,7 @@ describe('client-go: tikvrpc/interceptor/interceptor_test.go', () => {
 });
 
 describe('client-go: internal/client/client_interceptor_test.go', () => {
-  test('TestAppendChainedInterceptor: chains flatten, and a name that comes again moves to the end', async () => {
+  test('TestAppendChainedInterceptor: chains flatten, and a repeated name moves to the end', async () => {
     const { make } = recorder();
     const names = (...parts: (Interceptor<string, string> | undefined)[]) =>
       chain(...parts).interceptors.map((interceptor) => interceptor.name);
@@ -60,13 +60,13 @@ describe('chains', () => {
     expect(await chain(make('a', 'old'), make('b'), make('a', 'new')).intercept('r', echo)).toBe('r>b>new<new<b');
   });
 
-  test('without members they call through', async () => {
+  test('an empty chain calls through', async () => {
     const { log } = recorder();
     expect(await chain<string, string>().intercept('r', echo)).toBe('r');
     expect(log).toEqual([]);
   });
 
-  test('adding to a chain leaves it as it was', async () => {
+  test('extending a chain does not modify it', async () => {
     const { make } = recorder();
     const first = chain(make('1'));
     chain(first, make('2'));
@@ -80,7 +80,7 @@ describe('chains', () => {
     expect(log).toEqual(['begin 1', 'begin 2', 'end 2', 'end 1']);
   });
 
-  test('a member may answer by itself, or send twice', async () => {
+  test('an interceptor may respond itself, or send twice', async () => {
     const sent: string[] = [];
     const send = async (request: string) => {
       sent.push(request);
