@@ -7,7 +7,7 @@ const timestamps = () => {
   return () => (last += 1n);
 };
 
-/** A small generator, the same in every run. */
+/** A small deterministic random number generator. */
 function draws(seed: number): (bound: number) => number {
   let state = seed;
   return (bound) => {
@@ -53,7 +53,7 @@ describe('client-go: internal/latch/scheduler_test.go', () => {
 });
 
 describe('the latch scheduler', () => {
-  test('an aborted wait rejects with the reason, holds nothing and lets the next one on', async () => {
+  test('an aborted wait rejects with the reason, holds nothing and unblocks the next waiter', async () => {
     const scheduler = new LatchScheduler();
     const holder = await scheduler.acquire(1n, keys('b'));
     const controller = new AbortController();
@@ -69,7 +69,7 @@ describe('the latch scheduler', () => {
     expect([again.isStale, scheduler.waiting]).toEqual([false, 0]);
   });
 
-  test('an aborted signal is refused at once, and one aborted later changes nothing', async () => {
+  test('an aborted signal rejects immediately, and a later abort has no effect', async () => {
     const scheduler = new LatchScheduler();
     await expect(scheduler.acquire(1n, keys('a'), AbortSignal.abort('no'))).rejects.toBe('no');
     const controller = new AbortController();
@@ -104,7 +104,7 @@ describe('the latch scheduler', () => {
     (await second).release();
   });
 
-  test('memory of commits is cleared out by time and by number', async () => {
+  test('remembered commits are evicted by time and by release count', async () => {
     const hour = 3_600_000n << 18n;
     const byTime = new LatchScheduler();
     for (const [i, text] of ['a', 'b', 'c'].entries())

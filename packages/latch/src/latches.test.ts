@@ -11,7 +11,7 @@ const timestamps = () => {
 const at = (ms: number, logical = 0) => (BigInt(ms) << 18n) + BigInt(logical);
 
 describe('client-go: internal/latch/latch_test.go', () => {
-  test('TestWakeUp: a release hands over, and shows a lock that began before the commit that it is stale', () => {
+  test('TestWakeUp: a release grants the latch, and marks a lock that began before the commit as stale', () => {
     const latches = new Latches({ slots: 256 });
     const tso = timestamps();
     const a = latches.lock(tso(), keys('a', 'b', 'c'));
@@ -26,7 +26,7 @@ describe('client-go: internal/latch/latch_test.go', () => {
     expect(latches.acquire(again)).toBe('acquired');
   });
 
-  test('TestFirstAcquireFailedWithStale: a commit that came between start and acquire is seen at once', () => {
+  test('TestFirstAcquireFailedWithStale: a commit between start and acquire is detected immediately', () => {
     const latches = new Latches({ slots: 256 });
     const tso = timestamps();
     const a = latches.lock(tso(), keys('a', 'b', 'c'));
@@ -60,7 +60,7 @@ describe('client-go: internal/latch/latch_test.go', () => {
 });
 
 describe('latches', () => {
-  test('keys are sorted, and named once however often they are given', () => {
+  test('keys are sorted and deduplicated', () => {
     const latches = new Latches();
     const lock = latches.lock(1n, keys('b', 'a', 'b', 'a'));
     expect(lock.keys).toEqual(keys('a', 'b'));
@@ -78,13 +78,13 @@ describe('latches', () => {
     expect(latches.release(locks[1] as Lock)).toEqual([locks[2]]);
   });
 
-  test('a key in the same slot does not stand in the way', () => {
+  test('another key in the same slot does not block', () => {
     const latches = new Latches({ slots: 1 });
     expect(latches.acquire(latches.lock(1n, keys('a')))).toBe('acquired');
     expect(latches.acquire(latches.lock(2n, keys('b')))).toBe('acquired');
   });
 
-  test('a waiter that withdraws gives back what it held', () => {
+  test('a waiter that withdraws releases its latches', () => {
     const latches = new Latches();
     const [holder, between, last] = [keys('b'), keys('a', 'b'), keys('a')].map((some, i) =>
       latches.lock(BigInt(i + 1), some),
@@ -95,7 +95,7 @@ describe('latches', () => {
     expect(latches.release(holder)).toEqual([]);
   });
 
-  test('a crowded slot is cleared out on the way', () => {
+  test('an acquire evicts expired keys from a crowded slot', () => {
     const latches = new Latches({ slots: 1, recycleAt: 3 });
     for (const text of ['a', 'b', 'c']) {
       const lock = latches.lock(at(0, 1), keys(text));
@@ -117,7 +117,7 @@ describe('latches', () => {
     expect(latches.acquire(latches.lock(at(1), keys('a')))).toBe('stale');
   });
 
-  test.each([0, -1, 1.5, 2 ** 25])('%s slots are refused', (slots) => {
+  test.each([0, -1, 1.5, 2 ** 25])('%s slots are rejected', (slots) => {
     expect(() => new Latches({ slots })).toThrow(RangeError);
   });
 
