@@ -1,6 +1,6 @@
 import type { HistoryEntry, RegisterInput, RegisterOp, RegisterOutput, Value } from '../src/index.js';
 
-/** A small generator of numbers that a seed repeats (mulberry32). */
+/** A small seeded random number generator (mulberry32). */
 export function numbers(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

@@ -4,7 +4,7 @@ import type { BankFindingKind, BankOptions, Transaction, TransactionStep } from 
 import { checkBank } from '../src/index.js';
 import { numbers } from './atomic-register.js';
 
-/** One bank run: what clients saw, and what the store holds and knows at the end. */
+/** One bank run: the clients' history, and the store's final state and outcomes. */
 interface Run {
   history: Transaction[];
   readonly opening: Map<string, number>;
@@ -85,7 +85,7 @@ function change(
 const isTransfer = (outcome: Transaction['outcome']) => (one: Transaction) =>
   one.id.startsWith('t') && one.outcome === outcome;
 
-/** Each anomaly as a change of a correct run, and what must be found. */
+/** Each anomaly as a mutation of a correct run, with the expected finding. */
 const seeded: ReadonlyArray<readonly [name: string, BankFindingKind, (run: Run) => void]> = [
   [
     'a snapshot in the middle of a transfer',
@@ -113,7 +113,7 @@ const seeded: ReadonlyArray<readonly [name: string, BankFindingKind, (run: Run) 
   ],
   ['money that appears', 'money not conserved', (run) => void run.balances.set('a', (run.balances.get('a') ?? 0) + 1)],
   [
-    'an acknowledged transfer that is nowhere',
+    'an acknowledged transfer that is missing',
     'acknowledged transfer missing',
     (run) => void change(run, isTransfer('fail'), () => ({ outcome: 'ok' })),
   ],
@@ -139,19 +139,19 @@ const seeded: ReadonlyArray<readonly [name: string, BankFindingKind, (run: Run) 
         run.balances.set(key, (run.balances.get(key) ?? 0) + amount);
     },
   ],
-  ['a record of nobody', 'unknown transfer', (run) => void run.records.push(['nobody', { a: 1, b: -1 }])],
+  ['a record without a transfer', 'unknown transfer', (run) => void run.records.push(['nobody', { a: 1, b: -1 }])],
   [
     'a record of another amount',
     'record differs',
     (run) => void run.records.splice(0, 1, [run.records[0]?.[0] ?? '', { a: 1, b: -1 }]),
   ],
   [
-    'a commit told that was rolled back',
+    'a reported commit that was rolled back',
     'outcome differs from truth',
     (run) => void run.truth.set(run.history.find(isTransfer('ok'))?.id ?? '', { committed: false }),
   ],
   [
-    'a commit told with another timestamp',
+    'a commit reported with another timestamp',
     'outcome differs from truth',
     (run) => void change(run, isTransfer('ok'), ({ commitTs }) => ({ commitTs: (commitTs ?? 0n) + 1n })),
   ],
@@ -199,7 +199,7 @@ describe('bank', () => {
     }
   });
 
-  test('undetermined transfers may be there or not', () => {
+  test('undetermined transfers may be present or absent', () => {
     const verdicts = Array.from({ length: 20 }, (_, seed) => judge(runBank(seed), { truth: undefined }));
     expect(verdicts.every(({ ok }) => ok)).toBe(true);
     const undetermined = verdicts.reduce((sum, { transfers }) => sum + transfers.undetermined, 0);

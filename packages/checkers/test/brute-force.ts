@@ -1,6 +1,6 @@
 import type { Attempt, Value } from '../src/index.js';
 
-/** The definition of linearizability, word by word: tries every order. For a handful of attempts. */
+/** Checks linearizability by its definition, trying every order. It suits only a handful of attempts. */
 export function isLinearizable(attempts: readonly Attempt[], state: Value = null): boolean {
   if (attempts.every((attempt) => attempt.outcome !== 'ok')) return true;
   const firstAnswer = Math.min(...attempts.map((attempt) => (attempt.outcome === 'ok' ? attempt.completed : Infinity)));

@@ -36,7 +36,7 @@ describe('the final state', () => {
     ['a deletion that is overwritten', [attempt([1, 2], 'delete'), put([3, 4], 'a')], ['a'], [null]],
     ['a swap', [put([1, 2], 'a'), swap([3, 4], 'b', { swapped: true })], ['b'], ['a', null]],
     ['a swap that did not write', [put([1, 2], 'a'), swap([3, 4], 'b', { swapped: false })], ['a'], ['b', null]],
-    ['a swap that does not say whether it wrote', [put([1, 2], 'a'), swap([3, 4], 'b', {})], ['a', 'b'], [null]],
+    ['a swap that does not report whether it wrote', [put([1, 2], 'a'), swap([3, 4], 'b', {})], ['a', 'b'], [null]],
     ['an open swap', [put([1, 2], 'a'), swap([3, 0], 'b', {})], ['a', 'b'], [null]],
   ])('%s', (_name, attempts, right, wrong) => {
     const keys = new Map([['k', attempts]]);

@@ -32,7 +32,7 @@ describe('histories of an atomic register', () => {
     }
   }
 
-  test('a read of a value that nobody wrote is caught', () => {
+  test('a read of a value that was never written is caught', () => {
     for (let seed = 0; seed < 50; seed++) {
       const history = runAtomicRegister({ seed, attempts: 200, processes: 6, open: 0.1 });
       expect(checkKeyLinearizability(changeRead(history, seed, () => 'forged')).result).toBe('violation');
@@ -51,7 +51,7 @@ describe('histories of an atomic register', () => {
     expect(checked).toBeGreaterThan(40);
   });
 
-  test('a lost write is caught: acknowledged, and then never there', () => {
+  test('a lost write is caught: acknowledged, but never visible', () => {
     for (let seed = 0; seed < 50; seed++) {
       const history = runAtomicRegister({ seed, attempts: 100, processes: 4, ops: ['get', 'put'] });
       const last = history.length;
@@ -81,7 +81,7 @@ describe('histories of an atomic register', () => {
   });
 });
 
-describe('two ways to decide', () => {
+describe('the two algorithms', () => {
   test('zones and search agree wherever the zones decide', () => {
     const seen = { ok: 0, violation: 0 };
     for (let seed = 0; seed < 400; seed++) {
@@ -123,7 +123,7 @@ describe('size', () => {
     });
   });
 
-  test('a key with one attempt only is refused together with another key', () => {
+  test('a single-key check rejects a history with one attempt on another key', () => {
     const mixed = [
       ...attemptsOf(runAtomicRegister({ seed: 1, attempts: 2, processes: 1, key: 'a' })),
       ...attemptsOf(runAtomicRegister({ seed: 1, attempts: 2, processes: 1, key: 'b' })),

@@ -10,9 +10,9 @@ const cases: ReadonlyArray<readonly [name: string, wanted: readonly AnomalyKind[
   ['a serial history', [], 'A x+1\nB x=1 x+2\nC x=1,2 y+1\nD y=1'],
   ['nothing at all', [], 'A x='],
   ['own appends are read', [], 'A x+1 x=1 x+2 x=1,2'],
-  ['an undetermined append that nobody reads', [], 'A ? x+1\nB x='],
+  ['an undetermined append that is never read', [], 'A ? x+1\nB x='],
   ['an undetermined append that is read', [], 'A ? x+1\nB x=1'],
-  ['a failed append that nobody reads', [], 'A ! x+1\nB x='],
+  ['a failed append that is never read', [], 'A ! x+1\nB x='],
   ['write skew: two anti-dependencies, allowed', [], 'A x= y+1\nB y= x+1\nC x=1 y=1'],
   ['a read-only anomaly: allowed', [], 'A x= y= x+1\nB y= y+1\nC x= y=1\nD x=1 y=1'],
   ['internal: own append is missing', ['internal'], 'A x+1 x='],
@@ -48,19 +48,19 @@ const cases: ReadonlyArray<readonly [name: string, wanted: readonly AnomalyKind[
     [],
     'A x+1 y+1\nB p x= y~1 y+2\nC x=1 y=1,2',
   ],
-  ['its locking reads may not: read skew', ['G-single'], 'A x+1 y+1\nB p x~ y~1'],
-  ['its plain reads neither', ['G-single'], 'A x+1 y+1\nB p x= y=1 z+1'],
+  ['read skew in locking reads', ['G-single'], 'A x+1 y+1\nB p x~ y~1'],
+  ['read skew in plain reads of a pessimistic transaction', ['G-single'], 'A x+1 y+1\nB p x= y=1 z+1'],
   ['what a failed transaction read', [], 'A ! x=9'],
   ['a cycle through an undetermined transaction that was read', ['G-single'], 'A ? x+1 y+1\nB x=1 y='],
   ['pessimistic transactions that locked after their snapshot', [], 'A p x= x+1\nB p x= x+2\nC x=1,2'],
   ['a lost update of locking reads', ['G-single', 'lost update'], 'A p x~ x+1\nB p x~ x+2\nC x=1,2'],
-  ['own appends of a pessimistic transaction stand on what it locked', [], 'A x+1\nB p x= x+2 x=1,2'],
+  ['own appends of a pessimistic transaction extend the state that it locked', [], 'A x+1\nB p x= x+2 x=1,2'],
   ['by timestamps: a read at the commit', [], 'A @1-5 x+1\nB @5-6 x=1'],
   ['by timestamps: an acknowledged append is missing', ['G-single'], 'A @1-2 x+1\nB @3-4 x='],
   ['by timestamps: concurrent, so nothing is wrong', [], 'A @1-5 x+1\nB @3-4 x='],
   ['by timestamps: appends in the wrong order', ['G0'], 'A @1-2 x+1\nB @3-4 x+2\nC x=2,1'],
   ['by timestamps: a read of the future', ['timestamp order'], 'A @4-5 x+1\nB @3-6 x=1'],
-  ['by timestamps: a locking read may', [], 'A @4-5 x+1\nB p @3-6 x~1 x+2'],
+  ['by timestamps: a locking read may see a later commit', [], 'A @4-5 x+1\nB p @3-6 x~1 x+2'],
   ['by timestamps: a commit before the start', ['timestamp order'], 'A @4-3 x+1'],
 ];
 
@@ -77,7 +77,7 @@ describe('known histories', () => {
     ['write skew of pessimistic transactions', ['G2'], 'A p x= y+1\nB p y= x+1\nC x=1 y=1'],
     ['read skew has its own name', ['G-single'], 'A x+1 y+1\nB x= y=1'],
     ['one after the other', [], 'A x= y+1\nB y=1 x+1\nC x=1 y=1'],
-  ])('where everything has to be serializable: %s', (_name, wanted, history) => {
+  ])('under serializability: %s', (_name, wanted, history) => {
     const { counts, anomalies } = checkListAppend(written(history), { level: 'serializable' });
     expect(Object.keys(counts)).toEqual(wanted);
     if (wanted[0] === 'G2') expect(anomalies[0]?.text.split('\n')[0]).toMatch(/form a cycle: write skew$/);
@@ -97,12 +97,12 @@ describe('known histories', () => {
     ['A @4-4 x+1', 'A', 'A began at 4 and committed at 4'],
     ['A x+1 x+2 x+3 x+4 x+5 x+6 x+7 x=', 'A', 'A appended [… 2 3 4 5 6 7] to x, then read []'],
     ['A x+1 x+2 x+3 x+4 x+5 x+6 x=', 'A', 'A appended [1 2 3 4 5 6] to x, then read []'],
-  ])('%j is told in words', (history, ids, text) => {
+  ])('%j has a description', (history, ids, text) => {
     const { anomalies } = checkListAppend(written(history));
     expect(anomalies[0]).toMatchObject({ transactions: ids.split(' '), text });
   });
 
-  test('the verdict counts transactions by their end, and lists; the simplest anomaly comes first', () => {
+  test('the verdict counts lists and transactions by outcome, and puts the simplest anomaly first', () => {
     expect(checkListAppend(written('A x= x+1\nB ? x+2\nC ! y+3\nD x=1,2'))).toEqual({
       ok: true,
       result: 'ok',
@@ -118,7 +118,7 @@ describe('known histories', () => {
     expect(anomalies.map(({ transactions }) => transactions.length)).toEqual([1, 2]);
   });
 
-  test('a cycle is told step by step, without helpers, and is the shortest', () => {
+  test('the shortest cycle is described step by step, without helper nodes', () => {
     const { anomalies } = checkListAppend(written('A x+1\nB x=1 y+2\nC x= y=2\nD y=2 z+4\nE z=4 x='));
     expect(anomalies[0]).toMatchObject({ kind: 'G-single', transactions: ['C', 'A', 'B'] });
     expect(anomalies[0]?.text).toBe(
@@ -131,7 +131,7 @@ describe('known histories', () => {
     );
   });
 
-  test('time in a cycle is told as such', () => {
+  test('a time dependency in a cycle is labelled as such', () => {
     const { anomalies } = checkListAppend(written('A @1-2 x+1\nB @3-4 x= y+1'));
     expect(anomalies[0]?.cycle?.map(({ text }) => text)).toEqual([
       'B read x without the elements appended after its beginning',
@@ -139,13 +139,13 @@ describe('known histories', () => {
     ]);
   });
 
-  test('real time, where it is asked for, without timestamps', () => {
+  test('realTime detects a stale read without timestamps', () => {
     const history = written('A x+1\nB x=');
     expect(checkListAppend(history).ok).toBe(true);
     expect(checkListAppend(history, { realTime: true }).counts).toEqual({ 'G-single': 1 });
   });
 
-  test('an element that is appended twice is refused', () => {
+  test('an element that is appended twice is rejected', () => {
     expect(() => checkListAppend(written('A x+1\nB x+1'))).toThrow('appended twice');
   });
 
@@ -160,7 +160,7 @@ describe('known histories', () => {
 const pinned = { seed: 20261, numRuns: 60 };
 
 describe('histories of a store', () => {
-  test('serial ones pass, real time and all', () => {
+  test('serial histories pass, also with realTime', () => {
     fc.assert(
       fc.property(fc.nat(1e6), fc.boolean(), (seed, timestamps) => {
         const history = runListStore({ seed, transactions: 120, processes: 1, timestamps });
@@ -170,7 +170,7 @@ describe('histories of a store', () => {
     );
   });
 
-  test('those of snapshot isolation pass, whatever is lost, optimistic and pessimistic mixed', () => {
+  test('snapshot isolation histories pass, with lost responses and mixed locking modes', () => {
     fc.assert(
       fc.property(fc.nat(1e6), fc.constantFrom(0, 0.5, 1), fc.constantFrom(0, 0.2), (seed, pessimistic, open) => {
         const history = runListStore({ seed, transactions: 200, pessimistic, open, processes: 8 });
@@ -195,7 +195,7 @@ describe('histories of a store', () => {
     ['commits halves apart', ['G-single']],
     ['stale snapshots', ['G-single', 'internal']],
   ];
-  test.each(bugs)('a store that has the bug "%s" is found out: %j', (bug, kinds) => {
+  test.each(bugs)('a store with the bug "%s" is detected: %j', (bug, kinds) => {
     const found = new Set<AnomalyKind>();
     let broken = 0;
     for (let seed = 0; seed < 20; seed++) {
@@ -207,7 +207,7 @@ describe('histories of a store', () => {
     expect([...found]).toEqual(expect.arrayContaining([...kinds]));
   });
 
-  test('a search for cycles that is given up is no verdict', () => {
+  test('an incomplete cycle search gives the result unknown', () => {
     const skewed = written('A x+1\nB z= y+2\nC x=1 y= z+4\nD y=2 z=4');
     expect(checkListAppend(skewed).result).toBe('ok');
     expect(checkListAppend(skewed, { maxVisits: 0 })).toMatchObject({ result: 'unknown', ok: false, anomalies: [] });

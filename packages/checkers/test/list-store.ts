@@ -1,7 +1,7 @@
 import type { ListElement, Transaction, TransactionStep } from '../src/index.js';
 import { numbers } from './atomic-register.js';
 
-/** Ways in which a store of lists can be wrong. */
+/** The bugs that can be injected into the list store. */
 export type ListBug =
   | 'none'
   | 'no conflict check'
@@ -18,14 +18,14 @@ export interface ListRunOptions {
   readonly seed: number;
   readonly transactions: number;
   readonly lists?: number;
-  /** Transactions under way at the same time; 1: a serial history. */
+  /** The number of concurrent transactions. With 1, the history is serial. */
   readonly processes?: number;
   readonly bug?: ListBug;
-  /** Share of transactions whose client hears nothing. */
+  /** The share of transactions whose client gets no response. */
   readonly open?: number;
   readonly pessimistic?: number;
   readonly timestamps?: boolean;
-  /** Lists begin anew after this many appends. */
+  /** The number of appends after which a list is replaced by a new one. */
   readonly maxLength?: number;
 }
 
@@ -179,7 +179,7 @@ export function runListStore(options: ListRunOptions): Transaction[] {
       stuck = 0;
       continue;
     } else if (++stuck < 50) continue;
-    // A deadlock: this one gives up.
+    // This transaction is the victim of a deadlock.
     else finish(one, 'fail');
     stuck = 0;
     running[process] = undefined;

@@ -6,7 +6,7 @@ import { numbers, runAtomicRegister } from './atomic-register.js';
 
 type QueueInput = { readonly queue: string; readonly push?: string };
 
-/** Queues by name: `push` adds at the end, without it the first element comes out, or null. */
+/** Named queues. An input with `push` enqueues, and one without it dequeues the first element or `null`. */
 const queues: Model<readonly string[], QueueInput, string | null> = {
   initial: [],
   partOf: ({ queue }) => queue,
@@ -55,7 +55,7 @@ interface Planned {
   readonly to: number;
 }
 
-/** What clients of correct queues see; `lose` answers are never heard. */
+/** Returns a history of correct queues, in which the share `lose` of responses is lost. */
 function runQueues(seed: number, count: number, lose = 0.05): Operation<QueueInput, string | null>[] {
   const random = numbers(seed);
   const planned = Array.from({ length: count }, (_, at): Planned => {
@@ -89,7 +89,7 @@ function runQueues(seed: number, count: number, lose = 0.05): Operation<QueueInp
 }
 
 describe('any model', () => {
-  test('correct queues are linearizable, and no answer of another element is', () => {
+  test('correct queues are linearizable, and a response with a different element is not', () => {
     for (let seed = 0; seed < 10; seed++) {
       const history = runQueues(seed, 120);
       expect(checkModel(history, queues), `seed ${seed}`).toMatchObject({
@@ -106,7 +106,7 @@ describe('any model', () => {
     }
   });
 
-  test('an element that comes out twice is found, with an order that explains what was before', () => {
+  test('an element that is dequeued twice is found, with a linearization of the earlier operations', () => {
     const recorder = new OperationRecorder<QueueInput, string | null>();
     recorder.begin('a', { queue: 'q', push: '1' }).ok(null);
     const slow = recorder.begin('b', { queue: 'q', push: '2' });
@@ -121,7 +121,7 @@ describe('any model', () => {
     expect(violations[0]?.longest.map(({ process }) => process)).toEqual(['a', 'a', 'b']);
   });
 
-  test('a counter that forgets is found; an increment without an answer may count later, once, or never', () => {
+  test('a lost increment is found, and an increment without a response may apply later, once, or never', () => {
     const run = (last: readonly number[], lost: boolean): string => {
       const recorder = new OperationRecorder<'add' | 'read', number>();
       recorder.begin('a', 'add').ok(0);
@@ -145,7 +145,7 @@ describe('any model', () => {
     expect(checkModel(recorder.operations(), counter).result).toBe('violation');
   });
 
-  test('a register by the general search agrees with the one that knows registers', () => {
+  test('the general search agrees with the register checker', () => {
     const seen = { ok: 0, violation: 0, unknown: 0 };
     fc.assert(
       fc.property(fc.nat(1_000_000), fc.boolean(), fc.constantFrom(0, 0.2), (seed, forge, open) => {
@@ -169,7 +169,7 @@ describe('any model', () => {
     expect(Math.min(seen.ok, seen.violation)).toBeGreaterThan(15);
   });
 
-  test('a budget that is too small is no verdict', () => {
+  test('a budget that is too small gives the result unknown', () => {
     const history = runQueues(1, 100);
     expect(checkModel(history, queues, { maxStates: 3 })).toMatchObject({ result: 'unknown', ok: false });
   });
@@ -190,7 +190,7 @@ test('a state may be null', () => {
   expect(checkModel(recorder.operations(), key).violations[0]?.state).toBeNull();
 });
 
-test('states that JSON does not tell apart need their own key', () => {
+test('states with equal JSON need a custom keyOf', () => {
   const cell: Model<ReadonlySet<string>, { readonly write?: string }, string> = {
     initial: new Set(),
     step: (state, { write }, output) =>
@@ -206,7 +206,7 @@ test('states that JSON does not tell apart need their own key', () => {
   }
 });
 
-test('one part that is wrong outweighs one that is undecided', () => {
+test('a violation in one part outweighs an undecided part', () => {
   const recorder = new OperationRecorder<QueueInput, string | null>();
   recorder.begin('a', { queue: 'wrong' }).ok('never pushed');
   const wrong = recorder.operations();
@@ -223,7 +223,7 @@ test('one part that is wrong outweighs one that is undecided', () => {
   });
 });
 
-test('where the first impossible answer takes too long to find, the last one is named', () => {
+test('if finding the first impossible response takes too long, the last one is reported', () => {
   /** Tickets are numbered from 0. */
   const tickets: Model<number, 'take', number> = {
     initial: 0,

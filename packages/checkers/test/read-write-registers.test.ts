@@ -5,11 +5,13 @@ import { runListStore } from './list-store.js';
 import type { ListBug } from './list-store.js';
 
 const get = (key: string, value: Value): TransactionStep => ({ op: 'get', key, value });
-/** By a pessimistic transaction, of what is committed when it gets the lock. */
+/** A locking read of a pessimistic transaction, which sees the data committed when the lock is granted. */
 const lock = (key: string, value: Value): TransactionStep => ({ op: 'get', key, value, current: true });
 const put = (key: string, value: string): TransactionStep => ({ op: 'put', key, value });
 
-/** Transactions that all ran at the same time: only what they saw tells their order. `undefined` in front: it failed. */
+/**
+ * Checks fully concurrent transactions, whose order only their reads reveal. A leading `undefined` marks a failed one.
+ */
 function kindsOf(...list: readonly (readonly (TransactionStep | undefined)[])[]): string[] {
   const recorder = new TransactionRecorder({ time: () => 0 });
   const begun = list.map((steps, at) =>
@@ -41,7 +43,7 @@ describe('reads and writes of registers', () => {
       undefined,
     ],
     [
-      'blind writes, whose order nobody knows',
+      'blind writes, whose order is unknown',
       [[put('x', '1')], [put('x', '2')], [get('x', '1')], [get('x', '2')], [get('x', '1')]],
       undefined,
     ],
@@ -53,7 +55,7 @@ describe('reads and writes of registers', () => {
     ['an aborted read', [[undefined, put('x', '1')], [get('x', '1')]], 'G1a'],
     ['an intermediate read', [[put('x', '1'), put('x', '2')], [get('x', '1')]], 'G1b'],
     ['a value from nowhere', [[get('x', '9')]], 'garbage read'],
-    ['two answers to one question', [[get('x', null), get('x', '1')], [put('x', '1')]], 'internal'],
+    ['a non-repeatable read', [[get('x', null), get('x', '1')], [put('x', '1')]], 'internal'],
     [
       'a locking read, which sees more than the snapshot',
       [
@@ -62,9 +64,9 @@ describe('reads and writes of registers', () => {
       ],
       undefined,
     ],
-    ['two answers under one lock', [[lock('x', null), lock('x', '1')], [put('x', '1')]], 'internal'],
+    ['a non-repeatable locking read', [[lock('x', null), lock('x', '1')], [put('x', '1')]], 'internal'],
     [
-      'scans, and reads whose answer nobody told',
+      'scans, and reads without a reported result',
       [
         [
           { op: 'scan', start: '', end: '', limit: 9, pairs: [['x', '9']] },
@@ -109,7 +111,7 @@ describe('reads and writes of registers', () => {
     else expect(found).toContain(kind);
   });
 
-  test('values that come twice and deletions say nothing', () => {
+  test('duplicate values and deletions are rejected', () => {
     expect(() => kindsOf([put('x', '1')], [put('x', '1')])).toThrow('"1" is written twice to register "x"');
     expect(() => kindsOf([{ op: 'put', key: 'x', value: null }])).toThrow('does not support deletes');
   });
@@ -143,7 +145,7 @@ describe('reads and writes of registers', () => {
     ['reads the latest state', false],
     ['stale snapshots', false],
     ['commits halves apart', false],
-  ])('a store with the bug %j: right is %s', (bug, isRight) => {
+  ])('a store with the bug %j passes: %s', (bug, isRight) => {
     const verdicts = [1, 2, 3, 4, 5].map((seed) => {
       const history = asRegisters(runListStore({ seed, transactions: 400, bug, pessimistic: 0, timestamps: true }));
       return checkReadWriteRegisters(history).ok;

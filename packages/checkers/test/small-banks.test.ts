@@ -51,7 +51,7 @@ describe('small banks, transaction by transaction', () => {
       ['read differs from its timestamp'],
     ],
     [
-      'one account, read as it was: found by the timestamps that clients told',
+      'one account, read as it was: found by the timestamps that clients reported',
       { more: [committed('r', 5n, undefined, [balance('a', 7)])] },
       ['read differs from its timestamp'],
     ],
@@ -76,7 +76,7 @@ describe('small banks, transaction by transaction', () => {
       [],
     ],
     [
-      'what a failed transaction read says nothing',
+      'what a failed transaction read is ignored',
       { more: [{ ...committed('r', 5n, undefined, [balance('a', 1), balance('b', 1)]), outcome: 'fail' }] },
       [],
     ],
@@ -95,22 +95,22 @@ describe('small banks, transaction by transaction', () => {
       ['read differs from its timestamp'],
     ],
     [
-      'an acknowledged transfer that is nowhere',
+      'an acknowledged transfer that is missing',
       { records: [first], balances: { a: 7, b: 13 } },
       ['acknowledged transfer missing'],
     ],
     [
-      'a transfer told as committed, which was rolled back',
+      'a transfer reported as committed, which was rolled back',
       { truth: new Map([['t1', { committed: false }]]) },
       ['outcome differs from truth', 'record differs from truth'],
     ],
     [
-      'a transfer told as committed at another time',
+      'a transfer reported as committed at another time',
       { truth: new Map([['t2', { committed: true, commitTs: 5n }]]) },
       ['outcome differs from truth'],
     ],
     [
-      'a transfer told as failed, which was committed',
+      'a transfer reported as failed, which was committed',
       {
         more: [{ ...committed('t3', 5n, undefined, [add('a', -1, 3), add('b', 1, 17)]), outcome: 'fail' }],
         truth: new Map([['t3', { committed: true }]]),
@@ -118,7 +118,7 @@ describe('small banks, transaction by transaction', () => {
       ['outcome differs from truth', 'record differs from truth'],
     ],
     [
-      'a transfer sees what is committed when it gets its locks, and need not tell it',
+      'a transfer sees what is committed when it gets its locks, and need not report it',
       {
         more: [committed('t3', 2n, 6n, [add('a', -1, 3), { op: 'add', key: 'b', amount: 1 }])],
         records: [first, second, ['t3', { a: -1, b: 1 }]],
@@ -127,7 +127,7 @@ describe('small banks, transaction by transaction', () => {
       [],
     ],
     [
-      'a transfer told as failed, which took place',
+      'a transfer reported as failed, which took place',
       {
         more: [{ ...committed('t3', 5n, 6n, [add('a', -1, 3), add('b', 1, 17)]), outcome: 'fail' }],
         records: [first, second, ['t3', { a: -1, b: 1 }]],
@@ -136,19 +136,19 @@ describe('small banks, transaction by transaction', () => {
       ['failed transfer present'],
     ],
     ['a record twice', { records: [first, second, second] }, ['transfer present twice']],
-    ['a record of nobody', { records: [first, second, ['t3', { a: 0 }]] }, ['unknown transfer']],
+    ['a record without a transfer', { records: [first, second, ['t3', { a: 0 }]] }, ['unknown transfer']],
     ['a record with another amount', { records: [first, ['t2', { a: -4, b: 5 }]] }, ['record differs']],
     ['a record with an account too many', { records: [first, ['t2', { a: -4, b: 4, c: 0 }]] }, ['record differs']],
     ['a record with an account too few', { records: [first, ['t2', { a: -4 }]] }, ['record differs']],
     ['an account that is gone, and its money on another', { balances: { b: 20 } }, ['balance differs from transfers']],
-    ['an account that nobody opened', { balances: { a: 3, b: 17, c: 0 } }, ['balance differs from transfers']],
+    ['an account that was never opened', { balances: { a: 3, b: 17, c: 0 } }, ['balance differs from transfers']],
   ])('%s', (_name, small, kinds) => {
     const { ok, counts } = judgeSmall(small);
     expect(Object.keys(counts)).toEqual(kinds);
     expect(ok).toBe(kinds.length === 0);
   });
 
-  test('the verdict tells what was judged', () => {
+  test('the verdict counts what was checked', () => {
     const open = { outcome: 'info', completed: Infinity, commitTs: undefined } as const;
     const steps: TransactionStep[] = [
       { op: 'add', key: 'a', amount: -1 },
@@ -167,7 +167,7 @@ describe('small banks, transaction by transaction', () => {
     };
     const transfersSeen = { acknowledged: 2, failed: 1, undetermined: 2 };
     const told = { ok: true, transfers: transfersSeen, undeterminedPresent: 1, snapshots: 1, counts: {}, findings: [] };
-    // When it came nobody knows, so no read can be placed.
+    // Its commit time is unknown, so no read can be replayed.
     expect(judgeSmall(small)).toEqual({ ...told, compared: 0, replayed: 0 });
     const truth = new Map([['came', { committed: true, commitTs: 8n }]]);
     expect(judgeSmall({ ...small, truth })).toEqual({ ...told, compared: 1, replayed: 7 });
@@ -179,7 +179,7 @@ describe('small banks, transaction by transaction', () => {
     expect(verdict.findings).toHaveLength(2);
   });
 
-  test('a history that is none is refused', () => {
+  test('a malformed history is rejected', () => {
     expect(() => judgeSmall({ more: transfers })).toThrow('two transfers are named t1');
     const unfair = committed('unfair', 5n, 6n, [add('a', 1, 3)]);
     expect(() => judgeSmall({ more: [unfair] })).toThrow('do not sum to zero');

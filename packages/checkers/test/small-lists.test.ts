@@ -2,17 +2,17 @@ import { expect, test } from 'vitest';
 import { checkListAppend } from '../src/index.js';
 import { smallLists } from './small-lists.js';
 
-test('a third of the histories is right, and a fifth is wrong', () => {
+test('a third of the histories are valid, and a fifth are invalid', () => {
   const right = smallLists.filter(({ isRight }) => isRight).length;
   expect(right).toBeGreaterThan(smallLists.length / 3);
   expect(smallLists.length - right).toBeGreaterThan(smallLists.length / 5);
 });
 
-test('the verdict on a few transactions is that of trying every order of their beginnings and ends', () => {
+test('the verdict matches a brute-force search over all orders of starts and commits', () => {
   expect(smallLists.find(({ transactions, isRight }) => checkListAppend(transactions).ok !== isRight)).toBeUndefined();
 });
 
-test('and, for serializability, that of trying every order of the transactions', () => {
+test('the serializability verdict matches a brute-force search over all serial orders', () => {
   const judged = smallLists.map(({ transactions, isSerializable }) => ({
     isSerializable,
     ...checkListAppend(transactions, { level: 'serializable' }),
@@ -21,7 +21,7 @@ test('and, for serializability, that of trying every order of the transactions',
   expect(judged.filter(({ counts }) => counts.G2 !== undefined).length).toBeGreaterThan(10);
 });
 
-test('among the wrong ones are some that only a long fork shows', () => {
+test('some invalid histories have a long fork as their only anomaly', () => {
   const forks = smallLists.filter(
     ({ transactions }) => checkListAppend(transactions).counts['G-nonadjacent'] !== undefined,
   );

@@ -5,13 +5,13 @@ const keys = ['x', 'y'] as const;
 type Key = (typeof keys)[number];
 
 /**
- * A few transactions on two lists. Each reads every list at a moment of its own, which may be wrong, and appends in the order of the
- * transactions. The last one reads everything.
+ * Generates a few transactions on two lists. Each reads every list at a separate instant, which may be invalid, and
+ * appends in transaction order. The last one reads everything.
  */
 function drawn(seed: number): Transaction[] {
   const random = numbers(seed);
   const below = (bound: number): number => Math.floor(random() * bound);
-  // Every other one has two that write one list each, and two that read.
+  // Every second history has two transactions that write one list each, and two that read.
   const isQuiet = seed % 2 === 0;
   const count = isQuiet ? 4 : 2 + below(3);
   const writers = Array.from({ length: count }, (_, at) =>
@@ -56,8 +56,9 @@ interface Running {
 }
 
 /**
- * The definition of snapshot isolation, word by word: is there an order of beginnings and ends in which each transaction reads what had been
- * committed when it began and what it appended itself, and nobody else appended to its lists until its end?
+ * Checks snapshot isolation by its definition. It searches for an order of starts and commits in which each transaction
+ * reads the data committed before its start plus its own appends, and no concurrent transaction appends to the same
+ * lists.
  */
 function isSnapshotIsolated(
   waiting: readonly Transaction[],
@@ -101,7 +102,7 @@ function committed(
   return after;
 }
 
-/** Is there an order in which each transaction, alone, reads what those before it left? */
+/** Whether there is a serial order in which each transaction reads the result of the earlier ones. */
 function isSerializable(waiting: readonly Transaction[], lists: ReadonlyMap<string, readonly unknown[]>): boolean {
   if (waiting.length === 0) return true;
   return waiting.some((one) => {
@@ -112,7 +113,7 @@ function isSerializable(waiting: readonly Transaction[], lists: ReadonlyMap<stri
   });
 }
 
-/** Judged once, when this module loads. */
+/** The histories are checked once, when this module loads. */
 export const smallLists = Array.from({ length: 1500 }, (_, seed) => {
   const transactions = drawn(seed);
   return {

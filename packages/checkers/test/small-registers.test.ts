@@ -10,11 +10,11 @@ import { anyHistories, uniqueWrites } from './small-registers.js';
 import type { SmallHistory } from './small-registers.js';
 
 const shapes: ReadonlyArray<readonly [string, readonly SmallHistory[]]> = [
-  ['any calls and answers', anyHistories],
+  ['arbitrary calls and responses', anyHistories],
   ['reads and writes of unique values', uniqueWrites],
 ];
 
-/** The value behind an order, or undefined where a register would not have answered so. */
+/** Returns the value after an order of attempts, or `undefined` if a register could not have given their responses. */
 function replayed(order: readonly Attempt[]): Value | undefined {
   let state: Value = null;
   for (const attempt of order) {
@@ -43,12 +43,12 @@ function isExplained({ attempts, impossible }: SmallHistory): boolean {
 const verdictOf = ({ impossible }: SmallHistory): 'ok' | 'violation' => (impossible === undefined ? 'ok' : 'violation');
 
 describe.each(shapes)('%s, against every order of up to seven attempts', (_name, histories) => {
-  test('a fifth of the histories is right, and a fifth is wrong', () => {
+  test('a fifth of the histories are valid, and a fifth are invalid', () => {
     const wrong = histories.filter((one) => verdictOf(one) === 'violation').length;
     expect(Math.min(wrong, histories.length - wrong)).toBeGreaterThan(histories.length / 5);
   });
 
-  test('the verdict is that of the definition, and names the first answer that is impossible', () => {
+  test('the verdict matches the definition, and names the first impossible response', () => {
     const isWrong = (one: SmallHistory): boolean => {
       const { result, ok, violation } = checkKeyAttempts(one.attempts);
       return result !== verdictOf(one) || ok !== (result === 'ok') || violation?.attempt !== one.impossible;
@@ -56,17 +56,17 @@ describe.each(shapes)('%s, against every order of up to seven attempts', (_name,
     expect(histories.find(isWrong)).toBeUndefined();
   });
 
-  test('the order that is shown explains every answer before that one', () => {
+  test('the reported order explains every earlier response', () => {
     expect(histories.find((one) => !isExplained(one))).toBeUndefined();
   });
 
-  test('the search alone finds the same', () => {
+  test('the search alone gives the same verdict', () => {
     const search = ({ attempts }: SmallHistory): string =>
       searchLinearization(new RegisterSpace(stepsOf(attempts, new ValueTable())), 1e4).result;
     expect(histories.find((one) => search(one) !== verdictOf(one))).toBeUndefined();
   });
 
-  test('and so do the zones, wherever they decide', () => {
+  test('the zones algorithm gives the same verdict wherever it applies', () => {
     const zones = histories.map(({ attempts }) => decideByZones(stepsOf(attempts, new ValueTable())));
     expect(histories.find((one, at) => zones[at] !== undefined && zones[at] !== verdictOf(one))).toBeUndefined();
     const decided = zones.filter((one) => one !== undefined).length;

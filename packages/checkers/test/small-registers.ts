@@ -41,7 +41,7 @@ const draft: fc.Arbitrary<Draft> = fc
   })
   .map(({ call, ...times }) => ({ ...times, ...call }));
 
-/** Places in one order: of two that fall on one time, the first in the list comes first. */
+/** Assigns history indexes. Events with equal times keep their list order. */
 function attemptsFrom(drafts: readonly Draft[]): Attempt[] {
   const ends = drafts.flatMap(({ from, length }, at) => [
     { at, time: from, isEnd: false },
@@ -60,7 +60,7 @@ function attemptsFrom(drafts: readonly Draft[]): Attempt[] {
   return attempts.toSorted((a, b) => a.invoked - b.invoked);
 }
 
-/** What had been answered up to a place: everything later is open, unless it failed. */
+/** Returns the history up to an index. Later attempts are open, unless they failed. */
 function until(attempts: readonly Attempt[], place: number): Attempt[] {
   return attempts
     .filter(({ invoked, outcome }) => invoked <= place && outcome !== 'fail')
@@ -69,7 +69,7 @@ function until(attempts: readonly Attempt[], place: number): Attempt[] {
 
 export interface SmallHistory {
   readonly attempts: readonly Attempt[];
-  /** The first answer that no order explains; undefined where there is an order. */
+  /** The first response that no order explains, or `undefined` if the history is linearizable. */
   readonly impossible: Attempt | undefined;
 }
 
@@ -84,8 +84,8 @@ function sample(drafts: fc.Arbitrary<Draft[]>, numRuns: number): SmallHistory[] 
 }
 
 /**
- * Histories of up to seven attempts with arbitrary answers, judged by the definition of linearizability when this module loads: so each is
- * judged once, however often tests look at them.
+ * Histories of up to seven attempts with arbitrary responses. They are checked by brute force once, when this module
+ * loads, and shared by all tests.
  */
 export const anyHistories = sample(fc.array(draft, { minLength: 1, maxLength: 7 }), 1500);
 

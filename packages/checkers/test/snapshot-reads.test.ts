@@ -11,7 +11,7 @@ type Row = readonly [
   outcome?: Transaction['outcome'],
 ];
 
-/** Transactions; a commit at 0 is none. */
+/** Builds transactions from rows. A commit timestamp of 0 means none. */
 function history(...rows: readonly Row[]): Transaction[] {
   return rows.map(([start, commit, steps, outcome = 'ok'], at) => ({
     ...shared,
@@ -125,7 +125,7 @@ describe('snapshot reads', () => {
     ['a scan that forgets its own deletion', false, [[...two], [6, 7, [put('a', null), scan(only('a', 'b'))]]]],
     ['a scan in the wrong order', false, [[...two], [6, 0, [scan(only('b', 'a'))]]]],
     ['a scan that shows a key twice', false, [[...two], [6, 0, [scan(only('a', 'a', 'b'))]]]],
-    ['a scan of more than it was asked for', false, [[...two], [6, 0, [scan(only('a', 'b'), 1)]]]],
+    ['a scan of more than its limit', false, [[...two], [6, 0, [scan(only('a', 'b'), 1)]]]],
     ['a scan that begins too early', false, [[...two], [6, 0, [{ ...range, start: 'aa', pairs: only('a', 'b') }]]]],
     ['a scan that ends too late', false, [[...two], [6, 0, [{ ...range, end: 'b', pairs: only('a', 'b') }]]]],
     ['a scan up to its end', true, [[...two], [6, 0, [{ ...range, end: 'b', pairs: only('a') }]]]],
@@ -138,7 +138,7 @@ describe('snapshot reads', () => {
         [6, 0, [scan([])]],
       ],
     ],
-    ['a read that has not been answered', true, [[...two], [6, 0, [{ op: 'get', key: 'a' }, range]]]],
+    ['a read without a response', true, [[...two], [6, 0, [{ op: 'get', key: 'a' }, range]]]],
     ['a locking read of a key that it does not write', true, [[...two], [3, 8, [get('a', '9', true), put('b', '2')]]]],
   ])('%s: %s', (_name, ok, rows) => {
     const verdict = checkSnapshotReads(history(...rows));
@@ -146,7 +146,7 @@ describe('snapshot reads', () => {
     expect(verdict.findings).toHaveLength(ok ? 0 : 1);
   });
 
-  test('the truth places what a client did not hear of', () => {
+  test('the ground truth supplies a commit that the client did not see', () => {
     const rows = history([1, 0, [put('a', '1')], 'info'], [9, 0, [get('a', null)]]);
     const truth = new Map([['T0', { committed: true, commitTs: 5n }]]);
     expect(checkSnapshotReads(rows, { truth })).toMatchObject({ ok: false, ambiguous: 0 });
@@ -169,7 +169,7 @@ describe('snapshot reads', () => {
     expect(checkSnapshotReads(rows, { maxFindings: 1 })).toMatchObject({ violations: 4, findings: [findings[0]] });
   });
 
-  test('what was there before, and what several transactions of one time wrote', () => {
+  test('initial values, and several writes with one commit timestamp', () => {
     const initial = new Map([['a', '0']]);
     const rows = history([1, 2, [get('a', '0'), scan([['a', '0']])]], [3, 0, [get('a', null)]]);
     expect(checkSnapshotReads(rows, { initial })).toMatchObject({ violations: 1, reads: 3, transactions: 2 });

@@ -72,8 +72,8 @@ const cases: ReadonlyArray<readonly [name: string, ok: boolean, history: string]
   ['two winners of one compare-and-swap', false, 'A 1 4 cas . a\nB 1 4 cas . b'],
   ['a loser that names the winner', true, 'A 1 4 cas . a\nB 1 4 cas! . b a'],
   ['a loser that found what it expected', false, 'A 1 2 put a\nB 3 4 cas! a b a'],
-  ['a loser without a word needs another value', false, 'A 1 2 put a\nB 3 4 cas! a b'],
-  ['a loser without a word, explained by an open write nobody read', true, 'A 1 2 put a\nC 2 - put c\nB 3 4 cas! a b'],
+  ['a loser without a reported value needs another value', false, 'A 1 2 put a\nB 3 4 cas! a b'],
+  ['a loser without a reported value, explained by an unread open write', true, 'A 1 2 put a\nC 2 - put c\nB 3 4 cas! a b'],
   [
     'an open compare-and-swap explains a value, through another open one',
     true,
@@ -89,7 +89,7 @@ describe('textbook histories', () => {
 });
 
 describe('explanation', () => {
-  test('names the answer that cannot be explained and the longest order before it', () => {
+  test('names the response that cannot be explained and the longest order before it', () => {
     const verdict = checkKeyLinearizability(drawn('A 1 2 put a\nB 3 4 put b\nA 5 6 get a\nA 7 8 get b\nC 9 10 put c'));
     expect(describeVerdict(verdict)).toBe(
       [
@@ -102,7 +102,7 @@ describe('explanation', () => {
     );
   });
 
-  test('every call and answer has its words', () => {
+  test('every operation and response has a description', () => {
     const history = drawn(
       'A 1 2 put a\nB 3 4 cas! . b a\nB 5 6 cas a b\nC 7 - cas b c\nC 7 - get a\nD 8 9 del\nD 10 11 get .\nE 12 13 cas! z y',
     );
@@ -118,7 +118,7 @@ describe('explanation', () => {
     ]);
   });
 
-  test('says how it ended where it is no violation, and shows the end of a long order', () => {
+  test('describes results other than a violation, and shows only the end of a long order', () => {
     const right = drawn('A 1 2 put a\nB 3 - put b');
     expect(describeVerdict(checkKeyLinearizability(right))).toBe('key "x": linearizable (2 attempts, 1 open)');
     const racing = drawn('A 1 2 put a\nA 3 4 put a\nB 5 6 cas a b\nB 7 8 get b');
@@ -135,7 +135,7 @@ describe('explanation', () => {
 });
 
 describe('many keys', () => {
-  test('each has its verdict; a violation weighs more than what is undecided', () => {
+  test('each key has a verdict, and a violation outweighs an undecided key', () => {
     const named = (key: string, text: string): HistoryEntry[] => drawn(text).map((entry) => ({ ...entry, key }));
     const joined = (...histories: readonly HistoryEntry[][]): HistoryEntry[] => mergeHistories(...histories);
     const right = named('right', 'A 1 2 put a\nB 3 - get a');

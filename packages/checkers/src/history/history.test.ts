@@ -15,7 +15,7 @@ function recorderAt(options: { maxAttempts?: number } = {}): { recorder: History
 }
 
 describe('recorder', () => {
-  test('records attempts with both ends, failures, and open ones', () => {
+  test('records successful, failed and open attempts', () => {
     const { recorder, tick } = recorderAt();
     const put = recorder.invoke('a', 'put', 'k', { value: '1' });
     tick();
@@ -47,7 +47,7 @@ describe('recorder', () => {
     expect(entriesOf(attemptsOf(recorder.history()))).toEqual(recorder.history());
   });
 
-  test('a second end changes nothing', () => {
+  test('a second completion is ignored', () => {
     const { recorder } = recorderAt();
     const attempt = recorder.invoke('a', 'get', 'k');
     attempt.ok({ value: '1' });
@@ -70,7 +70,7 @@ describe('recorder', () => {
     expect(recorder.byKey().get('k')).toEqual(attemptsOf(recorder.history()));
   });
 
-  test('beyond its bound it drops whole keys and says so', () => {
+  test('beyond its limit it drops whole keys and reports the coverage', () => {
     const { recorder } = recorderAt({ maxAttempts: 1000 });
     for (let i = 0; i < 10_000; i++) recorder.invoke('a', 'put', `key${i % 200}`, { value: String(i) }).ok();
     const coverage = recorder.coverage();
@@ -125,7 +125,7 @@ describe('attempts', () => {
         { ...base, index: 1, attempt: 1, kind: 'ok' as const },
       ],
     ],
-  ])('a malformed history is refused: %s', (message, history) => {
+  ])('a malformed history is rejected: %s', (message, history) => {
     expect(() => attemptsOf(history)).toThrow(message);
   });
 
@@ -167,11 +167,11 @@ describe('JSON lines', () => {
     ],
     ['{"index":0,"time":0,"attempt":0,"kind":"ok","op":"transaction"}', 'line 2: "input.steps" is not an array'],
     ['{"index":0,"time":0,"attempt":0,"kind":"ok","op":"transaction","input":{}}', '"input.steps" is not an array'],
-  ])('%s is refused', (line, message) => {
+  ])('%s is rejected', (line, message) => {
     expect(() => parseHistory(` \r\n${line}`)).toThrow(message);
   });
 
-  test('merging orders by time, and lets what happens at one instant overlap', () => {
+  test('merging orders by time, and treats simultaneous entries as concurrent', () => {
     const one = recorderAt();
     one.recorder.invoke('a', 'put', 'k', { value: '1' }).ok();
     const two = recorderAt();
@@ -186,7 +186,7 @@ describe('JSON lines', () => {
   });
 });
 
-test('merged histories follow the common clock, not the order in which each was written down', () => {
+test('merged histories follow the common clock, not the recording order', () => {
   const [one, two] = [recorderAt(), recorderAt()];
   const put = one.recorder.invoke('a', 'put', 'k', { value: '1' });
   for (const { tick } of [one, two, two, two]) tick();
@@ -205,7 +205,7 @@ test('merged histories follow the common clock, not the order in which each was 
   ]);
 });
 
-describe('texts of bytes', () => {
+describe('text forms of bytes', () => {
   const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
   test('short printable values are shown, all others as length and hash', () => {
     expect(valueOf(bytes('value-1'))).toBe('value-1');
@@ -258,7 +258,7 @@ describe('transactions', () => {
     completed: 4,
   };
 
-  test('survive lines of JSON, in order of invocation; what was going to be read is not told before it was', () => {
+  test('round-trip through JSON lines in invocation order, without read results in invocations', () => {
     const open: Transaction = {
       ...times,
       attempt: 0,
@@ -294,7 +294,7 @@ describe('transactions', () => {
     ['with timestamps of a cluster', { startTs: 450_000_000_000_000_001n, commitTs: 450_000_000_000_000_002n }],
     ['without timestamps', { startTs: undefined, commitTs: undefined }],
     ['failed', { outcome: 'fail', steps: [], commitTs: undefined }],
-  ])('a transaction %s survives lines of JSON, among those of registers', (_name, how) => {
+  ])('a transaction %s round-trips through JSON lines mixed with register operations', (_name, how) => {
     const { recorder } = recorderAt();
     recorder.invoke('a', 'get', 'k').ok({ value: null });
     const text = formatHistory([...recorder.history(), ...transactionEntriesOf([{ ...committed, ...how }])]);
@@ -309,7 +309,7 @@ describe('transactions', () => {
     ]);
   });
 
-  test('a malformed history is refused', () => {
+  test('a malformed history is rejected', () => {
     const [begin, end] = transactionEntriesOf([committed]) as [TransactionEntry, TransactionEntry];
     const words =
       (...entries: TransactionEntry[]): (() => unknown) =>
@@ -324,7 +324,7 @@ describe('transactions', () => {
   });
 });
 
-describe('recorder of transactions', () => {
+describe('transaction recorder', () => {
   const planned: readonly TransactionStep[] = [{ op: 'get', key: 'a' }];
   const read: readonly TransactionStep[] = [{ op: 'get', key: 'a', value: '1' }];
 
@@ -342,7 +342,7 @@ describe('recorder of transactions', () => {
       { outcome: 'info', steps: read, startTs: 1n, completed: Infinity, completedTime: Infinity },
     ],
     [
-      'undetermined, whatever is told later',
+      'undetermined, whatever is reported later',
       (one) => {
         one.info();
         one.ok({ commitTs: 2n });
@@ -355,7 +355,7 @@ describe('recorder of transactions', () => {
     expect(recorder.transactions()).toMatchObject([{ id: 'T0', invoked: 0, invokedTime: 7, ...expected }]);
   });
 
-  test('each begins and ends at a place of its own', () => {
+  test('each invocation and completion has a unique index', () => {
     const recorder = new TransactionRecorder({ time: () => 0 });
     recorder.begin('p', planned, { id: 'mine', mode: 'pessimistic' }).ok();
     recorder.begin('p', planned).fail();
@@ -366,7 +366,7 @@ describe('recorder of transactions', () => {
     expect(transactionsOf(recorder.history())).toEqual(recorder.transactions());
   });
 
-  test('it is full when steps, and what they read, reach the bound', () => {
+  test('it is full when the steps and their read results reach the limit', () => {
     const recorder = new TransactionRecorder({ time: () => 0, maxSteps: 6 });
     const scan = { op: 'scan', start: '', end: '', limit: 9 } as const;
     const one = recorder.begin('p', [scan, { op: 'list', key: 'l' }]);

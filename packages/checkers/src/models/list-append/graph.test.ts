@@ -4,7 +4,7 @@ import { Graph } from './graph.js';
 
 type Drawn = readonly (readonly [from: number, to: number, kind: number])[];
 const nodes = 6;
-/** Small graphs with edges of the kinds 1 and 2, drawn once. */
+/** Small random graphs with edges of the kinds 1 and 2, generated once. */
 const drawn = fc.sample<Drawn>(
   fc.array(fc.tuple(fc.nat(nodes - 1), fc.nat(nodes - 1), fc.constantFrom(1, 2)), { maxLength: 9 }),
   { seed: 9, numRuns: 100 },
@@ -18,7 +18,7 @@ function graphOf(edges: Drawn): Graph {
   return graph;
 }
 
-/** Lengths of the shortest ways over edges of `kinds`, by trying all; Infinity without one. */
+/** Returns the lengths of the shortest paths over edges of `kinds` by brute force, with `Infinity` for no path. */
 function distances(edges: Drawn, kinds: number): number[][] {
   const length = Array.from({ length: nodes }, (_, from) =>
     Array.from({ length: nodes }, (_unused, to) => (from === to ? 0 : Infinity)),
@@ -50,7 +50,7 @@ describe.each([1, 2, 3])('over edges of kinds %i', (kinds) => {
     expect(found).toEqual(wanted);
   });
 
-  test('a level is one more than the highest before it, and there are none with a cycle', () => {
+  test('a level is one above the highest predecessor, and a cycle has no levels', () => {
     const found = cases.map(({ edges }) => graphOf(edges).levels(kinds));
     const wanted = cases.map(({ edges, length }, at) => {
       const ways = edges.filter((edge) => isWay(kinds, edge));
@@ -61,7 +61,7 @@ describe.each([1, 2, 3])('over edges of kinds %i', (kinds) => {
     expect(found).toEqual(wanted);
   });
 
-  test('paths are shortest ones, of edges that join, through admitted nodes alone', () => {
+  test('paths are shortest, connected, and use only accepted nodes', () => {
     for (const closed of [undefined, 3]) {
       const found = cases.map(({ edges }) => {
         const graph = graphOf(edges);

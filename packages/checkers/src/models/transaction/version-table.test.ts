@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { VersionTable } from './version-table.js';
 
-/** Made by each test, as what is made while this file loads is not judged by mutants. */
+/** Each test builds its own table, because mutation testing does not cover code that runs while the file loads. */
 function tableOfFour(): VersionTable {
   const table = new VersionTable(
     new Map([
@@ -35,7 +35,7 @@ describe('version table', () => {
     expect([table.at(key, at, false), table.at(key, at, true)]).toEqual([upTo, before]);
   });
 
-  test('what a write of unknown time may explain', () => {
+  test('a write with an unknown commit time may explain a value', () => {
     const table = tableOfFour();
     expect([table.mayBe('b', 'maybe'), table.mayBe('b', 'b5'), table.mayBe('a', 'maybe')]).toEqual([
       true,
