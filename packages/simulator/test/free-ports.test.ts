@@ -6,10 +6,10 @@ import type { Random } from '@tikv-client/runtime';
 import { expect, test } from 'vitest';
 import { createTcpProxy, freePorts } from '../src/index.js';
 
-/** Of those that are given. */
+/** The lowest port that `freePorts` returns. */
 const firstPort = 10_000;
 
-test('whoever draws the same numbers is given other ports, and all of them can be listened at', async () => {
+test('callers with the same random numbers get different ports, all of which can be bound', async () => {
   const first = await freePorts(20, { random: new SeededRandom(7) });
   const second = await freePorts(20, { random: new SeededRandom(7) });
   const ports = [...first, ...second];
@@ -21,11 +21,11 @@ test('whoever draws the same numbers is given other ports, and all of them can b
   }
 });
 
-test('no port is one that the system gives to outgoing connections', async () => {
+test('no port is in the ephemeral range', async () => {
   expect(Math.max(...(await freePorts(200)))).toBeLessThan(32_768);
 });
 
-test('a port at which somebody listens is passed over', async () => {
+test('a port that is in use is skipped', async () => {
   const [server, taken] = await listenInRange();
   expect(await isGiven(taken)).toBe(false);
   server.close();
@@ -33,7 +33,7 @@ test('a port at which somebody listens is passed over', async () => {
   expect(await isGiven(taken)).toBe(true);
 });
 
-test('the port of a proxy is its own until it is closed', async () => {
+test("a proxy's port stays reserved until it is closed", async () => {
   const proxy = await createTcpProxy({ target: '127.0.0.1:1' });
   const port = Number(proxy.address.split(':')[1]);
   await proxy.setMode({ kind: 'refuse' });
@@ -42,7 +42,7 @@ test('the port of a proxy is its own until it is closed', async () => {
   expect(await isGiven(port)).toBe(true);
 });
 
-/** Whether somebody who draws this port first is given it. */
+/** Whether `reservePort` returns this port when it is the first candidate. */
 async function isGiven(port: number): Promise<boolean> {
   const draws = [port - firstPort];
   const others = new SeededRandom(port);
@@ -56,7 +56,7 @@ async function isGiven(port: number): Promise<boolean> {
   return given === port;
 }
 
-/** As one that never asked for a free port. */
+/** Listens on a port in the range without reserving it. */
 async function listenInRange(): Promise<[Server, port: number]> {
   for (let port = firstPort; ; port += 1) {
     const server = createServer().listen(port, '127.0.0.1');

@@ -37,7 +37,7 @@ describe('link faults', () => {
     expect(faults.counts()).toEqual({ packets: 100, dropped: 0, broken: 0 });
   });
 
-  test('losses come at their rate, and either stall or break', () => {
+  test('packets are lost at the drop rate, and a loss either stalls or breaks', () => {
     const faults = new LinkFaults(new SeededRandom(1), { dropRate: 0.1 });
     const late = Array.from({ length: 10_000 }, () => faults.decide('a', 'b')).filter(
       (fate) => fate.kind === 'deliver' && fate.delayMs === 201,
@@ -69,7 +69,7 @@ describe('link faults', () => {
     expect(faults.isCut('a', 'b')).toBe(false);
   });
 
-  test('a rule of one direction leaves the other alone', () => {
+  test('a rule for one direction does not affect the other', () => {
     const faults = new LinkFaults(new SeededRandom(1));
     faults.setLink('a', 'b', { latency: { kind: 'constant', ms: 50 } });
     expect([faults.decide('a', 'b'), faults.decide('b', 'a')]).toEqual([

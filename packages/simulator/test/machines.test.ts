@@ -7,7 +7,7 @@ import type { CrashKind, Machine, World } from '../src/index.js';
 const path = '/test.Log/Append';
 const address = 'server:1';
 
-/** A server that appends what it gets to a file, and syncs every second message before it answers. */
+/** A server that appends each request to a file, and syncs every second one before it responds. */
 async function serve({ disk, network }: Machine): Promise<number> {
   const file = await disk.open('log');
   const found = await file.size();
@@ -55,7 +55,7 @@ async function survivors(seed: number, kind: CrashKind): Promise<number> {
 }
 
 describe('machines', () => {
-  test('a process that dies alone leaves all it wrote; one that dies with its machine what it synced, and any part of the rest', async () => {
+  test('a process crash keeps all writes, and a power failure keeps the synced ones and any part of the rest', async () => {
     const found = new Set<number>();
     for (let seed = 0; seed < 30; seed++) {
       expect(await survivors(seed, 'process')).toBe(20);
@@ -66,7 +66,7 @@ describe('machines', () => {
     expect(found.size).toBeGreaterThan(3);
   });
 
-  test('a dead process does nothing any more, and its callers hear of it', () =>
+  test('a dead process runs no more code, and the calls to it fail', () =>
     inWorld(async (world) => {
       const server = world.start('server');
       await serve(server);
@@ -89,7 +89,7 @@ describe('machines', () => {
       expect(() => world.start('server')).toThrow('server is already running');
     }));
 
-  test('a client that dies gets no answer, and its server is rid of it', () =>
+  test('a client that dies gets no response, and the server drops its call', () =>
     inWorld(async (world) => {
       await serve(world.start('server'));
       const client = world.start('client');
@@ -101,7 +101,7 @@ describe('machines', () => {
       expect(await send(world.start('client'), 1)).toBeUndefined();
     }));
 
-  test('a wrong clock drives the timers and deadlines of its machine alone, over restarts too', () =>
+  test('a skewed clock affects only the timers and deadlines of its machine, also across restarts', () =>
     inWorld(async (world) => {
       const { clock } = world;
       await serve(world.start('server'));
@@ -113,7 +113,7 @@ describe('machines', () => {
       expect(clock.monotonic() - begun).toBeCloseTo(500);
       expect(fast.clock.monotonic() - begun).toBeCloseTo(1_000);
 
-      // A timer that is under way keeps to its own clock's time when that slows down.
+      // A pending timer follows its own clock when that slows down.
       const slept = fast.clock.sleep(1_000);
       await clock.sleep(250);
       world.skew('fast', { wallMs: 0, rate: 0.5 });
@@ -128,7 +128,7 @@ describe('machines', () => {
       expect(clock.monotonic() - asked).toBeCloseTo(1_250);
     }));
 
-  test('a machine is cut off by its name, whatever its ports', () =>
+  test('a partition by machine name covers all of its ports', () =>
     inWorld(async (world) => {
       await serve(world.start('server'));
       const client = world.start('client');

@@ -46,7 +46,7 @@ describe('packets of the memory network', () => {
     expect((await runSeed(4, scenario)).hash).not.toBe(one.hash);
   });
 
-  test('a partition stalls the stream until it heals; the other host is not concerned', async () => {
+  test('a partition stalls the stream until it heals, and does not affect another host', async () => {
     const result = await runSeed(1, {
       name: 'partition',
       async run(world) {

@@ -44,7 +44,7 @@ describe('seeds', () => {
     expect(first.tail).toEqual(again.tail);
   });
 
-  test('a swarm finds the race, names the seed and how to replay it, and the replay fails alike', async () => {
+  test('a swarm finds the race and reports its seed and replay command, and the replay fails in the same way', async () => {
     const swarm = await runSeeds({ from: 1, count: 50 }, racing);
     expect(swarm.ok).toBe(false);
     const [failure] = swarm.failures;
@@ -89,7 +89,7 @@ describe('shrinking', () => {
     },
   };
 
-  test('a failure keeps the faults that it takes, and its replay runs only those', async () => {
+  test('a failure keeps only the faults that it needs, and its replay runs only those', async () => {
     const failed = await runSeed(9, scenario);
     expect(failed.played).toHaveLength(22);
     const smallest = await shrinkSeed(failed, scenario);
@@ -99,7 +99,7 @@ describe('shrinking', () => {
     expect(replayed).toMatchObject({ ok: false, hash: smallest.hash, faults: 2 });
   });
 
-  test('a failure that needs no fault ends with none, and one run at most is one run', async () => {
+  test('a failure that needs no fault shrinks to none, and maxRuns limits the runs', async () => {
     const broken: Scenario = {
       name: 'broken',
       async run(world) {

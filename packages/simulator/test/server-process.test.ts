@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ServerProcess } from '../src/index.js';
 
-/** Says its number and lives on, until it is asked to end. */
+/** A program that prints its process ID and runs until it is terminated. */
 const program = `
   process.on('SIGTERM', () => { console.log('bye'); process.exit(); });
   console.log('up ' + process.pid);
@@ -26,7 +26,7 @@ test('a server is killed, started again, paused, resumed and stopped', async () 
   await expect.poll(() => new Set(pids(server.output)).size).toBe(2);
   const [pid] = pids(server.output).toReversed();
   server.pause();
-  // As the system tells it: T is stopped.
+  // In the process state, T means stopped.
   await expect.poll(() => stateOf(pid!)).toContain('T');
   server.resume();
   await expect.poll(() => stateOf(pid!)).not.toContain('T');
@@ -35,18 +35,18 @@ test('a server is killed, started again, paused, resumed and stopped', async () 
   expect(server.running).toBe(false);
 });
 
-test('a line for the shell ends with all that it started', async () => {
+test('killing a shell command also kills the processes that it started', async () => {
   const server = new ServerProcess({
     command: `'${process.execPath}' -e 'setInterval(() => {}, 1e6)' & echo "up $!"; wait`,
   });
   await expect.poll(() => pids(server.output)).toHaveLength(1);
   await server.kill();
   const [pid] = pids(server.output);
-  // Gone, or dead and not yet buried.
+  // The process is gone, or a zombie.
   await expect.poll(() => stateOf(pid!)).toMatch(/^(Z.*)?$/);
 });
 
-test('one that cannot start says why', async () => {
+test('a server that cannot start reports why', async () => {
   const server = new ServerProcess({ command: ['./no-such-server'] });
   await expect.poll(() => server.running).toBe(false);
   expect(server.output).toContain('ENOENT');
@@ -56,7 +56,7 @@ function stateOf(pid: string): string {
   return spawnSync('ps', ['-o', 'stat=', '-p', pid], { encoding: 'utf8' }).stdout.trim();
 }
 
-test('a server whose line for the shell is a single program is gone once it is killed', async () => {
+test('a simple shell command leaves no process after it is killed', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'server-process-'));
   try {
     const file = join(folder, 'server.mjs');
@@ -65,7 +65,7 @@ test('a server whose line for the shell is a single program is gone once it is k
     await expect.poll(() => pids(server.output)).toHaveLength(1);
     const [pid] = pids(server.output);
     await server.kill();
-    // Without a word about its being dead and not yet buried, which some successors take for life.
+    // It must not be a zombie, which some servers mistake for a running predecessor.
     expect(stateOf(pid!)).toBe('');
   } finally {
     rmSync(folder, { recursive: true });

@@ -113,7 +113,7 @@ describe('TCP proxy', () => {
     await expect.poll(() => got).toBe('request');
   });
 
-  test('reset breaks connections; refuse turns new ones away, on the same port until it passes again', async () => {
+  test('reset breaks connections, and refuse rejects new ones until pass listens on the same port again', async () => {
     const { target } = await echoServer();
     const proxy = await proxyTo(target);
     const first = dial(proxy.address);
@@ -129,7 +129,7 @@ describe('TCP proxy', () => {
     expect(await echoed(dial(proxy.address), 'again')).toBe('again');
   });
 
-  test('the answer to one request is lost: the server has heard it, and the connection breaks', async () => {
+  test('the response to one request is lost: the server receives the request, and the connection breaks', async () => {
     const { target, received } = await echoServer();
     const proxy = await proxyTo(target);
     const socket = dial(proxy.address);
@@ -142,7 +142,7 @@ describe('TCP proxy', () => {
     socket.write('COMMIT');
     await closed;
     expect([heard, received()]).toEqual(['', 'BEGINUPDATECOMMIT'.length]);
-    // Who comes later is spared, and so is who still waits when it is taken back.
+    // Later connections are not affected, and neither are pending ones once the fault is cancelled.
     const later = dial(proxy.address);
     expect(await echoed(later, 'COMMIT')).toBe('COMMIT');
     keep();
@@ -162,7 +162,7 @@ describe('TCP proxy', () => {
     expect(await echoed(dial(proxy.address), 'moved')).toBe('moved');
   });
 
-  test('a bad address is refused by name', async () => {
+  test('an invalid address is rejected by name', async () => {
     await expect(createTcpProxy({ target: 'x', listen: 'nowhere' })).rejects.toThrow('host:port, got nowhere');
   });
 });

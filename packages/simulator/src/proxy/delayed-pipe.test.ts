@@ -9,7 +9,7 @@ const chunks = 200;
 const maxHeldBytes = 20_000;
 const random = new SeededRandom(1);
 
-/** A sender that has 200 kB to say, and counts what was taken from it. */
+/** Creates a sender of 200 kB that counts the bytes read from it. */
 function sender(): { readonly socket: Duplex; readonly taken: () => number } {
   let said = 0;
   const socket = new Duplex({
@@ -23,7 +23,7 @@ function sender(): { readonly socket: Duplex; readonly taken: () => number } {
   return { socket, taken: () => Math.min(said, chunks) * chunk - socket.readableLength };
 }
 
-/** A receiver that takes a chunk only when it is told to, or all of them. */
+/** Creates a receiver that accepts no more chunks until `takeAll` is called. */
 function receiver(): { readonly socket: Duplex; readonly received: () => number; readonly takeAll: () => void } {
   let received = 0;
   let open = false;
@@ -44,8 +44,8 @@ function receiver(): { readonly socket: Duplex; readonly received: () => number;
   return { socket, received: () => received, takeAll };
 }
 
-describe('back-pressure of a proxied connection', () => {
-  test('a stalled direction takes no more than it may hold, and all of it arrives afterwards', async () => {
+describe('backpressure of a proxied connection', () => {
+  test('a stalled direction buffers no more than its limit, and delivers everything afterwards', async () => {
     const pipe = new DelayedPipe({ clock: new SimulatedClock(), random }, maxHeldBytes);
     const [from, to] = [sender(), receiver()];
     to.takeAll();
@@ -67,7 +67,7 @@ describe('back-pressure of a proxied connection', () => {
     await expect.poll(to.received).toBe(chunk * chunks);
   });
 
-  test('so does a delay, while time stands still', async () => {
+  test('a delay slows the sender down while time does not advance', async () => {
     const clock = new SimulatedClock();
     const pipe = new DelayedPipe({ clock, random }, maxHeldBytes);
     const [from, to] = [sender(), receiver()];
@@ -81,8 +81,8 @@ describe('back-pressure of a proxied connection', () => {
   });
 });
 
-describe('how bytes travel', () => {
-  /** When each piece of one write of 10 bytes arrived, and how long it was. */
+describe('delivery', () => {
+  /** Returns the arrival time and length of each piece of one 10-byte write. */
   async function arrivals(pace: Partial<Pace>): Promise<ReadonlyArray<readonly [atMs: number, bytes: number]>> {
     const clock = new SimulatedClock();
     const pipe = new DelayedPipe({ clock, random }, maxHeldBytes);
@@ -109,7 +109,7 @@ describe('how bytes travel', () => {
     expect(pieces.map(([at]) => at - first)).toEqual([0, 1, 2]);
   });
 
-  test('with jitter, each piece a little later or sooner, in their order', async () => {
+  test('with jitter, pieces have varying delays and stay in order', async () => {
     const pieces = await arrivals({ pieceBytes: 1, latencyMs: 5, jitterMs: 40 });
     expect(pieces).toHaveLength(10);
     const times = pieces.map(([at]) => at);

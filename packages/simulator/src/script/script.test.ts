@@ -47,7 +47,7 @@ list:
 `;
 
 describe('scripts', () => {
-  test('commands with input and output, as datadriven has them', async () => {
+  test('commands with input and output, in the datadriven grammar', async () => {
     const [section, more] = parseScript(datadrivenScript, { name: 'echo.txt' });
     expect(more).toBeUndefined();
     expect(section?.name).toBe('echo.txt');
@@ -55,14 +55,14 @@ describe('scripts', () => {
     await section?.run(echo);
   });
 
-  test('one line a command, in sections', async () => {
+  test('one command per line, in sections', async () => {
     const text = '== one\nsay ok\nsay a\n----\na\n\n== two\nsay b\n----\nb\n';
     const sections = parseScript(text, { grammar: commandLines });
     expect(sections.map(({ name, commands }) => `${name} ${commands.length}`)).toEqual(['one 2', 'two 1']);
     for (const section of sections) await section.run(echo);
   });
 
-  test('the first wrong answer ends the run, and shows what differs', async () => {
+  test('the first wrong output ends the run, and shows the difference', async () => {
     const [section] = parseScript('say a\n----\nb\n\nsay c\n----\nd\n', { name: 'x.txt' });
     const failure = await section?.run(echo).catch((error: unknown) => error);
     expect(failure).toBeInstanceOf(ScriptMismatchError);
@@ -70,12 +70,12 @@ describe('scripts', () => {
     expect(String(failure)).toContain('x.txt:1 say');
   });
 
-  test('an argument that no command asks for is refused', async () => {
+  test('an argument that the command does not read is rejected', async () => {
     const [section] = parseScript('say y=1\n----\n');
     await expect(section?.run(echo)).rejects.toThrow('script:1 say: unknown argument: y');
   });
 
-  test('one that is given twice is refused, unless the words are taken in order', async () => {
+  test('a duplicate argument is rejected, unless the arguments are read with inOrder', async () => {
     const [section] = parseScript('say 1 x=2 x=(3, 4)\n----\n1; x 2; x 3 4\n');
     await expect(section?.run(echo)).rejects.toThrow('argument given twice: x');
     await section?.run(({ args }) =>
@@ -97,11 +97,11 @@ describe('scripts', () => {
 });
 
 describe('rewriting', () => {
-  test('leaves what is right as it is, to the byte', async () => {
+  test('leaves a correct script unchanged, byte for byte', async () => {
     expect(await rewritten(datadrivenScript, echo)).toBe(datadrivenScript);
   });
 
-  test('writes what was printed, and the result holds', async () => {
+  test('writes the actual output, and the result passes', async () => {
     const text = '# kept\nsay a\n----\nwrong\n\nsay\nx\n\ny\n----\nwrong\n\nsay z\n----\n';
     const right = '# kept\nsay a\n----\na\n\nsay\nx\n\ny\n----\n----\nx\n\ny\n----\n----\n\nsay z\n----\nz\n';
     expect(await rewritten(text, echo)).toBe(right);
