@@ -14,7 +14,7 @@ afterEach(() => cluster.close());
 
 const portOf = (address: string | undefined): number => Number(address?.slice(address.lastIndexOf(':') + 1));
 
-/** How a port answers who dials it. */
+/** The result of connecting to a port. */
 function dial(port: number, host = '127.0.0.1'): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ host, port }, () => {
@@ -25,7 +25,9 @@ function dial(port: number, host = '127.0.0.1'): Promise<string> {
   });
 }
 
-/** Ports that an open connection has at its own end: the system gives them to nobody who asks for any. Linux tells them. */
+/**
+ * The local ports of open connections, as Linux reports them. The system never assigns them to a listener on port 0.
+ */
 async function portsInUse(): Promise<readonly number[]> {
   const established = '01';
   const rows = (await readFile('/proc/net/tcp', 'utf8')).split('\n').map((row) => row.trim().split(/\s+/));
@@ -34,8 +36,8 @@ async function portsInUse(): Promise<readonly number[]> {
     .map(([, local = '']) => parseInt(local.slice(local.indexOf(':') + 1), 16));
 }
 
-describe('addresses of stores and members that go and come back', () => {
-  test('while they are down their ports refuse connections and are given to nobody else', async () => {
+describe('addresses of stores and members that restart', () => {
+  test('while they are down, their ports refuse connections and stay reserved', async () => {
     const [store] = cluster.stores;
     const ports = [store?.address, store?.statusAddress, cluster.pdEndpoints[1]].map(portOf);
     await cluster.stopStore(1n);
@@ -54,7 +56,7 @@ describe('addresses of stores and members that go and come back', () => {
     }
   });
 
-  test('a store whose port another program has taken comes up at a new one, and PD tells it', async () => {
+  test('a store whose port another program has taken restarts on a new one, and PD reports it', async () => {
     const [before] = cluster.stores;
     await cluster.stopStore(1n);
     const stranger = createServer((socket) => socket.destroy());
@@ -69,7 +71,7 @@ describe('addresses of stores and members that go and come back', () => {
   });
 });
 
-test('a cluster on every interface tells clients an address that they can dial', async () => {
+test('a cluster on a wildcard host advertises an address that clients can dial', async () => {
   const open = await createEmbeddedCluster({ host: '0.0.0.0', pds: 2, stores: 1 });
   try {
     const [store] = open.stores;
@@ -89,14 +91,14 @@ test('a cluster on every interface tells clients an address that they can dial',
   }
 });
 
-test('an IPv6 host is taken with and without brackets', () => {
+test('an IPv6 host is accepted with and without brackets', () => {
   for (const host of ['::1', '[::1]']) {
     const options = resolveClusterOptions({ host }, 'port');
     expect([...pdAddresses(options), storeAddresses(options, 1n, 0).rpc]).toEqual(['[::1]:0', '[::1]:0']);
   }
 });
 
-test('another host can be told; one that means every interface is refused', async () => {
+test('another host can be advertised, but not a wildcard host', async () => {
   const named = await createEmbeddedCluster({ host: '0.0.0.0', advertiseHost: 'localhost', stores: 1 });
   expect(named.stores[0]?.address).toMatch(/^localhost:/);
   await named.close();

@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 
 const apiVersion = kvrpcpb.APIVersion.V2;
-/** PD gives each keyspace regions of its own; requests here go to that of keyspace 0's raw keys. */
+/** PD gives each keyspace separate regions. Requests here go to the region of keyspace 0's raw keys. */
 const inKeyspace0 = 'r\0\0\0a';
 const v2 = (key: string, keyspace = 0): Uint8Array => Buffer.concat([Uint8Array.of(0x72, 0, 0, keyspace), utf8(key)]);
 const userKey = (key: Uint8Array): string => textOf(key.subarray(4));
@@ -51,7 +51,7 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     expect((await ask(commands.RawBatchGet, { keys: [v2('a'), v2('b')] })).pairs).toEqual([]);
   });
 
-  test('what is wrong with a range is told of it as the request has it', async () => {
+  test('a range error reports the range as given in the request', async () => {
     const bounds = { startKey: utf8('xb'), endKey: utf8(''), reverse: true, limit: 1, version: 5n };
     const { error } = await ask(commands.KvScan, bounds);
     expect(error?.abort).toContain(
@@ -61,7 +61,7 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     );
   });
 
-  test('no keys are no strangers; a key outside the region is a region error', async () => {
+  test('an empty key list is accepted; a key outside the region is a region error', async () => {
     expect(await ask(commands.RawBatchGet, {})).toEqual({ regionError: undefined, pairs: [] });
     const halves = await SimCluster.start({ apiVersion: 2 });
     await halves.run(halves.cluster.splitRegion(encodeBytes(v2('m'))));
@@ -106,7 +106,7 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     expect((await ask(commands.RawScan, { startKey: v2(''), endKey: v2('', 1), limit: 9 })).kvs).toEqual([]);
   });
 
-  test('scans both ways keep to their keyspace and give user keys in order, however long', async () => {
+  test('scans in both directions stay in their keyspace and return user keys of any length in order', async () => {
     const long = ['a', 'a\0', 'aaaaaaaa', 'aaaaaaaab', 'b', 'longer than eight bytes'];
     await fill(...long);
     const range = { startKey: v2(''), endKey: v2('', 1) };
@@ -176,7 +176,7 @@ describe('raw commands under API v2 (§6.4, §6.5)', () => {
     }
   });
 
-  test('keys that are not raw are refused, the empty one too', async () => {
+  test('keys that are not raw are rejected, including the empty key', async () => {
     const get = async (key: string): Promise<string> => (await ask(commands.RawGet, { key: utf8(key) })).error;
     expect(await get('x1')).toBe(`${mismatch} raw_get, storage: V2, key: 7831`);
     expect(await get('')).toBe(`${mismatch} raw_get, storage: V2, key: `);
@@ -226,8 +226,8 @@ describe('transactional key modes (§6.5)', () => {
   });
 });
 
-describe('borders of regions', () => {
-  test('the cluster starts with encoded borders, whatever the version', async () => {
+describe('region boundaries', () => {
+  test('the cluster starts with encoded boundaries in every API version', async () => {
     for (const version of [1, 2] as const) {
       const cluster = await SimCluster.start({ apiVersion: version, regions: 4 });
       const borders = cluster.cluster.regions().map(({ startKey }) => Buffer.from(startKey).toString('hex'));
@@ -240,7 +240,7 @@ describe('borders of regions', () => {
     }
   });
 
-  test('a new keyspace has regions of its own when PD says that it is there', async () => {
+  test('a new keyspace has its own regions by the time PD responds', async () => {
     const cluster = await SimCluster.start({ apiVersion: 2 });
     const body = utf8(JSON.stringify({ name: 'shop' }));
     const request = { url: '/pd/api/v2/keyspaces', method: 'POST', body };
@@ -306,7 +306,7 @@ describe('borders of regions', () => {
 });
 
 describe('max_ts (§2.5)', () => {
-  test('a new leader takes raw writes, save deletions of ranges, only when PD has given it a time stamp', async () => {
+  test('a new leader accepts raw writes other than range deletions only after it has a timestamp from PD', async () => {
     const cluster = await SimCluster.start({ apiVersion: 2 });
     const target = cluster.region(inKeyspace0);
     const next = target.storeIds.find((id) => id !== target.leaderStoreId) ?? 0n;

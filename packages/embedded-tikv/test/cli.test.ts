@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { runCluster } from '../src/cli/run-cluster.js';
 
-/** Runs the command in this process; `stop` is the signal. */
+/** Runs the command in this process. `stop` simulates the signal. */
 function run(...args: string[]) {
   let stop = () => {};
   const stopped = new Promise<void>((resolve) => {
@@ -34,7 +34,7 @@ interface Ready {
 }
 
 describe('the command', () => {
-  test('prints one line, serves what it names, and leaves with 0', async () => {
+  test('prints one line, serves the addresses in it, and exits with 0', async () => {
     const { out, errors, stop, started, exit } = run('--stores', '3', '--regions', '4', '--pds', '2', '--admin');
     await started;
     expect(out).toHaveLength(1);
@@ -70,7 +70,7 @@ describe('the command', () => {
     expect(await first.exit).toBe(0);
   });
 
-  test('a setting the cluster refuses is one line on stderr', async () => {
+  test('an option that the cluster rejects is one line on stderr', async () => {
     const { errors, exit } = run('--stores', '0');
     expect(await exit).toBe(1);
     expect(errors).toEqual(['error: stores: must be an integer between 1 and 64\n']);
@@ -98,7 +98,7 @@ describe('the command', () => {
       child.kill(signal);
       return exited;
     };
-    // If something kept it from ending, the process would end itself with 1.
+    // If something prevented a clean exit, the process would time out and exit with 1.
     expect(await Promise.all([end('SIGTERM'), end('SIGINT'), end('SIGHUP')])).toEqual([
       ['SIGTERM', 0, null],
       ['SIGINT', 0, null],

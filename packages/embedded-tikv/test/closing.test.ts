@@ -3,7 +3,7 @@ import { MemoryNetwork } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { createEmbeddedCluster } from '../src/index.js';
 
-test('a store that is starting when the cluster is closed ends with it, and nothing starts later', async () => {
+test('closing the cluster stops a store that is starting, and nothing starts later', async () => {
   const listener = new MemoryNetwork({ clock: systemClock });
   const cluster = await createEmbeddedCluster({ stores: 3 }, { listener, random: new SeededRandom(1) });
   const addresses = [...cluster.stores.map(({ address }) => address), ...cluster.pdEndpoints];
@@ -13,6 +13,6 @@ test('a store that is starting when the cluster is closed ends with it, and noth
   await expect(cluster.startStore(2n)).rejects.toMatchObject({ code: 'CLOSED' });
   await expect(cluster.startPd(0)).rejects.toMatchObject({ code: 'CLOSED' });
   await expect(cluster.splitRegion('m')).rejects.toMatchObject({ code: 'CLOSED' });
-  // An address in use would be refused.
+  // Listening would fail if an address were still in use.
   for (const address of addresses) await (await listener.listen({}, { address })).close();
 });

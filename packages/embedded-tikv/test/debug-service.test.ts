@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterEach(() => txn.close());
 
 describe('debugpb.Debug', () => {
-  test('properties of a region tell how much of it is history', async () => {
+  test('region properties report the number of old versions', async () => {
     await txn.put({ a: '1', b: '1' }, 10n, 11n);
     await txn.put({ a: 'x'.repeat(300) }, 20n, 21n);
     await txn.prewrite({ b: '' }, 30n, { mutations: [{ op: 1, key: utf8('b') }] });
@@ -56,7 +56,7 @@ describe('debugpb.Debug', () => {
     expect(await rows()).toBe('2');
   });
 
-  test('compaction refuses families that a database does not have', async () => {
+  test('compaction rejects column families that a database does not have', async () => {
     await expect(txn.sim.call(Compact, 1n, { db: DB.KV, cf: 'x' })).rejects.toThrow('3 invalid cf "x" for db Kv');
     await expect(txn.sim.call(Compact, 1n, { db: DB.RAFT, cf: 'write' })).rejects.toThrow(
       '3 invalid cf "write" for db Raft',
@@ -64,7 +64,7 @@ describe('debugpb.Debug', () => {
     expect(await txn.sim.call(Compact, 1n, { db: DB.RAFT, cf: 'default' })).toEqual({});
   });
 
-  test('what TiKV has given up since 6.5 is not implemented here either', async () => {
+  test('methods that TiKV has dropped since 6.5 are not implemented here either', async () => {
     for (const command of [
       commands.RegisterLockObserver,
       commands.CheckLockObserver,

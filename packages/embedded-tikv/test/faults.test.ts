@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 afterEach(() => sim.close());
 
-/** Whether a key can be written at the region's leader, with PD having one that knows it. */
+/** Whether PD has a leader that knows the region, and the region's leader accepts a write. */
 async function serves(): Promise<boolean> {
   const { leaderStoreId } = sim.region('k');
   if (leaderStoreId === undefined) return false;
@@ -20,7 +20,7 @@ async function serves(): Promise<boolean> {
 
 describe('the catalogue of faults', () => {
   test.each(tikvFaults.map(({ name }) => name))(
-    '%s: drawn, performed, undone, and the cluster is whole again',
+    '%s: the cluster recovers after the fault is generated, injected and undone',
     async (name) => {
       const random = new SeededRandom(11);
       for (let round = 0; round < 3; round += 1) {
@@ -30,7 +30,7 @@ describe('the catalogue of faults', () => {
           keys: [utf8(`m${round}`)],
           methods: ['RawGet'],
         };
-        // A region that is the only one has nobody to merge with.
+        // A merge needs a second region.
         if (name === 'merge') await sim.run(sim.cluster.splitRegion(utf8(`m${round}`)));
         const fault = tikvFault(name).draw(random, limits);
         expect(fault.name).toBe(name);
@@ -38,7 +38,7 @@ describe('the catalogue of faults', () => {
         const undo = await sim.run(fault.perform(sim.cluster));
         await sim.clock.advance(300);
         await sim.run(Promise.resolve(undo()));
-        // Once more does no harm.
+        // Undoing twice is harmless.
         await sim.run(Promise.resolve(undo()));
         await sim.clock.advance(2000);
         expect(await serves()).toBe(true);
@@ -47,7 +47,7 @@ describe('the catalogue of faults', () => {
     },
   );
 
-  test('one seed draws the same again, and names are told apart', () => {
+  test('the same seed generates the same faults, and names are unique', () => {
     const limits: FaultLimits = { storeIds: [1n, 2n, 3n], pds: 3, keys: [utf8('a'), utf8('b')], methods: ['RawPut'] };
     const all = (seed: number) => tikvFaults.map((row) => row.draw(new SeededRandom(seed), limits));
     expect(all(5).map(({ details }) => details)).toEqual(all(5).map(({ details }) => details));

@@ -3,7 +3,7 @@ import type { errorpb, pdpb } from '@tikv-client/kvproto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { SimCluster, utf8 } from './sim-cluster.js';
 
-// Stores without room (§7.1, row 18).
+// Stores with full disks (§7.1, row 18).
 
 const { NotAllowedOnFull, AllowedOnAlmostFull, AllowedOnAlreadyFull } = kvrpcpb.DiskFullOpt;
 
@@ -22,7 +22,7 @@ afterEach(() => sim.close());
 type Outcome = errorpb.Error | undefined;
 let startVersion = 10n;
 
-/** What a command on the present leader of `k` is refused with. */
+/** Write commands that return the region error from the current leader of `k`. */
 const writes = {
   async prewrite(diskFullOpt: kvrpcpb.DiskFullOpt = NotAllowedOnFull): Promise<Outcome> {
     startVersion += 10n;
@@ -55,7 +55,7 @@ function fill(usage: 'normal' | 'almostFull' | 'alreadyFull', ...ids: readonly b
 }
 
 describe('all stores are almost full', () => {
-  test('what begins is refused unless it may use the rest; what ends it and raw writes pass', async () => {
+  test('new transactions are rejected unless they allow an almost full disk; commits, rollbacks and raw writes pass', async () => {
     expect(await writes.prewrite()).toBeUndefined();
     fill('almostFull', leader, ...followers);
     expect(await writes.commit()).toBeUndefined();
@@ -71,13 +71,13 @@ describe('all stores are almost full', () => {
     expect(await writes.prewrite(AllowedOnAlmostFull)).toBeUndefined();
     expect(await writes.commit()).toBeUndefined();
     expect(await writes.flush(AllowedOnAlmostFull)).toBeUndefined();
-    // TiKV asks the leader whether it is refused altogether, and the others whether it is allowed by name.
+    // The leader rejects only `NotAllowedOnFull`, but full followers pass only `AllowedOnAlmostFull`.
     expect((await writes.prewrite(AllowedOnAlreadyFull))?.diskFull?.storeId).toEqual(followers);
     fill('normal', leader, ...followers);
     expect(await writes.prewrite()).toBeUndefined();
   });
 
-  test('locks of pessimistic transactions go into memory, which has room', async () => {
+  test('pessimistic locks succeed because they are kept in memory', async () => {
     fill('almostFull', leader, ...followers);
     const context = sim.context('k');
     const mutations = [{ op: kvrpcpb.Op.PessimisticLock, key: utf8('k') }];
@@ -87,7 +87,7 @@ describe('all stores are almost full', () => {
   });
 });
 
-test('stores that are already full take nothing, and nobody is allowed to; reads go on', async () => {
+test('already full stores reject all writes, whatever the request allows, and still serve reads', async () => {
   await sim.put('k', 'v');
   fill('alreadyFull', leader, ...followers);
   for (const refused of [await writes.rawPut(), await writes.prewrite(AllowedOnAlmostFull)]) {
@@ -100,20 +100,20 @@ test('stores that are already full take nothing, and nobody is allowed to; reads
   await expect(sim.run(sim.cluster.splitRegion('m'))).rejects.toThrow('cannot split: store ids');
 });
 
-test('a leader without room hands over to a store that has some, if a majority has', async () => {
+test('a leader with a full disk transfers leadership to a store with free space, if a quorum has space', async () => {
   fill('alreadyFull', leader);
   expect((await writes.rawPut())?.diskFull?.storeId).toEqual([leader]);
   await sim.clock.advance(100);
   const next = sim.region('k').leaderStoreId;
   expect(followers).toContain(next);
   expect(await writes.rawPut()).toBeUndefined();
-  // And back only once there is room.
+  // Leadership can move back only once the disk has free space.
   expect(sim.cluster.transferLeader(sim.region('k').id, leader)).toBe(false);
   fill('normal', leader);
   expect(sim.cluster.transferLeader(sim.region('k').id, leader)).toBe(true);
 });
 
-test('a leader with room is not enough: its followers are asked too', async () => {
+test("free space on the leader is not enough: the followers' disks are checked too", async () => {
   fill('almostFull', ...followers);
   expect((await writes.prewrite())?.diskFull).toEqual({
     storeId: followers,
@@ -127,7 +127,7 @@ test('a leader with room is not enough: its followers are asked too', async () =
   expect(await writes.prewrite()).toBeUndefined();
 });
 
-test('PD is told at once', async () => {
+test('PD is notified immediately', async () => {
   const stats = async (): Promise<pdpb.StoreStats | undefined> => {
     const channel = sim.network.open(sim.cluster.pdEndpoints[0] ?? '');
     const { path, request, response } = pdMethods.GetStore;
@@ -144,14 +144,14 @@ test('PD is told at once', async () => {
   const gib = 1n << 30n;
   expect(await stats()).toMatchObject({ capacity: 100n * gib, available: 90n * gib });
   fill('almostFull', leader);
-  // With 5 % or less of the disk free a store of TiKV is almost full, with half of that already full.
+  // A TiKV store is almost full with at most 5 % of its disk free, and already full with half of that.
   expect(await stats()).toMatchObject({ available: 4n * gib, usedSize: 96n * gib });
   fill('alreadyFull', leader);
   expect(await stats()).toMatchObject({ available: 1n * gib });
   expect(() => sim.cluster.setStoreDisk(leader, 'full' as never)).toThrow('usage');
 });
 
-test('followers without room serve no replica reads, the leader does', async () => {
+test('followers with full disks reject replica reads, and the leader serves them', async () => {
   await sim.put('k', 'v');
   fill('almostFull', leader, ...followers);
   const read = (store: bigint): Promise<kvrpcpb.RawGetResponse> => {

@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 afterEach(() => txn.close());
 
-/** Time stamp of the cluster's clock, so many ms from now. */
+/** A timestamp on the cluster's clock, `ms` from now. */
 const at = (ms = 0): bigint => BigInt(txn.sim.clock.now() + ms) << 18n;
 
 async function commit(key: string, startVersion: bigint): Promise<void> {
@@ -29,7 +29,7 @@ async function prewrite(key: string, startVersion: bigint): Promise<void> {
   expect((await txn.ask(commands.KvPrewrite, key, asked)).errors).toEqual([]);
 }
 
-/** Locks that many keys from `a0` on, in one transaction. */
+/** Locks `count` keys starting at `a0`, in one transaction. */
 async function prewriteMany(count: number, startVersion: bigint): Promise<void> {
   const keys = Array.from({ length: count }, (_, i) => utf8(`a${i}`));
   const mutations = keys.map((key) => ({ op: kvrpcpb.Op.Put, key, value: utf8('v') }));
@@ -40,19 +40,19 @@ async function prewriteMany(count: number, startVersion: bigint): Promise<void> 
 const versions = (key: string): number => txn.sim.cluster.mvcc(key).writes.length;
 
 describe('old versions', () => {
-  test('can be read for three minutes, and go after that', async () => {
+  test('can be read for three minutes, and are then removed', async () => {
     for (let i = 0; i < 5; i += 1) await commit('k', at(i));
     await txn.sim.clock.advance(2.9 * minute);
     expect(versions('k')).toBe(5);
     await commit('k', at());
     await txn.sim.clock.advance(minute);
-    // The newest from before the safe point is still what reads at it find.
+    // The newest version below the safe point stays, because reads at the safe point need it.
     expect(versions('k')).toBe(2);
     await txn.sim.clock.advance(3 * minute);
     expect(versions('k')).toBe(1);
   });
 
-  test('stay as long as an older lock is there', async () => {
+  test('are kept while an older lock exists', async () => {
     await prewrite('locked', at());
     await txn.sim.clock.advance(10);
     for (let i = 0; i < 3; i += 1) await commit('k', at(i));
@@ -65,7 +65,7 @@ describe('old versions', () => {
     expect(versions('k')).toBe(1);
   });
 
-  test('stay for the sake of one old lock behind thousands of young ones', async () => {
+  test('are kept for one old lock that sorts after thousands of recent ones', async () => {
     await prewrite('z', at());
     await txn.sim.clock.advance(10);
     for (let i = 0; i < 3; i += 1) await commit('k', at(i));
@@ -83,7 +83,7 @@ describe('old versions', () => {
     expect(versions('k')).toBe(1);
   });
 
-  test('go soon, however many young locks there are', async () => {
+  test('are removed promptly, however many recent locks there are', async () => {
     const { sim } = txn;
     txn = await TxnClient.start({ stores: 1, gcLifeTimeMs: 10_000 });
     await sim.close();
@@ -95,7 +95,7 @@ describe('old versions', () => {
     expect(versions('k')).toBe(1);
   });
 
-  test('are all kept for a test that wants them', async () => {
+  test('are all kept with an infinite GC lifetime', async () => {
     const keeping = await TxnClient.start({ stores: 1, gcLifeTimeMs: Infinity });
     const before = txn;
     txn = keeping;

@@ -16,7 +16,7 @@ async function start() {
       (error: unknown) => String((error as CallFailed).status.code),
     );
   };
-  /** A BatchCommands stream; `said` has ids of answers and codes of ends. */
+  /** A BatchCommands stream. `received` collects response ids and final status codes. */
   const openBatch = () => {
     const address = sim.cluster.stores.find(({ id }) => id === store)?.address ?? '';
     const channel = sim.network.open(address);
@@ -40,7 +40,7 @@ async function start() {
 }
 
 describe('a partition', () => {
-  test('nothing passes; what was said meanwhile goes on at its end, in order', async () => {
+  test('holds all messages, and delivers them in order when it heals', async () => {
     const { sim, store, get, openBatch } = await start();
     const batch = openBatch();
     batch.put(1n, 'before');
@@ -64,7 +64,7 @@ describe('a partition', () => {
     await sim.close();
   });
 
-  test('an answer that was made before it arrives behind it', async () => {
+  test('holds a response that was produced before it, and delivers that when it heals', async () => {
     const { sim, store, get } = await start();
     sim.cluster.addFault({ method: 'RawGet', storeId: store, on: 'reply', action: 'delay', delayMs: 100, times: 1 });
     const call = get(60_000);
@@ -78,7 +78,7 @@ describe('a partition', () => {
     await sim.close();
   });
 
-  test('calls that have waited as long as keepalive does are reset at its end', async () => {
+  test('resets calls that have waited for the keepalive timeout when it heals', async () => {
     const { sim, store, get, openBatch } = await start();
     const batch = openBatch();
     batch.put(1n, 'before');

@@ -44,7 +44,7 @@ describe('raw commands (§6.4)', () => {
     expect(await ask(commands.RawGet, { key: utf8('b') })).toMatchObject({ notFound: true, error: '' });
   });
 
-  test('RawBatchGet: existing keys only, in the order asked', async () => {
+  test('RawBatchGet: returns existing keys only, in request order', async () => {
     await fill('a1', 'b', 'c3');
     const reply = await ask(commands.RawBatchGet, { keys: ['c', 'x', 'b', 'a'].map(utf8) });
     expect(rows(reply.pairs)).toBe('c3 b a1');
@@ -71,7 +71,7 @@ describe('raw commands (§6.4)', () => {
     });
   }
 
-  test('RawScan: what starts outside the region is key_not_in_region, what ends outside is clipped', async () => {
+  test('RawScan: a start outside the region is key_not_in_region, and an end outside it is clipped', async () => {
     const split = await SimCluster.start();
     await split.put('a', '1');
     await split.put('z', '2');
@@ -119,7 +119,7 @@ describe('raw commands (§6.4)', () => {
     ['inverted', [['c', 'a']], false, 'Invalid KeyRanges'],
     ['equal', [['c', 'c']], false, 'Invalid KeyRanges'],
     [
-      'out of order is seen for empty ends only',
+      'out of order is detected only for empty ends',
       [
         ['c', ''],
         ['a', 'b'],
@@ -167,7 +167,7 @@ describe('raw commands (§6.4)', () => {
     expect(refused.error).toBe('The length of ttls does not equal to the length of pairs');
   });
 
-  test('RawDelete, RawBatchDelete and RawDeleteRange are idempotent; the range ends before its end', async () => {
+  test("RawDelete, RawBatchDelete and RawDeleteRange are idempotent; a range's end is exclusive", async () => {
     await fill('a1', 'b2', 'c3', 'd4', 'e5');
     for (let i = 0; i < 2; i += 1) {
       expect((await ask(commands.RawDelete, { key: utf8('a') })).error).toBe('');
@@ -210,7 +210,7 @@ describe('raw commands (§6.4)', () => {
       'o',
     ],
     [
-      'there, absent expected',
+      'present, absent expected',
       { key: utf8('k'), previousNotExist: true, value: utf8('n') },
       { succeed: false, previousNotExist: false },
       'o',
@@ -233,7 +233,7 @@ describe('raw commands (§6.4)', () => {
     });
   }
 
-  test('RawCompareAndSwap: many at once on one key, each sees what the one before wrote, also with slow replicas', async () => {
+  test('RawCompareAndSwap: concurrent calls on one key each see the previous write, also with slow replicas', async () => {
     const slow = await SimCluster.start({ replicationDelay: { minMs: 1, maxMs: 5 } });
     const context = slow.context('k');
     const store = context.peer?.storeId ?? 0n;
@@ -269,7 +269,7 @@ describe('raw commands (§6.4)', () => {
     expect(bad.error).toMatch(/^unknown checksum algorithm/);
   });
 
-  test('expiry: expire_ts = now + ttl, gone when that is reached; a put without ttl removes the old one', async () => {
+  test('expiry: a key expires at now + ttl; a put without ttl removes the old one', async () => {
     await ask(commands.RawPut, { key: utf8('k'), value: utf8('v'), ttl: 10n });
     expect((await ask(commands.RawGetKeyTTL, { key: utf8('k') })).ttl).toBe(10n);
     await sim.clock.advance(9000);
@@ -319,7 +319,7 @@ describe('raw commands (§6.4)', () => {
     expect(await left()).toBe('a b');
   });
 
-  test('KvDeleteRange is transactional: a store with TTL refuses it', async () => {
+  test('KvDeleteRange is transactional, so a store with TTL rejects it', async () => {
     const reply = await ask(commands.KvDeleteRange, { startKey: utf8('a'), endKey: utf8('b') });
     expect(reply.error).toBe(
       'Api version in request does not match with TiKV storage, cmd: delete_range, storage: V1ttl, request: V1',
@@ -328,7 +328,7 @@ describe('raw commands (§6.4)', () => {
 });
 
 describe('API versions (§6.5)', () => {
-  test('column families are apart; an unknown one is named', async () => {
+  test('column families are separate; an unknown one is named in the error', async () => {
     await ask(commands.RawPut, { key: utf8('k'), value: utf8('d') });
     await ask(commands.RawPut, { key: utf8('k'), value: utf8('l'), cf: 'lock' });
     expect(textOf((await ask(commands.RawGet, { key: utf8('k'), cf: 'default' })).value)).toBe('d');
@@ -340,7 +340,7 @@ describe('API versions (§6.5)', () => {
     await ask(commands.RawDelete, { key: utf8('k'), cf: 'lock' });
   });
 
-  test('V1 without TTL: a ttl is refused and cannot be read, values are kept as they are', async () => {
+  test('V1 without TTL: setting or reading a ttl is rejected, and values are stored unchanged', async () => {
     const text = 'ttl is not enabled, but get put request with ttl';
     expect((await ask(commands.RawPut, { key: utf8('k'), ttl: 1n }, plain)).error).toBe(text);
     expect((await ask(commands.RawBatchPut, { pairs: [{ key: utf8('k') }], ttls: [1n] }, plain)).error).toBe(text);
@@ -352,7 +352,7 @@ describe('API versions (§6.5)', () => {
     expect(await plain.get('k')).toBe('\0\0\0\0\0\0\0\u0001');
   });
 
-  test('requests of another version are refused with both names', async () => {
+  test('a request of another API version is rejected with an error that names both versions', async () => {
     const v2 = { apiVersion: kvrpcpb.APIVersion.V2 };
     const get = await ask(commands.RawGet, { key: utf8('k') }, sim, v2);
     expect(get.error).toBe(

@@ -5,8 +5,8 @@ import { StatusCode } from '@tikv-client/transport';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CallFailed, SimCluster, textOf, utf8 } from './sim-cluster.js';
 
-// Region checks in the order of a real store (the rows of its table are in the titles): every case breaks its own row and all
-// later ones that it can, so that only the order decides.
+// Region checks in the order of a real store. The titles name the rows of its table. Every case violates its own row
+// and as many later ones as it can, so that only the order decides the error.
 
 let sim: SimCluster;
 beforeAll(async () => {
@@ -18,11 +18,11 @@ type Part = Partial<kvrpcpb.Context>;
 
 interface Case {
   readonly row: string;
-  /** Changes to a right context of the region of `k`, given its leader and a follower. */
+  /** Changes to a valid context for the region of `k`, given its leader and a follower. */
   readonly part: (leader: bigint, follower: bigint, right: kvrpcpb.Context) => Part;
   readonly to?: 'follower';
   readonly expected: (leader: bigint, follower: bigint, right: kvrpcpb.Context) => object;
-  /** What a raw write answers where that differs. */
+  /** The error of a raw write, if it differs from that of a read. */
   readonly write?: (leader: bigint, follower: bigint, right: kvrpcpb.Context) => object;
 }
 
@@ -81,7 +81,7 @@ const cases: readonly Case[] = [
     expected: () => ({ message: 'missing epoch!', epochNotMatch: undefined }),
   },
   {
-    row: '13 epoch_not_match when the request is newer, with the own region alone',
+    row: '13 epoch_not_match when the request is newer, listing only this region',
     part: () => ({ regionEpoch: wrongVersion }),
     expected: (_leader, _follower, right) => ({ epochNotMatch: { currentRegions: [{ id: right.regionId }] } }),
   },
@@ -110,7 +110,7 @@ describe('region checks (§7.1)', () => {
     expect(reply.regionError).toBeUndefined();
   });
 
-  test('row 13: an older request gets the region and the split products to its left, nearest first', async () => {
+  test('row 13: an older request gets the region and the regions split off to its left, nearest first', async () => {
     const fresh = await SimCluster.start();
     const old = fresh.context('z');
     await fresh.run(fresh.cluster.splitRegion('c'));
@@ -153,7 +153,7 @@ describe('region checks (§7.1)', () => {
     );
   });
 
-  test('row 3: a slow store is busy for who cannot wait, a busy one for everybody', async () => {
+  test('row 3: a slow store rejects requests that cannot wait, and a busy store rejects all', async () => {
     const slow = await SimCluster.start();
     const store = slow.region('k').leaderStoreId ?? 0n;
     slow.cluster.slowStore(store, 200);
@@ -186,7 +186,7 @@ describe('region checks (§7.1)', () => {
     expect(fits.regionError).toBeUndefined();
   });
 
-  test('row 24: a write outside its region is refused at apply; a point read says so as text', async () => {
+  test('row 24: a write outside its region is rejected at apply; a point read gets a string error', async () => {
     const context = sim.context('k');
     const store = context.peer?.storeId ?? 0n;
     const written = await sim.call(commands.RawPut, store, { context, key: utf8('\u{10ffff}'), value: utf8('v') });
@@ -198,15 +198,15 @@ describe('region checks (§7.1)', () => {
   });
 });
 
-describe('reads that begin with a seek are told of a key outside the region as of a region error', () => {
+describe('reads that start with a seek get a region error for a key outside the region', () => {
   const scans: readonly [title: string, at: string, request: DeepPartial<kvrpcpb.ScanRequest>, isOutside: boolean][] = [
     ['forward from above', 'a', { startKey: utf8('z') }, true],
-    ['forward from the border', 'a', { startKey: utf8('m') }, false],
+    ['forward from the boundary', 'a', { startKey: utf8('m') }, false],
     ['forward with limit 0', 'a', { startKey: utf8('z'), limit: 0 }, false],
     ['reverse from below', 'z', { startKey: utf8('a'), reverse: true }, true],
     ['reverse from the lowest key, below which there is nothing', 'a', { reverse: true }, false],
     ['reverse from the lowest key, in a region that does not hold it', 'z', { reverse: true }, true],
-    ['reverse from the border', 'z', { startKey: utf8('m'), reverse: true }, false],
+    ['reverse from the boundary', 'z', { startKey: utf8('m'), reverse: true }, false],
   ];
   let halves: SimCluster;
   beforeAll(async () => {
@@ -238,7 +238,7 @@ describe('reads that begin with a seek are told of a key outside the region as o
     expect(await scan('z', true)).toBeUndefined();
   });
 
-  test('KvScanLock, KvGet without locks, RawScan; but nobody looks for no rows', async () => {
+  test('KvScanLock, KvGet under RC and RawScan, but a limit of 0 skips the seek', async () => {
     const context = halves.context('a');
     const store = context.peer?.storeId ?? 0n;
     const locks = await halves.call(commands.KvScanLock, store, { context, startKey: utf8('z'), maxVersion: 5n });
@@ -269,7 +269,7 @@ test('a range is deleted only if the region holds all of it (§6.1, §6.4)', asy
     const { regionError } = await split.call(commands.RawDeleteRange, context.peer?.storeId ?? 0n, request);
     return regionError === undefined ? undefined : textOf(regionError.keyNotInRegion?.key);
   };
-  // The border is where the next region begins, and where a range may end.
+  // The boundary starts the next region, so a range may end there.
   expect(await remove('g', 'p')).toBe('g');
   expect(await remove('h', 'q')).toBe('q');
   expect(await remove('h', '')).toBe('');
@@ -280,7 +280,7 @@ test('a range is deleted only if the region holds all of it (§6.1, §6.4)', asy
 });
 
 describe('SplitRegion', () => {
-  test('all parts from left to right, two of them by name, keys raw or encoded', async () => {
+  test('returns all parts in key order, sets left and right for two parts, and accepts raw or encoded keys', async () => {
     const fresh = await SimCluster.start();
     const ask = (keys: string[], isRawKv: boolean): Promise<kvrpcpb.SplitRegionResponse> => {
       const context = fresh.context('zz');
@@ -299,7 +299,7 @@ describe('SplitRegion', () => {
     await fresh.close();
   });
 
-  test('borders that are there already and keys given twice are left out; what is left out of one is left to the other', async () => {
+  test('existing boundaries and duplicate keys are skipped; split_key takes precedence over split_keys', async () => {
     const fresh = await SimCluster.start();
     const ask = (request: DeepPartial<kvrpcpb.SplitRegionRequest>, part: Part = {}) => {
       const context = fresh.context('zz', undefined, part);
@@ -311,7 +311,7 @@ describe('SplitRegion', () => {
     expect((await ask({ splitKeys: [utf8('m')] })).regionError?.message).toBe('no valid key found for split.');
     const again = await ask({ splitKeys: ['m', 't'].map(utf8) });
     expect([textOf(again.left?.startKey), textOf(again.right?.startKey)]).toEqual(['m', 't']);
-    // Of the two fields, the older one counts when both are set.
+    // The older field wins when both are set.
     const both = await ask({ splitKey: utf8('x'), splitKeys: [utf8('y')] });
     expect(textOf(both.right?.startKey)).toBe('x');
     expect((await ask({})).regionError?.message).toBe('no split key is specified.');
@@ -319,7 +319,7 @@ describe('SplitRegion', () => {
     await fresh.close();
   });
 
-  test('leader and version are asked for, store and peer are not', async () => {
+  test('checks the leader and the epoch version, but not the store or peer', async () => {
     const fresh = await SimCluster.start();
     const leader = fresh.region('k').leaderStoreId ?? 0n;
     const follower = fresh.cluster.stores.find(({ id }) => id !== leader)?.id ?? 0n;

@@ -16,7 +16,7 @@ async function start(options: EmbeddedClusterOptions) {
   return { clock, cluster, run, shown };
 }
 
-test('a region becomes a part of the neighbour on either side, and can be split again', async () => {
+test('a region merges into its left or right neighbour, and can be split again', async () => {
   const { cluster, run, shown } = await start({ regions: 1 });
   await run(cluster.splitRegion('g'));
   await run(cluster.splitRegion('p'));
@@ -31,7 +31,7 @@ test('a region becomes a part of the neighbour on either side, and can be split 
   expect(cluster.regions()).toHaveLength(2);
 });
 
-test('a region that splits before it stands still is taken in as far as it is left', async () => {
+test('if a region splits before it is frozen, only the remaining part is merged', async () => {
   const { cluster, run, shown } = await start({ regions: 1, replicationDelay: { minMs: 5, maxMs: 5 } });
   await run(cluster.splitRegion('p'));
   const [left, right] = cluster.regions();
@@ -40,7 +40,7 @@ test('a region that splits before it stands still is taken in as far as it is le
   expect(shown()).toEqual([expect.stringMatching(/^\d+:-g$/) as string, `${right.id}:g-`]);
 });
 
-test('regions that do not touch stay as they are, and go on', async () => {
+test('regions that are not adjacent are not merged, and keep serving', async () => {
   const { cluster, run } = await start({ regions: 3 });
   const [first, , last] = cluster.regions();
   const merge = run(cluster.mergeRegions(first?.id ?? 0n, last?.id ?? 0n)).catch((error: unknown) => String(error));
@@ -50,7 +50,7 @@ test('regions that do not touch stay as they are, and go on', async () => {
   expect(cluster.regions()).toHaveLength(4);
 });
 
-test('a region that merges itself takes no neighbour in', async () => {
+test('a region that is being merged away cannot be the target of another merge', async () => {
   const { cluster, run } = await start({ regions: 3 });
   const [first = 0n, second = 0n, third = 0n] = cluster.regions().map(({ id }) => id);
   const chain = [cluster.mergeRegions(second, third), cluster.mergeRegions(first, second)];
@@ -63,7 +63,7 @@ test('a region that merges itself takes no neighbour in', async () => {
   await run(cluster.mergeRegions(first, third));
 });
 
-test('nothing of a region stays on a store that was down while it was taken in and that was split', async () => {
+test('a merged region leaves nothing on a store that was down during the merge and a later split', async () => {
   const { cluster, run, clock } = await start({ regions: 1, electionTimeoutMs: 500 });
   for (const key of ['g', 'p']) await run(cluster.splitRegion(key));
   const [, middle, right] = cluster.regions();
@@ -71,7 +71,7 @@ test('nothing of a region stays on a store that was down while it was taken in a
   await run(cluster.stopStore(3n));
   await clock.advance(2000);
   await run(cluster.mergeRegions(middle.id, right.id));
-  // Its range now lies across a border.
+  // Its former range now spans a boundary.
   await run(cluster.splitRegion('k'));
   await run(cluster.startStore(3n));
   await clock.advance(3000);
@@ -79,7 +79,7 @@ test('nothing of a region stays on a store that was down while it was taken in a
   for (const { peers } of stores) expect(peers.map(({ region }) => region)).not.toContain(String(middle.id));
 });
 
-test('a store that was down meanwhile learns of it', async () => {
+test('a store that was down during a merge catches up', async () => {
   const { cluster, run, clock } = await start({ regions: 2, electionTimeoutMs: 500 });
   await run(cluster.stopStore(3n));
   await clock.advance(2000);
@@ -93,7 +93,7 @@ test('a store that was down meanwhile learns of it', async () => {
   expect(cluster.regions()[0]?.leaderStoreId).not.toBe(1n);
 });
 
-test('two neighbours that are to become a part of each other do not wait for each other', async () => {
+test('two neighbours that are merged into each other do not deadlock', async () => {
   const { cluster, run } = await start({ regions: 2 });
   const [left = 0n, right = 0n] = cluster.regions().map(({ id }) => id);
   const merges = [cluster.mergeRegions(left, right), cluster.mergeRegions(right, left)];

@@ -19,7 +19,7 @@ export function peer(id: bigint, storeId: bigint): metapb.Peer {
   return { id, storeId, role: metapb.PeerRole.Voter, isWitness: false };
 }
 
-/** A region for tests: unbounded, epoch 1/1 and one peer on store 1 unless told otherwise. */
+/** A region for tests. By default it is unbounded, with epoch 1/1 and one peer on store 1. */
 export function region({
   id,
   start = key(),

@@ -20,8 +20,8 @@ function ask(key: string, storeId: bigint, part: Partial<kvrpcpb.Context> = { re
 const leaderOf = (key: string): bigint => sim.region(key).leaderStoreId ?? 0n;
 const followersOf = (key: string): bigint[] => sim.region(key).storeIds.filter((id) => id !== leaderOf(key));
 
-describe('raw reads of replicas', () => {
-  test('every replica has what was answered before, as soon as it has come there, and only where it is asked for', async () => {
+describe('raw replica reads', () => {
+  test('every replica serves earlier acknowledged writes once it has applied them, but only if replica_read is set', async () => {
     await start({ replicationDelay: { minMs: 20, maxMs: 20 } });
     await sim.put('a', 'old');
     await sim.put('a', 'new');
@@ -33,7 +33,7 @@ describe('raw reads of replicas', () => {
     }
   });
 
-  test('a replica that has the write, but not the word that it is committed, is told when it asks', async () => {
+  test('a replica that has a write but not its commit index gets the index with its read index request', async () => {
     await start({ tickMs: 10_000, electionTimeoutMs: 60_000 });
     await sim.put('a', 'new');
     const [one = 0n] = followersOf('a');
@@ -42,7 +42,7 @@ describe('raw reads of replicas', () => {
     expect(sim.clock.monotonic() - from).toBeLessThan(10);
   });
 
-  test('batches, scans and checksums as well; writes go to the leader all the same', async () => {
+  test('batch gets, scans and checksums work too; writes still need the leader', async () => {
     await start();
     for (const key of ['a', 'b', 'c']) await sim.put(key, key);
     const [follower = 0n] = followersOf('a');
@@ -57,7 +57,7 @@ describe('raw reads of replicas', () => {
     expect(put.regionError?.notLeader).toBeDefined();
   });
 
-  test('without a majority nobody answers from what it has: after an election timeout nobody is known to lead', async () => {
+  test('without a quorum no replica serves its local data, and after an election timeout no leader is known', async () => {
     await start();
     await sim.put('a', '1');
     const leader = leaderOf('a');
@@ -68,7 +68,7 @@ describe('raw reads of replicas', () => {
     expect(regionError?.notLeader?.leader).toBeUndefined();
   });
 
-  test('a leader that is cut off serves no replica reads either', async () => {
+  test('a partitioned leader serves no replica reads either', async () => {
     await start();
     await sim.put('a', '1');
     const old = leaderOf('a');
@@ -83,7 +83,7 @@ describe('raw reads of replicas', () => {
     expect(reply.regionError === undefined ? textOf(reply.value) : '2').toBe('2');
   });
 
-  test('a read that waits for a split is told of it', async () => {
+  test('a read that waits for a split gets an error', async () => {
     await start({ replicationDelay: { minMs: 30, maxMs: 30 } });
     await sim.put('a', '1');
     const [one = 0n] = followersOf('a');
@@ -97,8 +97,9 @@ describe('raw reads of replicas', () => {
 });
 
 /**
- * One writer and readers of any replica, one call after the other, while leaders move and stores fail: a read sees the newest
- * write that was answered, or one without an answer, and nothing older than what was seen before. The first wrong read.
+ * Runs one writer and replica readers sequentially while leaders move and stores fail, and returns the first wrong
+ * read. A read must see the newest acknowledged write or an unacknowledged one, and nothing older than an earlier read
+ * saw.
  */
 async function firstWrongRead(seed: number, seededBugs: PeerSeededBugs): Promise<string | undefined> {
   sim = await SimCluster.start({ replicationDelay: { minMs: 1, maxMs: 15 } }, seededBugs);
@@ -149,12 +150,12 @@ async function firstWrongRead(seed: number, seededBugs: PeerSeededBugs): Promise
   return undefined;
 }
 
-describe('a read of any replica after an answered write', () => {
-  test.each([1, 2, 3, 4, 5, 6])('sees it, whatever leaders and stores do: seed %i', async (seed) => {
+describe('a replica read after an acknowledged write', () => {
+  test.each([1, 2, 3, 4, 5, 6])('sees the write despite leader changes and store failures: seed %i', async (seed) => {
     expect(await firstWrongRead(seed, {})).toBeUndefined();
   });
 
-  test('replicaReadsUnasked: a replica that does not ask the leader is found out', async () => {
+  test('replicaReadsUnasked: a replica that skips the read index is detected', async () => {
     let wrong: string | undefined;
     for (let seed = 1; seed <= 8 && wrong === undefined; seed += 1) {
       if (seed > 1) await sim.close();

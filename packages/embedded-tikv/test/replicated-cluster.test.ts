@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { CallFailed, SimCluster, textOf, utf8 } from './sim-cluster.js';
 
 describe('a replicated cluster', () => {
-  test('a dead leader is replaced, keeps nobody waiting for ever, and catches up by log when it returns', async () => {
+  test('a stopped leader is replaced, leaves no call hanging, and catches up by log when it restarts', async () => {
     const sim = await SimCluster.start();
     await sim.put('a', '1');
     const old = sim.region('a').leaderStoreId ?? 0n;
@@ -51,7 +51,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('a store that missed more than the kept log gets a snapshot', async () => {
+  test('a store that missed more than the retained log gets a snapshot', async () => {
     const sim = await SimCluster.start({ maxLogEntries: 8 });
     const [, second] = sim.region('a').storeIds;
     await sim.run(sim.cluster.stopStore(second ?? 0n));
@@ -65,7 +65,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('without a majority neither writes nor reads are answered with success, and nothing is lost when it is back', async () => {
+  test('without a quorum neither writes nor reads succeed, and nothing is lost when it returns', async () => {
     const sim = await SimCluster.start({ electionTimeoutMs: 5000 });
     await sim.put('a', '1');
     const region = sim.region('a');
@@ -76,12 +76,12 @@ describe('a replicated cluster', () => {
     await expect(sim.get('a')).rejects.toThrow(CallFailed);
     for (const id of others) await sim.run(sim.cluster.startStore(id));
     await sim.clock.advance(20_000);
-    // The write without an answer may still apply.
+    // The unacknowledged write may still be applied.
     expect(['1', '2']).toContain(await sim.get('a'));
     await sim.close();
   });
 
-  test('a leader cut off from the others does not answer reads, and its successor does', async () => {
+  test('a partitioned leader does not serve reads, and its successor does', async () => {
     const sim = await SimCluster.start();
     await sim.put('a', '1');
     const old = sim.region('a').leaderStoreId ?? 0n;
@@ -99,7 +99,7 @@ describe('a replicated cluster', () => {
     await sim.clock.advance(3000);
     await late;
     const reply = await sim.call(commands.RawGet, old, { context: stale, key: utf8('a') });
-    // What was said meanwhile arrives with the heal, as over TCP, and meets a leader deposed.
+    // The held request arrives when the partition heals, as over TCP, and reaches a deposed leader.
     expect(held?.regionError?.notLeader).toBeDefined();
     expect(reply.regionError?.notLeader?.leader?.storeId).toBe(sim.region('a').leaderStoreId);
     expect(await sim.get('a')).toBe('2');
@@ -158,7 +158,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('splitKeys: a region with more keys splits by itself', async () => {
+  test('splitKeys: a region with more keys splits automatically', async () => {
     const sim = await SimCluster.start({ splitKeys: 10 });
     for (let i = 0; i < 50; i += 1) await sim.put(`k${String(i).padStart(2, '0')}`, 'v');
     await sim.clock.advance(100);
@@ -169,7 +169,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('splitKeys: many requests that are made ahead, as client-rust makes those of a batch, are not turned away over and over', async () => {
+  test('splitKeys: many requests built in advance, like those of a client-rust batch, are not rejected repeatedly', async () => {
     const sim = await SimCluster.start({ splitKeys: 10 });
     let keys = Array.from({ length: 400 }, (_, i) => `k${String(i).padStart(3, '0')}`);
     let rounds = 0;
@@ -190,7 +190,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('splitKeys: a region that has become small enough while it paused stays whole', async () => {
+  test('splitKeys: a region that shrinks below the limit during the delay is not split', async () => {
     const sim = await SimCluster.start({ splitKeys: 10 });
     const context = sim.context('k', undefined, { regionEpoch: { confVer: 0n, version: 0n } });
     const storeId = context.peer?.storeId ?? 0n;
@@ -212,7 +212,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('slow replication: a transfer waits until the heir has everything', async () => {
+  test('slow replication: a leader transfer waits until the target has caught up', async () => {
     const sim = await SimCluster.start({ replicationDelay: { minMs: 1, maxMs: 8 } });
     for (let i = 0; i < 20; i += 1) {
       await sim.put('k', String(i));
@@ -226,7 +226,7 @@ describe('a replicated cluster', () => {
     await sim.close();
   });
 
-  test('an address change: the store comes back under a new name with its data', async () => {
+  test('an address change: the store restarts at a new address with its data', async () => {
     const sim = await SimCluster.start();
     await sim.put('a', '1');
     const id = sim.region('a').leaderStoreId ?? 0n;
@@ -238,8 +238,8 @@ describe('a replicated cluster', () => {
   });
 });
 
-describe('bugs to order', () => {
-  test('oldLeaderAnswers: a replica that led answers reads after the transfer, from what it has', async () => {
+describe('seeded bugs', () => {
+  test('oldLeaderAnswers: a former leader serves reads from its local data after a transfer', async () => {
     for (const wrong of [false, true]) {
       const sim = await SimCluster.start({ replicationDelay: { minMs: 20, maxMs: 20 } }, { oldLeaderAnswers: wrong });
       await sim.put('k', 'old');
@@ -255,7 +255,7 @@ describe('bugs to order', () => {
     }
   });
 
-  test('splitDropsBorderKey: the key at the border is gone', async () => {
+  test('splitDropsBorderKey: the key at the boundary is lost', async () => {
     for (const wrong of [false, true]) {
       const sim = await SimCluster.start({}, { splitDropsBorderKey: wrong });
       await sim.put('m', '1');

@@ -8,7 +8,7 @@ beforeEach(async () => {
 });
 afterEach(() => txn.close());
 
-/** Writes over every byte that can be reached from here; returns how many there were. */
+/** Overwrites every byte that is reachable from `value`, and returns their number. */
 function scribble(value: unknown): number {
   if (value instanceof Uint8Array) {
     value.fill(0xee);
@@ -23,7 +23,7 @@ const text = (value: unknown): string =>
     typeof one === 'bigint' ? String(one) : one instanceof Uint8Array ? Buffer.from(one).toString('hex') : one,
   );
 
-test('what inspections return belongs to the caller, and so do keys that calls were given', async () => {
+test('the caller owns the results of inspections, and the keys that it passes to calls', async () => {
   const { cluster } = txn.sim;
   const border = utf8('m');
   await txn.sim.run(cluster.splitRegion(border));

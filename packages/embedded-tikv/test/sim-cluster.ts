@@ -37,7 +37,7 @@ export class SimCluster {
     return found;
   }
 
-  /** A right context for the key's region on its leader, or on the store given. */
+  /** A valid context for the key's region, on its leader or on the given store. */
   context(key: string, storeId?: bigint, part: Partial<kvrpcpb.Context> = {}): kvrpcpb.Context {
     const region = this.region(key);
     const store = storeId ?? region.leaderStoreId ?? region.storeIds[0] ?? 0n;
@@ -49,7 +49,7 @@ export class SimCluster {
     });
   }
 
-  /** Sends to a store and runs the clock until it is answered; a failed call throws its status. */
+  /** Sends to a store and runs the clock until it responds. A failed call throws its status. */
   call<Req, Res>(
     command: Command<Req, Res>,
     storeId: bigint,

@@ -11,7 +11,7 @@ import { CallFailed, SimCluster, textOf, utf8 } from './sim-cluster.js';
 
 const batchPath = '/tikvpb.Tikv/BatchCommands';
 
-/** A BatchCommands stream and all that came of it. */
+/** Opens a BatchCommands stream and records everything it receives. */
 function openBatch(sim: SimCluster, storeId: bigint) {
   const address = sim.cluster.stores.find((store) => store.id === storeId)?.address ?? '';
   const channel = sim.network.open(address);
@@ -41,7 +41,7 @@ function openBatch(sim: SimCluster, storeId: bigint) {
 }
 
 describe('BatchCommands', () => {
-  test('every entry is answered, in frames of at most 128, with health feedback once a second', async () => {
+  test('every entry gets a response, in frames of at most 128, with health feedback once a second', async () => {
     const sim = await SimCluster.start();
     await sim.put('k', 'v');
     const context = sim.context('k');
@@ -63,7 +63,7 @@ describe('BatchCommands', () => {
     await sim.close();
   });
 
-  test('answers that are large together leave a mebibyte at a time, and what others ask meanwhile is answered between them', async () => {
+  test('large responses are sent in frames of 1 MiB, and other requests are served between them', async () => {
     const sim = await SimCluster.start({ stores: 1 });
     await sim.put('k', 'v'.repeat(300 * 1024));
     await sim.put('small', 'v');
@@ -80,7 +80,7 @@ describe('BatchCommands', () => {
     await sim.close();
   });
 
-  test('a caller that will send no more still gets all answers, however large', async () => {
+  test('a caller that half-closes still gets all responses, however large', async () => {
     const sim = await SimCluster.start({ stores: 1 });
     await sim.put('k', 'v'.repeat(300 * 1024));
     const batch = openBatch(sim, 1n);
@@ -94,7 +94,7 @@ describe('BatchCommands', () => {
     await sim.close();
   });
 
-  test('ids are uint64: those above 2^53 are answered like others, what is not known too', async () => {
+  test('ids are uint64: those above 2^53 get responses too, also for unknown commands', async () => {
     const sim = await SimCluster.start();
     const context = sim.context('k');
     const batch = openBatch(sim, context.peer?.storeId ?? 0n);
@@ -107,7 +107,7 @@ describe('BatchCommands', () => {
     await sim.close();
   });
 
-  test('raw, split, delete range and health commands in one frame; Empty echoes; what is not known is answered empty', async () => {
+  test('raw, split, delete range and health commands in one frame; Empty echoes; an unknown command gets an empty response', async () => {
     const sim = await SimCluster.start();
     const context = sim.context('k');
     const batch = openBatch(sim, context.peer?.storeId ?? 0n);
@@ -139,7 +139,7 @@ describe('BatchCommands', () => {
     await sim.close();
   });
 
-  test('client-go: integration_tests/health_feedback_test.go TestGetHealthFeedback: a store that is asked tells how it is, newer each time', async () => {
+  test('client-go: integration_tests/health_feedback_test.go TestGetHealthFeedback: a store returns its health feedback, with an increasing sequence number', async () => {
     const sim = await SimCluster.start();
     const storeId = sim.context('k').peer?.storeId ?? 0n;
     const batch = openBatch(sim, storeId);
@@ -152,7 +152,7 @@ describe('BatchCommands', () => {
     };
     let last = 0n;
     for (let id = 1; id <= 3; id += 1) {
-      // Clients look for it in the stream itself, too.
+      // Clients also read it from the frame itself.
       const [own, inFrame] = await ask(id);
       expect(inFrame).toEqual(own);
       expect(own).toMatchObject({ storeId, slowScore: 1 });
@@ -199,7 +199,7 @@ describe('faults', () => {
     [{ on: 'reply', action: 'duplicate' }, 'answered', true],
   ];
   for (const [fault, outcome, applied] of unary) {
-    test(`unary ${fault.action} on ${fault.on}: ${outcome}, ${applied ? 'applied' : 'not applied'}; gone after its times`, async () => {
+    test(`unary ${fault.action} on ${fault.on}: ${outcome}, ${applied ? 'applied' : 'not applied'}; removed once its count is used up`, async () => {
       const sim = await SimCluster.start();
       sim.cluster.addFault({ method: 'RawPut', times: 1, ...fault });
       const before = sim.clock.monotonic();
@@ -241,7 +241,7 @@ describe('faults', () => {
     await sim.close();
   });
 
-  test('a removed fault and one for another store do nothing; a delay needs its length', async () => {
+  test('a removed fault and one for another store have no effect; a delay needs delayMs', async () => {
     const sim = await SimCluster.start();
     sim.cluster.addFault({ method: 'RawPut', on: 'request', action: 'drop' }).remove();
     sim.cluster.addFault({ method: 'RawPut', storeId: 99n, on: 'request', action: 'drop' });
@@ -251,7 +251,7 @@ describe('faults', () => {
     await sim.close();
   });
 
-  test('PD calls suffer faults as well', async () => {
+  test('faults apply to PD calls too', async () => {
     const sim = await SimCluster.start();
     sim.cluster.addFault({ method: '/pdpb.PD/GetMembers', on: 'request', action: 'error', times: 1 });
     const channel = sim.network.open(sim.cluster.pdEndpoints[0] ?? '');
@@ -268,8 +268,8 @@ describe('faults', () => {
   });
 });
 
-describe('large answers of unary calls', () => {
-  test('leave one by one, and what others ask meanwhile is answered between them', async () => {
+describe('large responses to unary calls', () => {
+  test('are sent one by one, and other requests are served between them', async () => {
     const sim = await SimCluster.start({ stores: 1 });
     await sim.put('k', 'v'.repeat(300 * 1024));
     await sim.put('small', 'v');
@@ -287,8 +287,8 @@ describe('large answers of unary calls', () => {
   });
 });
 
-describe('what is not served, and garbage', () => {
-  test('KvGC and what is out of scope are UNIMPLEMENTED', async () => {
+describe('unsupported and malformed requests', () => {
+  test('KvGC and out-of-scope methods are UNIMPLEMENTED', async () => {
     const sim = await SimCluster.start();
     for (const command of [commands.KvGC, commands.KvPrepareFlashbackToVersion] as const) {
       const failed: unknown = await sim.call(command as typeof commands.KvGC, 1n, {}).catch((error: unknown) => error);
@@ -298,7 +298,7 @@ describe('what is not served, and garbage', () => {
     await sim.close();
   });
 
-  test('random bytes and mutated requests to every command: an answer or an error each, and the cluster goes on', async () => {
+  test('random bytes and mutated requests to every command each get a response or an error, and the cluster keeps serving', async () => {
     const cluster = await createEmbeddedCluster({ enableTtl: true });
     const random = new SeededRandom(99);
     const transport = createGrpcTransport();
@@ -346,7 +346,7 @@ describe('what is not served, and garbage', () => {
 });
 
 describe('status port', () => {
-  test('answers /config, /status, /ready, /engine_type, /metrics, /region/{id} and 404', async () => {
+  test('serves /config, /status, /ready, /engine_type, /metrics, /region/{id} and 404', async () => {
     const sim = await SimCluster.start({ enableTtl: true });
     const [store] = sim.cluster.stores;
     const ask = async (url: string): Promise<readonly [number | undefined, string]> => {
@@ -382,7 +382,7 @@ describe('status port: regions and settings', () => {
     return { sim, ask };
   }
 
-  test('a region as its leader and as a follower have it: ids are numbers, keys bytes, and all peers are there', async () => {
+  test('a region on its leader and on a follower: ids are numbers, keys are byte arrays, and all peers are listed', async () => {
     const { sim, ask } = await start();
     const region = sim.region('~');
     const leader = region.leaderStoreId ?? 0n;
@@ -424,7 +424,7 @@ describe('status port: regions and settings', () => {
     await sim.close();
   });
 
-  test('settings can be changed where that makes a difference', async () => {
+  test('the settings that have an effect can be changed', async () => {
     const { sim, ask } = await start();
     const change = {
       'pessimistic-txn.wait-for-lock-timeout': '1h30m',
@@ -450,7 +450,7 @@ describe('status port: regions and settings', () => {
       '{"pessimistic-txn.wake-up-delay-duration":"7ms","pessimistic-txn.wait-for-lock-timeout":1}',
       'failed to update, error: "failed to parse: 1"',
     ],
-  ])('%s is refused, and nothing has changed', async (body, text) => {
+  ])('%s is rejected, and changes nothing', async (body, text) => {
     const { sim, ask } = await start();
     const before = await ask('/config');
     expect(await ask('/config', body)).toEqual([500, text]);
@@ -477,7 +477,7 @@ describe('createEmbeddedCluster', () => {
     [{ replicationDelay: { minMs: 5, maxMs: 1 } }, /^replicationDelay: /],
   ];
   for (const [options, message] of wrong) {
-    test(`refuses ${JSON.stringify(options, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))}`, async () => {
+    test(`rejects ${JSON.stringify(options, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))}`, async () => {
       await expect(createEmbeddedCluster(options)).rejects.toMatchObject({
         code: 'CONFIG',
         message: expect.stringMatching(message) as string,
@@ -488,7 +488,7 @@ describe('createEmbeddedCluster', () => {
   test('regions: N splits the key space evenly, replicas and leaders are spread', async () => {
     const sim = await SimCluster.start({ regions: 4, stores: 5 });
     const regions = sim.cluster.regions();
-    // Transaction clients decode the bounds of every region they meet, so these are encoded keys.
+    // Transactional clients decode the bounds of every region, so these are encoded keys.
     const bounds = regions.map((region) => region.startKey);
     expect(
       bounds.map((bound) => Buffer.from(bound.length === 0 ? bound : decodeBytes(bound).value).toString('hex')),
@@ -499,7 +499,7 @@ describe('createEmbeddedCluster', () => {
     await sim.close();
   });
 
-  test('one store alone serves; closing leaves no timer behind', async () => {
+  test('a single store serves; closing leaves no timer behind', async () => {
     const sim = await SimCluster.start({ stores: 1 });
     await sim.put('a', '1');
     expect(await sim.get('a')).toBe('1');
@@ -509,7 +509,7 @@ describe('createEmbeddedCluster', () => {
     expect(sim.clock.pendingTimers).toBe(0);
   });
 
-  test('over sockets: every command, a restart at the same address, and two clusters that know nothing of each other', async () => {
+  test('over sockets: every command, a restart at the same address, and two independent clusters', async () => {
     const [one, two] = await Promise.all([createEmbeddedCluster(), createEmbeddedCluster({ enableTtl: true })]);
     expect(one.clusterId).not.toBe(two.clusterId);
     const before = one.stores[0]?.address;

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { createAdminApi, withAdmin } from './admin-api.js';
 import type { AdminTarget } from './admin-target.js';
 
-/** A cluster that writes down what it is asked. */
+/** A fake cluster that records the calls it receives. */
 function recorder() {
   const calls: unknown[][] = [];
   const noteWith =
@@ -88,7 +88,7 @@ describe('admin API', () => {
     expect(calls).toEqual([call]);
   });
 
-  test('faults are set and removed by number', async () => {
+  test('faults are added and removed by id', async () => {
     const { ask, calls } = recorder();
     const body = '{"method":"RawPut","store_id":1,"on":"reply","action":"delay","delay_ms":20,"times":2}';
     expect(await ask('POST', 'add-fault', body)).toEqual([200, { result: { fault_id: 1 } }]);
@@ -153,14 +153,14 @@ describe('admin API', () => {
       '{"fault":"rpc-error","method":"RawGet","on":"request"}',
       [['addFault', expect.objectContaining({ method: 'RawGet', on: 'request', action: 'error' })], ['removeFault']],
     ],
-  ])('a fault of the catalogue happens and is undone: %s', async (body, expected) => {
+  ])('a catalogue fault is injected and undone: %s', async (body, expected) => {
     const { ask, calls } = recorder();
     expect(await ask('POST', 'add-fault', body)).toEqual([200, { result: { fault_id: 1 } }]);
     expect(await ask('POST', 'remove-fault', '{"fault_id":1}')).toEqual([200, { result: { removed: true } }]);
     expect(calls).toEqual(expected);
   });
 
-  test('what is there can be read', async () => {
+  test('regions and the snapshot can be read', async () => {
     const { ask } = recorder();
     expect(await ask('GET', 'regions')).toEqual([
       200,
@@ -186,13 +186,13 @@ describe('admin API', () => {
     ['POST', 'pd-leaderless', '{"leaderless":"yes"}', 400, 'leaderless: must be true or false'],
     ['POST', 'add-fault', '{"method":"RawPut","on":"never","action":"drop"}', 400, 'on: must be one of request, reply'],
     ['POST', 'add-fault', '{"fault":"stop-store","store_id":1,"ms":5}', 400, 'ms: no such field'],
-  ])('%s %s %s is refused and changes nothing', async (method, name, body, status, error) => {
+  ])('%s %s %s is rejected and changes nothing', async (method, name, body, status, error) => {
     const { ask, calls } = recorder();
     expect(await ask(method, name, body)).toEqual([status, { error }]);
     expect(calls).toEqual([]);
   });
 
-  test('shares the ports that serve HTTP, and says so while the cluster starts', async () => {
+  test('shares the ports that serve HTTP, and reports when the cluster is still starting', async () => {
     const listened: Handlers[] = [];
     const listener: Listener = {
       listen(handlers) {

@@ -20,7 +20,7 @@ describe('command line', () => {
     expect(parse(line)).toMatchObject({ cluster, admin });
   });
 
-  test('what is not given is left to the cluster', () => {
+  test("omitted flags use the cluster's defaults", () => {
     const options = parse('');
     expect(
       'cluster' in options ? Object.entries(options.cluster).filter(([, value]) => value !== undefined) : [],
@@ -38,13 +38,13 @@ describe('command line', () => {
     ['--api-version 3', 'Expected v1, v1ttl or v2'],
     ['--tikv-version 8.5.0', 'Expected one of 6.5, 7.1, 7.5, 8.1, 8.5, main'],
     ['extra', 'too many arguments'],
-  ])('%s is refused in one line', (line, text) => {
+  ])('%s is rejected with a one-line error', (line, text) => {
     const refusal = parse(line);
     expect(refusal).toMatchObject({ exitCode: 1, text: expect.stringContaining(text) });
     expect('text' in refusal ? refusal.text.trimEnd().split('\n') : []).toHaveLength(1);
   });
 
-  test('help and the version are no mistakes', () => {
+  test('--help and --version are not errors', () => {
     expect(parse('--version')).toEqual({ exitCode: 0, text: '1.2.3\n' });
     expect(parse('--help')).toMatchObject({ exitCode: 0, text: expect.stringContaining('--split-keys <n>') });
   });

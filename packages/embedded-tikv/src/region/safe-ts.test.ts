@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { AppliedReads } from './applied-reads.js';
 import { SafeTs } from './safe-ts.js';
 
-test('a claim holds once the replica has applied what its leader had, and nothing goes back', () => {
+test('a claim takes effect once the replica has applied its index, and the value never decreases', () => {
   const safe = new SafeTs();
   safe.learn(10n, 5, 5);
   expect(safe.value).toBe(10n);
@@ -20,7 +20,7 @@ test('a claim holds once the replica has applied what its leader had, and nothin
   expect(safe.value).toBe(0n);
 });
 
-test('a replica far behind keeps few claims: the oldest, to get on, and the newest', () => {
+test('a replica that is far behind keeps only the oldest claims and the newest one', () => {
   const safe = new SafeTs();
   for (let i = 1; i <= 100; i += 1) safe.learn(BigInt(i), i, 0);
   safe.applied(1);
@@ -31,7 +31,7 @@ test('a replica far behind keeps few claims: the oldest, to get on, and the newe
   expect(safe.value).toBe(100n);
 });
 
-test('reads run when what they wait for is applied, in order, and not after a stop', () => {
+test('reads run in order once their index is applied, and not after a stop', () => {
   const reads = new AppliedReads();
   const ran: string[] = [];
   reads.wait(3, () => ran.push('c'));

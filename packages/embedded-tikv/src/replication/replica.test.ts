@@ -14,7 +14,7 @@ interface Flying {
   readonly message: Message;
 }
 
-/** Replicas whose messages wait in a list until the test delivers or loses them. */
+/** Replicas whose messages are queued until the test delivers or drops them. */
 class Group {
   readonly replicas = new Map<bigint, Replica<string, State>>();
   readonly states = new Map<bigint, string[]>();
@@ -62,7 +62,7 @@ class Group {
     if (one !== undefined && !this.down.has(one.to)) this.get(one.to).receive(one.from, one.message);
   }
 
-  /** Delivers until nothing is under way; beats leaders, so that all learn what is committed. */
+  /** Delivers until no message is in flight, with heartbeats so that all replicas learn the commit index. */
   settle(): void {
     for (let round = 0; round < 60; round += 1) {
       for (let n = 0; this.flying.length > 0; n += 1) {
@@ -78,7 +78,7 @@ class Group {
 }
 
 describe('replica', () => {
-  test('a write is applied by the leader when a majority has it, by followers when they learn that', () => {
+  test('the leader applies a write once a quorum has it, and followers when they learn the commit index', () => {
     const group = new Group(3);
     expect(group.campaign(1n)).toBe(true);
     group.settle();
@@ -94,7 +94,7 @@ describe('replica', () => {
     expect([...group.states.values()]).toEqual([['a'], ['a'], ['a']]);
   });
 
-  test('without a majority nothing is applied, and the entry of a lost leader gives way', () => {
+  test("without a quorum nothing is applied, and a deposed leader's entry is overwritten", () => {
     const group = new Group(3);
     group.campaign(1n);
     group.settle();
@@ -111,7 +111,7 @@ describe('replica', () => {
     expect([...group.states.values()]).toEqual([['kept'], ['kept'], ['kept']]);
   });
 
-  test('only a replica that has every answered write may lead', () => {
+  test('only a replica that has every acknowledged write can become leader', () => {
     const group = new Group(3);
     group.campaign(1n);
     group.settle();
@@ -128,7 +128,7 @@ describe('replica', () => {
     expect(group.states.get(3n)).toEqual(['answered']);
   });
 
-  test('a replica that is behind the kept log catches up by snapshot, then by log', () => {
+  test('a replica that is behind the retained log catches up by snapshot, then by log', () => {
     const group = new Group(3, 4);
     group.campaign(1n);
     group.settle();
@@ -147,21 +147,21 @@ describe('replica', () => {
     expect(group.states.get(3n)?.at(-1)).toBe('after');
   });
 
-  test('one alone is a majority of one', () => {
+  test('a single replica is a quorum', () => {
     const group = new Group(1);
     expect(group.campaign(1n)).toBe(true);
     group.get(1n).propose('a', 1);
     expect(group.states.get(1n)).toEqual(['a']);
   });
 
-  test('completeness goes by term, then by length', () => {
+  test('logs are compared by term, then by length', () => {
     expect(isAsComplete({ term: 6, index: 3 }, { term: 5, index: 9 })).toBe(true);
     expect(isAsComplete({ term: 5, index: 9 }, { term: 6, index: 3 })).toBe(false);
     expect(isAsComplete({ term: 5, index: 9 }, { term: 5, index: 9 })).toBe(true);
     expect(isAsComplete({ term: 5, index: 8 }, { term: 5, index: 9 })).toBe(false);
   });
 
-  test('whatever is lost, repeated, late or down: one leader per term, equal logs, nothing applied is ever lost', () => {
+  test('with lost, duplicated and delayed messages and stopped replicas: one leader per term, equal logs, no applied entry lost', () => {
     const action = fc.oneof(
       { weight: 6, arbitrary: fc.record({ do: fc.constant('propose' as const) }) },
       { weight: 12, arbitrary: fc.record({ do: fc.constant('deliver' as const), at: fc.nat(7) }) },
@@ -183,7 +183,7 @@ describe('replica', () => {
             const leader = group.up().find((replica) => replica.isLeader);
             leader?.propose(`v${next++}`, 1);
           } else if (one.do === 'deliver') {
-            // In order per pair: the first message of the pair that was drawn.
+            // Keep the order per pair: take the first message of the randomly chosen pair.
             const drawn = group.flying[one.at % Math.max(1, group.flying.length)];
             const first = group.flying.findIndex((other) => other.from === drawn?.from && other.to === drawn?.to);
             if (first >= 0) group.deliver(first);
@@ -208,7 +208,7 @@ describe('replica', () => {
               expect(leaderOfTerm.get(replica.term) ?? replica.id).toBe(replica.id);
               leaderOfTerm.set(replica.term, replica.id);
             }
-            // What one has applied, everybody has applied or will: states are prefixes of one another.
+            // Every replica eventually applies what any has applied, so states are prefixes of one another.
             const state = group.states.get(replica.id) ?? [];
             const common = Math.min(state.length, answered.length);
             expect(state.slice(0, common)).toEqual(answered.slice(0, common));

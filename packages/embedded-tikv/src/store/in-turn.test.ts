@@ -3,13 +3,13 @@ import { InTurn } from './in-turn.js';
 
 const numbered = (count: number): Map<number, number> => new Map(Array.from({ length: count }, (_, i) => [i, i]));
 
-test('few values are all visited each time', () => {
+test('a small map is visited completely on each call', () => {
   const inTurn = new InTurn(numbered(4), 4);
   expect([...inTurn.next()]).toEqual([0, 1, 2, 3]);
   expect([...inTurn.next()]).toEqual([0, 1, 2, 3]);
 });
 
-test('of many values each has its turn, with values that come and go meanwhile', () => {
+test('every value of a large map is visited, even while values are added and removed', () => {
   const all = numbered(7);
   const inTurn = new InTurn(all, 3);
   expect([...inTurn.next()]).toEqual([0, 1, 2]);

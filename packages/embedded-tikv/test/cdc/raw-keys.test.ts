@@ -71,7 +71,7 @@ test('the scan of many values and tombstones is complete and in key order', asyn
   expect(await register().take()).toEqual([...expected, 'INITIALIZED']);
 });
 
-test('live rows keep to the range, a batch shares one timestamp, and a range deletion sends nothing', async () => {
+test('live rows stay in the range, a batch shares one timestamp, and a range deletion sends nothing', async () => {
   await start();
   const feed = register();
   await feed.take();

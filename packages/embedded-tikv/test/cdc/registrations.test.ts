@@ -63,7 +63,7 @@ describe('the checks of a registration', () => {
     expect(feed.messages.at(-1)?.events.map(({ requestId }) => requestId)).toEqual(receivers);
   });
 
-  test('6.5 demands the same version in every request', async () => {
+  test('6.5 requires the same version in every request', async () => {
     const feed = await start({ version: '6.5' });
     await feed.send().take();
     await feed.send({ header: { ticdcVersion: '7.5.0' } }).take();
@@ -99,7 +99,7 @@ describe('streams', () => {
     expect(feed.status?.code).toBe(code);
   });
 
-  test('6.5 takes deregister for a registration', async () => {
+  test('6.5 treats deregister as a registration', async () => {
     const feed = await start({ version: '6.5' });
     expect(await feed.send({ request: deregister }).take()).toEqual(['INITIALIZED']);
   });
@@ -130,7 +130,7 @@ describe('streams', () => {
 });
 
 describe('errors that end a registration', () => {
-  test('a split names both parts, and the stream takes new registrations', async () => {
+  test('a split names both parts, and the stream accepts new registrations', async () => {
     const feed = await start();
     await feed.send().take();
     await splitAt('k');
@@ -152,7 +152,7 @@ describe('errors that end a registration', () => {
     expect(await feed.send({}, left).take()).toEqual(['regionNotFound']);
   });
 
-  test('a leader transfer names the new leader, whose scan brings what was missed', async () => {
+  test('a leader transfer names the new leader, whose scan sends the missed changes', async () => {
     const feed = await start();
     await feed.send().take();
     const storeId = follower();

@@ -90,7 +90,7 @@ export async function startPd(pds = 1, clock: Clock = systemClock, release?: Rel
     }
     return found;
   };
-  /** One unary call; a failure is thrown as its status. */
+  /** One unary call. A failure is thrown as its status. */
   const call = <Req, Res>(
     { path, request, response }: Method<Req, Res>,
     body: Parameters<Method<Req, Res>['request']['fromPartial']>[0],
@@ -111,7 +111,7 @@ export async function startPd(pds = 1, clock: Clock = systemClock, release?: Rel
         },
       );
     });
-  /** A bidirectional call: `ask` waits for one answer, and throws the status when the stream ends instead. */
+  /** A bidirectional call. `request` waits for one response, and throws the status if the stream closes instead. */
   const stream = <Req, Res>({ path, request, response }: Method<Req, Res>, member = 0) => {
     const waiting: { resolve: (answer: Res) => void; reject: (status: Status) => void }[] = [];
     const ended: Status[] = [];

@@ -26,7 +26,7 @@ describe('a PD of one member', () => {
   });
   afterAll(() => running.close());
 
-  test('GetMembers tells the cluster id to a caller that does not know it', async () => {
+  test('GetMembers returns the cluster id to a caller that does not know it', async () => {
     const answer = await running.call(pdMethods.GetMembers, {});
     expect(answer.header).toEqual({ clusterId: testClusterId, error: undefined });
     expect(answer.members).toHaveLength(1);
@@ -37,7 +37,7 @@ describe('a PD of one member', () => {
     expect(answer.tsoAllocatorLeaders.size).toBe(0);
   });
 
-  test('GetClusterInfo says that PD itself hands out time stamps, and tsopb is not served', async () => {
+  test('GetClusterInfo reports that PD itself issues timestamps, and tsopb is not served', async () => {
     expect(await running.call(pdMethods.GetClusterInfo, {})).toMatchObject({ header, serviceModes: [1], tsoUrls: [] });
     await expect(running.call(tsoMethods.GetMinTS, {})).rejects.toMatchObject({ code: StatusCode.UNIMPLEMENTED });
   });
@@ -55,7 +55,7 @@ describe('a PD of one member', () => {
     await expect(running.stream(pdMethods.QueryRegion).ask({ header: wrong, ids: [4n] })).rejects.toMatchObject(status);
   });
 
-  test('a request that is not one fails with INTERNAL and the next is served', async () => {
+  test('a malformed request fails with INTERNAL, and the next one is served', async () => {
     const broken = {
       ...pdMethods.GetRegion,
       request: { ...pdMethods.GetRegion.request, encode: () => Uint8Array.of(0x0a, 0x7f) },
@@ -64,7 +64,7 @@ describe('a PD of one member', () => {
     await expect(running.call(pdMethods.GetRegion, { header })).resolves.toMatchObject({ region: { id: 4n } });
   });
 
-  test('Tso returns the last of the batch', async () => {
+  test('Tso returns the last timestamp of the batch', async () => {
     const tso = running.stream(pdMethods.Tso);
     const first = await tso.ask({ header, count: 10 });
     expect(first).toMatchObject({ header, count: 10 });
@@ -80,7 +80,7 @@ describe('a PD of one member', () => {
     });
   });
 
-  test('regions by key, by the key after them and by id', async () => {
+  test('GetRegion, GetPrevRegion and GetRegionByID', async () => {
     const found = await running.call(pdMethods.GetRegion, { header, regionKey: bytes('x') });
     expect(found).toMatchObject({
       header,
@@ -100,7 +100,7 @@ describe('a PD of one member', () => {
     expect((await running.call(pdMethods.GetRegionByID, { header, regionId: 9999n })).region).toBeUndefined();
   });
 
-  test('ScanRegions fills the old form and the new one', async () => {
+  test('ScanRegions fills both the old and the new response fields', async () => {
     const answer = await running.call(pdMethods.ScanRegions, { header, startKey: key(), limit: 10 });
     expect(answer.regionMetas.map((one) => one.id)).toEqual([4n, 7n]);
     expect(answer.leaders.map((one) => one.id)).toEqual([5n, 8n]);
@@ -187,7 +187,7 @@ describe('a PD of one member', () => {
     expect(none.header?.error).toEqual({ type: pdpb.ErrorType.UNKNOWN, message: 'invalid store ID 99, not found' });
   });
 
-  test('ids are handed out once, several in a row ending with the one returned', async () => {
+  test('ids are unique, and a batch is consecutive and ends with the returned id', async () => {
     const one = await running.call(pdMethods.AllocID, { header });
     const more = await running.call(pdMethods.AllocID, { header, count: 5 });
     expect(more.id).toBe(one.id + 5n);
@@ -201,7 +201,7 @@ describe('a PD of one member', () => {
     expect(again.header?.error).toEqual({ type: 4, message: 'cluster is already bootstrapped' });
   });
 
-  test('splitting and scattering reach the stores, and the operator of a scattered region reads as done', async () => {
+  test("split and scatter reach the stores, and a scattered region's operator is reported as finished", async () => {
     running.asked.length = 0;
     const split = await running.call(pdMethods.SplitRegions, { header, splitKeys: [bytes('c')] });
     expect(split).toMatchObject({ finishedPercentage: 50n, regionsId: [4n] });
@@ -221,7 +221,7 @@ describe('a PD of one member', () => {
     expect(await scatter([9998n, 9999n])).toEqual({ code: 2, message: '[PD:scatter:ErrEmptyRegion]empty region' });
   });
 
-  test('safe points of older clients and GC states are one', async () => {
+  test('the legacy safe point calls and GC states share their data', async () => {
     const forever = 2n ** 63n - 1n;
     const set = (serviceId: string, TTL: bigint, safePoint: bigint) =>
       running.call(pdMethods.UpdateServiceGCSafePoint, { header, serviceId: bytes(serviceId), TTL, safePoint });
@@ -260,7 +260,7 @@ describe('a PD of one member', () => {
     ]);
   });
 
-  test('the external time stamp only moves forward and not beyond now', async () => {
+  test('the external timestamp only moves forward, and not beyond the current time', async () => {
     const set = async (timestamp: bigint) =>
       (await running.call(pdMethods.SetExternalTimestamp, { header, timestamp })).header?.error;
     expect(await set(100n)).toBeUndefined();
@@ -269,7 +269,7 @@ describe('a PD of one member', () => {
     expect((await running.call(pdMethods.GetExternalTimestamp, { header })).timestamp).toBe(100n);
   });
 
-  test('keyspace DEFAULT is there at once, others are not', async () => {
+  test('the DEFAULT keyspace exists from the start, and others do not', async () => {
     const found = await running.call(keyspaceMethods.LoadKeyspace, { header, name: 'DEFAULT' });
     expect(found.keyspace).toMatchObject({ name: 'DEFAULT', state: 0 });
     expect(found.keyspace?.config.get('region_bound_type')).toBe('txn');
@@ -285,7 +285,7 @@ describe('a PD of one member', () => {
   test('MetaStorage and etcd show the same keys; a watch sees changes as they happen', async () => {
     const watch = running.stream(metaStorageMethods.Watch);
     const event = watch.next();
-    // The answer to a later call on the same connection tells that the watch is open.
+    // The response to a later call on the same connection shows that the watch is open.
     watch.send({ header, key: bytes('k'), rangeEnd: bytes('l') });
     const missing = await running.call(metaStorageMethods.Get, { header, key: bytes('k1') });
     expect(missing).toMatchObject({ header: { clusterId: testClusterId }, kvs: [], count: 0n });
@@ -303,7 +303,7 @@ describe('a PD of one member', () => {
     });
   });
 
-  test('etcd clients learn the members from it', async () => {
+  test('etcd clients can list the members', async () => {
     const { header: of, members } = await running.call(clusterMethods.MemberList, { linearizable: true });
     expect(of?.clusterId).toBe(testClusterId);
     const { members: known } = await running.call(pdMethods.GetMembers, {});
@@ -350,7 +350,7 @@ describe('a PD of one member', () => {
     });
   });
 
-  test('the token stream of resource control grants what is asked and stays open', async () => {
+  test('the resource control token stream grants the requested tokens and stays open', async () => {
     const stream = running.stream(resourceManagerMethods.AcquireTokenBuckets);
     const ask = {
       requests: [
@@ -371,7 +371,7 @@ describe('a PD of one member', () => {
     expect(groups.groups.map((group) => group.name)).toEqual(['default']);
   });
 
-  test('health: the server is, unknown services are not', async () => {
+  test('health: the server is serving, and unknown services are not found', async () => {
     const check = (service: string) =>
       checkHealth(running.channel(0), service, { deadline: systemClock.monotonic() + 5000 });
     expect(await check('')).toBe(ServingStatus.SERVING);
@@ -393,8 +393,8 @@ describe('a PD of one member', () => {
   });
 });
 
-describe('before the first store', () => {
-  test('calls about the cluster say so in the header, time stamps and members are served', async () => {
+describe('before bootstrap', () => {
+  test('cluster calls report NOT_BOOTSTRAPPED in the header; timestamps and members are served', async () => {
     const running = await startPd();
     try {
       const region = await running.call(pdMethods.GetRegion, { header, regionKey: key() });

@@ -21,7 +21,7 @@ describe('a PD of three members', () => {
   const leaderSeenBy = async (member: number) =>
     (await running.call(pdMethods.GetMembers, {}, { member })).leader?.name;
 
-  test('every member names the leader; the others refuse what only the leader may answer', async () => {
+  test('every member names the leader; followers reject leader-only methods', async () => {
     for (const member of [0, 1, 2]) {
       expect(await leaderSeenBy(member)).toBe('pd-0');
     }
@@ -38,13 +38,13 @@ describe('a PD of three members', () => {
       code: StatusCode.UNKNOWN,
       message: expect.stringContaining('is not leader'),
     });
-    // The role is looked at before the cluster id.
+    // The role is checked before the cluster id.
     await expect(running.call(pdMethods.AllocID, { header: { clusterId: 1n } }, { member })).rejects.toMatchObject(
       notLeaderStatus,
     );
   });
 
-  test('a follower answers about regions and stores when it is allowed to, and forwards when it is told to', async () => {
+  test('a follower serves regions and stores if the caller allows it, and forwards on request', async () => {
     const member = 2;
     const ask = { header, regionKey: key(1) };
     await expect(running.call(pdMethods.GetRegion, ask, { member })).rejects.toMatchObject({
@@ -65,7 +65,7 @@ describe('a PD of three members', () => {
     expect((await running.stream(pdMethods.QueryRegion, member).ask({ header, ids: [4n] })).regionsById.size).toBe(1);
   });
 
-  test('time stamps go on above the old ones when the leader changes', async () => {
+  test('timestamps keep increasing across a leader change', async () => {
     let highest = 0n;
     for (const leader of [0, 1, 2, 0]) {
       running.pd.transferLeader(`pd-${leader}`);
@@ -79,14 +79,14 @@ describe('a PD of three members', () => {
     }
   });
 
-  test('a stream that was open notices that its member no longer leads', async () => {
+  test('an open stream fails once its member is no longer the leader', async () => {
     const tso = running.stream(pdMethods.Tso, 0);
     await tso.ask({ header, count: 1 });
     running.pd.transferLeader('pd-1');
     await expect(tso.ask({ header, count: 1 })).rejects.toMatchObject({ code: StatusCode.UNKNOWN });
   });
 
-  test('without a leader members still answer, and name none', async () => {
+  test('without a leader, members still respond and name no leader', async () => {
     running.pd.setLeaderless(true);
     expect(await leaderSeenBy(0)).toBeUndefined();
     await expect(running.call(pdMethods.AllocID, { header })).rejects.toMatchObject(notLeaderStatus);
@@ -96,7 +96,7 @@ describe('a PD of three members', () => {
     expect(await leaderSeenBy(2)).toBe('pd-0');
   });
 
-  test('a member that stops gives up its port and its lead, and comes back on the same address', async () => {
+  test('a stopped member closes its port and loses leadership, and restarts at the same address', async () => {
     const before = [...running.pd.endpoints];
     await running.pd.stopMember(0);
     await running.pd.stopMember(0);
@@ -107,11 +107,11 @@ describe('a PD of three members', () => {
     await running.pd.startMember(0);
     expect(running.pd.endpoints).toEqual(before);
     expect(await leaderSeenBy(2)).toBe('pd-0');
-    // The channel of the test reconnects in its own time; this opens a connection of its own.
+    // The test's channel reconnects after a backoff, so use a separate connection.
     expect((await fetch(`http://${before[0]}/pd/api/v1/ping`)).status).toBe(200);
   });
 
-  test('a stepped back oracle repeats the past', async () => {
+  test('a TSO that has stepped back repeats earlier timestamps', async () => {
     const tso = running.stream(pdMethods.Tso);
     const before = compose((await tso.ask({ header, count: 1 })).timestamp);
     running.pd.stepBackTso(5000);
@@ -121,7 +121,7 @@ describe('a PD of three members', () => {
 });
 
 describe('addresses', () => {
-  test('a taken address is refused and nothing stays open', async () => {
+  test('an address in use fails the start, and nothing stays open', async () => {
     const running = await startPd();
     try {
       const { createPlacementDriver } = await import('../../src/pd/placement-driver.js');

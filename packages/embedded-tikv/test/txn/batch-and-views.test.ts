@@ -14,7 +14,7 @@ beforeEach(async () => {
 
 afterEach(() => txn.close());
 
-/** Sends requests one frame after the other in one stream and returns the answers in their order. */
+/** Sends requests on one stream, one frame each, and returns the responses in order. */
 async function batch(cmds: readonly Cmd[]): Promise<tikvpb.BatchCommandsResponse_Response['cmd'][]> {
   const { sim } = txn;
   const store = sim.region('a').leaderStoreId ?? 0n;
@@ -40,7 +40,7 @@ async function batch(cmds: readonly Cmd[]): Promise<tikvpb.BatchCommandsResponse
   return answers;
 }
 
-/** Tells PD, as an old GC worker does, that nobody reads below `safePoint` any more. */
+/** Sets the safe point in PD with the legacy call, as an old GC worker does. */
 async function advanceSafePoint(safePoint: bigint): Promise<void> {
   const { sim } = txn;
   const { path, request, response } = pdMethods.UpdateGCSafePoint;
@@ -56,7 +56,7 @@ async function advanceSafePoint(safePoint: bigint): Promise<void> {
 }
 
 describe('BatchCommands', () => {
-  test('each transaction command is served inside of it', async () => {
+  test('every transactional command is served in a batch', async () => {
     const context = txn.sim.context('a');
     const key = utf8('a');
     const keys = [key];
@@ -123,10 +123,10 @@ describe('BatchCommands', () => {
   });
 });
 
-describe('what the store knows of transactions that committed', () => {
+describe('late requests of committed transactions', () => {
   const { SKIP_PESSIMISTIC_CHECK } = kvrpcpb.PrewriteRequest_PessimisticAction;
 
-  test('a late prewrite of one that committed in one phase changes nothing, and is told when it committed (§3.1, §3.4)', async () => {
+  test('a late prewrite after a one-phase commit changes nothing, and returns the commit timestamp (§3.1, §3.4)', async () => {
     const prewrite = (): Promise<kvrpcpb.PrewriteResponse> => {
       const pessimistic = { forUpdateTs: 10n, pessimisticActions: [SKIP_PESSIMISTIC_CHECK] };
       return txn.prewrite({ a: '1' }, 10n, { ...pessimistic, tryOnePc: true });
@@ -134,14 +134,14 @@ describe('what the store knows of transactions that committed', () => {
     const { onePcCommitTs } = await prewrite();
     expect(onePcCommitTs).toBeGreaterThan(10n);
     await txn.put({ a: '2' }, onePcCommitTs + 1n, onePcCommitTs + 2n);
-    // A read raises max_ts: done once more, it would commit above the newer value.
+    // A read raises max_ts, so executing the prewrite again would commit above the newer value.
     expect(await txn.read('a', onePcCommitTs + 50n)).toBe('2');
     expect(await prewrite()).toMatchObject({ errors: [], onePcCommitTs });
     expect(txn.sim.cluster.locks()).toEqual([]);
     expect(await txn.read('a', onePcCommitTs + 90n)).toBe('2');
   });
 
-  test('a late prewrite of one that was committed here locks nothing again', async () => {
+  test('a late prewrite after a commit on this store leaves no lock', async () => {
     const prewrite = (): Promise<kvrpcpb.PrewriteResponse> =>
       txn.prewrite({ a: '1' }, 10n, { forUpdateTs: 10n, pessimisticActions: [SKIP_PESSIMISTIC_CHECK] });
     await prewrite();
@@ -154,7 +154,7 @@ describe('what the store knows of transactions that committed', () => {
   });
 });
 
-describe('keys and locks to look at', () => {
+describe('inspecting keys and locks', () => {
   test('the cluster shows a key with its lock, records and values', async () => {
     const long = 'v'.repeat(300);
     await txn.put({ a: long }, 10n, 20n);
@@ -175,7 +175,7 @@ describe('keys and locks to look at', () => {
     expect(txn.sim.cluster.mvcc('b')).toMatchObject({ lock: undefined, writes: [], values: [] });
   });
 
-  test('MvccGetByKey and MvccGetByStartTs say the same over the wire', async () => {
+  test('MvccGetByKey and MvccGetByStartTs return the same over the wire', async () => {
     await txn.put({ a: '1' }, 10n, 20n);
     const byKey = await txn.ask(commands.MvccGetByKey, 'a', { key: utf8('a') });
     expect(byKey.info?.writes).toMatchObject([{ startTs: 10n, commitTs: 20n }]);
@@ -202,7 +202,7 @@ describe('keys and locks to look at', () => {
     expect(txn.sim.cluster.mvcc('a').writes).toHaveLength(1);
   });
 
-  test('GC passes over what raw commands have put among the records', async () => {
+  test('GC skips raw data in the write column family', async () => {
     const strangers = ['', 'k', 'ab12345678', '0123456789abcdefg'];
     for (const key of strangers) await txn.ask(commands.RawPut, key, { key: utf8(key), cf: 'write' });
     for (let i = 1n; i <= 2n; i += 1n) await txn.put({ a: `${i}` }, i * 10n, i * 10n + 5n);
@@ -215,7 +215,7 @@ describe('keys and locks to look at', () => {
     expect(kvs).toHaveLength(strangers.length + 1);
   });
 
-  test('a txn safe point in etcd that is no number stops nobody but those who ask for it', async () => {
+  test('a non-numeric txn safe point in etcd fails only the calls that read it', async () => {
     const { path, request } = kvMethods.Put;
     const channel = txn.sim.network.open(txn.sim.cluster.pdEndpoints[0] ?? '');
     const key = utf8('/tidb/store/gcworker/saved_safe_point');
@@ -233,7 +233,7 @@ describe('keys and locks to look at', () => {
   });
 });
 
-test('the status port shows keys from one on, as far as the store has them', async () => {
+test("the status port lists this store's keys from a given key on", async () => {
   await txn.put({ a: '1', b: '2' }, 10n, 20n);
   await txn.lock(['a'], 30n);
   const leader = txn.sim.region('a').leaderStoreId;

@@ -15,7 +15,7 @@ const rows = (pairs: readonly kvrpcpb.KvPair[]): string[] =>
   pairs.map(({ key, value, error }) => (error === undefined ? `${textOf(key)}=${textOf(value)}` : 'error'));
 
 describe('two-phase commit', () => {
-  test('what is committed is read from its time stamp on, by get, batch get and scan', async () => {
+  test('committed data is visible from its commit timestamp on, to get, batch get and scan', async () => {
     await txn.put({ a: '1', b: '2' }, 10n, 20n);
     await txn.put({ a: '3' }, 30n, 40n);
     expect([await txn.read('a', 19n), await txn.read('a', 20n), await txn.read('a', 40n)]).toEqual([
@@ -36,7 +36,7 @@ describe('two-phase commit', () => {
     expect(rows(reverse.pairs)).toEqual(['b=2', 'a=3']);
   });
 
-  test('a lock blocks later reads, and not those of resolved transactions', async () => {
+  test('a lock blocks later reads, unless they list its transaction as resolved', async () => {
     await txn.prewrite({ a: '1' }, 10n);
     expect((await txn.get('a', 20n)).error?.locked).toMatchObject({ lockVersion: 10n });
     expect((await txn.get('a', 9n)).notFound).toBe(true);
@@ -45,7 +45,7 @@ describe('two-phase commit', () => {
     expect(rows(scan.pairs)).toEqual(['error']);
   });
 
-  test('rollbacks: of a transaction, of a key after its time, of a lost one', async () => {
+  test('KvBatchRollback and KvCleanup roll back, so that a later commit or prewrite fails', async () => {
     await txn.prewrite({ a: '1', b: '2' }, 10n);
     const back = await txn.ask(commands.KvBatchRollback, 'a', { keys: [utf8('a'), utf8('b')], startVersion: 10n });
     expect(back.error).toBeUndefined();
@@ -79,7 +79,7 @@ describe('two-phase commit', () => {
     expect(await ask(again, await txn.issuedTs())).toMatchObject({ commitVersion });
   });
 
-  test('a heartbeat prolongs a lock and finds none when it is gone', async () => {
+  test("a heartbeat extends a lock's TTL, and fails once the lock is gone", async () => {
     await txn.prewrite({ a: '1' }, 10n);
     const beat = (startVersion: bigint): Promise<kvrpcpb.TxnHeartBeatResponse> =>
       txn.ask(commands.KvTxnHeartBeat, 'a', { primaryLock: utf8('a'), startVersion, adviseLockTtl: 9000n });
@@ -89,14 +89,14 @@ describe('two-phase commit', () => {
 });
 
 describe('resolving locks', () => {
-  test('of keys: commits them', async () => {
+  test('with keys: commits them', async () => {
     await txn.prewrite({ a: '1', b: '2' }, 10n);
     await txn.ask(commands.KvResolveLock, 'a', { keys: [utf8('b')], startVersion: 10n, commitVersion: 20n });
     expect(await txn.read('b', 30n)).toBe('2');
     expect((await txn.get('a', 30n)).error?.locked).toBeDefined();
   });
 
-  test('of a transaction and of several in a region, over several batches', async () => {
+  test('without keys: resolves one or several transactions in a region, over several batches', async () => {
     const values = Object.fromEntries(Array.from({ length: 600 }, (_, i) => [`k${String(i).padStart(3, '0')}`, 'v']));
     await txn.prewrite(values, 10n);
     await txn.prewrite({ x: '1' }, 11n);
@@ -114,7 +114,7 @@ describe('resolving locks', () => {
     expect((await txn.ask(commands.KvScanLock, 'a', { maxVersion: 100n })).locks).toEqual([]);
   });
 
-  test('batches are cut by bytes as well: long keys', async () => {
+  test('batches are also limited by bytes, for long keys', async () => {
     const values = Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`${i}${'k'.repeat(3000)}`, 'v']));
     await txn.prewrite(values, 10n);
     const reply = await txn.ask(commands.KvResolveLock, 'a', { startVersion: 10n, commitVersion: 0n });
@@ -124,7 +124,7 @@ describe('resolving locks', () => {
 });
 
 describe('pessimistic locks', () => {
-  test('a lock is not readable as data, is seen by others, becomes a value or goes', async () => {
+  test('a lock is not visible as data, blocks other transactions, and is then committed or removed', async () => {
     const reply = await txn.lock(['a'], 10n, { returnValues: true });
     expect(reply).toMatchObject({ errors: [], notFounds: [true] });
     expect(await txn.read('a', 20n)).toBeUndefined();
@@ -143,7 +143,7 @@ describe('pessimistic locks', () => {
     expect((await txn.lock(['a', 'b'], 31n)).errors).toEqual([]);
   });
 
-  test('one that met a newer version is refused; by keys they are rolled back', async () => {
+  test('a lock request that finds a newer version is rejected; locks are rolled back by key', async () => {
     await txn.put({ a: '1' }, 10n, 20n);
     expect((await txn.lock(['a'], 15n)).errors[0]?.conflict?.conflictCommitTs).toBe(20n);
     await txn.lock(['a'], 30n);
@@ -152,8 +152,8 @@ describe('pessimistic locks', () => {
   });
 });
 
-describe('borders and modes', () => {
-  test('a key or range outside of the region is an abort, with the epoch in order', async () => {
+describe('region boundaries and key modes', () => {
+  test('a key or range outside the region is an abort, even with a valid epoch', async () => {
     const [id = 0n] = await txn.sim.run(txn.sim.cluster.splitRegion('m'));
     expect(id).toBeGreaterThan(0n);
     const get = await txn.ask(commands.KvGet, 'a', { key: utf8('x'), version: 5n });
@@ -172,7 +172,7 @@ describe('borders and modes', () => {
     expect(lock.errors[0]?.abort).toContain('InvalidReqRange');
   });
 
-  test('client-go: internal/mockstore/mocktikv/mock_tikv_test.go TestDeleteRange: keys of the range alone, with all their versions', async () => {
+  test('client-go: internal/mockstore/mocktikv/mock_tikv_test.go TestDeleteRange: deletes only the keys in the range, with all their versions', async () => {
     await txn.put({ k1: 'v', k2: 'v', k3: 'v', k4: 'v', k5: 'v' }, 1n, 2n);
     await txn.put({ k2: 'w', k5: 'w' }, 3n, 4n);
     const left = async (startKey: string, endKey: string, refusal?: string): Promise<string> => {
@@ -195,7 +195,7 @@ describe('borders and modes', () => {
     expect(await left('k0', 'k9')).toBe('');
   });
 
-  test('KvDeleteRange that only notifies: the region is asked all the same, and nothing is deleted', async () => {
+  test('KvDeleteRange with notify_only still checks the region, and deletes nothing', async () => {
     await txn.put({ k: 'v' }, 1n, 2n);
     const ask = (endKey: string, part: Partial<kvrpcpb.Context> = {}): Promise<kvrpcpb.DeleteRangeResponse> => {
       const context = txn.sim.context('k', undefined, part);
@@ -209,7 +209,7 @@ describe('borders and modes', () => {
     expect(await txn.read('k', 3n)).toBe('v');
   });
 
-  test('a store with TTL takes no transactions; a key over 8 KiB encoded is refused', async () => {
+  test('a store with TTL rejects transactions; a key over 8 KiB when encoded is rejected', async () => {
     const other = await TxnClient.start({ enableTtl: true });
     expect((await other.get('a', 5n)).error?.abort).toContain('ApiVersionNotMatched');
     expect((await other.prewrite({ a: '1' }, 5n)).errors[0]?.abort).toContain('ApiVersionNotMatched');
@@ -219,14 +219,14 @@ describe('borders and modes', () => {
     expect((await txn.prewrite({ ['k'.repeat(7279)]: '1' }, 5n)).errors).toEqual([]);
   });
 
-  test('a time stamp from the far future is a region error and changes nothing', async () => {
+  test('a timestamp far in the future is a region error and changes nothing', async () => {
     const { regionError } = await txn.get('a', txn.ts(3_600_000));
     expect(regionError?.message).toMatch(/invalid max_ts update: \d+ exceeds the limit \d+$/);
     expect((await txn.get('a', (1n << 64n) - 1n)).notFound).toBe(true);
   });
 });
 
-test('locks that raw commands have written are errors of each request that meets them, and hold nobody up', async () => {
+test('raw data in the lock column family fails only the requests that read it', async () => {
   const key = utf8('a');
   await txn.ask(commands.RawPut, 'a', { key: encodeBytes(key), value: utf8('v'), cf: 'lock' });
   for (let i = 0; i < 2; i += 1) {

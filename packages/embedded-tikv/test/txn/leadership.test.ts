@@ -27,7 +27,7 @@ async function transfer(txn: TxnClient, key: string): Promise<void> {
   expect(txn.sim.region(key).leaderStoreId).toBe(to);
 }
 
-/** Takes the leader's store down until another leads. */
+/** Stops the leader's store until another replica is the leader. */
 async function crash(txn: TxnClient, key: string): Promise<bigint> {
   const old = txn.sim.region(key).leaderStoreId ?? 0n;
   await txn.sim.run(txn.sim.cluster.stopStore(old));
@@ -46,7 +46,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
       expect((await txn.prewrite({ a: '1' }, now, onePc)).onePcCommitTs).toBe(later + 1n);
       const async = await txn.prewrite({ b: '1' }, now, { useAsyncCommit: true });
       expect(async.minCommitTs).toBe(later + 1n);
-      // Too high for the client: an ordinary lock, no error.
+      // Above the client's `max_commit_ts`, so the store writes an ordinary lock and returns no error.
       const capped = await txn.prewrite({ c: '1' }, now, { ...onePc, maxCommitTs: later });
       expect(capped).toMatchObject({ errors: [], onePcCommitTs: 0n, minCommitTs: 0n });
       expect(txn.sim.cluster.locks().map(({ key }) => Buffer.from(key).toString())).toEqual(['b', 'c']);
@@ -82,7 +82,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
   );
 
   test.each<readonly [string, (txn: TxnClient, ts: bigint) => Promise<unknown>]>([
-    ['a read of what is newest', (txn) => txn.get('x', (1n << 64n) - 1n)],
+    ['a read of the newest version', (txn) => txn.get('x', (1n << 64n) - 1n)],
     ['KvPessimisticLock without values', (txn, ts) => txn.lock(['x'], ts)],
     ['KvCommit', (txn, ts) => txn.commit(['x'], 5n, ts)],
     [
@@ -100,7 +100,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
     }),
   );
 
-  test('a new leader takes no async or one-phase commits until PD has given it a time stamp; all else it serves', () =>
+  test('a new leader rejects async and one-phase commits until it has a timestamp from PD, and serves everything else', () =>
     withCluster(async (txn) => {
       txn.sim.cluster.setPdLeaderless(true);
       await transfer(txn, 'a');
@@ -116,7 +116,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
       expect([regionError, onePcCommitTs > now]).toEqual([undefined, true]);
     }));
 
-  test('what was read from the old leader is below what the new one commits', () =>
+  test('the new leader commits above the reads that the old leader served', () =>
     withCluster(async (txn) => {
       await txn.sim.clock.advance(100);
       const read = txn.ts();
@@ -135,7 +135,7 @@ describe('max_ts (§2.5, §3.6, §4.8.2)', () => {
     }));
 });
 
-describe('locks of async and one-phase commits under way (§2.5)', () => {
+describe('locks of in-flight async and one-phase commits (§2.5)', () => {
   const slow = { replicationDelay: { minMs: 20, maxMs: 20 } } as const;
 
   async function inFlight(txn: TxnClient): Promise<{ readonly reply: Promise<kvrpcpb.PrewriteResponse> }> {
@@ -151,7 +151,7 @@ describe('locks of async and one-phase commits under way (§2.5)', () => {
     return { reply };
   }
 
-  test('block reads of their keys until they are applied, and nobody else', () =>
+  test('block only reads of their keys, until they are applied', () =>
     withCluster(async (txn) => {
       const { reply } = await inFlight(txn);
       const version = await txn.issuedTs();
@@ -163,13 +163,13 @@ describe('locks of async and one-phase commits under way (§2.5)', () => {
       ];
       expect(blocked.map((lock) => lock?.useAsyncCommit ?? 'not blocked')).not.toContain('not blocked');
       expect((await txn.get('b', version)).notFound).toBe(true);
-      // Reads that are earlier, or know that it is not for them, pass.
+      // Reads pass if they are earlier, or list the transaction as resolved.
       expect((await txn.get('a', version - (1n << 30n))).error).toBeUndefined();
       await txn.sim.run(reply);
       expect(await txn.read('a', txn.ts(100))).toBe('1');
     }, slow));
 
-  test('ignored (a bug to order), a read misses what has a lower commit time stamp', () =>
+  test('if a seeded bug ignores them, a read misses a write with a lower commit timestamp', () =>
     withCluster(
       async (txn) => {
         const { reply } = await inFlight(txn);
@@ -198,7 +198,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
       expect(inMemory(txn)).toEqual(['a false', 'b false']);
     }));
 
-  test('a crash of the leader loses them; the key is free, and the prewrite is amended or refused', () =>
+  test('a leader crash loses them; the key is free, and the prewrite is amended or rejected', () =>
     withCluster(async (txn) => {
       await txn.lock(['a', 'b'], 10n);
       await crash(txn, 'a');
@@ -218,7 +218,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
       expect(inMemory(txn)).toEqual([]);
     }));
 
-  test('a planned transfer writes them first, also while messages are slow', () =>
+  test('a leader transfer persists them first, also with delayed messages', () =>
     withCluster(
       async (txn) => {
         await txn.sim.clock.advance(100);
@@ -233,7 +233,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
       { replicationDelay: { minMs: 5, maxMs: 5 } },
     ));
 
-  test('a lock whose end is under way is not written down by a transfer', () =>
+  test('a leader transfer does not persist a lock whose removal is in flight', () =>
     withCluster(
       async (txn) => {
         await txn.sim.clock.advance(100);
@@ -253,7 +253,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
       { replicationDelay: { minMs: 5, maxMs: 5 } },
     ));
 
-  test('a split takes them along, to whoever leads the new region first', () =>
+  test('a split moves them to the first leader of the new region', () =>
     withCluster(async (txn) => {
       await txn.lock(['a', 'x'], 10n);
       await txn.sim.run(txn.sim.cluster.splitRegion(Buffer.from('m')));
@@ -282,7 +282,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
       expect(inMemory(txn)).toEqual([]);
     }));
 
-  test('beyond their bound they are written', () =>
+  test('are persisted beyond the memory limit', () =>
     withCluster(
       async (txn) => {
         await txn.lock(['a'], 10n);
@@ -292,7 +292,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
       { maxMemoryLockBytes: 150 },
     ));
 
-  test('KvDeleteRange and UnsafeDestroyRange end them as well', () =>
+  test('KvDeleteRange and UnsafeDestroyRange remove them too', () =>
     withCluster(async (txn) => {
       await txn.put({ a: '1', b: '2' }, 1n, 2n);
       await txn.lock(['a', 'b', 'c'], 10n);
@@ -309,7 +309,7 @@ describe('pessimistic locks in memory (§5.5)', () => {
     }));
 });
 
-test('a write that is lost with its leader is answered by nobody, and keeps no key latched', async () => {
+test('a write whose outcome its leader cannot learn gets no response, and leaves no key latched', async () => {
   const txn = await TxnClient.start({ maxLogEntries: 2, replicationDelay: { minMs: 20, maxMs: 20 } });
   const { cluster } = txn.sim;
   const old = txn.sim.region('k').leaderStoreId ?? 0n;
@@ -321,7 +321,8 @@ test('a write that is lost with its leader is answered by nobody, and keeps no k
     () => 'none',
   );
   await txn.sim.clock.advance(5);
-  // It is in the leader's log, and on its way to the others when the leader is cut off. They go on, further than their log reaches back.
+  // The write is in the leader's log and in flight to the followers when the leader is partitioned. They then advance
+  // beyond their retained log.
   cluster.partitionStore(old);
   await txn.sim.clock.advance(2000);
   for (let i = 1n; i < 9n; i += 1n) await txn.put({ a: `${i}` }, i * 100n, i * 100n + 1n);
@@ -332,7 +333,7 @@ test('a write that is lost with its leader is answered by nobody, and keeps no k
   expect(txn.sim.region('k').leaderStoreId).toBe(old);
   await txn.put({ k: 'next' }, 2000n, 2001n);
   expect(await txn.read('k', 3000n)).toBe('next');
-  // Whether it was carried out is not known there, so nothing may be said.
+  // The old leader does not know whether the write was applied, so it must not respond.
   expect(await txn.sim.run(answer)).toBe('none');
   await txn.close();
 });

@@ -19,7 +19,7 @@ beforeEach(async () => {
 
 afterEach(() => txn.close());
 
-/** Ends a lock and lets the answers to those who waited arrive. */
+/** Rolls a lock back, and lets the responses to its waiters arrive. */
 const rollBack = async (key: string, startVersion: bigint): Promise<void> => {
   await txn.ask(commands.KVPessimisticRollback, key, {
     keys: [utf8(key)],
@@ -41,8 +41,8 @@ const outcome = ({ value }: Pending<kvrpcpb.PessimisticLockResponse>): string =>
 describe('waiting for a lock (§5.3)', () => {
   test.each([
     ['below 0: not at all', -1n, 0, 1],
-    ['0: as long as the store lets it', 0n, 999, 1000],
-    ['300: so long', 300n, 299, 300],
+    ['0: the default of the store', 0n, 999, 1000],
+    ['300: 300 ms', 300n, 299, 300],
     ['50 s: capped', 50_000n, 999, 1000],
   ])('%s', async (_name, waitTimeout, still, done) => {
     await txn.lock(['a'], 10n);
@@ -54,7 +54,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(waiting.value?.errors[0]?.locked?.durationToLastUpdateMs).toBe(0n);
   });
 
-  test('the one that started first is told first, with what ended the lock; the others 20 ms later', async () => {
+  test('the oldest transaction is woken first, with the outcome of the lock, and the others 20 ms later', async () => {
     await txn.lock(['a'], 10n);
     const [late, early] = [txn.sendLock(['a'], 30n), txn.sendLock(['a'], 20n)];
     await txn.sim.clock.advance(5);
@@ -71,7 +71,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(outcome(late)).toBe('conflict with 10');
   });
 
-  test('woken by a commit it learns the commit time stamp', async () => {
+  test('a waiter woken by a commit gets the commit timestamp', async () => {
     await txn.put({ a: '1' }, 1n, 2n);
     await txn.prewrite({ a: '2' }, 10n);
     const waiting = txn.sendLock(['a'], 20n);
@@ -87,7 +87,7 @@ describe('waiting for a lock (§5.3)', () => {
     ['KvResolveLock of keys', () => txn.ask(commands.KvResolveLock, 'a', { keys: [utf8('a')], startVersion: 10n })],
     ['KvResolveLock of a region', () => txn.ask(commands.KvResolveLock, 'a', { startVersion: 10n })],
     [
-      'KvCheckTxnStatus of an expired one',
+      'KvCheckTxnStatus of an expired lock',
       async () =>
         txn.ask(commands.KvCheckTxnStatus, 'a', {
           primaryKey: utf8('a'),
@@ -105,7 +105,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(outcome(waiting)).toBe('conflict with 10');
   });
 
-  test('a request that joined after the wake-up ends the sweep and waits on', async () => {
+  test('a request that arrived after the wake-up stops the delayed sweep and keeps waiting', async () => {
     await txn.lock(['a'], 10n);
     const [first, second] = [txn.sendLock(['a'], 20n), txn.sendLock(['a'], 40n)];
     await txn.sim.clock.advance(5);
@@ -117,7 +117,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect([outcome(joined), outcome(second)]).toEqual(['waits', 'waits']);
   });
 
-  test('a prewrite on top of the lock wakes nobody', async () => {
+  test('a prewrite on top of the lock wakes no waiter', async () => {
     await txn.lock(['a'], 10n);
     const waiting = txn.sendLock(['a'], 20n);
     await txn.sim.clock.advance(5);
@@ -129,7 +129,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(outcome(waiting)).toBe('waits');
   });
 
-  test('timed out, it names who has the lock by then and since when', async () => {
+  test('a timeout reports the current holder and how long it has held the lock', async () => {
     await txn.lock(['a'], 10n);
     const [first, second] = [txn.sendLock(['a'], 20n), txn.sendLock(['a'], 30n)];
     await txn.sim.clock.advance(100);
@@ -142,7 +142,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(Number(second.value?.errors[0]?.locked?.durationToLastUpdateMs)).toBeGreaterThan(800);
   });
 
-  test('of several keys the first that is locked is waited for, and nothing is held meanwhile', async () => {
+  test('a request for several keys waits for the first locked one, and holds no lock meanwhile', async () => {
     await txn.lock(['b'], 10n);
     const waiting = txn.sendLock(['a', 'b'], 20n);
     await txn.sim.clock.advance(5);
@@ -150,7 +150,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(outcome(waiting)).toBe('waits');
   });
 
-  test('GetLockWaitInfo lists who waits; a restart forgets them', async () => {
+  test('GetLockWaitInfo lists the waiters; a restart drops them', async () => {
     await txn.lock(['a'], 10n);
     const waiting = txn.sendLock(['a'], 20n, { context: { resourceGroupTag: utf8('tag') } });
     await txn.sim.clock.advance(7);
@@ -168,7 +168,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect(waiting.value).toBeUndefined();
   });
 
-  test('beyond the bound nobody waits', async () => {
+  test('beyond the waiter limit, requests do not wait', async () => {
     await txn.close();
     txn = await TxnClient.start({ maxLockWaiters: 1 });
     await txn.lock(['a'], 10n);
@@ -177,7 +177,7 @@ describe('waiting for a lock (§5.3)', () => {
     expect([outcome(first), outcome(second)]).toEqual(['waits', 'locked by 10']);
   });
 
-  test('a leader that is gone does not end the wait', async () => {
+  test('a leader change does not end the wait', async () => {
     await txn.lock(['a'], 10n);
     const waiting = txn.sendLock(['a'], 20n);
     await txn.sim.clock.advance(5);
@@ -191,7 +191,7 @@ describe('waiting for a lock (§5.3)', () => {
 });
 
 describe('waiting with force-lock', () => {
-  test('woken, it has the lock at once; the next in the queue waits on, for it', async () => {
+  test('a woken waiter gets the lock immediately, and the next in the queue then waits for it', async () => {
     await txn.prewrite({ a: '1' }, 10n);
     const [first, second] = [txn.sendLock(['a'], 20n, force), txn.sendLock(['a'], 30n)];
     await txn.sim.clock.advance(5);
@@ -204,7 +204,7 @@ describe('waiting with force-lock', () => {
     expect(outcome(second)).toBe('locked by 20');
   });
 
-  test('a rolled back holder leaves it an ordinary lock; timed out, its result says failed', async () => {
+  test("after the holder's rollback it gets an ordinary lock; after a timeout its result is LockResultFailed", async () => {
     await txn.lock(['a'], 10n);
     const [first, second] = [txn.sendLock(['a'], 20n, force), txn.sendLock(['a'], 30n, force)];
     await txn.sim.clock.advance(5);
@@ -215,7 +215,7 @@ describe('waiting with force-lock', () => {
     expect([outcome(second), second.value?.results[0]?.type]).toEqual(['locked by 20', Failed]);
   });
 
-  test('behind a normal one it is resumed by the delayed sweep, which ends there', async () => {
+  test('behind a normal waiter it is resumed by the delayed sweep, which stops there', async () => {
     await txn.lock(['a'], 10n);
     const waiting = [
       txn.sendLock(['a'], 20n),
@@ -232,7 +232,7 @@ describe('waiting with force-lock', () => {
 describe('deadlocks (§5.4)', () => {
   const later = { isFirstLock: false } as const;
 
-  test('hit the newcomer, with the chain; the others go on', async () => {
+  test('fail the newest waiter with the wait chain, and the others continue', async () => {
     await txn.lock(['a'], 10n);
     await txn.lock(['b'], 20n);
     await txn.lock(['c'], 30n);
@@ -250,7 +250,7 @@ describe('deadlocks (§5.4)', () => {
     expect([outcome(first), outcome(second)]).toEqual(['waits', 'waits']);
   });
 
-  test('are looked for across regions and stores, by the leader of the first region', async () => {
+  test('are detected across regions and stores, by the leader of the first region', async () => {
     await txn.close();
     txn = await TxnClient.start({ regions: 1 });
     await txn.sim.run(txn.sim.cluster.splitRegion('m'));
@@ -265,7 +265,7 @@ describe('deadlocks (§5.4)', () => {
     expect((await txn.lock(['a'], 20n, { ...later, waitTimeout: 0n })).errors[0]?.deadlock).toBeDefined();
   });
 
-  test('a first lock is not looked at, an ended wait is no edge, a moved detector has forgotten', async () => {
+  test('a first lock is not checked, a finished wait leaves no edge, and a moved detector starts empty', async () => {
     await txn.lock(['a'], 10n);
     await txn.lock(['b'], 20n);
     txn.sendLock(['b'], 10n, { isFirstLock: true });
@@ -286,7 +286,7 @@ describe('deadlocks (§5.4)', () => {
 
   test.each([
     ['a force-lock request', force, 'deadlock'],
-    ['any other, which will look at the key anew,', {}, 'waits'],
+    ['a normal request, which will retry the key anyway,', {}, 'waits'],
   ])('that a new holder closes: %s', async (_name, mode, expected) => {
     await txn.lock(['a'], 10n);
     await txn.lock(['b'], 20n);
@@ -295,7 +295,7 @@ describe('deadlocks (§5.4)', () => {
     txn.sendLock(['b'], 15n, later);
     await txn.sim.clock.advance(5);
     expect([outcome(waiting), outcome(next)]).toEqual(['waits', 'waits']);
-    // 15 waits for 20 already; with this lock 20 would wait for 15.
+    // 15 already waits for 20. With this lock, 20 would wait for 15.
     await rollBack('a', 10n);
     await txn.sim.clock.advance(5);
     expect([outcome(waiting), outcome(next)]).toEqual([expected, 'has it']);
@@ -303,7 +303,7 @@ describe('deadlocks (§5.4)', () => {
     const { deadlock } = waiting.value?.errors[0] ?? {};
     expect(deadlock).toMatchObject({ lockTs: 15n, deadlockKeyHash: fingerprint64(utf8('b')) });
     expect(waiting.value?.results[0]?.type).toBe(Failed);
-    // It is out of the queue, and waits for nobody any more.
+    // It has left the queue, and has no wait-for edge any more.
     await rollBack('b', 20n);
     const again = txn.sendLock(['a'], 20n, later);
     await txn.sim.clock.advance(5);

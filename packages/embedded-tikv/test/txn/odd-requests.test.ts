@@ -13,7 +13,7 @@ const { WakeUpModeNormal, WakeUpModeForceLock } = kvrpcpb.PessimisticLockWakeUpM
 let txn: TxnClient;
 afterEach(() => txn.close());
 
-/** Requests that are legal on the wire and make little sense, about few keys and time stamps, so that they meet. */
+/** Well-formed but nonsensical requests, over few keys and timestamps so that they collide. */
 class OddRequests {
   readonly #random: SeededRandom;
 
@@ -45,7 +45,7 @@ class OddRequests {
       key: this.#key(),
     });
 
-  /** Sends one of them to the region that holds `a`, or to where a key is. */
+  /** Sends a random request to the region of `a`, or to the region of its key. */
   send(to: TxnClient): Promise<unknown> {
     const key = this.#key();
     const keys = this.some(this.#key);
@@ -108,7 +108,7 @@ class OddRequests {
   }
 }
 
-describe('whatever is asked is answered, and nothing stays held afterwards', () => {
+describe('every request gets a response, and nothing stays held afterwards', () => {
   for (const seed of [1, 2, 3]) {
     test(`seed ${seed}`, async () => {
       txn = await TxnClient.start({ stores: 1 });

@@ -149,7 +149,7 @@ test('a completed transaction without an outcome is recorded as a panic', async 
   expect(txn.sim.cluster.violations()).toMatchObject([{ kind: 'panic', command: 'BroadcastTxnStatus' }]);
 });
 
-test('what TiKV survives is served', async () => {
+test('requests that TiKV survives are served', async () => {
   txn = await TxnClient.start({ stores: 1 });
   const responses = [
     await rawPut('lock', utf8('b'), utf8('no record')),

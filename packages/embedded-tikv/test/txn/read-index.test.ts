@@ -11,21 +11,21 @@ afterEach(() => txn.close());
 const ask = (startTs = 0n) => txn.ask(commands.ReadIndex, 'k', { startTs, ranges: [{ startKey: utf8('a') }] });
 
 describe('ReadIndex (§6.1)', () => {
-  test('tells how far the log is', async () => {
+  test('returns the commit index', async () => {
     const before = (await ask()).readIndex;
     await txn.put({ k: 'v' }, txn.ts(), txn.ts(1));
-    // Locks, then records.
+    // One entry for the prewrite, and one for the commit.
     expect((await ask()).readIndex).toBe(before + 2n);
   });
 
-  test('nobody commits below it any more', async () => {
+  test('later commits are above its timestamp', async () => {
     const startTs = txn.ts(50);
     expect(await ask(startTs)).toMatchObject({ regionError: undefined, locked: undefined });
     const { minCommitTs } = await txn.prewrite({ k: 'v' }, txn.ts(), { useAsyncCommit: true });
     expect(minCommitTs).toBe(startTs + 1n);
   });
 
-  test('a commit under way stands in its way where it reads, and nowhere else', async () => {
+  test('an in-flight commit blocks it only in its ranges', async () => {
     const slow = await TxnClient.start({ replicationDelay: { minMs: 100, maxMs: 100 } });
     await slow.sim.clock.advance(1000);
     const mutations = [{ op: kvrpcpb.Op.Put, key: utf8('k'), value: utf8('v') }];
@@ -44,7 +44,7 @@ describe('ReadIndex (§6.1)', () => {
     await slow.close();
   });
 
-  test('a follower does not know', async () => {
+  test('a follower rejects it', async () => {
     const follower = txn.sim.region('k').storeIds.find((id) => id !== txn.sim.region('k').leaderStoreId) ?? 0n;
     const reply = await txn.sim.call(commands.ReadIndex, follower, { context: txn.sim.context('k', follower) });
     expect(reply.regionError?.notLeader).toBeDefined();

@@ -16,7 +16,7 @@ type Part = Partial<kvrpcpb.Context>;
 const leaderOf = (key: string): bigint => txn.sim.region(key).leaderStoreId ?? 0n;
 const followersOf = (key: string): bigint[] => txn.sim.region(key).storeIds.filter((id) => id !== leaderOf(key));
 
-/** A read of one replica; the clock has to be run for it. */
+/** Sends a read to one replica. The caller must run the clock. */
 function sendGet(key: string, version: bigint, storeId: bigint, part: Part = { replicaRead: true }) {
   const context = txn.sim.context(key, storeId, part);
   return txn.sim.send(commands.KvGet, storeId, { context, key: utf8(key), version }, 10_000);
@@ -28,8 +28,8 @@ const get = (key: string, version: bigint, storeId: bigint, part?: Part): Promis
 const safeTs = async (storeId: bigint, keyRange?: kvrpcpb.KeyRange): Promise<bigint> =>
   (await txn.sim.call(commands.GetStoreSafeTS, storeId, { keyRange })).safeTs;
 
-describe('transactional reads of replicas (§2.6)', () => {
-  test('get, batch get and scan serve what was committed before, at every replica', async () => {
+describe('transactional replica reads (§2.6)', () => {
+  test('get, batch get and scan return earlier commits on every replica', async () => {
     await start({ replicationDelay: { minMs: 20, maxMs: 20 } });
     await txn.put({ a: '1', b: '2' }, 10n, 20n);
     for (const id of [...followersOf('a'), leaderOf('a')]) {
@@ -48,7 +48,7 @@ describe('transactional reads of replicas (§2.6)', () => {
     }
   });
 
-  test('a lock is met at a replica as at the leader, the own primary of the newest value too', async () => {
+  test('a lock blocks a replica read like a leader read, even a primary lock for a read of the newest version', async () => {
     await start();
     await txn.prewrite({ a: '1' }, 10n);
     const [one = 0n] = followersOf('a');
@@ -56,7 +56,7 @@ describe('transactional reads of replicas (§2.6)', () => {
     expect((await get('a', 2n ** 64n - 1n, one)).error?.locked?.lockVersion).toBe(10n);
   });
 
-  test('the leader lets nobody commit below a read of a replica', async () => {
+  test('the leader allows no commit below a replica read', async () => {
     for (const wrong of [false, true]) {
       await start({}, { maxTsNotRaisedByRead: wrong });
       const [one = 0n] = followersOf('a');
@@ -68,7 +68,7 @@ describe('transactional reads of replicas (§2.6)', () => {
     }
   });
 
-  test('a write under way whose commit is fixed below the read: locked, whatever the reader says it knows of it', async () => {
+  test('an in-flight write with a commit timestamp below the read blocks it, even if the reader lists it as resolved', async () => {
     await start({ replicationDelay: { minMs: 40, maxMs: 40 } });
     await txn.sim.clock.advance(200);
     const [one = 0n] = followersOf('a');
@@ -87,7 +87,7 @@ describe('transactional reads of replicas (§2.6)', () => {
     const context = txn.sim.context('a', one, { replicaRead: true });
     const keys = [utf8('a')];
     expect((await txn.sim.call(commands.KvBatchGet, one, { context, keys, version })).error?.locked).toBeDefined();
-    // What is not to see it does not wait for it.
+    // A read that cannot see the write does not wait for it.
     expect((await get('a', begin - 1n, one)).notFound).toBe(true);
     await txn.sim.run(writing);
     expect(textOf((await get('a', version, one)).value)).toBe('1');
@@ -97,7 +97,7 @@ describe('transactional reads of replicas (§2.6)', () => {
 describe('stale reads (§2.6)', () => {
   const stale = { staleRead: true };
 
-  test('a replica serves what is final there; beyond, the leader does, and the others say how far they are', async () => {
+  test('a replica serves reads up to its safe timestamp; above it the leader serves them, and followers report their safe timestamp', async () => {
     await start({ safeTsIntervalMs: 1000 });
     await txn.put({ a: '1' }, txn.ts(), txn.ts(1));
     const version = txn.ts(2);
@@ -116,7 +116,7 @@ describe('stale reads (§2.6)', () => {
     for (const id of followersOf('a')) expect(textOf((await get('a', version, id, stale)).value)).toBe('1');
   });
 
-  test('a refused read that is far ahead has the leader move on; one that is a little ahead waits', async () => {
+  test('a rejected read that is far ahead makes the leader advance the safe timestamp early; one slightly ahead does not', async () => {
     await start({ safeTsIntervalMs: 60_000 });
     await txn.sim.clock.advance(150);
     const [one = 0n] = followersOf('a');
@@ -138,7 +138,7 @@ describe('stale reads (§2.6)', () => {
     expect(onePcCommitTs).toBeLessThan(version);
   });
 
-  test('the oldest lock holds the safe time stamp of its region and of the store, not of others; a lock that blocks still does', async () => {
+  test('the oldest lock holds back the safe timestamp of its region and store only; a blocking lock still blocks', async () => {
     await start({ safeTsIntervalMs: 1000, regions: 2 });
     await txn.sim.clock.advance(100);
     const locked = txn.ts();
@@ -149,7 +149,7 @@ describe('stale reads (§2.6)', () => {
     const upper = { startKey: Uint8Array.of(0xf0), endKey: new Uint8Array() };
     expect((await safeTs(one, upper)) > locked).toBe(true);
     expect((await get('a', locked + 1n, one, stale)).regionError?.dataIsNotReady?.safeTs).toBe(locked);
-    // A transaction that began long ago locks only now: below what is final already, its lock is in the way nevertheless.
+    // An old transaction locks only now. Its lock is below the safe timestamp, but still blocks reads.
     const late = locked - 1n;
     await txn.prewrite({ b: '1' }, late);
     // The follower applies the lock after the next heartbeat.
@@ -161,7 +161,7 @@ describe('stale reads (§2.6)', () => {
     expect((await safeTs(one)) > locked).toBe(true);
   });
 
-  test('nothing is final any more on a store that has restarted, until its leaders tell', async () => {
+  test("a restarted store has no safe timestamp until its regions' leaders announce one", async () => {
     await start({ safeTsIntervalMs: 1000 });
     await txn.sim.clock.advance(100);
     const [one = 0n] = followersOf('a');
@@ -173,7 +173,7 @@ describe('stale reads (§2.6)', () => {
   });
 
   test.each([1, 2, 3, 4, 5])(
-    'what is final stays as it was read, while transactions of all kinds go on and leaders move: seed %i',
+    'stale reads are repeatable while transactions of all kinds run and leaders move: seed %i',
     async (seed) => {
       await start({ safeTsIntervalMs: 30, replicationDelay: { minMs: 1, maxMs: 30 } });
       const random = new SeededRandom(seed);
@@ -182,7 +182,9 @@ describe('stale reads (§2.6)', () => {
       const reads: { readonly key: string; readonly version: bigint; readonly value: string }[] = [];
       const writing: Promise<unknown>[] = [];
       await clock.advance(500);
-      /** Begun some time ago, written now, and committed later at a time that was fixed before. */
+      /**
+       * A transaction that started some time ago, prewrites now, and commits later at a timestamp chosen in advance.
+       */
       const write = async (key: string, value: string): Promise<void> => {
         const begin = txn.ts(-random.below(300));
         const commit = async (commitVersion: bigint): Promise<boolean> => {
@@ -209,7 +211,7 @@ describe('stale reads (§2.6)', () => {
         const now = txn.ts(1);
         const commitTs = reply !== undefined && reply.minCommitTs > now ? reply.minCommitTs : now;
         await clock.sleep(random.below(100));
-        // Until somebody has said what came of it.
+        // Retry until the outcome is known.
         for (let tries = 0; tries < 20 && !(await commit(commitTs)); tries += 1) await clock.sleep(50);
       };
       for (let step = 0; step < 150; step += 1) {
@@ -240,7 +242,7 @@ describe('stale reads (§2.6)', () => {
   );
 });
 
-test('PD tells what stores have told it: of the cluster, of stores, and nothing of what it does not know', async () => {
+test('PD reports the resolved timestamps of the cluster and of stores, and unknown for other stores', async () => {
   await start({ safeTsIntervalMs: 1000 });
   await txn.sim.clock.advance(100);
   const ask = async (rest = ''): Promise<bigint> => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { EmbeddedClusterOptions, SeededBugs } from '../../src/index.js';
 import { TxnClient, utf8 } from './txn-client.js';
 
-/** Does the same on a right cluster and on one with the bug, and tells what each makes of it. */
+/** Runs the same steps on a correct cluster and on one with the bug, and returns both results. */
 async function both<T>(
   bug: SeededBugs,
   act: (txn: TxnClient) => Promise<T>,
@@ -21,7 +21,7 @@ async function both<T>(
   return { right: await run({}), wrong: await run(bug) };
 }
 
-describe('bugs to order change what they say', () => {
+describe('seeded bugs have their documented effect', () => {
   test('maxTsNotRaisedByRead: a one-phase commit ends up below a read', async () => {
     const seen = await both({ maxTsNotRaisedByRead: true }, async (txn) => {
       const [start, read] = [txn.ts(), txn.ts(50)];
@@ -32,7 +32,7 @@ describe('bugs to order change what they say', () => {
     expect(seen).toEqual({ right: true, wrong: false });
   });
 
-  test('expiredLockRolledBackAfterPrimaryCommitted: a commit is told as a rollback', async () => {
+  test('expiredLockRolledBackAfterPrimaryCommitted: a commit is reported as a rollback', async () => {
     const seen = await both({ expiredLockRolledBackAfterPrimaryCommitted: true }, async (txn) => {
       await txn.put({ a: '1' }, 10n, 20n);
       const ask: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
@@ -45,7 +45,7 @@ describe('bugs to order change what they say', () => {
     expect(seen).toEqual({ right: 20n, wrong: 0n });
   });
 
-  test('rollbackRecordNotWritten: a late prewrite of what was rolled back goes through', async () => {
+  test('rollbackRecordNotWritten: a late prewrite of a rolled-back transaction succeeds', async () => {
     const seen = await both({ rollbackRecordNotWritten: true }, async (txn) => {
       const ask: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
         primaryKey: utf8('a'),
@@ -59,7 +59,7 @@ describe('bugs to order change what they say', () => {
     expect(seen).toEqual({ right: 1, wrong: 0 });
   });
 
-  test('minCommitTsIgnored: a commit passes below a reader', async () => {
+  test('minCommitTsIgnored: a commit succeeds below a reader', async () => {
     const seen = await both({ minCommitTsIgnored: true }, async (txn) => {
       await txn.prewrite({ a: '1' }, 10n, { minCommitTs: 11n });
       const ask: DeepPartial<kvrpcpb.CheckTxnStatusRequest> = {
@@ -74,7 +74,7 @@ describe('bugs to order change what they say', () => {
     expect(seen).toEqual({ right: 31n, wrong: undefined });
   });
 
-  test('maxTsSyncNotAwaited: a new leader commits below what its predecessor let read', async () => {
+  test('maxTsSyncNotAwaited: a new leader commits below a read that its predecessor served', async () => {
     const seen = await both({ maxTsSyncNotAwaited: true }, async (txn) => {
       await txn.sim.clock.advance(100);
       const read = txn.ts();

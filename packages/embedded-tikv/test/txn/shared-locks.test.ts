@@ -47,7 +47,7 @@ const told = ({ errors: [error] }: Reply): string => {
 
 const outcome = ({ value }: Pending<Reply>): string => (value === undefined ? 'waits' : told(value));
 
-/** Who has locks where, `shared` and `memory` where they are. */
+/** The cluster's locks with their holders, marked `shared` or `memory` where that applies. */
 const locks = (): string[] =>
   txn.sim.cluster
     .locks()
@@ -56,7 +56,7 @@ const locks = (): string[] =>
     );
 
 describe('shared locks (§1.6)', () => {
-  test('are written, each of those who share the key its own, and outlive a restart', async () => {
+  test('are persisted, one per holder, and survive a restart', async () => {
     expect(told(await share(['k'], 20n))).toBe('has it');
     expect(told(await share(['k'], 10n))).toBe('has it');
     await txn.lock(['m'], 10n);
@@ -66,7 +66,7 @@ describe('shared locks (§1.6)', () => {
     expect(locks()).toEqual(['k 10 shared', 'k 20 shared']);
   });
 
-  test('the view of a key has them; the status port too', async () => {
+  test('appear in the MVCC view of a key and on the status port', async () => {
     await share(['k'], 20n);
     await share(['k'], 10n);
     await txn.lock(['k'], 30n);
@@ -81,7 +81,7 @@ describe('shared locks (§1.6)', () => {
     });
   });
 
-  test('an exclusive lock is refused at once and keeps newcomers out, then waits for the last of them', async () => {
+  test('an exclusive request is first rejected and closes the key to new holders, then waits for the last holder', async () => {
     await share(['k'], 10n);
     await share(['k'], 20n);
     const began = txn.sim.clock.now();
@@ -99,7 +99,7 @@ describe('shared locks (§1.6)', () => {
     expect(outcome(newcomer)).toBe('conflict with 20');
   });
 
-  test('a commit of the last one wakes with its time stamp', async () => {
+  test("the last holder's commit wakes waiters with its commit timestamp", async () => {
     await share(['k'], 10n);
     await txn.lock(['k'], 30n);
     const exclusive = txn.sendLock(['k'], 30n);
@@ -115,7 +115,7 @@ describe('shared locks (§1.6)', () => {
     expect(exclusive.value?.errors[0]?.conflict).toMatchObject({ conflictTs: 10n, conflictCommitTs: 35n });
   });
 
-  test('those next in line who want to share are woken together, the others later', async () => {
+  test('consecutive shared waiters are woken together, and the others later', async () => {
     await txn.lock(['k'], 10n);
     const waiting = [sendShare(['k'], 20n), sendShare(['k'], 30n), txn.sendLock(['k'], 40n), sendShare(['k'], 50n)];
     await txn.sim.clock.advance(5);
@@ -125,7 +125,7 @@ describe('shared locks (§1.6)', () => {
     expect(waiting.map(outcome).slice(2)).toEqual(['conflict with 10', 'conflict with 10']);
   });
 
-  test('a wait that is over tells all who share the key', async () => {
+  test('a wait that times out reports all holders', async () => {
     await share(['k'], 10n);
     await share(['k'], 20n);
     await txn.lock(['k'], 30n);
@@ -145,7 +145,7 @@ describe('shared locks (§1.6)', () => {
     expect(entries.map((entry) => [entry.txn, entry.waitForTxn])).toEqual([[30n, 0n]]);
   });
 
-  test('a forced request that is run again and finds the key shared gets an error and leaves it open', async () => {
+  test('a resumed force-lock request that finds the key shared gets an error and leaves it open', async () => {
     await txn.lock(['k'], 10n);
     const shared = sendShare(['k'], 20n);
     const forced = txn.sendLock(['k'], 30n, force);
@@ -158,7 +158,7 @@ describe('shared locks (§1.6)', () => {
     expect(txn.sim.cluster.mvcc('k').sharedLocks?.shrinkOnly).toBe(false);
   });
 
-  test('a forced request that waits for a shared key has it once the last one has gone', async () => {
+  test('a force-lock request that waits for a shared key gets it once the last holder has left', async () => {
     await share(['k'], 10n);
     expect(told(await txn.lock(['k'], 30n, { ...force, waitTimeout: 0n }))).toBe('locked by 10');
     const forced = txn.sendLock(['k'], 30n, force);
@@ -168,7 +168,7 @@ describe('shared locks (§1.6)', () => {
     expect(locks()).toEqual(['k 30 memory']);
   });
 
-  test('a resolve of the region goes through a key that more share than one step takes', async () => {
+  test('a region-wide resolve handles a key with more holders than fit into one step', async () => {
     const sharers = Array.from({ length: 300 }, (_, index) => BigInt(index + 10));
     for (const startTs of sharers) await share(['k'], startTs);
     await txn.ask(commands.KvResolveLock, 'k', {
@@ -177,7 +177,7 @@ describe('shared locks (§1.6)', () => {
     expect(locks()).toEqual(['k 10 shared']);
   });
 
-  test('a request for locks of both kinds has all of them written', async () => {
+  test('a request for both kinds of lock persists all of them', async () => {
     await txn.lock(['j', 'k'], 10n, {
       mutations: [
         { op: kvrpcpb.Op.PessimisticLock, key: utf8('j') },
@@ -189,7 +189,7 @@ describe('shared locks (§1.6)', () => {
 });
 
 describe('deadlocks over shared locks', () => {
-  test('who waits for a shared key waits for everybody who has it', async () => {
+  test('a waiter on a shared key waits for all its holders', async () => {
     await share(['k'], 10n);
     await share(['k'], 20n);
     await txn.lock(['c'], 30n);
@@ -202,7 +202,7 @@ describe('deadlocks over shared locks', () => {
     expect(outcome(exclusive)).toBe('waits');
   });
 
-  test('the newcomer may be who wants the shared key; then it waits for none of them', async () => {
+  test('a request for the shared key can close the cycle, and then waits for none of the holders', async () => {
     await share(['k'], 10n);
     await share(['k'], 20n);
     await txn.lock(['c'], 30n);
@@ -210,12 +210,12 @@ describe('deadlocks over shared locks', () => {
     const waiting = txn.sendLock(['c'], 20n, later);
     await txn.sim.clock.advance(5);
     expect(told(await txn.lock(['k'], 30n, { ...later, waitTimeout: 0n }))).toBe('deadlock with 20');
-    // No edge is left behind that would make a cycle of this.
+    // No stale edge remains that would make this a cycle.
     expect(told(await txn.lock(['c'], 10n, { ...later, waitTimeout: 50n }))).toBe('locked by 30');
     expect(outcome(waiting)).toBe('waits');
   });
 
-  test('who upgrades waits in vain, but for the others it is a cycle like any', async () => {
+  test('an upgrade waits for its own lock until it times out, but a cycle with other holders is detected', async () => {
     await share(['k'], 10n);
     await txn.lock(['k'], 10n, later);
     expect(told(await txn.lock(['k'], 10n, { ...later, waitTimeout: 50n }))).toBe('locked by 10');

@@ -10,7 +10,7 @@ import type { TikvVersion } from '../../src/version/release.js';
 const key = utf8('a');
 const { DO_PESSIMISTIC_CHECK, SKIP_PESSIMISTIC_CHECK } = kvrpcpb.PrewriteRequest_PessimisticAction;
 
-/** Whether a unary call is not failed with `code`. */
+/** Whether a unary call does not fail with `code`. */
 async function avoids(code: StatusCode, call: Promise<unknown>): Promise<boolean> {
   try {
     await call;
@@ -143,7 +143,7 @@ const rows: [behaviour: string, since: TikvVersion, has: (txn: TxnClient) => Pro
     },
   ],
   [
-    'a shared-lock mutation is not taken for a put',
+    'a shared-lock mutation is not treated as a put',
     '8.5',
     async (txn) => {
       await txn.prewrite({ a: '' }, 10n, { mutations: [{ op: kvrpcpb.Op.SharedLock, key }] });

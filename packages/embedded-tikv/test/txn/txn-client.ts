@@ -19,7 +19,7 @@ export class TxnClient {
     return new TxnClient(await SimCluster.start(options, seededBugs));
   }
 
-  /** A time stamp `ms` after the clock's now. */
+  /** A timestamp `ms` after the clock's current time. */
   ts(ms = 0): bigint {
     return BigInt(Math.floor(this.sim.clock.now()) + ms) << 18n;
   }
@@ -32,7 +32,7 @@ export class TxnClient {
     return ts;
   }
 
-  /** Sends to the leader of the region of `at` and waits for the answer. */
+  /** Sends to the leader of the region of `at` and waits for the response. */
   ask<Req extends WithContext, Res>(command: Command<Req, Res>, at: string, request: DeepPartial<Req>): Promise<Res> {
     return this.sim.run(this.send(command, at, request));
   }
@@ -89,7 +89,7 @@ export class TxnClient {
     });
   }
 
-  /** A whole transaction. */
+  /** Runs a whole transaction. */
   async put(values: Readonly<Record<string, string>>, startTs: bigint, commitTs: bigint): Promise<void> {
     const { errors } = await this.prewrite(values, startTs);
     if (errors.length > 0) throw new Error('prewrite failed');
@@ -113,7 +113,7 @@ export class TxnClient {
     };
   }
 
-  /** Locks keys; without `waitTimeout` it does not wait. */
+  /** Locks keys. Without `waitTimeout` it does not wait. */
   lock(
     keys: readonly string[],
     startVersion: bigint,
@@ -122,7 +122,7 @@ export class TxnClient {
     return this.ask(commands.KvPessimisticLock, keys[0] ?? '', this.lockRequest(keys, startVersion, more));
   }
 
-  /** Asks for locks and does not wait for the answer. */
+  /** Sends a lock request without waiting for the response. */
   sendLock(
     keys: readonly string[],
     startVersion: bigint,
@@ -137,7 +137,7 @@ export class TxnClient {
   }
 }
 
-/** An answer that may not have come yet. */
+/** A response that may not have arrived yet. */
 export class Pending<T> {
   readonly promise: Promise<T>;
   #value: T | undefined;

@@ -110,7 +110,7 @@ describe('a timestamp that PD has not issued', () => {
     expect(recorded()).toEqual(['timestampAhead KvGet']);
   });
 
-  test('is no violation in a field that does not raise max_ts, or as 2^64 - 1', async () => {
+  test('is not a violation in a field that does not raise max_ts, or as 2^64 - 1', async () => {
     await start();
     const ts = txn.ts(3_600_000);
     await txn.get('a', newest);

@@ -68,7 +68,7 @@ function pd({ empty = false, apiVersion = 1 as 1 | 2 } = {}) {
   };
 }
 
-/** Compares with a recorded example: `expected` as it stood there, white space aside. */
+/** Compares with a recorded example, ignoring whitespace. */
 function sameJson(text: string, expected: string): void {
   const squeeze = (json: string) => json.replaceAll(/\s+(?=(?:[^"\\]|\\.|"(?:[^"\\]|\\.)*")*$)/g, '');
   expect(squeeze(text)).toBe(squeeze(expected));
@@ -79,7 +79,7 @@ const region4 =
   '"leader":{"role_name":"Voter","id":5,"store_id":1},"cpu_usage":0,"written_bytes":0,"read_bytes":0,"written_keys":0,"read_keys":0,' +
   '"approximate_size":1,"approximate_keys":1000,"approximate_kv_size":0,"approximate_columnar_kv_size":0}';
 
-test('checkers are paused for so many seconds, or until they are told to go on', async () => {
+test('checkers are paused for the given seconds, or until they are resumed', async () => {
   const { ask, pass } = pd();
   const path = '/pd/api/v1/checker/merge';
   const paused = async (): Promise<unknown> => JSON.parse((await ask('GET', path)).text);
@@ -107,7 +107,7 @@ test('checkers are paused for so many seconds, or until they are told to go on',
   expect((await ask('POST', stranger, { body: '{"delay":1}' })).text).toContain('checker not found');
 });
 
-describe('shapes', () => {
+describe('response formats', () => {
   test('members: exact 64-bit ids, two spaces, a newline at the end', async () => {
     const { text, status, headers } = await pd().ask('GET', '/pd/api/v1/members');
     expect(status).toBe(200);
@@ -173,7 +173,7 @@ describe('shapes', () => {
     sameJson(text, expected);
   });
 
-  test('regions come compact and as octets', async () => {
+  test('regions are sent as compact JSON with a binary content type', async () => {
     const { ask } = pd();
     const one = await ask('GET', '/pd/api/v1/region/id/4');
     expect([one.text, one.headers?.['Content-Type']]).toEqual([region4, octetsType]);
@@ -189,7 +189,7 @@ describe('shapes', () => {
     expect((await ask('GET', '/pd/api/v1/regions/store/9')).text).toBe('{"count":0,"regions":[]}');
   });
 
-  test('peers that are down, pending or no voters show', async () => {
+  test('down, pending and non-voting peers are shown', async () => {
     const { state, ask } = pd();
     const learner = { ...peer(6n, 2n), role: 1 as const };
     const change = { downPeers: [learner], pendingPeers: [learner], approximateSize: 5n << 20n };
@@ -213,20 +213,20 @@ describe('shapes', () => {
     expect(states).toEqual(['Up', 'Up', 'Disconnected', 'Down']);
   });
 
-  test('stores are chosen by their state', async () => {
+  test('stores are filtered by state', async () => {
     const { ask } = pd();
     expect((await ask('GET', '/pd/api/v1/stores')).text).toContain('"count": 2');
     expect((await ask('GET', '/pd/api/v1/stores?state=0&state=1')).text).toContain('"count": 2');
     sameJson((await ask('GET', '/pd/api/v1/stores?state=2')).text, '{"count":0,"stores":[]}');
   });
 
-  test('min-resolved-ts by scope: what stores have told, and nothing of those that lead nothing', async () => {
+  test('min-resolved-ts by scope: returns what stores reported, and unknown for stores that lead no region', async () => {
     const { ask, state } = pd();
     const ts = (text: string, name: string) => BigInt(new RegExp(`"${name}": (\\d+)`).exec(text)?.[1] ?? '-1');
     const get = async (rest = '') => (await ask('GET', `/pd/api/v1/min-resolved-ts${rest}`)).text;
     const unknown = 2n ** 64n - 1n;
     expect(new Set(state.regions.all().map(({ leader }) => leader?.storeId))).toEqual(new Set([1n]));
-    // Silence is 0, for the whole cluster as well.
+    // A store that has not reported counts as 0, for the whole cluster too.
     expect(await get()).toBe(
       '{\n  "is_real_time": true,\n  "min_resolved_ts": 0,\n  "persist_interval": "1s",\n  "stores_min_resolved_ts": null\n}\n',
     );
@@ -238,12 +238,12 @@ describe('shapes', () => {
     expect(['min_resolved_ts', '1', '99'].map((name) => ts(some, name))).toEqual([100n, 100n, unknown]);
     expect(await get('/1')).toContain('"stores_min_resolved_ts": null');
     expect([ts(await get('/1'), 'min_resolved_ts'), ts(await get('/99'), 'min_resolved_ts')]).toEqual([100n, unknown]);
-    // The cluster's goes never back.
+    // The cluster's value never decreases.
     state.resolved.report(1n, 50n);
     expect([ts(await get(), 'min_resolved_ts'), ts(await get('/1'), 'min_resolved_ts')]).toEqual([100n, 50n]);
   });
 
-  test('what etcd serves at the root', async () => {
+  test("etcd's routes at the root", async () => {
     const { ask, state } = pd();
     expect((await ask('GET', '/version')).text).toBe('{"etcdserver":"3.5.15","etcdcluster":"3.5.0"}');
     expect((await ask('GET', '/health')).text).toBe('{"health":"true","reason":""}');
@@ -258,7 +258,7 @@ describe('shapes', () => {
 });
 
 describe('keyspaces', () => {
-  test('are made, found, listed in pages and changed', async () => {
+  test('are created, looked up, listed in pages and updated', async () => {
     const { ask } = pd();
     const body = '{"name":"ks1","config":{"gc_management_type":"keyspace_level"}}';
     const made = await ask('POST', '/pd/api/v2/keyspaces', { body });
@@ -349,14 +349,14 @@ describe('errors', () => {
     expect([answer.status, answer.headers?.['Content-Type'], answer.text]).toEqual([status, type, text]);
   });
 
-  test('a malformed store id has a shape of its own', async () => {
+  test('a malformed store id has a separate error format', async () => {
     const { status, headers, text } = await pd().ask('GET', '/pd/api/v1/store/abc');
     expect([status, headers?.['Tidb-Error-Code']]).toEqual([400, 'input']);
     sameJson(text, '{"code":"input","msg":"strconv.ParseUint: parsing \\"abc\\": invalid syntax","data":{}}');
   });
 
   test.each(['/pd/api/v1/stores', '/pd/api/v1/regions', '/pd/api/v1/min-resolved-ts', '/pd/api/v1/store/1'])(
-    'before the first store, %s says so',
+    'before bootstrap, %s reports that the cluster is not bootstrapped',
     async (url) => {
       const { status, text } = await pd({ empty: true }).ask('GET', url);
       expect([status, text]).toEqual([
@@ -367,13 +367,13 @@ describe('errors', () => {
   );
 });
 
-describe('members that do not lead', () => {
-  test('answer for the leader', async () => {
+describe('followers', () => {
+  test('respond on behalf of the leader', async () => {
     const { ask } = pd();
     expect((await ask('GET', '/pd/api/v1/region/id/4', { member: 1 })).text).toBe(region4);
   });
 
-  test('wait three seconds for a leader, then refuse; what is local is served at once', async () => {
+  test('wait three seconds for a leader and then fail, but serve local routes immediately', async () => {
     const { ask, state, clock } = pd();
     state.members.setLeaderless(true);
     expect((await ask('GET', '/pd/api/v1/health')).status).toBe(200);

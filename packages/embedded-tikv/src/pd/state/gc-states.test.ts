@@ -64,14 +64,14 @@ describe('GcStates', () => {
     expect(() => gc.setBarrier(nullKeyspaceId, 'b', 49n, 10n, nowMs)).toThrow('ErrGCBarrierTSBehindTxnSafePoint');
     for (const ts of [50n, 51n]) expect(gc.setBarrier(nullKeyspaceId, 'b', ts, 10n, nowMs).ts).toBe(ts);
     gc.deleteBarrier(nullKeyspaceId, 'b');
-    // Older clients are not told that theirs was too low: it is just not there.
+    // The legacy call reports no error for a value that is too low. It just does not store it.
     gc.updateServiceSafePoint(nullKeyspaceId, 's', 49n, 10n, nowMs);
     expect(gc.state(nullKeyspaceId).barriers).toEqual([]);
     gc.updateServiceSafePoint(nullKeyspaceId, 's', 50n, 10n, nowMs);
     expect(gc.state(nullKeyspaceId).barriers).toMatchObject([{ id: 's', ts: 50n }]);
   });
 
-  test('collecting below a time stamp moves every safe point as far as its barriers allow, and none back', () => {
+  test('collectBelow advances every safe point as far as its barriers allow, and never lowers one', () => {
     const gc = states();
     gc.setBarrier(1, 'backup', 30n, 10n, nowMs);
     const points = () => [gc.gcSafePoints().common, gc.gcSafePoints().keyspaces.get(1)];
@@ -84,7 +84,7 @@ describe('GcStates', () => {
     expect(points()).toEqual([40n, 40n]);
   });
 
-  test('a barrier ends with its time, for good', () => {
+  test('a barrier expires after its TTL, and stays expired', () => {
     const gc = states();
     const barrier = gc.setBarrier(nullKeyspaceId, 'b', 5n, 10n, nowMs);
     expect(barrierTtl(barrier, nowMs + 2500)).toBe(7n);
@@ -100,20 +100,20 @@ describe('GcStates', () => {
     ['no time to live', () => states().setBarrier(1, 'b', 1n, 0n, nowMs), '[PD:common:ErrInvalidArgument]'],
     ['an unknown keyspace', () => states().state(99), '[PD:keyspace:ErrKeyspaceNotFound]'],
     [
-      'GC of a keyspace that has none of its own',
+      'GC of a keyspace without keyspace-level GC',
       () => states().advanceGcSafePoint(2, 1n),
       '[PD:gc:ErrGCOnInvalidKeyspace]',
     ],
     [
-      'gc_worker with an end',
+      'gc_worker with a finite TTL',
       () => states().updateServiceSafePoint(nullKeyspaceId, 'gc_worker', 1n, 5n, nowMs),
       'must be infinity',
     ],
-  ])('%s is refused', (_, call, text) => {
+  ])('%s is rejected', (_, call, text) => {
     expect(call).toThrow(text);
   });
 
-  test('no more barriers than the limit', () => {
+  test('the number of barriers is limited', () => {
     const gc = states();
     for (const id of ['a', 'b', 'c']) {
       gc.setBarrier(nullKeyspaceId, id, 1n, 10n, nowMs);
@@ -122,7 +122,7 @@ describe('GcStates', () => {
     expect(() => gc.setBarrier(nullKeyspaceId, 'd', 1n, 10n, nowMs)).toThrow('no more than 3');
   });
 
-  test('keyspaces: one has its own state, the others share the unified one, global barriers hold all', () => {
+  test('keyspaces: one has its own state, the others share the unified one, and global barriers block all', () => {
     const gc = states();
     gc.advanceTxnSafePoint(1, 30n, nowMs);
     expect(gc.state(1)).toMatchObject({ keyspaceId: 1, isKeyspaceLevel: true, txnSafePoint: 30n });
@@ -134,7 +134,7 @@ describe('GcStates', () => {
     expect(gc.states().map((one) => one.keyspaceId)).toEqual([nullKeyspaceId, 0, 1, 2]);
   });
 
-  test('older clients: service safe points hold gc_worker back, and the smallest is what they are told', () => {
+  test('legacy calls: service safe points hold gc_worker back, and the response has the minimum', () => {
     const gc = states();
     const update = (service: string, ts: bigint, ttl: bigint) =>
       gc.updateServiceSafePoint(nullKeyspaceId, service, ts, ttl, nowMs);
@@ -142,7 +142,7 @@ describe('GcStates', () => {
     expect(update('gc_worker', 20n, forever)).toMatchObject({ serviceId: 'cdc', safePoint: 10n });
     expect(update('cdc', 0n, 0n)).toMatchObject({ safePoint: 10n });
     expect(update('gc_worker', 20n, forever)).toMatchObject({ serviceId: 'gc_worker', safePoint: 20n });
-    // Too late: it is not taken, which shows by the safe point being higher.
+    // The value is too low and is ignored, which the higher safe point in the response shows.
     expect(update('cdc', 15n, 60n)).toMatchObject({ serviceId: 'gc_worker', safePoint: 20n });
     expect(gc.serviceSafePoints()).toHaveLength(1);
     expect(gc.updateGcSafePoint(nullKeyspaceId, 25n)).toBe(25n);
@@ -150,7 +150,7 @@ describe('GcStates', () => {
     expect(gc.state(nullKeyspaceId)).toMatchObject({ txnSafePoint: 25n, gcSafePoint: 25n });
   });
 
-  test('the txn safe points lie in etcd, where older GC workers write and older clients read them', () => {
+  test('the txn safe points are stored in etcd, where older GC workers write them and older clients read them', () => {
     const keyspaces = new KeyspaceTable(0n);
     keyspaces.create('own', { gc_management_type: 'keyspace_level' }, 0n);
     const meta = new MetaKv();
@@ -169,7 +169,7 @@ describe('GcStates', () => {
     expect(() => gc.state(1)).toThrow('is not a timestamp');
   });
 
-  test('whatever is called, safe points never go back and the GC safe point never passes the txn safe point', () => {
+  test('under any calls, safe points never decrease and the GC safe point never exceeds the txn safe point', () => {
     const call = fc.tuple(
       fc.constantFrom('txn', 'gc', 'legacy', 'service', 'worker', 'barrier'),
       fc.bigInt({ min: 0n, max: 30n }),

@@ -3,7 +3,7 @@ import { releases } from '../../version/release.js';
 import { KeyspaceTable } from './keyspaces.js';
 
 describe('KeyspaceTable', () => {
-  test('DEFAULT is there from the start and cannot be changed', () => {
+  test('DEFAULT always exists and cannot be changed', () => {
     const table = new KeyspaceTable(7n);
     expect(table.byName('DEFAULT')).toEqual({
       id: 0,
@@ -24,13 +24,13 @@ describe('KeyspaceTable', () => {
     ['a'.repeat(21), 'should contain only'],
     ['DEFAULT', 'collides with a protected keyspace name'],
     ['taken', '[PD:keyspace:ErrKeyspaceExists]keyspace already exists'],
-  ])('the name %j is refused', (name, text) => {
+  ])('the name %j is rejected', (name, text) => {
     const table = new KeyspaceTable(0n);
     table.create('taken', {}, 0n);
     expect(() => table.create(name, {}, 0n)).toThrow(text);
   });
 
-  test('states change along the life of a keyspace only', () => {
+  test("only the state transitions of a keyspace's lifecycle are allowed", () => {
     const table = new KeyspaceTable(0n);
     const { id } = table.create('ks', {}, 1n);
     expect(id).toBe(1);

@@ -25,7 +25,7 @@ function table(count: number) {
 }
 
 describe('MemberTable', () => {
-  test('the first member leads, and a named or the next running one after a transfer', () => {
+  test('the first member leads, and a transfer moves leadership to the named or the next running member', () => {
     const { members, run, changes } = table(3);
     expect(members.leader?.name).toBe('pd-0');
     expect(members.transferLeader('pd-2')).toBe(true);
@@ -39,7 +39,7 @@ describe('MemberTable', () => {
     expect(changes()).toBe(3);
   });
 
-  test('a leader that stops is replaced while a majority runs, and there is none without one', () => {
+  test('a stopped leader is replaced while a quorum runs, and there is no leader without a quorum', () => {
     const { members, run } = table(3);
     run(0, false);
     expect(members.leader?.name).toBe('pd-1');
@@ -50,7 +50,7 @@ describe('MemberTable', () => {
     expect(members.leader?.running).toBe(true);
   });
 
-  test('leaderless lasts until it is lifted, whatever starts and stops', () => {
+  test('the leaderless fault lasts until it is lifted, even if members start and stop', () => {
     const { members, run } = table(3);
     members.setLeaderless(true);
     expect(members.leader).toBeUndefined();

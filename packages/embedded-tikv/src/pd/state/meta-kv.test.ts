@@ -33,7 +33,7 @@ describe('MetaKv', () => {
     expect(texts(kv.range(bytes('a'), bytes('z'), 2).kvs)).toEqual(['a', 'b']);
   });
 
-  test('keeps its own copy of what it is given', () => {
+  test('copies the keys and values that it stores', () => {
     const kv = new MetaKv();
     const value = bytes('before');
     kv.put(bytes('a'), value);
@@ -41,7 +41,7 @@ describe('MetaKv', () => {
     expect(Buffer.from(kv.range(bytes('a'), noBytes).kvs[0]?.value ?? noBytes).toString()).toBe('before');
   });
 
-  test('is full at its limit and takes more once something is gone', () => {
+  test('rejects puts at its size limit, and accepts them again after a delete', () => {
     const kv = new MetaKv({ maxBytes: 10 });
     kv.put(bytes('a'), bytes('12345'));
     expect(() => kv.put(bytes('b'), bytes('1234'))).toThrow(MetaSpaceError);
@@ -53,7 +53,7 @@ describe('MetaKv', () => {
     expect(kv.size).toBe(2);
   });
 
-  test('a watch sees its range only, the past from its revision on, and nothing after its end', () => {
+  test('a watch sees only its range, replays history from its revision, and stops when cancelled', () => {
     const kv = new MetaKv({ maxHistory: 3 });
     kv.put(bytes('a1'), bytes('x'));
     kv.put(bytes('b'), bytes('x'));

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { RegionTree } from './region-tree.js';
 import { key, region, report } from '../../../test/regions.js';
 
-/** Ranges over one-byte keys 1 to 9; 0 stands for both ends of the key space. */
+/** Ranges over one-byte keys 1 to 9. 0 represents either end of the key space. */
 const ranges = fc
   .tuple(fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 9 }))
   .filter(([start, end]) => end === 0 || start < end);
@@ -31,7 +31,7 @@ function holds(range: { startKey: Uint8Array; endKey: Uint8Array }, value: numbe
 }
 
 describe('RegionTree', () => {
-  test('whatever is reported, ranges are disjoint and in order, and every lookup agrees with a plain search', () => {
+  test('for any reports, ranges stay disjoint and sorted, and every lookup agrees with a linear search', () => {
     fc.assert(
       fc.property(reports, (items) => {
         const tree = new RegionTree();
@@ -56,7 +56,7 @@ describe('RegionTree', () => {
     );
   });
 
-  test('splits that every part reports leave neither gap nor overlap, in whatever order the reports come', () => {
+  test('once all parts of a split have reported, in any order, there is no gap or overlap', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 1, max: 250 }), { minLength: 1, maxLength: 20 }),
@@ -72,13 +72,13 @@ describe('RegionTree', () => {
               throw new Error('the model has a gap');
             }
             const version = (whole.regionEpoch?.version ?? 0n) + 1n;
-            // The new region takes the left part, as TiKV does it by default.
+            // The new region takes the left part, as in TiKV by default.
             const left = region({ id: BigInt(sent.length + 1), start: whole.startKey, end: at, version });
             const right = region({ id: whole.id, start: at, end: whole.endKey, version });
             parts = [...parts.filter((one) => one !== whole), left, right];
             sent.push(left, right);
           }
-          // Old reports in any order, then one of every part that there is at the end.
+          // Old reports in any order, then one report from each final part.
           const shuffled = sent
             .map((one) => [order.next().value, one] as const)
             .sort((a, b) => a[0] - b[0])
@@ -104,9 +104,9 @@ describe('RegionTree', () => {
 
   test.each([
     ['a lower version of the same region', { version: 4n }, 'olderEpoch'],
-    ['a lower configuration of the same region', { confVer: 1n }, 'olderEpoch'],
+    ['a lower conf_ver of the same region', { confVer: 1n }, 'olderEpoch'],
     ['a lower term at the same epoch', { term: 2n }, 'olderTerm'],
-    ['the same again', {}, undefined],
+    ['a repeated report', {}, undefined],
     ['a higher term', { term: 4n }, undefined],
     ['a report without a term', { term: 0n }, undefined],
     ['another region over its range with a lower version', { id: 9n, version: 4n }, 'olderThanOverlap'],
@@ -122,7 +122,7 @@ describe('RegionTree', () => {
     expect(tree.put(report(region({ ...base, ...rest }), { term }))).toBe(verdict);
   });
 
-  test('the previous region is the one that ends at the start of the one that holds the key', () => {
+  test("the previous region ends where the key's region starts", () => {
     const tree = new RegionTree();
     tree.put(report(region({ id: 1n, end: key(3) })));
     tree.put(report(region({ id: 2n, start: key(3), end: key(6) })));
@@ -159,7 +159,7 @@ describe('RegionTree', () => {
     expect(batch?.map((one) => Number(one.region.id))).toEqual([1, 2, 3]);
   });
 
-  test('a batch scan that must be complete notices a gap', () => {
+  test('a batch scan that must be complete detects a gap', () => {
     const tree = new RegionTree();
     tree.put(report(region({ id: 1n, end: key(3) })));
     tree.put(report(region({ id: 2n, start: key(5) })));

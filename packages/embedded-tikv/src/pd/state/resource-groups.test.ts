@@ -26,7 +26,7 @@ function asking(name: string, value: number, more: object = {}): resource_manage
 }
 
 describe('ResourceGroups', () => {
-  test('every keyspace has a default group that stays; others come, change and go, and are watched', () => {
+  test('every keyspace has a permanent default group; other groups can be added, modified, deleted and watched', () => {
     const meta = new MetaKv();
     const seen: string[] = [];
     meta.watch(Buffer.from('resource_group/settings'), Buffer.from('resource_group/settingt'), 0n, (events) => {
@@ -78,7 +78,7 @@ describe('ResourceGroups', () => {
     expect(limits).toEqual(['unlimited', 'limited']);
   });
 
-  test('what was used is added up; background work is counted and granted nothing', () => {
+  test('consumption is accumulated; background work is counted but granted no tokens', () => {
     const groups = new ResourceGroups(new MetaKv(), releases.main);
     const client = { id: 1n, periodMs };
     const consumptionSinceLastRequest = resource_manager.Consumption.fromPartial({
@@ -97,15 +97,15 @@ describe('ResourceGroups', () => {
 describe('TokenSlots', () => {
   const limited = { fillRate: 100n, burstLimit: 100n };
 
-  test('what is saved is granted at once, up to the burst limit; then at the rate of the group', () => {
+  test('accumulated tokens are granted immediately up to the burst limit, and further ones at the fill rate', () => {
     const slots = new TokenSlots(limited);
-    // PD's opening gift, so that nobody starts by waiting.
+    // PD's initial tokens, so that the first client does not have to wait.
     expect(slots.request(1n, 5000, periodMs, 0)).toEqual({ tokens: 5000, trickleMs: 0, burstLimit: 100n });
     expect(slots.request(1n, 100, periodMs, 10_000)).toEqual({ tokens: 100, trickleMs: 0, burstLimit: 100n });
     expect(slots.request(1n, 10_000, periodMs, 10_000)).toEqual({ tokens: 500, trickleMs: periodMs, burstLimit: 100n });
   });
 
-  test('over minutes nobody gets more than the rate, however much is asked for', () => {
+  test('over minutes no client exceeds the fill rate, however much it requests', () => {
     const slots = new TokenSlots(limited);
     slots.request(1n, 1, periodMs, 0);
     let granted = 0;
@@ -115,7 +115,7 @@ describe('TokenSlots', () => {
     expect(granted / (120 * (periodMs / 1000))).toBeCloseTo(100, 0);
   });
 
-  test('clients share the rate; one that needs nothing, or is not heard of, leaves its part to the others', () => {
+  test('clients share the fill rate; an idle or silent client leaves its share to the others', () => {
     const slots = new TokenSlots(limited);
     const both = (now: number): number[] => [1n, 2n].map((id) => slots.request(id, 1e6, periodMs, now).tokens);
     both(0);
@@ -126,7 +126,7 @@ describe('TokenSlots', () => {
     expect(slots.request(1n, 1e6, periodMs, 12 * periodMs).tokens).toBe(500);
   });
 
-  test('without a burst limit all is granted; with new settings old debts are forgiven', () => {
+  test('without a burst limit everything is granted; new settings cancel old debts', () => {
     const slots = new TokenSlots({ fillRate: 1n, burstLimit: -1n });
     expect(slots.request(1n, 1e9, periodMs, 0)).toEqual({ tokens: 1e9, trickleMs: 0, burstLimit: -1n });
     slots.configure(limited);

@@ -24,7 +24,7 @@ function withLeader(now: () => number): TimestampOracle {
 }
 
 describe('TimestampOracle', () => {
-  test('batches never overlap and never go back, whatever the clock does and whoever leads', () => {
+  test('batches never overlap or go back, across any clock changes and leader changes', () => {
     fc.assert(
       fc.property(steps, (items) => {
         let now = 1_700_000_000_000;
@@ -41,7 +41,7 @@ describe('TimestampOracle', () => {
               throw new Error('a batch that fits was refused');
             }
             expect(last.logical).toBeLessThan(2 ** 18);
-            // The first of the batch: they share their millisecond.
+            // The first timestamp of the batch. All of them have the same physical time.
             const first = composeTimestamp({ physical: last.physical, logical: last.logical - step.count + 1 });
             expect(last.logical).toBeGreaterThanOrEqual(step.count);
             expect(first).toBeGreaterThan(highest);
@@ -95,14 +95,14 @@ describe('TimestampOracle', () => {
     expect(oracle.newest).toBe(composeTimestamp({ physical: 100_000, logical: 4 }));
   });
 
-  test('refuses a batch that no millisecond holds', () => {
+  test('rejects a batch that does not fit into one millisecond', () => {
     const oracle = withLeader(() => 1);
     expect(oracle.next(2 ** 18)).toBeUndefined();
     expect(oracle.next(2 ** 18 - 1)).toEqual({ physical: 1, logical: 2 ** 18 - 1 });
     expect(oracle.next(1)).toEqual({ physical: 2, logical: 1 });
   });
 
-  test('a step back repeats the past, and goes on from there', () => {
+  test('a step back repeats earlier timestamps, and continues from there', () => {
     let now = 100_000;
     const oracle = withLeader(() => now);
     const before = oracle.next(1);

@@ -18,7 +18,7 @@ function detector(maxEdges = 100): { readonly detect: DeadlockDetector; readonly
 }
 
 describe('deadlock detector (§5.4)', () => {
-  test('the newcomer closes a cycle of two: the chain ends with its own edge, the hash is of the key that it is waited for at', () => {
+  test('a cycle of two: the chain ends with the new edge, and the hash is of the key that the new waiter holds', () => {
     const { detect } = detector();
     expect(detect.detect(edge(1n, 2n, 'b'))).toBeUndefined();
     expect(detect.detect(edge(2n, 1n, 'a'))).toMatchObject({
@@ -30,11 +30,11 @@ describe('deadlock detector (§5.4)', () => {
         { txn: 2n, waitForTxn: 1n, key: bytes('a'), resourceGroupTag: bytes('tag-2') },
       ],
     });
-    // What was refused is not an edge.
+    // The rejected edge is not recorded.
     expect(detect.size).toBe(1);
   });
 
-  test('a cycle of four among other edges: the chain from the holder to the newcomer', () => {
+  test('a cycle of four among other edges: the chain leads from the holder to the new waiter', () => {
     const { detect } = detector();
     for (const one of [
       edge(1n, 2n, 'k2'),
@@ -53,7 +53,7 @@ describe('deadlock detector (§5.4)', () => {
     ]);
   });
 
-  test('an edge counts until it is forgotten or too old', () => {
+  test('an edge counts until it is removed or expires', () => {
     const { detect, at } = detector();
     detect.detect(edge(1n, 2n, 'b'));
     detect.forget(1n, 2n, bytes('other key'));
@@ -66,7 +66,7 @@ describe('deadlock detector (§5.4)', () => {
     expect(detect.detect(edge(1n, 2n, 'b'))).toBeUndefined();
   });
 
-  test('client-go: internal/mockstore/deadlock/deadlock_test.go TestDeadlock: a cycle is refused, and none is left when one of its edges goes; edges differ by key', () => {
+  test('client-go: internal/mockstore/deadlock/deadlock_test.go TestDeadlock: a cycle is rejected until one of its edges is removed; edges differ by key', () => {
     const { detect, at } = detector();
     expect(detect.detect(edge(1n, 2n, 'k100'))).toBeUndefined();
     expect(detect.detect(edge(2n, 3n, 'k200'))).toBeUndefined();
@@ -87,7 +87,7 @@ describe('deadlock detector (§5.4)', () => {
     expect(detect.detect(edge(2n, 1n, 'k500'))).toBeUndefined();
   });
 
-  test('an edge told again is young again', () => {
+  test('reporting an edge again refreshes its TTL', () => {
     const { detect, at } = detector();
     detect.detect(edge(1n, 2n, 'b'));
     at.now = 900;
@@ -97,7 +97,7 @@ describe('deadlock detector (§5.4)', () => {
     expect(detect.detect(edge(2n, 1n, 'a'))).toBeDefined();
   });
 
-  test('beyond its bound it takes no more edges, until old ones expire; cleared, it knows nothing', () => {
+  test('at its limit it records no more edges until old ones expire; clear removes all', () => {
     const { detect, at } = detector(2);
     detect.detect(edge(1n, 2n, 'a'));
     detect.detect(edge(2n, 3n, 'b'));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fingerprint64 } from './fingerprint64.js';
 
-/** Letters in a fixed order; what another implementation says of so many of them. */
+/** Reference fingerprints from another implementation, by the length of a fixed sequence of letters. */
 const fingerprints: readonly (readonly [number, bigint])[] = [
   [0, 0x9ae16a3b2f90404fn],
   [1, 0xb3454265b6df75e3n],
@@ -35,7 +35,7 @@ describe('fingerprint64', () => {
   test.each(fingerprints)('%i bytes', (length, expected) => {
     const key = Uint8Array.from({ length }, (_, i) => 97 + ((i * 7) % 26));
     expect(fingerprint64(key)).toBe(expected);
-    // Also as a part of something larger.
+    // Also as a view into a larger buffer.
     expect(fingerprint64(Buffer.concat([Buffer.from('xyz'), key]).subarray(3))).toBe(expected);
   });
 });
