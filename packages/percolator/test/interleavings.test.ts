@@ -6,9 +6,9 @@ import { settled } from './model/transaction-plan.js';
 import type { TransactionPlan } from './model/transaction-plan.js';
 import { Store } from './model/store.js';
 
-/*
- * Clients whose calls are interleaved at random, carried out again, answered in vain; some die. What anybody has been told must hold,
- * see `Store`.
+/**
+ * Clients whose calls are randomly interleaved and duplicated, and whose responses may be lost. Some clients crash.
+ * Every result that a client has received must remain true (see `Store`).
  */
 const plan: fc.Arbitrary<TransactionPlan> = fc
   .record({
@@ -69,7 +69,7 @@ class Run {
     else this.#go(client, kind === 'loseReply');
   }
 
-  /** The clients that are left go on one by one, then somebody resolves what they have left behind. */
+  /** Runs the surviving clients to completion one by one, then resolves the remaining locks. */
   finish(): void {
     for (const client of this.#clients) {
       for (let calls = 200; calls > 0 && client.pending !== undefined; calls -= 1) this.#go(client, false);
@@ -93,17 +93,17 @@ class Run {
     if (client.pending === undefined) return;
     this.#sent.push(client.pending);
     const reply = client.pending();
-    // Without the reply the client will ask again.
+    // If the response is lost, the client retries.
     if (!loseReply) client.pending = client.actor.next(reply).value ?? undefined;
   }
 }
 
-/** Looks at all: while others share what was the primary of a lock, nothing is told of its transaction. */
+/** Tries every lock, because a transaction's status is unavailable while others hold shared locks on its primary. */
 function* healer(store: Store, locks: readonly Parameters<typeof resolve>[1][]): Actor {
   for (const lock of locks) yield* resolve(store, lock, store.newTs());
 }
 
-test('transactions are atomic, durable and isolated, whatever is repeated, lost or left behind', () => {
+test('transactions are atomic, durable and isolated despite duplicated calls, lost responses and crashed clients', () => {
   const totals = { committed: 0, rolledBack: 0, reads: 0, sharings: 0, sharedByMany: 0 };
   fc.assert(
     fc.property(
@@ -128,7 +128,7 @@ test('transactions are atomic, durable and isolated, whatever is repeated, lost 
     ),
     { seed: 20240611, numRuns: 120 },
   );
-  // Or the property would say little.
+  // Otherwise the property would be nearly vacuous.
   expect(totals.committed).toBeGreaterThan(50);
   expect(totals.rolledBack).toBeGreaterThan(50);
   expect(totals.reads).toBeGreaterThan(200);

@@ -11,8 +11,9 @@ import type { WriteKind } from '../src/mvcc/write-record.js';
 import { batchGet, get } from '../src/read/get.js';
 import { scan } from '../src/read/scan.js';
 
-/*
- * The reads against a list of versions and locks that is simply looked through. Time stamps are few, so that all of them meet.
+/**
+ * Compares reads with a model that searches a list of versions and locks linearly. Few timestamps are used, so that
+ * they collide.
  */
 const highest = 100n;
 const largest = (1n << 64n) - 1n;
@@ -134,7 +135,7 @@ function engineOf({ versions, locks }: Data): MvccView {
   return { reader };
 }
 
-/** What a read finds of one key: its value, `locked <start_ts>`, or nothing. */
+/** The model's result for one key: its value, `locked <start_ts>`, or undefined. */
 function modelGet(
   { versions, locks }: Data,
   name: string,
@@ -176,7 +177,7 @@ function textOfPair({ key: name, value, error }: kvrpcpb.KvPair): string {
 
 const pinned = { seed: 4_711, numRuns: 200 };
 
-describe('reads find what looking through everything finds', () => {
+describe('reads agree with a linear search', () => {
   test('get and batch get', () => {
     fc.assert(
       fc.property(data, read, (stored, how) => {

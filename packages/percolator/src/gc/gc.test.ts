@@ -66,7 +66,7 @@ test('collecting in steps of any size changes no read at or above the safe point
         } while (start !== undefined);
         expect(engine.countKeys({}, 'write')).toBe(all.length - removed);
         expect(gc({ reader: engine }, {}, safePoint, 100).removed).toBe(0);
-        // One version at or below the safe point is left of each key, if that.
+        // Each key keeps at most one version at or below the safe point.
         for (const [i, key] of keys.entries()) {
           const above = all.filter((each) => each.key === i && each.commitTs > safePoint).length;
           const left = engine.countKeys({ start: key.encoded, end: key.end() }, 'write');
@@ -80,7 +80,7 @@ test('collecting in steps of any size changes no read at or above the safe point
   );
 });
 
-test('what raw commands have put among the records is passed over', () => {
+test('raw data in the write column family is skipped', () => {
   const engine = createMemoryEngine({ families: ['default', 'lock', 'write'] });
   const seed = new WriteBatch();
   const rollback = { kind: 'rollback' as const, startTs: 5n, protectedRollback: false, overlappedRollback: false };

@@ -32,7 +32,7 @@ function engineWith(locks: readonly Pick<Lock, 'kind' | 'startTs'>[]) {
   return engine;
 }
 
-test('the oldest lock that may still write, the last of several, up to a bound and within a range', () => {
+test('finds the oldest lock that may still write, the last among equals, below a bound and within a range', () => {
   expect(oldestWritingLock(engineWith([]), {}, 50n)).toBeUndefined();
   const engine = engineWith([
     { kind: 'put', startTs: 30n },
@@ -46,7 +46,7 @@ test('the oldest lock that may still write, the last of several, up to a bound a
   expect(oldestWritingLock(engine, { end: key(2) }, 50n)).toEqual({ key: key(0), startTs: 30n });
 });
 
-test('a lock is there until it goes, or another transaction has the key', () => {
+test('a lock may still write until it is removed or another transaction locks the key', () => {
   const engine = engineWith([{ kind: 'put', startTs: 10n }]);
   const place = { key: key(0), startTs: 10n };
   expect(mayStillWrite(engine, place)).toBe(true);
@@ -54,7 +54,7 @@ test('a lock is there until it goes, or another transaction has the key', () => 
   expect(mayStillWrite(engine, { ...place, key: key(1) })).toBe(false);
 });
 
-test('the age of all locks, a few at a time, with those that are shared or in memory', () => {
+test('finds the oldest lock of any kind in steps, including shared and in-memory locks', () => {
   const reader = engineWith([
     { kind: 'put', startTs: 30n },
     { kind: 'pessimistic', startTs: 20n },

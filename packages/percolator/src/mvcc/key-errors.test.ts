@@ -10,7 +10,7 @@ const k = Buffer.from('k');
 const p = Buffer.from('pq');
 const none = new Uint8Array(0);
 
-/** The fields that are set, as clients see them after the wire. */
+/** The fields that are set, as a client sees them after decoding. */
 function fieldsOf(error: kvrpcpb.KeyError): string[] {
   const decoded = kvrpcpb.KeyError.decode(kvrpcpb.KeyError.encode(error).finish());
   return Object.entries(decoded)
@@ -18,7 +18,7 @@ function fieldsOf(error: kvrpcpb.KeyError): string[] {
     .map(([name]) => name);
 }
 
-describe('§8.3: debug texts that clients look into', () => {
+describe('§8.3: debug texts that clients parse', () => {
   const mvcc = (text: string): string => `Error(Txn(Error(Mvcc(Error(${text})))))`;
   test.each<[string, kvrpcpb.KeyError, string]>([
     [
@@ -147,7 +147,7 @@ describe('§2.2, §2.6: locks in a store’s memory', () => {
       latest,
       true,
     ],
-    ['of two phases on its primary, read at the newest version', { useAsyncCommit: false, primary: k }, latest, false],
+    ['of a two-phase commit on its primary, read at the newest version', { useAsyncCommit: false, primary: k }, latest, false],
     ['of the same, read at a replica', { useAsyncCommit: false, primary: k }, { ...latest, replicaRead: true }, true],
     ['of the same, on a secondary', { useAsyncCommit: false }, latest, true],
   ])('a lock %s', (_, fields, how, blocks) => {

@@ -38,7 +38,7 @@ const writeRecord: fc.Arbitrary<WriteRecord> = fc.record({
   txnSource: ts,
 });
 
-/** In the middle of other bytes, as an engine may hand them out. */
+/** A view into a larger buffer, as an engine may return. */
 function embedded(value: Uint8Array): Uint8Array {
   const whole = Buffer.alloc(value.length + 7, 0xee);
   whole.set(value, 3);
@@ -46,7 +46,7 @@ function embedded(value: Uint8Array): Uint8Array {
 }
 
 describe('records', () => {
-  test('a lock comes back as it was', () => {
+  test('a lock round-trips', () => {
     fc.assert(
       fc.property(lock, (value) => {
         const { shortValue: short, ...rest } = decodeLock(embedded(encodeLock(value)));
@@ -57,7 +57,7 @@ describe('records', () => {
     );
   });
 
-  test('shared locks come back as they were, and are no single lock', () => {
+  test('shared locks round-trip, and cannot be decoded as a single lock', () => {
     const locks = fc.array(lock, { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(locks, fc.boolean(), (shared, shrinkOnly) => {
@@ -75,7 +75,7 @@ describe('records', () => {
     );
   });
 
-  test('the start time stamp of a lock that writes is read without the rest', () => {
+  test('the start timestamp of a writing lock is read without decoding the rest', () => {
     fc.assert(
       fc.property(lock, (value) => {
         const expected = value.kind === 'pessimistic' ? undefined : value.startTs;
@@ -91,7 +91,7 @@ describe('records', () => {
     expect(decodeLock(encodeLock({ ...value!, useOnePc: true })).useOnePc).toBe(false);
   });
 
-  test('a write record comes back as it was', () => {
+  test('a write record round-trips', () => {
     fc.assert(
       fc.property(writeRecord, (value) => {
         expect(plain(decodeWriteRecord(embedded(encodeWriteRecord(value))))).toEqual(plain(value));
@@ -100,7 +100,7 @@ describe('records', () => {
     );
   });
 
-  test('a short put costs nine bytes beside its value', () => {
+  test('a short put costs nine bytes plus its value', () => {
     const record: WriteRecord = {
       kind: 'put',
       startTs: 1n << 60n,
@@ -114,7 +114,7 @@ describe('records', () => {
 });
 
 describe('version keys', () => {
-  test('order by user key, then newest first, and stay below the end of their key', () => {
+  test("sort by user key, then newest first, and stay below their key's end bound", () => {
     fc.assert(
       fc.property(bytes, bytes, ts, ts, (a, b, at, other) => {
         const [keyA, keyB] = [new MvccKey(a), new MvccKey(b)];
@@ -129,7 +129,7 @@ describe('version keys', () => {
     );
   });
 
-  test('the key after another leaves it alone, also when it is a Buffer', () => {
+  test('behindKey does not modify its argument, even if it is a Buffer', () => {
     const encoded = Buffer.from(new MvccKey(Buffer.from('k')).encoded);
     const before = Buffer.from(encoded);
     expect(Buffer.compare(behindKey(encoded), before)).toBe(1);
@@ -137,7 +137,7 @@ describe('version keys', () => {
   });
 });
 
-/** Byte arrays as text, so that buffers and arrays compare. */
+/** Converts byte arrays to text, so that Buffers and Uint8Arrays compare equal. */
 function plain(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
   if (Array.isArray(value)) return value.map(plain);

@@ -13,7 +13,7 @@ import type { ScriptArgs } from '@tikv-client/simulator';
 import { bytesOf } from './words.js';
 import type { World } from './world.js';
 
-/** `current=…`, or `current_ms=…` for the first time stamp of a millisecond. */
+/** `current=…`, or `current_ms=…` for the first timestamp of a millisecond. */
 function currentTs(args: ScriptArgs): bigint {
   return args.text('current_ms') === undefined ? args.uint('current') : args.uint('current_ms') << 18n;
 }
@@ -142,7 +142,7 @@ export const endCommands: CommandTable = {
   },
 };
 
-/** As a store does: steps of at most `batch` locks until there are no more. */
+/** Resolves as a store does, in steps of at most `batch` locks until none remain. */
 function resolveRegion(world: World, request: kvrpcpb.ResolveLockRequest, batch: number): string[] {
   const lines: string[] = [];
   const accept = resolvableBy(request);

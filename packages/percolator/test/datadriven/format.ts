@@ -2,7 +2,7 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import type { Lock, LockRecord } from '../../src/mvcc/lock.js';
 import { textOf } from './words.js';
 
-/** A lock, or those that share a key; numbers that are 0 and flags that are not set are left out. */
+/** Formats a lock or shared locks, omitting zero numbers and unset flags. */
 export function lockText(key: Uint8Array, record: LockRecord): string {
   if (record.kind !== 'shared') return `${textOf(key)} ${singleLockText(record)}`;
   const state = record.shrinkOnly ? 'shared shrink-only' : 'shared';
@@ -43,7 +43,7 @@ export function lockInfoText(info: kvrpcpb.LockInfo): string {
   return parts.join(' ');
 }
 
-/** A key error in one line; the variant's name is checked to be in the text where there is one. */
+/** Formats a key error on one line. If the error has a debug text, checks that it contains the variant's name. */
 export function errorText(error: kvrpcpb.KeyError): string {
   const debug = error.debugInfo === undefined ? '' : ` +mvcc(${error.debugInfo.mvccInfo.map(mvccText).join(';')})`;
   return `${shapeText(error)}${debug}`;
@@ -93,7 +93,7 @@ function retryableText({ retryable }: kvrpcpb.KeyError, variant: string): string
   return retryable.startsWith(`Error(Txn(Error(Mvcc(Error(${variant} {`) ? '' : ` retryable=${retryable}`;
 }
 
-/** The quirk of some conflicts: an encoded key with a time stamp. */
+/** Formats a conflict's key, which for some conflicts is encoded and has a timestamp. */
 function keyText(key: Uint8Array): string {
   const text = textOf(key);
   return /^[ -~]*$/.test(text) ? text : Buffer.from(key).toString('hex');

@@ -63,7 +63,7 @@ export const pessimisticCommands: CommandTable = {
     return [...lines, ...world.apply(result)];
   },
 
-  // What is left after a leader has died.
+  // Simulates a leader crash.
   'lose-memory-locks': (world) => {
     world.memoryLocks.clear();
     return ['ok'];

@@ -16,7 +16,7 @@ const assertions = { none: 0, exist: 1, notexist: 2 } as const;
 const checks = { none: 0, lock: 1, constraint: 2 } as const;
 const ops = { put: 0, del: 1, lock: 2, rollback: 3, insert: 4, check: 6, shared: 7 } as const;
 
-/** One of a table's words; `absent` when there is none. */
+/** Parses one of a table's keys. Returns `absent` if there is no text. */
 function word<T extends string>(table: Readonly<Record<T, number>>, text: string | undefined, absent: T): number {
   if (text === undefined) return table[absent];
   const value = Object.entries<number>(table).find(([name]) => name === text)?.[1];

@@ -7,7 +7,7 @@ import type { WriteKind } from '../../src/mvcc/write-record.js';
 import type { CommandTable } from './command-table.js';
 import { bytesIn, bytesOf, textOf } from './words.js';
 
-/** Put records in place without the actions that would write them. */
+/** Commands that insert records directly, without running the actions that would write them. */
 export const seedCommands: CommandTable = {
   // seed-lock k kind=pessimistic start=10 primary=k for_update=12
   'seed-lock': (world, args) => {

@@ -1,6 +1,6 @@
 import type { ScriptArgs } from '@tikv-client/simulator';
 
-/** `v*300` is `v` three hundred times, `-` nothing. */
+/** `v*300` means `v` repeated 300 times, and `-` means empty. */
 export function bytesOf(text: string): Uint8Array {
   const repeated = /^(.)\*(\d+)$/.exec(text);
   if (repeated !== null) return Buffer.from(repeated[1]!.repeat(Number(repeated[2])));
@@ -13,7 +13,7 @@ export function textOf(bytes: Uint8Array): string {
   return text === '' ? '-' : text;
 }
 
-/** The bytes of a named argument; none without it. */
+/** The bytes of a named argument, or empty if it is missing. */
 export function bytesIn(args: ScriptArgs, name: string): Uint8Array {
   return bytesOf(args.text(name) ?? '');
 }

@@ -11,11 +11,11 @@ import { bytesOf, textOf } from './words.js';
 
 const largest = (1n << 64n) - 1n;
 
-/** A store of one region: an engine, its pessimistic locks in memory, and max_ts. */
+/** A store with one region: an engine, its in-memory pessimistic locks, and max_ts. */
 export class World {
   readonly engine = createMemoryEngine({ families: ['default', 'lock', 'write'] });
   readonly memoryLocks = new Map<string, Lock>();
-  /** Where granted pessimistic locks go. */
+  /** Whether granted pessimistic locks are kept in memory. */
   inMemoryLocks = false;
   maxTs = 0n;
 
@@ -27,7 +27,7 @@ export class World {
     if (ts !== largest && ts > this.maxTs) this.maxTs = ts;
   }
 
-  /** Applies what an action decided; the lines tell of locks granted, shown to readers and released. */
+  /** Applies an action's result. Returns lines that list the acquired, guarded and released locks. */
   apply<Reply>(result: ActionResult<Reply>): string[] {
     const lines: string[] = [];
     for (const { key, lock } of result.guarded) lines.push(`guarded ${lockText(key, lock)}`);
@@ -49,7 +49,7 @@ export class World {
     return lines;
   }
 
-  /** Everything there is, in key order. */
+  /** All locks and records, in key order. */
   dump(): string[] {
     const lines: string[] = [];
     for (const [key, lock] of this.#lockView.range(new Uint8Array(0), new Uint8Array(0))) {

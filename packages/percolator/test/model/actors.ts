@@ -2,8 +2,9 @@ import { kvrpcpb } from '@tikv-client/kvproto';
 import type { Store } from './store.js';
 import type { TransactionPlan } from './transaction-plan.js';
 
-/*
- * Clients as the protocol wants them. Between two calls anything may happen; a call may be carried out more than once, at any time.
+/**
+ * Clients that follow the protocol. Anything may happen between two calls, and a call may be executed again at any
+ * time.
  */
 export type Call = () => unknown;
 export type Actor = Generator<Call, void, unknown>;
@@ -20,7 +21,7 @@ function physical(ts: bigint): bigint {
   return ts >> 18n;
 }
 
-/** Reads one key at a time stamp of its own. */
+/** Reads one key at a fresh timestamp. */
 export function* reader(store: Store, key: string): Actor {
   const ts = store.newTs();
   const bypass: bigint[] = [];
@@ -35,7 +36,7 @@ export function* reader(store: Store, key: string): Actor {
   }
 }
 
-/** Does what another client's lock allows. True: a read at `callerTs` may ignore it. */
+/** Tries to resolve another client's lock. Returns true if a read at `callerTs` may ignore it. */
 export function* resolve(store: Store, lock: kvrpcpb.LockInfo, callerTs: bigint): Part<boolean> {
   if (lock.sharedLockInfos.length > 0) return yield* resolveShared(store, lock.sharedLockInfos, callerTs);
   const { lockVersion: startTs, primaryLock, lockType } = lock;
@@ -78,7 +79,7 @@ export function* resolve(store: Store, lock: kvrpcpb.LockInfo, callerTs: bigint)
   return false;
 }
 
-/** Those who share a key are looked at one by one. */
+/** Resolves each holder of a shared lock separately. */
 function* resolveShared(store: Store, locks: readonly kvrpcpb.LockInfo[], callerTs: bigint): Part<boolean> {
   let areOver = true;
   for (const lock of locks) areOver = (yield* resolve(store, lock, callerTs)) && areOver;
@@ -93,7 +94,7 @@ export function* transaction(store: Store, plan: TransactionPlan): Actor {
     for (const key of plan.keys) {
       const forUpdateTs = yield* lock(store, plan, startTs, key);
       if (forUpdateTs === undefined) {
-        // Nothing of it has been prewritten, nor will be.
+        // The transaction has prewritten nothing, and never will.
         store.settle(startTs, 0n);
         const newest = store.newTs();
         yield* call(() => store.pessimisticRollback([...held.keys()].map(bytes), startTs, newest));
@@ -107,7 +108,7 @@ export function* transaction(store: Store, plan: TransactionPlan): Actor {
   else yield* commitAll(store, plan, startTs, prewritten);
 }
 
-/** The for_update_ts that the key is locked at. */
+/** Returns the for_update_ts at which the key is locked. */
 function* lock(store: Store, plan: TransactionPlan, startTs: bigint, key: string): Part<bigint | undefined> {
   for (let left = attempts; left > 0; left -= 1) {
     const forUpdateTs = store.newTs();
@@ -122,7 +123,7 @@ function* lock(store: Store, plan: TransactionPlan, startTs: bigint, key: string
 }
 
 interface Prewritten {
-  /** 0: the transaction commits in two phases. */
+  /** 0 if the transaction uses two-phase commit. */
   readonly commitTs: bigint;
   readonly isOver: boolean;
 }
@@ -169,7 +170,7 @@ function* rollBack(store: Store, plan: TransactionPlan, startTs: bigint): Part<v
   for (const key of plan.keys) {
     const { error } = yield* call(() => store.batchRollback([key], startTs));
     if (error === undefined) {
-      // A key that is rolled back cannot be prewritten any more: so neither can the whole commit.
+      // A rolled-back key can never be prewritten, so the transaction cannot commit.
       if (key === plan.keys[0]) store.settle(startTs, 0n);
     } else if (!error.abort.includes('Committed')) throw new Error(`rollback of ${key}: ${error.abort}`);
   }
@@ -189,7 +190,7 @@ function* commitAll(store: Store, plan: TransactionPlan, startTs: bigint, prewri
         break;
       }
       if (error.commitTsExpired === undefined) {
-        // Somebody has rolled it back.
+        // Another client has rolled it back.
         store.settle(startTs, 0n);
         return;
       }

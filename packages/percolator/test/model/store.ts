@@ -26,18 +26,18 @@ export interface Read {
   readonly value: string | undefined;
 }
 
-/** A store under test, its clock, and what clients have been told, which must hold for ever. */
+/** A store under test, with its clock and the results that clients have received, which must remain true. */
 export class Store {
   readonly world = new World();
   readonly reads: Read[] = [];
-  /** Keys and who has shared them. */
+  /** Pairs of a key and a transaction that has held a shared lock on it. */
   readonly sharings = new Set<string>();
-  /** How often a key was found that several shared. */
+  /** How often a key was seen with several shared locks. */
   sharedByMany = 0;
   readonly #plans = new Map<bigint, readonly string[]>();
-  /** Commit time stamp, 0 for rolled back, of each transaction that somebody has been told the end of. */
+  /** The commit timestamp, or 0 for a rollback, of each transaction whose outcome has been reported to a client. */
   readonly #told = new Map<bigint, bigint>();
-  /** Commit time stamps by key and start_ts. */
+  /** Commit timestamps by key and start_ts. */
   readonly #committed = new Map<string, bigint>();
   #nowMs = 1n;
   #logical = 0n;
@@ -88,7 +88,7 @@ export class Store {
       startVersion: startTs,
       lockTtl: ttlMs,
       forUpdateTs,
-      // A forced lock may lie over a commit that is ahead of the clock: that of this transaction has to come behind it.
+      // A forced lock may cover a commit that is ahead of the clock. This transaction must commit after it.
       minCommitTs: large || forUpdateTs > 0n ? (forUpdateTs > startTs ? forUpdateTs : startTs) + 1n : 0n,
       useAsyncCommit: style === 'asyncCommit',
       tryOnePc: style === 'onePhase',
@@ -170,7 +170,7 @@ export class Store {
     return scanLock(this.world.view, kvrpcpb.ScanLockRequest.fromPartial({ maxVersion: largest })).locks;
   }
 
-  /** What has to hold at any time. */
+  /** Checks the invariants that must always hold. */
   check(): void {
     for (const { key, writes, sharedLocks } of keysAndLocks(this.world.view, {}, 0)) {
       const name = Buffer.from(key).toString();
@@ -193,7 +193,7 @@ export class Store {
     }
   }
 
-  /** What has to hold when all locks are resolved. */
+  /** Checks the invariants that must hold once all locks are resolved. */
   checkEnd(): void {
     this.check();
     for (const [startTs, keys] of this.#plans) {
@@ -210,7 +210,7 @@ export class Store {
     }
   }
 
-  /** How many transactions ended which way. */
+  /** The numbers of committed and rolled-back transactions. */
   totals(): { committed: number; rolledBack: number } {
     const all = [...this.#plans].map(([startTs, keys]) => this.#committed.has(`${keys[0]}@${startTs}`));
     const committed = all.filter(Boolean).length;

@@ -6,13 +6,13 @@ export interface TransactionPlan {
   readonly ttlMs: bigint;
   /** Readers can push the commit of a two-phase transaction. */
   readonly large: boolean;
-  /** Keys are prewritten in any order: the lock of a secondary may be met while there is no primary. */
+  /** Prewrites the primary last, so that a secondary lock can be seen before the primary exists. */
   readonly primaryLast: boolean;
-  /** Every key but the primary is locked together with others, and not written. */
+  /** Every key but the primary gets a shared lock, and is not written. */
   readonly sharing: boolean;
 }
 
-/** Only some plans can share keys: they are pessimistic, commit in two phases, and do not force locks. */
+/** Makes a plan consistent: shared locks require a pessimistic two-phase commit without forced locks. */
 export function settled(plan: TransactionPlan): TransactionPlan {
   const sharing = plan.sharing && plan.pessimistic && plan.keys.length > 1;
   return sharing ? { ...plan, style: 'twoPhase', force: false } : { ...plan, sharing };
