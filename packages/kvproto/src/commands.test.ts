@@ -80,7 +80,7 @@ describe.each([
   });
 });
 
-/** Bytes that are not keys; everything else has to be classified. */
+/** Bytes fields that are not keys. All others must be classified. */
 const notKeys = new Set(['value', 'values[]', 'shortValue', 'previousValue', 'data', 'resourceGroupTag', 'traceId']);
 const composites: Readonly<Record<string, KeyKind>> = {
   'kvrpcpb.KeyError': 'keyError',
@@ -104,7 +104,7 @@ describe('key fields', () => {
     expect(classified(keysInside[kind as keyof typeof keysInside])).toEqual(expected(message));
   });
 
-  test('ranges come as start and end, next to each other', () => {
+  test('ranges are listed as adjacent start and end fields', () => {
     for (const fields of [
       ...all.flatMap((each) => [each.requestKeys, each.responseKeys]),
       ...Object.values(keysInside),
@@ -120,7 +120,7 @@ describe('key fields', () => {
     }
   });
 
-  test('what is expected is what the messages say', () => {
+  test('the expected key fields are derived correctly from the messages', () => {
     expect(expected('kvrpcpb.RawGetRequest')).toEqual(['key']);
     expect(expected('kvrpcpb.ScanLockResponse')).toEqual([
       'error keyError',
@@ -134,12 +134,12 @@ describe('key fields', () => {
 
 const compositeKinds: ReadonlySet<KeyKind> = new Set([...Object.values(composites), 'bucketKeys']);
 
-/** The classified paths, with the kind where the message decides it. */
+/** The classified paths, with their kind if the message type determines it. */
 function classified(fields: readonly KeyField[]): string[] {
   return fields.map(({ path, kind }) => (compositeKinds.has(kind) ? `${path} ${kind}` : path)).toSorted();
 }
 
-/** All keys of a message and all messages with keys inside: what has to be classified, and nothing else. */
+/** The fields of a message that must be classified: its keys, and its nested messages that contain keys. */
 function expected(message: string): string[] {
   return [...keysOf(message, '', new Set([message]))]
     .map(([path, kind]) => (kind === undefined ? path : `${path} ${kind}`))

@@ -6,7 +6,7 @@ function bytes(hex: string): Uint8Array {
 }
 
 describe('generated messages', () => {
-  test('have the bytes that the field numbers ask for', () => {
+  test('are encoded according to their field numbers', () => {
     const region = metapb.Region.fromPartial({
       id: 300n,
       startKey: bytes('61'),
@@ -18,16 +18,16 @@ describe('generated messages', () => {
     expect(metapb.Region.decode(wire)).toEqual(region);
   });
 
-  test('skip fields they do not know, in every wire type', () => {
+  test('skip unknown fields of every wire type', () => {
     const peer = metapb.Peer.decode(bytes('0807 f83f01 f93f0102030405060708 fa3f0101 fd3f01020304 1009'));
     expect(peer).toEqual(metapb.Peer.fromPartial({ id: 7n, storeId: 9n }));
   });
 
-  test('skip a field they know that comes with another wire type', () => {
+  test('skip a known field that has another wire type', () => {
     expect(metapb.Peer.decode(bytes('0a0101 1009'))).toEqual(metapb.Peer.fromPartial({ storeId: 9n }));
   });
 
-  test('keep the number of an enum value they do not know', () => {
+  test('keep the number of an unknown enum value', () => {
     const peer = metapb.Peer.decode(bytes('1863'));
     expect(peer.role).toBe(99);
     expect(metapb.Peer.encode(peer).finish()).toEqual(Buffer.from(bytes('1863')));
@@ -37,7 +37,7 @@ describe('generated messages', () => {
     ['packed', '6a03 01ac02'],
     ['one by one', '6801 68ac02'],
     ['in both forms', '6a01 01 68ac02'],
-  ])('take repeated numbers %s', (_, hex) => {
+  ])('accept repeated numbers %s', (_, hex) => {
     expect(kvrpcpb.Context.decode(bytes(hex)).resolvedLocks).toEqual([1n, 300n]);
   });
 
@@ -54,7 +54,7 @@ describe('generated messages', () => {
     expect(kvrpcpb.GetRequest.decode(kvrpcpb.GetRequest.encode(request).finish()).version).toBe(version);
   });
 
-  test('maps come back', () => {
+  test('maps round-trip', () => {
     const meta = keyspacepb.KeyspaceMeta.fromPartial({
       config: new Map([
         ['a', '1'],
@@ -65,15 +65,15 @@ describe('generated messages', () => {
   });
 
   test.each([
-    ['a nested message over its end', '2203 0801 10 05'],
-    ['a cut number', '08ff'],
-    ['a message whose length is a lie', '12ffffffff0f'],
-    ['an end of group', '0c'],
-  ])('refuse %s with a WireError', (_, hex) => {
+    ['a nested message that overruns its length', '2203 0801 10 05'],
+    ['a truncated varint', '08ff'],
+    ['a message with a false length', '12ffffffff0f'],
+    ['an end-group tag', '0c'],
+  ])('reject %s with a WireError', (_, hex) => {
     expect(() => metapb.Region.decode(bytes(hex))).toThrow(expect.objectContaining({ name: 'WireError' }));
   });
 
-  test('a lock that holds itself a thousand times is refused, not a stack overflow', () => {
+  test('a lock nested a thousand levels deep is rejected without a stack overflow', () => {
     let wire = bytes('');
     const number = 12 * 8 + 2;
     for (let depth = 0; depth < 200; depth++) {
@@ -86,14 +86,14 @@ describe('generated messages', () => {
     expect(() => kvrpcpb.LockInfo.decode(wire)).toThrow(expect.objectContaining({ reason: 'limit' }));
   });
 
-  test('decoded bytes are views; copies are the business of who keeps them', () => {
+  test('decoded bytes are views, which a caller must copy to keep', () => {
     const wire = bytes('0a0161');
     const range = kvrpcpb.KeyRange.decode(wire);
     wire[2] = 0x62;
     expect(range.startKey).toEqual(bytes('62'));
   });
 
-  test('names of values are those of the protocol', () => {
+  test('enum value names match the protocol', () => {
     expect(kvrpcpb.Op.Put).toBe(0);
     expect(pdpb.ErrorType.REGION_NOT_FOUND).toBeGreaterThan(0);
     expect(resource_manager.GroupMode.RUMode).toBe(1);

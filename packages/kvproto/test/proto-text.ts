@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 
 export interface ProtoField {
-  /** Name in the TypeScript message; a member of a oneof has the name of the oneof before it. */
+  /** The name in the TypeScript message. A member of a oneof is prefixed with the oneof's name. */
   readonly path: string;
   readonly type: string;
   readonly repeated: boolean;
@@ -39,7 +39,7 @@ const files = [
   'tsopb',
 ];
 
-/** Reads this package's own `.proto` files: one declaration a line, as they are kept. Types are full names. */
+/** Parses this package's `.proto` files, which have one declaration per line. Types are fully qualified. */
 export function readProto(): Proto {
   const messages = new Map<string, ProtoField[]>();
   const services = new Map<string, ProtoRpc[]>();

@@ -51,7 +51,7 @@ function varint(value: number): number[] {
 }
 
 describe('client-go: internal/client/client_batch_test.go', () => {
-  test('TestEncodeRequestCmd_PoolReuse, TestEncodeRequestCmd_AfterPoolReturn, TestEncodedMsgDataPool_ConcurrentSafety: a frame keeps its bytes while others are made, and its requests can be sent again', () => {
+  test('TestEncodeRequestCmd_PoolReuse, TestEncodeRequestCmd_AfterPoolReturn, TestEncodedMsgDataPool_ConcurrentSafety: a frame keeps its bytes while others are encoded, and its requests can be sent again', () => {
     const get = (key: string) => ({
       id: 1,
       command: commands.KvGet,
@@ -67,7 +67,7 @@ describe('client-go: internal/client/client_batch_test.go', () => {
 });
 
 describe('requests', () => {
-  test('client-go: internal/client/client_batch_test.go > TestEncodedBatchCmd_SizeAndMarshalTo, TestEncodeRequestCmd_Basic: equal the generated code, byte for byte, and come back', () => {
+  test('client-go: internal/client/client_batch_test.go > TestEncodedBatchCmd_SizeAndMarshalTo, TestEncodeRequestCmd_Basic: match the generated code byte for byte, and round-trip', () => {
     fc.assert(
       fc.property(parts(hotRequests), (list) => {
         const entries = list.map(({ id, name, message }) => ({
@@ -96,7 +96,7 @@ describe('requests', () => {
 });
 
 describe('responses', () => {
-  test('equal the generated code, byte for byte, and come back', () => {
+  test('match the generated code byte for byte, and round-trip', () => {
     fc.assert(
       fc.property(parts(hotResponses), u64, fc.option(feedback, { nil: undefined }), (list, load, health) => {
         const entries = list.map(({ id, name, message }) => ({
@@ -160,7 +160,7 @@ describe('responses', () => {
   });
 });
 
-describe('what a stranger may send', () => {
+describe('frames from other implementations', () => {
   const body = [0x1a, 1, 9];
   const one = [0x0a, 5, 0x6a, 3, ...body];
 
@@ -195,18 +195,18 @@ describe('what a stranger may send', () => {
     }
   });
 
-  test('a part without a command is told as number 0', () => {
+  test('a part without a command is reported with tag 0', () => {
     expect(collect((visit) => decodeBatchRequest(Uint8Array.of(0x0a, 0, 0x10, 5), visit))).toEqual([[5, 0, '']]);
   });
 
-  test('a command of a later version is told by its number', () => {
+  test('a command of a later version is reported with its tag', () => {
     const later = [...varint(99 * 8 + 2), 1, 0];
     expect(collect((visit) => decodeBatchRequest(Uint8Array.of(0x0a, later.length, ...later, 0x10, 5), visit))).toEqual(
       [[5, 99, '00']],
     );
   });
 
-  test('the probe has number 255', () => {
+  test('the probe has tag 255', () => {
     const bytes = encodeBatchRequest([{ id: 1, command: emptyCommand, request: { testId: 7n, delayTime: 0n } }]);
     expect(tikvpb.BatchCommandsRequest.decode(bytes).requests[0]?.cmd).toEqual({
       $case: 'Empty',
@@ -221,16 +221,16 @@ describe('what a stranger may send', () => {
     ['a part longer than the input', [0x0a, 0xff, 0xff, 0xff, 0xff, 0x0f, 0x6a], 'truncated'],
     ['a command longer than its part', [0x0a, 2, 0x6a, 3, 0x10, 1, 0x10, 1], 'malformed'],
     ['ids longer than the input', [0x12, 0xff, 0xff, 0xff, 0x7f, 1], 'truncated'],
-    ['an id over the end of the ids', [...one, 0x12, 1, 0x80, 1], 'malformed'],
-    ['a varint without end', [...one, 0x12, 11, ...Array.from({ length: 11 }, () => 0x80)], 'malformed'],
+    ['an id that extends past the id list', [...one, 0x12, 1, 0x80, 1], 'malformed'],
+    ['an unterminated varint', [...one, 0x12, 11, ...Array.from({ length: 11 }, () => 0x80)], 'malformed'],
     ['field number 0', [0x02, 1, 1], 'malformed'],
-    ['a group that ends without a beginning', [0x0c], 'malformed'],
+    ['an end-group tag without a start', [0x0c], 'malformed'],
   ])('%s is a WireError', (_, bytes, reason) => {
     const decode = (): void => void decodeBatchResponse(Uint8Array.from(bytes), () => undefined);
     expect(decode).toThrow(expect.objectContaining({ code: 'WIRE', reason }));
   });
 
-  test('every cut of a batch is a WireError or a shorter batch, never anything else', () => {
+  test('every truncation of a batch is a WireError or a shorter batch', () => {
     const entries = [1, 300, 2 ** 40].map((id) => ({
       id,
       command: commands.RawGet,
@@ -275,7 +275,7 @@ describe('what a stranger may send', () => {
   });
 });
 
-describe('what cannot be written', () => {
+describe('encoding errors', () => {
   const request = commands.RawGet.request.fromPartial({});
 
   test.each([-1, 1.5, 2 ** 53, Number.NaN, -1n, 1n << 64n])('id %d', (id) => {
@@ -284,7 +284,7 @@ describe('what cannot be written', () => {
     );
   });
 
-  test('a command without a number in batches', () => {
+  test('a command without a batch tag', () => {
     const entry = { id: 1, command: commands.RawChecksum, request: commands.RawChecksum.request.fromPartial({}) };
     expect(() => encodeBatchRequest([entry])).toThrow('RawChecksum');
   });

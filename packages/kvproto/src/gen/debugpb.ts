@@ -2,7 +2,7 @@
 
 import { BinaryReader, BinaryWriter, type DeepPartial, type MessageFns, noBytes } from "@tikv-client/wire";
 
-/** What stores answer to whoever looks after them: past regions and their logs, on the data of one store. */
+/** The administrative service of a store. It works on that store's data, bypassing regions and their logs. */
 
 export const DB = { INVALID: 0, KV: 1, RAFT: 2 } as const;
 

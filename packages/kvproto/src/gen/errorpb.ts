@@ -103,7 +103,7 @@ export interface UndeterminedResult {
   message: string;
 }
 
-/** At most one of the message fields is set; message is for people. */
+/** At most one of the message fields is set; message is human-readable. */
 export interface Error {
   message: string;
   notLeader: NotLeader | undefined;

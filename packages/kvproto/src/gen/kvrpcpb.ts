@@ -646,7 +646,7 @@ export interface MvccGetByStartTsResponse {
   info: MvccInfo | undefined;
 }
 
-/** Where a request goes and under which circumstances it runs. */
+/** The target of a request, and its execution options. */
 export interface Context {
   regionId: bigint;
   regionEpoch: RegionEpoch | undefined;
@@ -700,7 +700,7 @@ export interface SourceStmt {
   sessionAlias: string;
 }
 
-/** A lock that stands in the way. */
+/** A lock that blocks a request. */
 export interface LockInfo {
   primaryLock: Uint8Array;
   lockVersion: bigint;
@@ -717,7 +717,7 @@ export interface LockInfo {
   isTxnFile: boolean;
 }
 
-/** What went wrong with one key of a transaction; usually one field is set. */
+/** The error for one key of a transaction; usually one field is set. */
 export interface KeyError {
   locked: LockInfo | undefined;
   retryable: string;

@@ -58,7 +58,7 @@ export interface BucketStats {
   writeKeys: bigint[];
 }
 
-/** Split points inside a region; the first and last keys are the borders of the region. */
+/** Split points inside a region; the first and last keys are the boundaries of the region. */
 export interface Buckets {
   regionId: bigint;
   version: bigint;

@@ -121,7 +121,7 @@ export interface BatchCommandsRequest_Request {
     | undefined;
 }
 
-/** request_ids[i] belongs to responses[i]; answers come in any order. */
+/** request_ids[i] belongs to responses[i]; responses come in any order. */
 export interface BatchCommandsResponse {
   responses: BatchCommandsResponse_Response[];
   requestIds: bigint[];
