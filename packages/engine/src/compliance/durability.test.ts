@@ -6,7 +6,7 @@ import { engineCompliance } from './compliance.js';
 
 const families = ['default', 'other'];
 
-/** Stands for an engine on disk: a power failure leaves what was flushed. `forgets` is a bug that the suite has to find. */
+/** A fake disk engine in which a power failure keeps what was flushed. `forgets` is a bug that the suite must find. */
 class FlushedEngine extends MemoryEngine {
   override readonly isPersistent = true;
   #onDisk = createMemoryEngine({ families });

@@ -35,7 +35,7 @@ const step = fc.oneof(
 );
 
 describe('key table', () => {
-  test('over many chunks it agrees with a sorted set, and clones keep what they were made with', () => {
+  test('agrees with a sorted set over many chunks, and clones keep their contents', () => {
     fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 20 }), (steps) => {
         const table = new KeyTable();
@@ -82,7 +82,7 @@ describe('key table', () => {
     );
   });
 
-  test('a visit ends when told, in both directions', () => {
+  test('a visit stops when the visitor returns false, in both directions', () => {
     const table = new KeyTable();
     for (let i = 0; i < 5_000; i += 1) table.set(keyOf(i * 7_919), value);
     const seen: string[] = [];
@@ -93,7 +93,7 @@ describe('key table', () => {
     expect(seen).toEqual(found(table, '', '15000').slice(-3).reverse());
   });
 
-  test('emptied and filled again', () => {
+  test('can be emptied and filled again', () => {
     const table = new KeyTable();
     for (let i = 0; i < 3_000; i += 1) table.set(keyOf(i), value);
     table.deleteRange('', aboveAllKeys);

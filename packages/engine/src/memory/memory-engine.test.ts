@@ -9,7 +9,7 @@ engineCompliance('memory with packed values', { describe, test }, () =>
   createMemoryEngine({ families: ['default', 'other'], packValues: true }),
 );
 
-// Keys from a tiny alphabet, so that operations meet.
+// Keys from a tiny alphabet, so that operations collide.
 const keyOf = fc.uint8Array({ maxLength: 3, max: 3 }).map((key) => key.map((byte) => [0, 0x7f, 0x80, 0xff][byte] ?? 0));
 const operation = fc.oneof(
   {
@@ -92,7 +92,7 @@ describe('memory engine against a model', () => {
     );
   });
 
-  test('a clone and its origin do not see each other', () => {
+  test("a clone and its origin do not see each other's writes", () => {
     const engine = createMemoryEngine();
     engine.write(new WriteBatch().put(Uint8Array.of(1), Uint8Array.of(1)));
     const copy = engine.clone();

@@ -9,7 +9,7 @@ import { WriteBehindEngine } from './write-behind-engine.js';
 
 const families = ['default', 'other'];
 
-/** Fires when told to. */
+/** A clock whose timers the test fires manually. */
 class HandClock {
   readonly #timers = new Set<() => void>();
 
@@ -29,7 +29,7 @@ class HandClock {
   }
 }
 
-/** On disk as far as anybody can tell: it answers later, and a power failure leaves what was flushed. */
+/** A fake disk engine: it responds asynchronously, and a power failure keeps only what was flushed. */
 class LateEngine implements OrderedEngine {
   readonly families = families;
   readonly isPersistent = true;
@@ -79,7 +79,7 @@ class LateEngine implements OrderedEngine {
   close = () => this.#memory.close();
 }
 
-/** Some steps of promises. */
+/** Lets pending promise callbacks run. */
 async function later(): Promise<void> {
   for (let step = 0; step < 3; step += 1) await Promise.resolve();
 }
@@ -96,8 +96,8 @@ engineCompliance('write-behind', { describe, test }, () => behind(), { powerFail
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-describe('writing behind', () => {
-  test('writes are answered at once, read at once, and reach the engine together', async () => {
+describe('WriteBehindEngine', () => {
+  test('writes are acknowledged and readable immediately, and reach the engine in one batch', async () => {
     const engine = new LateEngine();
     const clock = new HandClock();
     const faster = new WriteBehindEngine(engine, { clock });
@@ -116,7 +116,7 @@ describe('writing behind', () => {
     await faster.close();
   });
 
-  test('who writes faster than the engine waits for it', async () => {
+  test('a writer that is faster than the engine gets backpressure', async () => {
     const faster = behind();
     const answers = Array.from({ length: 20 }, (_, at) =>
       faster.write(new WriteBatch().put(bytes(`${at}`), bytes('x'))),
@@ -126,7 +126,7 @@ describe('writing behind', () => {
     await faster.close();
   });
 
-  test('a write that failed is told to the next one, and can still be read', async () => {
+  test('a failed write is reported by the next write, and can still be read', async () => {
     const engine = new LateEngine();
     const faster = behind(engine);
     engine.failWith(new Error('no space'));
@@ -140,7 +140,7 @@ describe('writing behind', () => {
     await expect(faster.close()).rejects.toThrow('no space');
   });
 
-  test('reads and snapshots are those of an engine that writes at once', async () => {
+  test('reads and snapshots match those of an engine that writes immediately', async () => {
     const key = fc.constantFrom('a', 'b', 'c', 'd');
     const step = fc.oneof(
       fc.record({ kind: fc.constant('put' as const), keys: fc.uniqueArray(key, { minLength: 1 }), value: fc.string() }),
