@@ -5,9 +5,9 @@ import { FamilyKeys } from '../src/family-keys.js';
 import { LogSync } from '../src/log-sync.js';
 import { RocksDbEngine } from '../src/rocksdb-engine.js';
 
-test('after a write that failed all later ones are refused for its reason, and none is left waiting', async () => {
+test('after a failed write, all later writes are rejected with its cause, and none is left waiting', async () => {
   const full = new Error('no space left on device');
-  // As the binding says it: the reason is below.
+  // Like the binding's error, which has the reason in `cause`.
   const failed = new Error('Batch was not applied', { cause: full });
   const batch: Partial<RocksDbWriteBatch> = { tryPut: () => undefined, flush: () => Promise.reject(failed) };
   const db = { write: () => batch, close: () => Promise.resolve() } as Partial<RocksDbDatabase> as RocksDbDatabase;

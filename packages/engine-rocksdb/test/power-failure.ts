@@ -8,28 +8,34 @@ import type { RocksDbEngineOptions } from '../src/open-rocksdb-engine.js';
 
 interface Machine {
   readonly folder: string;
-  /** Bytes of each log that are on the disk for certain. */
+  /** The synced length of each WAL file. */
   readonly synced: Map<string, number>;
   readonly options: Omit<RocksDbEngineOptions, 'path'>;
 }
 
-/** Engines whose power can fail: of RocksDB's log only that is left which was synced. Its other files it syncs itself. */
+/**
+ * Engines with simulated power failures, which keep only the synced part of the WAL. RocksDB syncs its other files
+ * itself.
+ */
 export class RocksDbMachines {
   readonly #machines = new Map<OrderedEngine, Machine>();
   readonly #folders: string[] = [];
-  /** What the disks have left. */
+  /** The simulated free disk space. */
   freeBytes = Infinity;
 
   async open(options: Machine['options'] = {}): Promise<OrderedEngine> {
     return this.#open(await this.#newFolder(), options);
   }
 
-  /** Opens the folder of an engine that was closed. */
+  /** Reopens the directory of a closed engine. */
   openAgain(engine: OrderedEngine, options: Machine['options'] = {}): Promise<OrderedEngine> {
     return this.#open(this.#machines.get(engine)!.folder, options);
   }
 
-  /** Opens what the disk holds after the power was gone. The engine before has to be closed by its owner, and changes nothing more. */
+  /**
+   * Opens the data that survives a power failure. The caller must still close the old engine, which cannot affect the
+   * copy.
+   */
   readonly powerFailure = async (engine: OrderedEngine): Promise<OrderedEngine> => {
     const { folder, synced, options } = this.#machines.get(engine)!;
     for (;;) {
@@ -40,7 +46,7 @@ export class RocksDbMachines {
         await copyFile(join(folder, name), join(left, name)).catch(ignoreMissing);
         if (name.endsWith('.log')) await truncate(join(left, name), synced.get(name) ?? 0).catch(ignoreMissing);
       }
-      // RocksDB moves writes from its log to tables when it likes; a copy from before and after that is no moment's.
+      // RocksDB can flush its WAL to tables at any time. A copy that overlaps a flush is inconsistent, so retry it.
       if ((await describeFolder(folder)) === before) return this.#open(left, options);
     }
   };

@@ -24,7 +24,7 @@ engineCompliance('RocksDB', { describe, test }, () => machines.open({ families: 
 });
 
 describe('the RocksDB engine', () => {
-  test('finds everything again, and its families whatever their order', async () => {
+  test('keeps its data and families when reopened, in any family order', async () => {
     const first = await machines.open({ families: ['b', 'a'] });
     await first.write(put('1', '', 'a'));
     await first.write(put('2', '', 'b'));
@@ -35,8 +35,8 @@ describe('the RocksDB engine', () => {
     await again.close();
   });
 
-  test('keeps what was written before RocksDB began another log, also while that is not in a table', async () => {
-    // Small enough for several logs.
+  test('keeps writes from before a WAL switch, even if they are not in a table yet', async () => {
+    // Small enough to produce several WAL files.
     const engine = await machines.open({ writeBufferBytes: 64 * 1024 });
     const value = 'x'.repeat(20_000);
     const expected: string[] = [];
@@ -51,7 +51,7 @@ describe('the RocksDB engine', () => {
     await engine.close();
   });
 
-  test('applies writes in the order in which they were asked for, waited for or not', async () => {
+  test('applies writes in call order, whether or not they are awaited', async () => {
     const engine = await machines.open();
     const writes = Array.from({ length: 200 }, (_, number) => engine.write(put('key', String(number))));
     await Promise.all([...writes, engine.flush()]);
@@ -59,7 +59,7 @@ describe('the RocksDB engine', () => {
     await engine.close();
   });
 
-  test('does not begin tables that the disk has no room for, and goes on (etcd-io/etcd#18810)', async () => {
+  test('does not start a compaction that the disk lacks space for, and keeps working (etcd-io/etcd#18810)', async () => {
     const engine = await machines.open();
     await engine.write(put('key', 'x'.repeat(100_000)));
     machines.freeBytes = 90_000;
@@ -71,7 +71,7 @@ describe('the RocksDB engine', () => {
     await engine.close();
   });
 
-  test('gives every reader its own values, however many read at once', async () => {
+  test('returns the right values to each of many concurrent readers', async () => {
     const engine = await machines.open();
     const batch = new WriteBatch();
     for (let number = 0; number < 300; number += 1) batch.put(bytes(`k${number}`), bytes(String(number)));
@@ -89,7 +89,7 @@ describe('the RocksDB engine', () => {
     await engine.close();
   });
 
-  test('reads ranges of many pages in both directions, of one state', async () => {
+  test('reads ranges of many pages in both directions, from one consistent state', async () => {
     const engine = await machines.open();
     const batch = new WriteBatch();
     for (let number = 1_000; number < 3_000; number += 1) batch.put(bytes(String(number)), bytes('x'.repeat(number)));
@@ -106,7 +106,7 @@ describe('the RocksDB engine', () => {
     await engine.close();
   });
 
-  test('lets nobody else have its folder', async () => {
+  test('locks its directory against other engines', async () => {
     const engine = await machines.open();
     await expect(machines.openAgain(engine)).rejects.toThrow('lock');
     await engine.close();
