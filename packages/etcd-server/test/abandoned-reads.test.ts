@@ -5,7 +5,7 @@ import { ServedStore } from './served-store.js';
 test.each([
   ['a great many keys', 12_000, 0],
   ['large values', 40, 100_000],
-])('nobody waits for reads of %s whose callers have given up', async (_what, keys, valueBytes) => {
+])('abandoned reads of %s do not delay other reads', async (_what, keys, valueBytes) => {
   const served = await ServedStore.start({ maxTxnOps: keys, maxRequestBytes: 8_000_000 });
   const value = new Uint8Array(valueBytes);
   const puts = Array.from({ length: keys }, (_, place) => ({
@@ -23,7 +23,7 @@ test.each([
   const abandoned = Array.from({ length: 50 }, () => served.begin(kvMethods.Range, all, undefined, 1));
   const outcomes = Promise.allSettled(abandoned);
   await served.clock.advance(3);
-  // One of them may have begun.
+  // One of them may already have started.
   expect(await took()).toBeLessThanOrEqual(2 * alone + 4);
   expect((await outcomes).filter(({ status }) => status === 'rejected').length).toBeGreaterThan(40);
   await served.close();

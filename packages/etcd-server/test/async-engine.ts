@@ -7,7 +7,7 @@ import type {
   WriteBatch,
 } from '@tikv-client/engine';
 
-/** A memory engine that answers later, as one on disk does: in the next turn, or when `later` resolves. */
+/** A memory engine that is asynchronous, like one on disk. It responds in a microtask, or when `later` resolves. */
 export class AsyncEngine implements OrderedEngine {
   readonly #engine: MemoryEngine;
   readonly #later: () => Promise<void>;

@@ -10,29 +10,33 @@ import { engineFamilies } from '../src/store/store-space.js';
 
 export type EngineName = 'memory' | 'rocksdb';
 
-/** Names for `describe.each`: what is tested on one engine holds on all. */
+/** The engine names, for running a test on each. */
 export const everyEngine: readonly EngineName[] = ['memory', 'rocksdb'];
 
-/** Skips a test on RocksDB with the reason where that cannot be loaded. With ROCKSDB_REQUIRED=1 it fails instead. */
+/**
+ * Skips a RocksDB test, with the reason, if RocksDB cannot be loaded. With ROCKSDB_REQUIRED=1 the test fails instead.
+ */
 export function needEngine(engine: EngineName, context: TestContext): void {
   const reason = engine === 'memory' || process.env['ROCKSDB_REQUIRED'] === '1' ? undefined : rocksDbUnavailable();
   if (reason !== undefined) context.skip(reason);
 }
 
-/** Engines of several members, which find their keys again when they are opened once more. */
+/** The engines of several members. A persistent engine has the same keys when it is reopened. */
 export class TestEngines {
   readonly #engine: EngineName;
   readonly #clock: SimulatedClock | undefined;
   #folder: Promise<string> | undefined;
   #opening: Promise<unknown> | undefined;
 
-  /** With a clock no simulated time passes while an engine works. */
+  /** With a clock, simulated time does not advance while an engine works. */
   constructor(engine: EngineName, clock?: SimulatedClock) {
     this.#engine = engine;
     this.#clock = clock;
   }
 
-  /** Real file operations finish in any order, which would make the members' start, and so the run, differ each time. */
+  /**
+   * Opens engines one at a time. Real file operations complete in any order, which would make runs nondeterministic.
+   */
   async open(member = 'one'): Promise<OrderedEngine> {
     if (this.#engine === 'memory') return createMemoryEngine({ families: engineFamilies, packValues: true });
     const previous = this.#opening;
@@ -46,13 +50,13 @@ export class TestEngines {
     return opening;
   }
 
-  /** To be called when all engines are closed. */
+  /** Removes the files. Call it after closing all engines. */
   async remove(): Promise<void> {
     if (this.#folder !== undefined) await rm(await this.#folder, { recursive: true });
   }
 }
 
-/** Does real work while simulated time stands still: as long as there are turns to run, the clock moves no timer. */
+/** Runs real work with simulated time frozen. The clock fires no timer while `nextTurn` callbacks are pending. */
 function hold<Result>(clock: SimulatedClock | undefined, work: () => Promise<Result>): Promise<Result> {
   let isOver = false;
   const turn = (): void => {

@@ -1,6 +1,6 @@
 import { BinaryWriter } from '@tikv-client/wire';
 
-/** A record of etcd's log with an entry of this index. */
+/** Builds an etcd WAL record with an entry at this index. */
 export function entryRecord(index: bigint): Buffer {
   return frame(
     2,
@@ -8,12 +8,12 @@ export function entryRecord(index: bigint): Buffer {
   );
 }
 
-/** A record that says how far the log is committed. */
+/** Builds a hard-state record with this commit index. */
 export function stateRecord(committed: bigint): Buffer {
   return frame(3, new BinaryWriter().uint32(8).uint64(2n).uint32(24).uint64(committed));
 }
 
-/** Its length comes first, and it is filled up to whole words; the highest byte says with how much. */
+/** Frames a record: its length, then its bytes padded to a multiple of 8. The length's top byte encodes the padding. */
 function frame(kind: number, content: BinaryWriter): Buffer {
   const record = new BinaryWriter().uint32(8).uint32(kind).uint32(16).uint32(99).uint32(26).bytes(content.finish());
   const bytes = Buffer.from(record.finish());

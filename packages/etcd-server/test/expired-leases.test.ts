@@ -5,7 +5,7 @@ import { engineFamilies } from '../src/store/store-space.js';
 import { HeldWrites } from './held-writes.js';
 import { ServedStore } from './served-store.js';
 
-test('a lease that is granted anew does not end with the one before it', async () => {
+test('a lease that reuses the ID of an expired one is not revoked with it', async () => {
   const engine = new HeldWrites(createMemoryEngine({ families: engineFamilies }));
   const served = await ServedStore.start({}, engine);
   const ids = Array.from({ length: 40 }, (_, place) => BigInt(place + 1));
@@ -13,7 +13,7 @@ test('a lease that is granted anew does not end with the one before it', async (
   for (const ID of ids) await served.call(leaseMethods.LeaseGrant, { ID, TTL: 2n });
   engine.holds = true;
   await served.clock.runUntil(() => engine.isAsked);
-  // All of them are over, and wait for their turn to be revoked.
+  // All of them have expired, and are queued for revocation.
   const revoked = served.begin(leaseMethods.LeaseRevoke, { ID: last });
   await served.clock.advance(1);
   const granted = served.begin(leaseMethods.LeaseGrant, { ID: last, TTL: 60n });

@@ -6,12 +6,12 @@ import { ServedStore } from './served-store.js';
 
 const name = Buffer.from('lock');
 
-/** From now on no read is confirmed. */
+/** Makes every linearizable read time out from now on. */
 function losesLeader({ backend }: ServedStore): void {
   backend.linearize = () => Promise.reject(new ReplicationError('timeout', 'no answer in time'));
 }
 
-test('who asks again for a lock that it has keeps it, whatever becomes of the question', async () => {
+test('a holder that repeats its lock request keeps the lock, even if the request fails', async () => {
   const served = await ServedStore.start();
   for (const ID of [5n, 6n]) await served.call(leaseMethods.LeaseGrant, { ID, TTL: 1_000n });
   const { key } = await served.call(lockMethods.Lock, { name, lease: 5n });
@@ -22,7 +22,7 @@ test('who asks again for a lock that it has keeps it, whatever becomes of the qu
   await served.close();
 });
 
-test('who campaigns again as the leader stays it, whatever becomes of the question', async () => {
+test('a leader that campaigns again stays the leader, even if the request fails', async () => {
   const served = await ServedStore.start();
   await served.call(leaseMethods.LeaseGrant, { ID: 5n, TTL: 1_000n });
   const { leader } = await served.call(electionMethods.Campaign, { name, lease: 5n });
@@ -33,7 +33,7 @@ test('who campaigns again as the leader stays it, whatever becomes of the questi
   await served.close();
 });
 
-test('who asks for a lock while nobody leads is told that the time was over, by its code', async () => {
+test('a lock request without a leader fails with DEADLINE_EXCEEDED', async () => {
   const served = await ServedStore.start();
   served.backend.propose = () => Promise.reject(new ReplicationError('timeout-not-proposed', 'nobody leads'));
   await expect(served.call(lockMethods.Lock, { name })).rejects.toMatchObject({

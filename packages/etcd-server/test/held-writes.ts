@@ -1,7 +1,7 @@
 import type { WriteBatch } from '@tikv-client/engine';
 import { AsyncEngine } from './async-engine.js';
 
-/** Holds writes back once it is told to, until `finish` is called. */
+/** An engine that blocks writes while `holds` is set, until `finish` is called. */
 export class HeldWrites extends AsyncEngine {
   holds = false;
   isAsked = false;

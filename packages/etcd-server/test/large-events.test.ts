@@ -7,7 +7,7 @@ const count = 12_000;
 const all = { key: Buffer.from('k'), rangeEnd: Buffer.from('l') };
 
 test.for(everyEngine)(
-  'whoever watches is told of the deletion of very many keys in one piece, and others are served meanwhile (%s)',
+  'the deletion of very many keys is one watch response, and other calls are served meanwhile (%s)',
   async (engine, context) => {
     needEngine(engine, context);
     const served = await ServedStore.start({ maxTxnOps: count, maxRequestBytes: 8_000_000 }, engine);

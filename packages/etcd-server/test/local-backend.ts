@@ -3,7 +3,7 @@ import type { Member, ReplicatorStatus } from '@tikv-client/replication';
 import type { EtcdStore, StoreResult } from '../src/store/etcd-store.js';
 import type { Backend } from '../src/server/backend.js';
 
-/** A cluster of one that keeps no log: proposals are applied at once, in order. */
+/** A single-member backend without a log. Proposals are applied immediately, in order. */
 export class LocalBackend implements Backend {
   readonly store: EtcdStore;
   readonly hashKeys = (revision: bigint) => this.store.hashKeys(revision);
@@ -36,13 +36,13 @@ export class LocalBackend implements Backend {
     };
   }
 
-  /** As when the disk fails. */
+  /** Simulates a disk failure. */
   fail(failure: Error): void {
     this.#failure = failure;
     this.setLeading(false);
   }
 
-  /** The member stops leading, or leads in a new term. */
+  /** Starts a new term, with or without this member as leader. */
   setLeading(leads: boolean): void {
     this.#leads = leads;
     this.#term += 1n;

@@ -1,4 +1,4 @@
-/** What a key held at a revision. */
+/** A key's state at one revision. */
 export interface NaivePair {
   readonly key: string;
   readonly value: string;
@@ -7,7 +7,7 @@ export interface NaivePair {
   readonly version: number;
 }
 
-/** The simplest store with a history: a copy of everything for every revision. */
+/** A reference model of the store, which copies all keys for every revision. */
 export class NaiveStore {
   readonly #states: ReadonlyMap<string, NaivePair>[] = [new Map(), new Map()];
 
@@ -15,7 +15,7 @@ export class NaiveStore {
     return this.#states.length - 1;
   }
 
-  /** Puts and deletes together, at one new revision if anything changes. Answers how many keys were deleted. */
+  /** Applies deletes and puts at one new revision, if anything changes. Returns the number of deleted keys. */
   write(
     puts: readonly (readonly [key: string, value: string])[],
     deletes: readonly (readonly [string, string])[],

@@ -3,7 +3,7 @@ import { ReplicationError } from '@tikv-client/replication';
 import { expect, test } from 'vitest';
 import { ServedStore } from './served-store.js';
 
-test('a leader that stood still since a majority confirmed it renews nothing: there may be another one', async () => {
+test('a leader that was paused during its quorum confirmation renews no lease, because it may have been replaced', async () => {
   const served = await ServedStore.start();
   await served.call(leaseMethods.LeaseGrant, { ID: 5n, TTL: 20n });
   const { clock, backend } = served;

@@ -5,18 +5,18 @@ import { engineFamilies } from '../src/store/store-space.js';
 import { HeldWrites } from './held-writes.js';
 import { ServedStore } from './served-store.js';
 
-test('a lease can be renewed while the leader still writes that it was granted', async () => {
+test('a lease can be renewed while the leader is still writing its grant', async () => {
   const engine = new HeldWrites(createMemoryEngine({ families: engineFamilies }));
   const served = await ServedStore.start({}, engine);
   await served.call(leaseMethods.LeaseGrant, { ID: 4n, TTL: 60n });
   const renewals = served.open(leaseMethods.LeaseKeepAlive);
-  // From now on the leader is sure that it leads, for a while.
+  // This renewal confirms the leadership, and the next ones reuse the confirmation.
   renewals.send({ ID: 4n });
   await renewals.next();
   engine.holds = true;
   const granted = served.begin(leaseMethods.LeaseGrant, { ID: 5n, TTL: 60n });
   await served.clock.runUntil(() => engine.isAsked);
-  // Another member may have applied the grant, and answered it.
+  // Another member may already have applied and acknowledged the grant.
   renewals.send({ ID: 5n });
   renewals.send({ ID: 4n });
   await served.clock.advance(1);
@@ -26,13 +26,13 @@ test('a lease can be renewed while the leader still writes that it was granted',
   await served.close();
 });
 
-test('a lease can be renewed while the leader writes that it was granted after the question', async () => {
+test('a lease can be renewed while the leader is writing a grant that followed its catch-up', async () => {
   const engine = new HeldWrites(createMemoryEngine({ families: engineFamilies }));
   const served = await ServedStore.start({}, engine);
   engine.holds = true;
   const granted = served.begin(leaseMethods.LeaseGrant, { ID: 5n, TTL: 60n });
   await served.clock.runUntil(() => engine.isAsked);
-  // What was committed before is applied.
+  // Pretend that everything committed before the renewal has been applied.
   served.backend.linearize = async () => undefined;
   const renewals = served.open(leaseMethods.LeaseKeepAlive);
   renewals.send({ ID: 5n });

@@ -68,7 +68,7 @@ export class ServedStore {
     return this.#services.stats;
   }
 
-  /** Applies commands as one batch, as a member does that was sent many entries at once. */
+  /** Applies commands as one batch, like a member that has received many entries at once. */
   applyBatch(commands: readonly Omit<Command, 'caller'>[]): Promise<unknown> {
     return this.backend.proposeAll(commands.map((one) => encodeCommand({ ...one, caller: anonymous } as Command)));
   }
@@ -81,7 +81,7 @@ export class ServedStore {
     return (await this.clock.runUntil(this.begin(method, request, metadata)))!;
   }
 
-  /** A call that goes on while time moves for others. */
+  /** Starts a call without advancing the clock. */
   begin<Request, Response>(
     method: Served<Request, Response>,
     request: PartialOf<Request>,
@@ -92,7 +92,7 @@ export class ServedStore {
     return callMethod(this.#channel, method, method.request.fromPartial(request), { deadline, metadata });
   }
 
-  /** `take`: what becomes of each answer; while its promise is open, the client reads no more. */
+  /** Opens a stream. `take` receives each response, and the client stops reading until its promise settles. */
   open<Request, Response>(
     method: Served<Request, Response>,
     metadata?: Metadata,
@@ -110,13 +110,13 @@ export class ServedStore {
   }
 }
 
-/** Takes no time, unlike what is safe. */
+/** A fast, insecure password hasher. */
 const plainPasswords: Passwords = {
   hash: async (password) => `plain ${password}`,
   matches: async (password, hash) => hash === `plain ${password}`,
 };
 
-/** A streaming call whose answers are kept until they are asked for. */
+/** A streaming call that queues its responses for `next`. */
 export class TestStream<Request, Response> {
   readonly #clock: SimulatedClock;
   readonly #method: Served<Request, Response>;
@@ -145,7 +145,7 @@ export class TestStream<Request, Response> {
     );
   }
 
-  /** False: the server takes no more for now. */
+  /** Sends a request. Returns false under backpressure. */
   send(request: PartialOf<Request>): boolean {
     return this.#stream.send(this.#method.request.encode(this.#method.request.fromPartial(request)));
   }

@@ -25,7 +25,7 @@ describe.each(everyEngine)('on %s', (engine) => {
 
   afterEach(() => served?.close());
 
-  test('a lease that nobody renews takes its keys with it in one revision', async () => {
+  test('a lease that is not renewed expires, and its keys are deleted in one revision', async () => {
     const { ID, TTL } = await served.call(leaseMethods.LeaseGrant, { TTL: 1n });
     expect(TTL).toBe(2n);
     for (const key of ['b', 'a']) await served.call(kvMethods.Put, { key: bytes(key), value: bytes('1'), lease: ID });
@@ -42,7 +42,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect((await served.call(leaseMethods.LeaseTimeToLive, { ID })).TTL).toBe(-1n);
   });
 
-  test('a lease that is renewed lives on', async () => {
+  test('a renewed lease does not expire', async () => {
     const { ID } = await served.call(leaseMethods.LeaseGrant, { TTL: 5n });
     const renewals = served.open(leaseMethods.LeaseKeepAlive);
     for (let count = 0; count < 5; count += 1) {
@@ -53,7 +53,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect((await served.call(leaseMethods.LeaseTimeToLive, { ID })).TTL).toBeGreaterThan(3n);
   });
 
-  test('a leader that was deposed revokes nothing, and the next one gives a lease its whole time', async () => {
+  test('a deposed leader revokes no lease, and the next leader restarts the TTL', async () => {
     const { ID } = await served.call(leaseMethods.LeaseGrant, { TTL: 5n });
     await served.call(kvMethods.Put, { key: bytes('a'), value: bytes('1'), lease: ID });
     await served.clock.advance(4_900);
@@ -67,7 +67,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect((await served.call(kvMethods.Range, { key: bytes('a') })).count).toBe(0n);
   });
 
-  test('a lease that was noted half-way does not begin anew with the next leader', async () => {
+  test("the next leader continues from a lease's checkpoint", async () => {
     await served.close();
     served = await ServedStore.start({ leaseCheckpointIntervalMs: 10_000 }, engine);
     for (const ID of [1n, 2n]) await served.call(leaseMethods.LeaseGrant, { TTL: 60n, ID });
@@ -83,7 +83,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(await left(2n)).toBeGreaterThan(55);
   });
 
-  test('a lock goes to who waits longest, and to nobody whose lease has ended', async () => {
+  test('a lock goes to the longest waiter, and never to one whose lease has expired', async () => {
     const leases = [71n, 72n, 73n];
     for (const ID of leases) await served.call(leaseMethods.LeaseGrant, { TTL: 1_000n, ID });
     const name = bytes('lock');
@@ -100,7 +100,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(text((await served.clock.runUntil(third))?.key)).toBe('lock/49');
   });
 
-  test('who observes an election sees each leader and each value', async () => {
+  test('an election observer sees every leader and every value', async () => {
     await served.call(leaseMethods.LeaseGrant, { TTL: 100n, ID: 5n });
     const observed = served.open(electionMethods.Observe);
     observed.send({ name: bytes('e') });
@@ -114,8 +114,8 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(text((await observed.next()).kv?.value)).toBe('two');
   });
 
-  // etcd-io/etcd#22167: what nested transactions wrote was not counted.
-  test('a full store takes nothing more until somebody has made room', async () => {
+  // etcd-io/etcd#22167: the writes of nested transactions were not counted.
+  test('a full store rejects writes until space is freed', async () => {
     await served.close();
     served = await ServedStore.start({ quotaBytes: 40_960 }, engine);
     const value = new Uint8Array(5_000);
@@ -135,7 +135,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     await served.call(kvMethods.Put, { key: bytes('e'), value });
   });
 
-  test('a store that is full through the writes of members with more room stops all writes (kubernetes-retired/etcdadm#383)', async () => {
+  test('a store that members with larger quotas have filled stops all writes (kubernetes-retired/etcdadm#383)', async () => {
     await served.close();
     served = await ServedStore.start({ quotaBytes: 40_960 }, engine);
     const putElsewhere = (size: number): Promise<unknown> => {
@@ -148,13 +148,13 @@ describe.each(everyEngine)('on %s', (engine) => {
     await putElsewhere(40_000);
     const { alarms } = await served.call(maintenanceMethods.Alarm, {});
     expect(alarms).toEqual([{ memberID: 1n, alarm: etcdserverpb.AlarmType.NOSPACE }]);
-    // Who makes room must not be stopped again and again.
+    // Writes that free space must not raise the alarm again.
     await served.call(maintenanceMethods.Alarm, { ...alarms[0], action: 2 });
     await served.call(kvMethods.DeleteRange, { key: bytes('a') });
     expect((await served.call(maintenanceMethods.Alarm, {})).alarms).toEqual([]);
   });
 
-  test('a client that takes nothing costs nothing, and gets all events when it does', async () => {
+  test('no events are buffered for a client that does not read, and it gets all of them later', async () => {
     const watch = served.open(watchMethods.Watch);
     watch.send({ requestUnion: { $case: 'createRequest', createRequest: { key: bytes('k'), startRevision: 1n } } });
     await watch.next();
@@ -184,7 +184,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(served.clock.monotonic() - begun).toBeLessThan(1_000);
   });
 
-  test('a watch that nothing matches is told how far it is (etcd-io/etcd#17507)', async () => {
+  test('a watch that matches no event still gets its progress notification (etcd-io/etcd#17507)', async () => {
     for (let count = 0; count < 100; count += 1) await served.call(kvMethods.Put, { key: bytes('a/1') });
     const quiet = { key: bytes('b/'), rangeEnd: bytes('b0'), startRevision: 2n };
     const hidden = { key: bytes('a/'), rangeEnd: bytes('a0'), startRevision: 2n, filters: [0] };
@@ -197,7 +197,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     }
   });
 
-  test('a stream that asked for a leader ends when there is none for too long', async () => {
+  test('a stream that requires a leader fails when there is none for too long', async () => {
     const patient = served.open(watchMethods.Watch);
     const strict = served.open(watchMethods.Watch, [['hasleader', 'true']]);
     for (const stream of [patient, strict]) {
@@ -209,7 +209,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(patient.ended).toBeUndefined();
   });
 
-  test('a member whose disk has failed ends its streams, as it will not hear of changes', async () => {
+  test('a member whose disk has failed ends its streams, because it applies no more changes', async () => {
     const watch = served.open(watchMethods.Watch);
     watch.send({ requestUnion: { $case: 'createRequest', createRequest: { key: bytes('k') } } });
     await watch.next();
@@ -236,7 +236,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(await served.call(maintenanceMethods.Status, {})).toMatchObject(over);
   });
 
-  test('tokens end when they are not used, and with their password', async () => {
+  test('tokens expire when unused, and are revoked by a password change', async () => {
     await served.call(authMethods.UserAdd, { name: 'root', password: 'secret' });
     await served.call(authMethods.UserGrantRole, { user: 'root', role: 'root' });
     await served.call(authMethods.AuthEnable, {});
@@ -257,7 +257,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     await expect(login('secret')).rejects.toThrow('authentication failed, invalid user ID or password');
   });
 
-  test('who waits for a lock longer than a token lasts gets it (etcd-io/etcd#14850)', async () => {
+  test('a lock waiter gets the lock even after its token has expired (etcd-io/etcd#14850)', async () => {
     await served.call(authMethods.UserAdd, { name: 'root', password: 'secret' });
     await served.call(authMethods.UserGrantRole, { user: 'root', role: 'root' });
     await served.call(authMethods.AuthEnable, {});
@@ -275,7 +275,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(text((await served.clock.runUntil(second))?.key)).toBe('lock/48');
   });
 
-  test('a signed token from before a change of users takes no lock and wins no election', async () => {
+  test('a signed token from before a change of users cannot take a lock or win an election', async () => {
     const readable = {
       sign: ({ user, authRevision }: Caller) => Promise.resolve(`${user}/${authRevision}`),
       verify(token: string) {
@@ -301,7 +301,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     await signing.close();
   });
 
-  test('who waits for a lock does not mind compactions', async () => {
+  test('a lock waiter is unaffected by compactions', async () => {
     const name = bytes('lock');
     await served.call(lockMethods.Lock, { name });
     const refused: unknown[] = [];
@@ -318,7 +318,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     expect(refused).toEqual([]);
   });
 
-  test('a member that gets a snapshot takes no token of before, whose password may be another by now (etcd-io/etcd#13883)', async () => {
+  test('restoring a snapshot revokes all tokens, because passwords may have changed (etcd-io/etcd#13883)', async () => {
     const ahead = await ServedStore.start({}, engine);
     for (const member of [served, ahead]) {
       await member.call(authMethods.UserAdd, { name: 'root', password: 'secret' });
@@ -334,7 +334,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     const change = { name: 'root', password: 'new' };
     await ahead.call(authMethods.UserChangePassword, change, await login(ahead, 'secret'));
     const { index, chunks } = ahead.store.snapshot();
-    // Read while the clock of its own store runs: the other one would not wait for the disk.
+    // Read it under its own store's clock, because the other clock would not wait for the disk.
     const parts: Uint8Array[] = [];
     const read = async (): Promise<void> => {
       for await (const chunk of chunks) parts.push(chunk);
@@ -349,7 +349,7 @@ describe.each(everyEngine)('on %s', (engine) => {
     await ahead.close();
   });
 
-  test('a password that comes as a hash has to be one', async () => {
+  test('a hashed password must be valid base64', async () => {
     await served.call(authMethods.UserAdd, { name: 'alice', password: 'p' });
     const change = { name: 'alice', hashedPassword: '***' };
     await expect(served.call(authMethods.UserChangePassword, change)).rejects.toThrow('auth: authentication failed');

@@ -1,6 +1,6 @@
 import { systemClock } from '@tikv-client/runtime';
 
-/** What a number is once it has stopped changing, for longer than bytes take within one process. */
+/** Returns a value once it has been stable for 200 event-loop iterations, which is longer than in-process I/O takes. */
 export async function settled(read: () => number): Promise<number> {
   let value = read();
   for (let turns = 0; turns < 200; turns += 1) {

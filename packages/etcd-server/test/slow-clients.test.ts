@@ -4,7 +4,7 @@ import { ServedStore } from './served-store.js';
 
 const most = 60_000;
 
-/** How many requests a client gets rid of that reads only the first answer. */
+/** Counts the requests that a client can send while it reads only the first response. */
 async function sentUnread(open: (served: ServedStore, take: () => Promise<void>) => () => boolean): Promise<number> {
   const served = await ServedStore.start();
   const send = open(served, () => new Promise(() => undefined));
@@ -17,7 +17,7 @@ async function sentUnread(open: (served: ServedStore, take: () => Promise<void>)
   return sent;
 }
 
-test('who renews leases and reads no answer has to wait', async () => {
+test('a client that renews leases without reading responses gets backpressure', async () => {
   const sent = await sentUnread((served, take) => {
     const stream = served.open(leaseMethods.LeaseKeepAlive, undefined, take);
     return () => stream.send({ ID: 0x7fff_ffff_ffff_ffffn });
@@ -25,8 +25,8 @@ test('who renews leases and reads no answer has to wait', async () => {
   expect(sent).toBeLessThan(most);
 });
 
-test('who watches more and more and reads no answer has to wait', async () => {
-  // Refused, in more words than a header has.
+test('a client that creates watches without reading responses gets backpressure', async () => {
+  // The request is rejected, with a response that is larger than a bare header.
   const createRequest = { key: Buffer.alloc(1_000, 'k'), startRevision: -1n };
   const sent = await sentUnread((served, take) => {
     const stream = served.open(watchMethods.Watch, undefined, take);
@@ -52,7 +52,7 @@ test('requests that had to wait are served once the client reads again', async (
   await served.close();
 });
 
-test('who observes an election and stops reading for a while misses nothing', async () => {
+test('an election observer that pauses reading misses nothing', async () => {
   const served = await ServedStore.start();
   const name = Buffer.from('e');
   const seen: number[] = [];

@@ -30,7 +30,7 @@ export class StoreDriver {
     return new StoreDriver(await EtcdStore.open({ clock, engine }));
   }
 
-  /** All in one round of apply. `isAwaited`: as on the member that has proposed them. */
+  /** Applies the commands in one call of `apply`. `isAwaited` is true on the member that proposed them. */
   async applyAll(commands: readonly Command[], isAwaited = true): Promise<readonly StoreResult[]> {
     const entries = commands.map((command) => {
       this.#index += 1n;

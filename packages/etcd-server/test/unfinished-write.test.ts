@@ -5,7 +5,7 @@ import type { Command } from '../src/store/command.js';
 import { AsyncEngine } from './async-engine.js';
 import { newEngine, anonymous, StoreDriver } from './store-driver.js';
 
-/** Writes so many batches, and then ends as in a crash. */
+/** An engine that fails, as in a crash, after writing `batches` batches. */
 class EndingEngine extends AsyncEngine {
   #left: number;
 
@@ -32,7 +32,7 @@ const large: Command = { kind: 'txn', request: rpc.TxnRequest.fromPartial({ succ
 const beforeIt = 2;
 const granted = { ID: 7n, TTL: 60n };
 
-test.each([0, 1, 2])('a large write that ends after %i of its 3 parts has not happened', async (parts) => {
+test.each([0, 1, 2])('a large write that crashes after %i of its 3 parts is discarded', async (parts) => {
   const engine = newEngine();
   const crashing = await StoreDriver.open(new EndingEngine(engine, beforeIt + parts));
   await crashing.apply('leaseGrant', granted);
@@ -44,7 +44,7 @@ test.each([0, 1, 2])('a large write that ends after %i of its 3 parts has not ha
   expect((await store.range(everything)).count).toBe(1n);
   expect(store.state.leases.keysOf(7n)).toHaveLength(1);
 
-  // The log is read again from there on.
+  // The log is replayed from the applied index.
   const again = await StoreDriver.open(engine);
   await again.applyAll([large]);
   const whole = await StoreDriver.open();
@@ -54,7 +54,7 @@ test.each([0, 1, 2])('a large write that ends after %i of its 3 parts has not ha
   expect(await again.store.hashKeys(0n)).toEqual(await whole.store.hashKeys(0n));
 });
 
-test('a member whose engine has failed in the middle of a large write gives no backup of its half', async () => {
+test('no snapshot can be taken after the engine has failed in the middle of a large write', async () => {
   const failing = await StoreDriver.open(new EndingEngine(newEngine(), beforeIt + 1));
   await failing.apply('leaseGrant', granted);
   await failing.apply('put', put('before'));

@@ -7,7 +7,7 @@ import { engineFamilies } from '../src/store/store-space.js';
 import { AsyncEngine } from './async-engine.js';
 import { ServedStore } from './served-store.js';
 
-/** Cannot read ranges once it is told to. */
+/** An engine whose range reads fail while `isCorrupt` is set. */
 class RottenEngine extends AsyncEngine {
   isRotten = false;
 
@@ -18,11 +18,11 @@ class RottenEngine extends AsyncEngine {
   }
 }
 
-test('who watches from a revision that cannot be read is told to go elsewhere', async () => {
+test('a watch whose history cannot be read fails with UNAVAILABLE', async () => {
   const engine = new RottenEngine(createMemoryEngine({ families: engineFamilies }));
   const served = await ServedStore.start({}, engine);
   const key = Buffer.from('k');
-  // More than is remembered.
+  // Too large for the cache of recent changes.
   const value = new Uint8Array(700_000);
   for (let put = 0; put < 2; put += 1) await served.call(kvMethods.Put, { key, value });
   engine.isRotten = true;

@@ -5,7 +5,7 @@ import { engineFamilies } from '../src/store/store-space.js';
 import { AsyncEngine } from './async-engine.js';
 import { ServedStore } from './served-store.js';
 
-/** Holds reads of records back once it is told to, until `answer` is called. */
+/** An engine that blocks record reads while `holds` is set, until `release` is called. */
 class HeldReads extends AsyncEngine {
   holds = false;
   isAsked = false;
@@ -21,7 +21,7 @@ class HeldReads extends AsyncEngine {
   }
 }
 
-test('a watch goes on without the pair before a change that was compacted while it was being read', async () => {
+test('a watch omits a previous value that is compacted while it is being read', async () => {
   const engine = new HeldReads(createMemoryEngine({ families: engineFamilies }));
   const served = await ServedStore.start({}, engine);
   const key = Buffer.from('k');

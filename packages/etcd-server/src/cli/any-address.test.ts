@@ -6,7 +6,7 @@ import { atAnyAddress } from './any-address.js';
 
 const page: Handlers = { http: () => ({ status: 200, body: 'here' }) };
 
-test('0.0.0.0 is every address, those of IPv6 too', async (context) => {
+test('0.0.0.0 listens on both IPv4 and IPv6', async (context) => {
   const addresses = Object.values(networkInterfaces()).flatMap((of) => of?.map(({ address }) => address) ?? []);
   if (!addresses.includes('::1')) context.skip('this machine has no IPv6');
   const server = await atAnyAddress(createGrpcListener()).listen(page, { address: '0.0.0.0:0' });
@@ -17,7 +17,7 @@ test('0.0.0.0 is every address, those of IPv6 too', async (context) => {
   }
 });
 
-test('a machine without IPv6 is served all the same, and other failures are told', async () => {
+test('a host without IPv6 falls back to IPv4, and other errors are thrown', async () => {
   const inner = createGrpcListener();
   const refusing = (code: string): Listener => ({
     listen: async (handlers, options) => {

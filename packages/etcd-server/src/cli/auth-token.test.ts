@@ -31,14 +31,14 @@ async function write(name: string, key: KeyObject, type: 'pkcs8' | 'spki'): Prom
 const ann = { user: 'ann', authRevision: 7 };
 const tokens = (options: string, clock = new SimulatedClock()) => authTokens(options.replaceAll('KEYS', folder), clock);
 
-describe('tokens that are signed', () => {
+describe('signed tokens', () => {
   test.each([
     ['HS256', 'ec'],
     ['RS512', 'rsa'],
     ['PS256', 'rsa'],
     ['ES256', 'ec'],
     ['EdDSA', 'ed'],
-  ])('by %s, for whoever has the key', async (method, key) => {
+  ])('signed with %s verify only with the matching key and method', async (method, key) => {
     const mine = await tokens(`jwt,sign-method=${method},priv-key=KEYS/${key}.key`);
     const token = await mine!.sign(ann);
     expect(await mine!.verify(token)).toEqual(ann);
@@ -47,7 +47,7 @@ describe('tokens that are signed', () => {
     expect(await others!.verify(token)).toBeUndefined();
   });
 
-  test('end when their time is up, also for who has seen them before', async () => {
+  test('expire after their TTL, even if they are cached', async () => {
     const clock = new SimulatedClock();
     const mine = await tokens('jwt,sign-method=HS256,priv-key=KEYS/ec.key,ttl=10s', clock);
     const token = await mine!.sign(ann);
@@ -57,7 +57,7 @@ describe('tokens that are signed', () => {
     expect(await mine!.verify(token)).toBeUndefined();
   });
 
-  test('are checked with a public key alone, which makes none', async () => {
+  test('can be verified, but not signed, with only a public key', async () => {
     const [signer, reader] = [
       await tokens('jwt,sign-method=ES256,priv-key=KEYS/ec.key'),
       await tokens('jwt,sign-method=ES256,pub-key=KEYS/ec.pub'),
@@ -67,7 +67,7 @@ describe('tokens that are signed', () => {
   });
 });
 
-test('"simple" ones are not signed, and without a kind there are none', async () => {
+test('"simple" selects unsigned tokens, and an empty type issues none', async () => {
   expect(await tokens('simple')).toBeUndefined();
   const none = await tokens('');
   await expect(none!.sign(ann)).rejects.toThrow('authentication failed, invalid user ID or password');
@@ -95,6 +95,6 @@ test.each([
   ['jwt,sign-method=ES256', 'auth: missing key data'],
   ['jwt,sign-method=ES256,priv-key=KEYS/ec.key,pub-key=KEYS/other.pub', "auth: public and private keys don't match"],
   ['jwt,sign-method=RS256,priv-key=KEYS/ec.key', 'key is not a valid RSA private key'],
-])('%s is refused', async (options, message) => {
+])('%s is rejected', async (options, message) => {
   await expect(tokens(options)).rejects.toThrow(message.replaceAll('KEYS', folder));
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { flagsOfFile } from './config-file.js';
 
-test('sections are flags with the name of the section before theirs', () => {
+test('keys in sections map to prefixed flags', () => {
   const file = `
 name: one
 discovery-fallback: proxy
@@ -34,7 +34,7 @@ later: 1
   });
 });
 
-test('what etcd reads as YAML 1.1 is read so: its booleans, grouped digits, merged keys; the last value of a key, the first document', () => {
+test('YAML 1.1 booleans, digit groups, merge keys, repeated keys and several documents are read as in etcd', () => {
   const file = `
 defaults: &defaults { enable-pprof: on }
 <<: *defaults
@@ -56,7 +56,7 @@ name: three
   ]);
 });
 
-test('settings that are left empty are not given', () => {
+test('empty settings count as unset', () => {
   expect(flagsOfFile('wal-dir: ""\nlog-level: ""\nlog-outputs: []\ninitial-cluster-state:\ndata-dir: d')).toEqual({
     args: ['--data-dir=d'],
     warnings: [],
@@ -87,7 +87,7 @@ test.each([
   ['name: no', ['--name=no'], 'quote it'],
   ['Force-New-Cluster: true', [], 'ignored unless it is in lower case'],
   ['# nothing yet', [], 'has no settings'],
-])('%j, where etcd does something else, gets a warning', (file, args, warning) => {
+])('%j, which etcd reads differently, gets a warning', (file, args, warning) => {
   expect(flagsOfFile(file)).toEqual({ args, warnings: [expect.stringContaining(warning)] });
 });
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { connectionLimit } from './connection-limit.js';
 
-test('clients leave a member the descriptors that it needs itself', async () => {
+test('the connection limit reserves file descriptors for the member', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = join(folder, 'limits');

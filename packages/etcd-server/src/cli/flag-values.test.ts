@@ -22,7 +22,7 @@ test.each([
   ['5', 'duration', 'parse error'],
   ['-+5s', 'duration', 'parse error'],
   ['yes', 'boolean', 'parse error'],
-] as const)('%j is no %s', (written, kind, problem) => {
+] as const)('%j is not a valid %s', (written, kind, problem) => {
   expect(readValue(written, kind)).toEqual({ problem });
 });
 

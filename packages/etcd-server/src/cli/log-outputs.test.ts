@@ -7,7 +7,7 @@ test.each([
   ['stdout', ['line'], []],
   ['systemd/journal', [], ['line']],
   ['systemd/journal,stderr,stdout', ['line'], ['line']],
-])('with --log-outputs=%s each stream has a line once, if at all', (names, out, error) => {
+])('--log-outputs=%s writes a line to each selected stream once', (names, out, error) => {
   const [written, complained]: [string[], string[]] = [[], []];
   const io = { writeOut: (text: string) => written.push(text), writeError: (text: string) => complained.push(text) };
   logOutputs(names, undefined, io, systemClock)('line');

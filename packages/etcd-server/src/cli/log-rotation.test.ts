@@ -9,7 +9,7 @@ import { logRotationOf, RotatedFile } from './log-rotation.js';
 
 const mebibyte = 1024 * 1024;
 
-/** Fills a file `times` times, one an hour. Returns what is in its folder then, by name. */
+/** Fills the log file `times` times, once per hour. Returns the folder's contents by file name. */
 async function filesAfter(times: number, config: string): Promise<Record<string, string>> {
   const folder = await mkdtemp(join(tmpdir(), 'log-rotation-'));
   onTestFinished(() => rm(folder, { recursive: true }));
@@ -20,7 +20,7 @@ async function filesAfter(times: number, config: string): Promise<Record<string,
   const file = new RotatedFile(path, logRotationOf(config), clock);
   for (let time = 1; time <= times; time += 1) {
     file.append(`${time}`.padEnd(mebibyte - 1));
-    // The next one has no room.
+    // The next line will not fit, and causes a rotation.
     await clock.advance(3_600_000);
     await file.tidy();
   }
@@ -33,7 +33,7 @@ async function filesAfter(times: number, config: string): Promise<Record<string,
   return found;
 }
 
-test('a file that is full gets another name, and the oldest go', async () => {
+test('a full file is renamed, and the oldest files are removed', async () => {
   expect(await filesAfter(5, '{"maxsize": 1, "maxbackups": 2}')).toEqual({
     'etcd-2026-01-01T03-00-00.000.log': '3',
     'etcd-2026-01-01T04-00-00.000.log': '4',
@@ -42,7 +42,7 @@ test('a file that is full gets another name, and the oldest go', async () => {
   });
 });
 
-test('old files are compressed, and go when their days are over', async () => {
+test('old files are compressed, and removed after maxage days', async () => {
   const found = await filesAfter(27, '{"MaxSize": 1, "maxage": 1, "compress": true, "other": 1}');
   const names = Object.keys(found);
   expect(names).toHaveLength(26);
@@ -50,25 +50,25 @@ test('old files are compressed, and go when their days are over', async () => {
   expect(found[names[0]!]).toBe('3');
 });
 
-test('the names of old files have the time of the place, if they are to', async () => {
+test('with localtime, the names of old files use local time', async () => {
   const offset = vi.spyOn(Date.prototype, 'getTimezoneOffset').mockReturnValue(-120);
   onTestFinished(() => offset.mockRestore());
   const found = await filesAfter(2, '{"maxsize": 1, "localtime": true}');
   expect(Object.keys(found)[0]).toBe('etcd-2026-01-01T03-00-00.000.log');
 });
 
-test('where the newest old file cannot be compressed, the oldest go all the same', async () => {
+test('the oldest files are removed even if compression fails', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'log-rotation-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   for (const hour of [1, 2, 3]) await writeFile(join(folder, `etcd-2026-01-01T0${hour}-00-00.000.log`), 'old');
-  // As on a full disk.
+  // Make compression fail, as a full disk would.
   await mkdir(join(folder, 'etcd-2026-01-01T03-00-00.000.log.gz'));
   const rotation = logRotationOf('{"maxbackups": 2, "compress": true}');
   await new RotatedFile(join(folder, 'etcd.log'), rotation, new SimulatedClock()).tidy();
   expect(await readdir(folder)).not.toContain('etcd-2026-01-01T01-00-00.000.log');
 });
 
-test('a file that cannot get another name goes on', async () => {
+test('logging continues if the file cannot be renamed', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'log-rotation-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const path = join(folder, 'etcd.log');
@@ -85,7 +85,7 @@ test.each([
   ['{"compress": 1}', 'invalid log rotation config: compress must be true or false, got 1'],
   ['[]', 'invalid log rotation config: expected a JSON object'],
   ['{"maxsize": 1', 'improperly formatted log rotation config: '],
-])('%s is refused', (config, message) => {
+])('%s is rejected', (config, message) => {
   expect(() => logRotationOf(config)).toThrow(message);
 });
 

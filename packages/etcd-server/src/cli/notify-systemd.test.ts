@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { notifySystemd } from './notify-systemd.js';
 
-test('a unit that systemd waits for says that it is ready, by the program that is there for it', async () => {
+test('readiness is reported through systemd-notify', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const told = join(folder, 'told');

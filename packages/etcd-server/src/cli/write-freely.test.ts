@@ -2,11 +2,11 @@ import { Writable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { writeFreely } from './write-freely.js';
 
-it('goes on after the reader of an output has gone', async () => {
+it('keeps writing after the reader has closed the pipe', async () => {
   const read: string[] = [];
   let isGone = true;
   const output = new Writable({
-    // As the outputs of a process: they stay open after a failure.
+    // Like stdout and stderr, the stream stays open after an error.
     autoDestroy: false,
     decodeStrings: false,
     write(text: string, _encoding, done) {
@@ -22,7 +22,7 @@ it('goes on after the reader of an output has gone', async () => {
   expect(() => write('second\n')).not.toThrow();
 });
 
-it('keeps little for a reader who has stopped reading', () => {
+it('buffers at most 1 MiB for a stalled reader', () => {
   const output = new Writable({ write: () => undefined });
   const write = writeFreely(output);
   const line = `${'x'.repeat(1023)}\n`;

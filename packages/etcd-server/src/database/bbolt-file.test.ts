@@ -31,7 +31,7 @@ test('a bucket has its keys in order, whether it is large, small or missing', as
   expect(await keysOf(database, 'other')).toEqual([]);
 });
 
-test('a torn head page leaves what the other one tells of', async () => {
+test('a torn meta page falls back to the other one', async () => {
   const pageBytes = 4_096;
   for (const page of [0, 1]) {
     const torn = Buffer.from(database);
@@ -42,12 +42,12 @@ test('a torn head page leaves what the other one tells of', async () => {
   await expect(keysOf(gone, 'key')).rejects.toThrow(new BboltError('both meta pages of the database are corrupt'));
 });
 
-test('a file that is cut off or has other bytes in it ends in an error of its own, or in keys', async () => {
+test('a truncated or corrupt file yields keys or a BboltError', async () => {
   const places = fc.array(fc.tuple(fc.nat(database.length - 1), fc.nat(255)), { maxLength: 20 });
   await fc.assert(
     fc.asyncProperty(places, fc.integer({ min: 0, max: database.length }), async (changes, length) => {
       const damaged = Buffer.from(database);
-      // The heads of pages are where it matters.
+      // Corrupt the page headers, where it matters most.
       for (const [place, byte] of changes) damaged[place - (place % 4_096) + (place % 64)] = byte;
       for (const bucket of ['key', 'auth']) {
         await keysOf(damaged.subarray(0, length), bucket).catch((error: unknown) => {

@@ -5,14 +5,14 @@ import { expect, test } from 'vitest';
 import { EtcdStore } from '../store/etcd-store.js';
 import { EtcdDatabase } from './etcd-database.js';
 
-test('a database with other bytes in it is restored and hashed, or refused in words', async () => {
+test('a corrupt database is either restored and hashed, or rejected with a descriptive error', async () => {
   const packed = new URL('../../test/snapshots/etcd-3.7.1.db.gz', import.meta.url);
   const database = gunzipSync(await readFile(packed));
   const random = new SeededRandom(5);
   const refusals = new Set<string>();
   for (let run = 0; run < 200; run += 1) {
     const damaged = Buffer.from(database);
-    // Not in the head pages, which have checksums.
+    // Skip the meta pages, which have checksums.
     for (let place = 0; place < 60; place += 1) {
       damaged[8_192 + random.below(damaged.length - 8_192)] = random.below(256);
     }

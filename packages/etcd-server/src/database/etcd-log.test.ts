@@ -4,16 +4,16 @@ import { endOfLog } from './etcd-log.js';
 
 const log = Buffer.concat([stateRecord(4n), entryRecord(5n), entryRecord(6n), stateRecord(5n)]);
 
-test('the end of a log is its newest entry and what was committed', () => {
+test('endOfLog returns the newest entry and the commit index', () => {
   expect(endOfLog(log)).toEqual({ committed: 5n, newest: 6n });
   expect(endOfLog(Buffer.alloc(0))).toEqual({ committed: 0n, newest: 0n });
 });
 
-test('what follows was reserved, or is a record that was not finished', () => {
+test('preallocated space and a torn record are ignored', () => {
   expect(endOfLog(Buffer.concat([log, Buffer.alloc(1_000)]))).toEqual({ committed: 5n, newest: 6n });
   expect(endOfLog(Buffer.concat([log, entryRecord(7n).subarray(0, 20)]))).toEqual({ committed: 5n, newest: 6n });
 });
 
-test('an entry that takes the place of later ones is the newest', () => {
+test('an entry that overwrites later ones becomes the newest', () => {
   expect(endOfLog(Buffer.concat([log, entryRecord(6n), entryRecord(7n), entryRecord(6n)])).newest).toBe(6n);
 });

@@ -11,8 +11,8 @@ beforeAll(async () => {
   database = gunzipSync(await readFile(packed));
 });
 
-// A backup of 2.6 GB was read in 650,000 pieces, and restoring it took minutes longer.
-test('a database is read in few pieces, and has the same in it', async () => {
+// Without the cache, a 2.6 GB backup took 650,000 reads, which added minutes to a restore.
+test('the block cache needs few reads, and returns the same contents', async () => {
   let pieces = 0;
   const read: ReadAt = async (position, length) => {
     pieces += 1;
@@ -30,7 +30,7 @@ test('a database is read in few pieces, and has the same in it', async () => {
   expect(pieces).toBe(Math.ceil(database.length / (1024 * 1024)));
 });
 
-test('what lies in two blocks, or is larger than one, comes whole', async () => {
+test('a read that spans two blocks, or is larger than one, is complete', async () => {
   const bytes = Buffer.from(Uint8Array.from({ length: 2_500_000 }, (_, place) => place % 251));
   const read = readInBlocks(async (position, length) => bytes.subarray(position, position + length));
   for (const [position, length] of [

@@ -20,12 +20,12 @@ const reading =
   (position, length) =>
     Promise.resolve(bytes.subarray(position, position + length));
 
-/** Short, since comparing megabytes takes long. */
+/** Hashes a pair, because comparing megabytes directly is slow. */
 function digestOf({ key, value }: Pick<StoredPair, 'key' | 'value'>): string {
   return createHash('sha256').update(String(key.length)).update(key).update(value).digest('hex');
 }
 
-test('what is written page by page is read again, through branches of several levels', async () => {
+test('a database with several branch levels round-trips', async () => {
   const sizes = fc.array(fc.nat(20_000), { maxLength: 60, size: 'max' });
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(8, 9_000), sizes, async (keyBytes, valueBytes) => {
@@ -56,7 +56,7 @@ test('what is written page by page is read again, through branches of several le
 async function pairsOf(store: EtcdStore): Promise<readonly string[]> {
   const pairs: StoredPair[] = [];
   for await (const some of readSnapshot((await store.takeSnapshot()).chunks())) pairs.push(...some);
-  // Where it stands in the log is each store's own.
+  // Skip the applied index, which differs between stores.
   return pairs.map(({ family, key, value }) => {
     return `${family} ${digestOf({ key, value: family === 'meta' ? value.subarray(8) : value })}`;
   });
@@ -72,7 +72,7 @@ async function backupOf(store: EtcdStore): Promise<ReadAt> {
   return reading(bytes);
 }
 
-/** What another store has that is restored from the backup of this one. */
+/** Returns a new store that is restored from a backup of this one. */
 async function backUp(store: EtcdStore): Promise<EtcdStore> {
   const { store: other } = await StoreDriver.open();
   await other.restore(1n, (await EtcdDatabase.open(await backupOf(store))).chunks());
@@ -99,7 +99,7 @@ test('a backup has keys with their history, leases, alarms, users and roles', as
   expect(await pairsOf(await backUp(driver.store))).toEqual(before);
 });
 
-test('a member that came to a downgrade by a snapshot gives backups', async () => {
+test('a member that received a downgrade target in a snapshot can be backed up', async () => {
   const driver = await StoreDriver.open();
   await driver.apply('downgrade', { action: 1, version: '3.6.0' });
   await driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from('k') }));
@@ -109,7 +109,7 @@ test('a member that came to a downgrade by a snapshot gives backups', async () =
   expect((await backUp(store)).state.keys.revision).toBe(2);
 });
 
-test('a backup leaves it to etcd to finish a compaction', async () => {
+test('a backup marks a compaction as scheduled, for etcd to finish', async () => {
   const driver = await StoreDriver.open();
   await driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from('k') }));
   await driver.apply('deleteRange', rpc.DeleteRangeRequest.fromPartial({ key: Buffer.from('k') }));

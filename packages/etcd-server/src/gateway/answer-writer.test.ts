@@ -37,7 +37,7 @@ const handlers: Handlers = {
   },
 };
 
-/** Its timers end in the next turn: whoever waits for nothing to happen any more is not to take a pause for that. */
+/** Fires timers in the next event-loop iteration, so that `settled` does not mistake a pause for completion. */
 const clock: Pick<Clock, 'nextTurn' | 'setTimer'> = {
   nextTurn: (fn) => systemClock.nextTurn(fn),
   setTimer: (_ms, fn) => {
@@ -51,7 +51,7 @@ const ask = (url: string): Promise<HttpResponse> => {
   return gateway({ method: 'POST', url, headers: {}, body: Buffer.from('{}'), signal });
 };
 
-/** What is answered, and the most that was made of it in one turn of the event loop. */
+/** Returns the response text, and the most bytes that were produced in one event-loop iteration. */
 async function read({ body }: HttpResponse): Promise<{ readonly answered: string; readonly most: number }> {
   const pieces: Uint8Array[] = [];
   let [inTurn, most, isOver] = [0, 0, false];
@@ -69,7 +69,7 @@ async function read({ body }: HttpResponse): Promise<{ readonly answered: string
   return { answered: Buffer.concat(pieces).toString(), most };
 }
 
-test('a long answer is written over many turns of the event loop, also when several are wanted at once', async () => {
+test('a large response is written over many event-loop iterations, also with concurrent requests', async () => {
   const answers = await Promise.all([ask('/v3/kv/range'), ask('/v3/kv/range')]);
   for (const { answered, most } of await Promise.all(answers.map(read))) {
     expect(answered === text).toBe(true);
@@ -77,7 +77,7 @@ test('a long answer is written over many turns of the event loop, also when seve
   }
 });
 
-test('a long request is read over many turns, too', async () => {
+test('a large request is parsed over many event-loop iterations', async () => {
   const count = 50_000;
   let ops = 0;
   let turns = 0;
@@ -100,7 +100,7 @@ test('a long request is read over many turns, too', async () => {
   expect(turns).toBeGreaterThan(count / 1_000);
 });
 
-test('a line of a stream that is long is written so too', async () => {
+test('a large line of a stream is written over many event-loop iterations', async () => {
   const { answered, most } = await read(await ask('/v3/watch'));
   const lines = answered.split('\n').map((line) => (line === '' ? '' : (JSON.parse(line) as WatchLine)));
   expect(lines.map((line) => (line === '' ? line : (line.result.events ?? []).length))).toEqual([1, 1_000, 0, 2, '']);
@@ -111,7 +111,7 @@ interface WatchLine {
   readonly result: { readonly events?: readonly unknown[] };
 }
 
-/** The answer to a range, and how its client leaves. */
+/** Clients that request a range, and return the response and a function to disconnect. */
 const clients: Readonly<
   Record<string, (address: string) => Promise<{ readonly answer: NodeJS.ReadableStream; readonly leave: () => void }>>
 > = {
@@ -130,7 +130,7 @@ const clients: Readonly<
 };
 
 test.each(Object.entries(clients))(
-  'over %s no more of an answer is made than its client reads, and nothing once it has gone',
+  'over %s, a response is generated only as the client reads it, and stops at a disconnect',
   async (_name, open) => {
     let made = 0;
     let ended = (): void => undefined;

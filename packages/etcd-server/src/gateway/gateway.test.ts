@@ -14,7 +14,7 @@ const encode = (text: string, message: string): Uint8Array => {
 };
 
 describe('messages as JSON', () => {
-  test('names of the proto file or in camel case, numbers as text or not, enums by name or number, base64 of both kinds', () => {
+  test('accepts proto and camel-case names, quoted and plain numbers, enum names and numbers, and both base64 alphabets', () => {
     const written = [
       '{"key":"-_8=","range_end":"/w","limit":"9007199254740993","sort_order":"DESCEND","serializable":true}',
       '{ "key": "+/8", "rangeEnd": "/w==", "limit": 9007199254740993, "sortOrder": 2, "serializable": true, "new": {} }',
@@ -24,7 +24,7 @@ describe('messages as JSON', () => {
     expect(Buffer.from(written[0]!.key)).toEqual(Buffer.from([0xfb, 0xff]));
   });
 
-  test('what has its default is left out, lists and messages nest', () => {
+  test('omits default values, and nests lists and messages', () => {
     const kv = mvccpb.KeyValue.encode({
       key: Buffer.from('a"b'),
       createRevision: 2n ** 63n - 1n,
@@ -44,7 +44,7 @@ describe('messages as JSON', () => {
     expect(decodeMessage(rpc.WatchRequest.encode(watch).finish(), 'etcdserverpb.WatchRequest')).toBe(filters);
   });
 
-  test('a value of many megabytes', () => {
+  test('accepts a value of many megabytes', () => {
     const value = 'QUFB'.repeat(4_000_000);
     const put = rpc.PutRequest.decode(encode(`{"value":"${value}"}`, 'etcdserverpb.PutRequest'));
     expect(put.value.length).toBe(12_000_000);
@@ -69,7 +69,7 @@ describe('messages as JSON', () => {
     ['{"key":"a"}', 'proto: (line 1:8): invalid value for bytes field key: "a"'],
     ['{"sort_order":true}', 'proto: (line 1:15): invalid value for enum field sort_order: true'],
     ['{"range_end":"","rangeEnd":""}', 'proto: (line 1:17): duplicate field "rangeEnd"'],
-  ])('%s is refused: %s', (text, message) => {
+  ])('%s is rejected: %s', (text, message) => {
     expect(() => encode(text, 'etcdserverpb.RangeRequest')).toThrow(message);
   });
 });

@@ -9,11 +9,11 @@ const watch = '/etcdserverpb.Watch/Watch';
 interface Asked {
   readonly answer: Promise<HttpResponse>;
   readonly clock: SimulatedClock;
-  /** Set once the service sees the caller go. */
+  /** Whether the service has seen the call end. */
   readonly isOver: () => boolean;
 }
 
-/** A call to services that never answer. */
+/** Starts a call to services that never respond. */
 function ask(path: string, timeout: string): Asked {
   const clock = new SimulatedClock();
   let isOver = false;
@@ -39,7 +39,7 @@ function ask(path: string, timeout: string): Asked {
   return { answer: Promise.resolve(gateway(request)), clock, isOver: () => isOver };
 }
 
-test.each(['/v3/kv/range', '/v3/watch'])('%s ends when the time of its caller is over', async (path) => {
+test.each(['/v3/kv/range', '/v3/watch'])('%s fails when its Grpc-Timeout expires', async (path) => {
   const { answer, clock, isOver } = ask(path, '300m');
   let isAnswered = false;
   void answer.then(() => (isAnswered = true));
@@ -59,7 +59,7 @@ test.each([
   ['5', 400],
   ['5s', 400],
   ['S', 400],
-])('a time of %s', async (timeout, status) => {
+])('a Grpc-Timeout of %s', async (timeout, status) => {
   const { answer, clock } = ask('/v3/kv/range', timeout);
   let answered: number | undefined;
   void answer.then((response) => (answered = response.status));

@@ -6,7 +6,10 @@ import { decodeMessage } from './decode-message.js';
 import { jsonPieces, pieceLength, shortBytes } from './json-pieces.js';
 import { fieldsOf } from './message-fields.js';
 
-/** Any fields in any order, some of them several times, some unknown; bytes and lists that are short, and some that are not. */
+/**
+ * Generates a message with fields in any order, including repeated and unknown ones, and both short and long bytes and
+ * lists.
+ */
 function randomMessage(random: SeededRandom, name: string, depth: number): Uint8Array {
   const writer = new BinaryWriter();
   const fields = [...fieldsOf(name).byNumber.values()];
@@ -33,7 +36,7 @@ function randomValue(random: SeededRandom): Uint8Array {
   return new Uint8Array(random.below(longest)).fill(random.below(256));
 }
 
-test('pieces are the text of every message, and none grows with it', () => {
+test('the pieces of any message join to its JSON, and their size is bounded', () => {
   const random = new SeededRandom(1);
   const names = Object.values(description.methods).map(([, response]) => response!);
   let long = 0;
@@ -41,7 +44,7 @@ test('pieces are the text of every message, and none grows with it', () => {
     const name = names[round % names.length]!;
     const message = randomMessage(random, name, 4);
     const pieces = [...jsonPieces(message, name)];
-    // Compared by `===`, as a difference of megabytes is not to be printed.
+    // Compare with `===`, so that a failure does not print a diff of megabytes.
     expect(pieces.join('') === decodeMessage(message, name), `message ${round}`).toBe(true);
     for (const piece of pieces) expect(piece.length).toBeLessThan(8 * pieceLength);
     if (pieces.length > 2) long += 1;

@@ -6,7 +6,7 @@ import { AnswerWriter } from './answer-writer.js';
 import { jsonGateway } from './json-gateway.js';
 import { StreamAnswers } from './stream-answers.js';
 
-test('of a client that asks and does not read, requests wait', async () => {
+test('a client that does not read its responses gets backpressure', async () => {
   const answer = rpc.WatchResponse.encode(rpc.WatchResponse.fromPartial({ cancelReason: 'x'.repeat(10_000) })).finish();
   const gateway = jsonGateway(
     {
@@ -25,7 +25,7 @@ test('of a client that asks and does not read, requests wait', async () => {
   }
   const { signal } = new AbortController();
   const { body } = await gateway({ method: 'POST', url: '/v3/watch', headers: {}, body: requests(), signal });
-  // Nothing here waits for more than other steps of this turn.
+  // All work here runs in microtasks, so one event-loop iteration is enough.
   await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
   expect(asked).toBeGreaterThan(50);
   expect(asked).toBeLessThan(200);

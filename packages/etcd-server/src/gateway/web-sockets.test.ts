@@ -13,7 +13,7 @@ const keepAlive = '/etcdserverpb.Lease/LeaseKeepAlive';
 const snapshot = '/etcdserverpb.Maintenance/Snapshot';
 const put = '/etcdserverpb.KV/Put';
 
-/** A client of a gateway in front of some services, and what it has heard. */
+/** Serves the services through a gateway, and returns a connected client and the messages that it receives. */
 async function open(services: Handlers, path: string, protocols: string[] = [], headers = {}) {
   const gateway = jsonGateway(services, { clock: systemClock, maxReceiveBytes: 1_000_000 });
   const server = await createGrpcListener().listen(
@@ -29,14 +29,14 @@ async function open(services: Handlers, path: string, protocols: string[] = [], 
   return { client, heard, closed };
 }
 
-test('a plain call is answered, and the connection ends', async () => {
+test('a unary call gets its response, and the connection closes', async () => {
   const { client, heard, closed } = await open({ unary: { [put]: () => new Uint8Array() } }, '/v3/kv/put');
   client.send('{"key":"YQ=="}');
   expect(await closed).toBe(1006);
   expect(heard).toEqual(['{}']);
 });
 
-test('who leaves without a word has asked for nothing', async () => {
+test('a client that disconnects without a message makes no call', async () => {
   let calls = 0;
   const answer = (): Uint8Array => {
     calls += 1;
@@ -55,7 +55,7 @@ test.each([
   [[], { cookie: 'token="a.b"; x=y' }, 'Bearer a.b'],
   [['Bearer', 'a.b'], { cookie: 'token=c' }, 'Bearer c'],
   [[], { authorization: 'Bearer a.b' }, undefined],
-])('protocols %j and headers %j say %s', async (protocols, headers, token) => {
+])('protocols %j and headers %j give the token %s', async (protocols, headers, token) => {
   let call: ServerCall | undefined;
   const service = (_request: Uint8Array, made: ServerCall): Uint8Array => {
     call = made;
@@ -68,7 +68,7 @@ test.each([
   expect(Object.fromEntries(call?.metadata ?? [])['authorization']).toBe(token);
 });
 
-test('a long answer is one message', async () => {
+test('a large response is one message', async () => {
   const response = rpc.RangeResponse.fromPartial({ kvs: [{ value: Buffer.alloc(1_000_000, 'v') }], count: 1n });
   const range = (): Uint8Array => rpc.RangeResponse.encode(response).finish();
   const { client, heard, closed } = await open({ unary: { '/etcdserverpb.KV/Range': range } }, '/v3/kv/range');
@@ -79,13 +79,13 @@ test('a long answer is one message', async () => {
   expect(heard[0] === `{"kvs":[{"value":"${value}"}],"count":"1"}`).toBe(true);
 });
 
-test('a message that is too long has a code of its own', async () => {
+test('an oversized message closes the connection with code 1009', async () => {
   const { client, closed } = await open({ unary: { [put]: () => new Uint8Array() } }, '/v3/kv/put');
   client.send(' '.repeat(2_000_001));
   expect(await closed).toBe(1009);
 });
 
-test('a client that sends faster than its requests are carried out has to wait', async () => {
+test('a client that sends faster than its requests are handled gets backpressure', async () => {
   let received = 0;
   let goOn!: () => void;
   const goesOn = new Promise<void>((resolve) => (goOn = resolve));
@@ -103,7 +103,7 @@ test('a client that sends faster than its requests are carried out has to wait',
   const request = `{"ID":"1"}${' '.repeat(1_000_000)}`;
   for (let sent = 0; sent < 50; sent += 1) client.send(request);
   await begun;
-  // The rest is on its way or in the buffers of the system.
+  // The rest is in flight or in the socket buffers.
   expect(await settled(() => client.bufferedAmount)).toBeGreaterThan(20_000_000);
   expect(received).toBe(1);
   goOn();
@@ -111,7 +111,7 @@ test('a client that sends faster than its requests are carried out has to wait',
   expect(received).toBe(50);
 });
 
-test('a service that answers faster than its client reads has to wait', async () => {
+test('a service that responds faster than its client reads gets backpressure', async () => {
   const response = rpc.SnapshotResponse.encode({
     header: undefined,
     remainingBytes: 0n,

@@ -19,7 +19,7 @@ function create(path: string, handler: UnaryHandler) {
   return { ask: async () => unary![path]!(new Uint8Array(), call), registry, valueOf };
 }
 
-test('every code of a method is there before its first failure: a rate needs two values', async () => {
+test('every status code is exported before its first failure, because a rate needs two samples', async () => {
   const { registry } = create(kvMethods.Put.path, () => new Uint8Array());
   const text = await registry.metrics();
   const codes = [...text.matchAll(/^grpc_server_handled_total\{grpc_code="(\w+)".* 0$/gm)].map(([, code]) => code);
@@ -33,7 +33,7 @@ test.each([
   ['members without a leader', new Refusal('no-leader'), 1],
   ['a write that timed out', new UndeterminedOutcome('timeout'), 1],
   ['a key that may not be written', new Refusal('permission-denied'), 0],
-])('%s: proposals that failed', async (_who, error, failed) => {
+])('%s: failed proposals and reads', async (_who, error, failed) => {
   const put = create(kvMethods.Put.path, () => Promise.reject(error));
   await expect(put.ask()).rejects.toBe(error);
   expect(await put.valueOf('etcd_server_proposals_failed_total')).toBe(failed);

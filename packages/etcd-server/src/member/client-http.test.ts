@@ -16,15 +16,15 @@ const asked = { method: 'GET', url: '/v3/watch', headers: { upgrade: 'WebSocket'
 const withHeaders = (headers: Readonly<Record<string, string>>) => ({ headers: { ...asked.headers, ...headers } });
 
 test.each([
-  ['as it should be', true, {}],
-  ['under the older name', true, { url: '/v3beta/watch' }],
-  ['from a page that may ask', true, withHeaders({ origin: 'https://a.example' })],
-  ['from another page', false, withHeaders({ origin: 'https://b.example' })],
-  ['under a name that is not its own', false, withHeaders({ host: 'evil.example' })],
+  ['that is valid', true, {}],
+  ['under /v3beta', true, { url: '/v3beta/watch' }],
+  ['from an allowed origin', true, withHeaders({ origin: 'https://a.example' })],
+  ['from another origin', false, withHeaders({ origin: 'https://b.example' })],
+  ['with a Host that is not allowed', false, withHeaders({ host: 'evil.example' })],
   ['with a certificate that names a user', false, { clientName: 'root' }],
   ['for another protocol', false, withHeaders({ upgrade: 'h2c' })],
-  ['for a page', false, { url: '/health' }],
-])('a WebSocket that is asked for %s: %s', (_how, isServed, difference) => {
+  ['outside the gateway', false, { url: '/health' }],
+])('a WebSocket upgrade %s is served: %s', (_how, isServed, difference) => {
   expect(clientHttp(options).upgrade({ ...asked, ...difference }) !== undefined).toBe(isServed);
 });
 

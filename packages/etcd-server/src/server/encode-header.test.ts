@@ -5,11 +5,11 @@ import { encodePutResponse } from './encode-header.js';
 
 const number = fc.oneof(
   fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
-  // Where another byte begins.
+  // The values at which a varint grows by one byte.
   fc.tuple(fc.nat(9), fc.constantFrom(-1n, 0n)).map(([bytes, less]) => 2n ** BigInt(7 * bytes) + less),
 );
 
-test('the answer to a put has the bytes of the generated code', () => {
+test('a put response has the same bytes as from the generated code', () => {
   const header = fc.record({
     clusterId: number,
     memberId: number,

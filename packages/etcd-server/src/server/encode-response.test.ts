@@ -5,7 +5,7 @@ import type { StoredResponse } from '../store/apply/stored-response.js';
 import { encodeResponse } from './encode-response.js';
 
 type Operation = NonNullable<rpc.ResponseOp['response']>;
-/** The same answer twice: as the store gives it, and as the generated code takes it. */
+/** One response in two forms: as the store returns it, and as the generated code takes it. */
 interface Answer {
   readonly stored: StoredResponse;
   readonly operation: Operation;
@@ -16,7 +16,7 @@ const number = fc.oneof(fc.nat(300), fc.constantFrom(2 ** 31, 2 ** 32, Number.MA
 const header = fc
   .record({ clusterId: fc.constantFrom(0n, 2n ** 64n - 1n), memberId: fc.constantFrom(0n, 1n), revision: number })
   .map((one) => ({ ...one, revision: BigInt(one.revision), raftTerm: one.memberId }));
-// Around the lengths where another byte begins.
+// Lengths around those at which a varint grows by one byte.
 const keyValue = fc
   .oneof(fc.nat(300), fc.integer({ min: 16_300, max: 16_400 }))
   .map((length) =>
@@ -54,7 +54,7 @@ const { answer } = fc.letrec<{ answer: Answer }>((tie) => ({
   ),
 }));
 
-test('answers of stored records have the bytes of the generated code', () => {
+test('responses of stored records have the same bytes as from the generated code', () => {
   fc.assert(
     fc.property(answer, ({ stored, operation }) => {
       expect(Buffer.compare(encodeResponse(stored, noTurn) as Uint8Array, generated(operation))).toBe(0);
@@ -63,7 +63,7 @@ test('answers of stored records have the bytes of the generated code', () => {
   );
 });
 
-test('a long answer takes several turns, also where no part of it is long', async () => {
+test('a large response yields to the event loop, even if each part is small', async () => {
   const kvs = Array.from({ length: 4_000 }, (_, place) =>
     mvccpb.KeyValue.fromPartial({ key: Buffer.from(`${place}`) }),
   );
@@ -87,7 +87,7 @@ test('a long answer takes several turns, also where no part of it is long', asyn
   expect(Buffer.compare(encoded, wanted)).toBe(0);
 });
 
-test('an answer of large values takes several turns', async () => {
+test('a response with large values yields to the event loop', async () => {
   const records = Array.from({ length: 100 }, () => new Uint8Array(256 * 1024));
   const header = { clusterId: 0n, memberId: 0n, revision: 300n, raftTerm: 0n };
   let turns = 0;

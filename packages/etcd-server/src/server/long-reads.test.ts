@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LongReads } from './long-reads.js';
 
-test('each begins when the one before has left, in the order in which they came', async () => {
+test('reads run one at a time, in arrival order', async () => {
   const reads = new LongReads();
   const began: string[] = [];
   const leave = new Map<string, () => void>();

@@ -5,7 +5,7 @@ import { ReadTurns } from './read-turns.js';
 
 const mib = 1024 * 1024;
 
-test('one large read at a time with room behind it, many small ones, all in order', async () => {
+test('reads run in order, with a pause after each large one', async () => {
   const clock = new SimulatedClock();
   const turns = new ReadTurns(clock);
   const log: string[] = [];
@@ -24,7 +24,7 @@ test('one large read at a time with room behind it, many small ones, all in orde
   expect(log).toEqual(['large 1', 'something else', 'large 2', 'small 1', 'small 2']);
 });
 
-test('a read that fails fails alone', async () => {
+test('a failed read does not affect the others', async () => {
   const clock = new SimulatedClock();
   const turns = new ReadTurns(clock);
   const fail = async (bytes: number): Promise<string> =>
@@ -48,7 +48,7 @@ test('a read that fails fails alone', async () => {
   ]);
 });
 
-test('a long read goes on behind those that wait, each in a turn of its own', async () => {
+test('long reads are interleaved, one step per event-loop iteration', async () => {
   const clock = new SimulatedClock();
   const turns = new ReadTurns(clock);
   const log: string[] = [];

@@ -6,7 +6,7 @@ import { checkTxnRequest } from './txn-limits.js';
 const name = fc.constantFrom('a', 'a\0', 'b', 'c', 'cc', 'd', 'e', 'f');
 const deletion = fc.record({ key: name, end: fc.oneof(fc.constant(''), fc.constant('\0'), name) });
 
-test('a transaction may not put what any of its deletions names', () => {
+test('a transaction may not put a key that it also deletes', () => {
   fc.assert(
     fc.property(fc.array(deletion, { maxLength: 6 }), name, fc.boolean(), (deletions, key, isNested) => {
       const isDeleted = deletions.some(({ key: start, end }) =>

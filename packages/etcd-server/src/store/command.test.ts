@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { anonymous } from './auth/auth-table.js';
 import { decodeCommand, encodeCommand } from './command.js';
 
-/** Before the request, in a command of nobody. */
+/** The size of the header of an anonymous command. */
 const headBytes = 12;
 
 const bytes = fc.oneof(
   fc.uint8Array({ maxLength: 20 }),
-  // Lengths that take two bytes and three.
+  // Lengths around the varint boundaries of two and three bytes.
   fc.constantFrom(127, 128, 255, 16_383, 16_384, 20_000).map((length) => new Uint8Array(length).fill(7)),
 );
 const flag = fc.oneof({ weight: 4, arbitrary: fc.constant(false) }, fc.boolean());
@@ -24,7 +24,7 @@ const put = fc.record({
 });
 const caller = fc.oneof(fc.constant(anonymous), fc.record({ user: fc.string(), authRevision: fc.maxSafeNat() }));
 
-test('a put is written and read as the generated code does it', () => {
+test('a put is encoded and decoded as by the generated code', () => {
   fc.assert(
     fc.property(put, caller, (request, who) => {
       const command = encodeCommand({ kind: 'put', request, caller: who });
@@ -38,7 +38,7 @@ test('a put is written and read as the generated code does it', () => {
   );
 });
 
-test('a put that is cut anywhere is refused or has lost whole fields', () => {
+test('a truncated put is rejected, unless it ends at a field boundary', () => {
   const request = rpc.PutRequest.fromPartial({ key: Buffer.from('key'), value: new Uint8Array(200) });
   const command = encodeCommand({ kind: 'put', request, caller: anonymous });
   const afterKey = headBytes + 5;

@@ -45,10 +45,10 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 
 test.for([
   { kind: 'memory', name: 'in memory', open: async () => newEngine() },
-  { kind: 'memory', name: 'that answers later', open: async () => new AsyncEngine(newEngine()) },
+  { kind: 'memory', name: 'that is asynchronous', open: async () => new AsyncEngine(newEngine()) },
   { kind: 'rocksdb', name: 'on disk', open: (run: string) => onDisk.open(run) },
 ] as const)(
-  'a store on an engine $name holds what the naive store holds, at every revision',
+  'a store on an engine $name matches the naive store at every revision',
   async (engine, context) => {
     needEngine(engine.kind, context);
     let runs = 0;
@@ -89,7 +89,7 @@ test.for([
   },
 );
 
-test('what the engine holds is never applied again, however far back the log is read after a restart', async (context) => {
+test('after a restart, the applied index never goes back, however early the log replay starts', async (context) => {
   needEngine('rocksdb', context);
   const driver = await StoreDriver.open(await onDisk.open('restarted'));
   await driver.applyAll(['a', 'b', 'c'].map((name) => commandOf({ kind: 'put', key: name, value: '' })));
@@ -105,7 +105,7 @@ test('what the engine holds is never applied again, however far back the log is 
   await last.store.close();
 });
 
-/** A store made from a snapshot reads and hashes the same. */
+/** Checks that a store restored from a snapshot has the same contents and hash. */
 async function expectRestorable({ store }: StoreDriver): Promise<void> {
   const other = await StoreDriver.open();
   const { index, chunks } = store.snapshot();
@@ -157,7 +157,7 @@ function commandOf(one: Exclude<Step, { kind: 'compact' }>): Command {
   }
 }
 
-/** Services refuse a transaction that puts what it deletes. */
+/** Omits the puts inside the deleted range, because the services reject those. */
 function outside({ puts, start, end }: Extract<Step, { kind: 'txn' }>): (readonly [string, string])[] {
   return puts.filter(([name]) => name < start || name >= end);
 }
@@ -185,10 +185,10 @@ function bytes(text: string): Uint8Array {
 }
 
 test.each(['leaseRevoke', 'deleteRange'] as const)(
-  '%s of very many keys lets others have their turn, who see all of them or none (kubernetes/kubernetes#96836)',
+  '%s of very many keys yields to readers, which see all of the keys or none (kubernetes/kubernetes#96836)',
   async (kind) => {
     const driver = await StoreDriver.open();
-    // No more than one turn counts.
+    // Few enough keys to count in one event-loop iteration.
     const count = 9_000;
     await driver.apply('leaseGrant', { ID: 7n, TTL: 60n });
     const puts = Array.from({ length: count }, (_, place) =>
@@ -211,7 +211,7 @@ test.each(['leaseRevoke', 'deleteRange'] as const)(
       attached.push(driver.store.state.leases.keysOf(7n).length);
       await new Promise<void>((resolve) => systemClock.nextTurn(resolve));
     }
-    // Before the end of the deletion, and at its end.
+    // The deletion yielded several times before it became visible.
     expect(seen.filter((found) => found === count).length).toBeGreaterThanOrEqual(4);
     expect(new Set([...seen, await left()])).toEqual(new Set([count, 0]));
     attached.push(driver.store.state.leases.keysOf(7n).length);
@@ -221,10 +221,10 @@ test.each(['leaseRevoke', 'deleteRange'] as const)(
 
 test.each([
   { keysOnly: false, reads: 2 },
-  // The index has been asked already.
+  // A keys-only read has finished with the index by then, and needs no retry.
   { keysOnly: true, reads: 1 },
 ])(
-  'a range of very many keys lets others have their turn, who may compact what it reads (etcd-io/etcd#8114, keysOnly: $keysOnly)',
+  'a range of very many keys yields, and survives a concurrent compaction (etcd-io/etcd#8114, keysOnly: $keysOnly)',
   async ({ keysOnly, reads }) => {
     const driver = await StoreDriver.open();
     const count = 12_000;
@@ -244,7 +244,7 @@ test.each([
     };
     const range = rpc.RangeRequest.fromPartial({ key: bytes('k'), rangeEnd: bytes('l'), keysOnly });
     const { records, header } = await driver.store.rangeRecords(range, nextTurn);
-    // One to look the keys up, three for their records.
+    // Each read yields once to find the keys, and three times for their records.
     expect({ turns, revision: Number(header.revision), count: records.length }).toEqual({
       turns: 4 * reads,
       revision: count + reads,

@@ -13,11 +13,11 @@ class FullEngine extends AsyncEngine {
   }
 }
 
-test('what a full disk does not take is told with the next change, and a member still ends in good order', async () => {
+test('a background write that fails on a full disk fails the next apply, and the store still closes', async () => {
   const driver = await StoreDriver.open(new FullEngine(newEngine()));
   const put = rpc.PutRequest.fromPartial({ key: Buffer.from('k'), value: Buffer.from('v') });
   await driver.apply('put', put);
-  // The engine is tried now instead of a moment later.
+  // Force the background write now.
   await expect(driver.store.persist!(1n)).rejects.toThrow('no space left');
   await expect(driver.apply('put', put)).rejects.toThrow('no space left');
   expect((await driver.store.range(rpc.RangeRequest.fromPartial({ key: put.key }))).count).toBe(1n);

@@ -2,7 +2,7 @@ import { mvccpb } from '@tikv-client/etcd-proto';
 import type { Change } from '../../src/store/mvcc/key-value-store.js';
 import type { Watcher, WatchTarget } from '../../src/store/watch/watcher.js';
 
-/** Keeps what a watcher is sent, a line for each revision. */
+/** Records a watcher's events, one line per revision. */
 export class ScriptWatcher implements WatchTarget {
   isBlocked = false;
   #lines: string[] = [];

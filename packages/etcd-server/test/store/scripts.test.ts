@@ -4,7 +4,7 @@ import { describe, test } from 'vitest';
 import { everyEngine, needEngine, TestEngines } from '../engines.js';
 import { StoreWorld } from './store-world.js';
 
-// REWRITE_SCRIPTS=1 writes what the commands print into the scripts.
+// REWRITE_SCRIPTS=1 updates the expected output in the scripts.
 const rewrite = process.env['REWRITE_SCRIPTS'] === '1';
 
 for (const script of readScripts(new URL('./scripts/', import.meta.url), { grammar: commandLines, rewrite })) {

@@ -10,7 +10,7 @@ import { WatchHub } from '../../src/store/watch/watch-hub.js';
 import { StoreDriver } from '../store-driver.js';
 import { ScriptWatcher } from './script-watcher.js';
 
-/** A store with watchers, for scripts. Each command prints lines; nothing to say is `ok`. */
+/** A store with watchers, for scripts. Each command prints lines, or `ok` if it has no output. */
 export class StoreWorld {
   readonly #clock: SimulatedClock;
   readonly #driver: StoreDriver;
@@ -39,7 +39,7 @@ export class StoreWorld {
     });
   }
 
-  /** On an empty engine that holds the clock while it works. */
+  /** Opens a world on an empty engine that freezes the clock while it works. */
   static async open(engine: OrderedEngine, clock: SimulatedClock): Promise<StoreWorld> {
     return new StoreWorld(clock, await StoreDriver.open(engine, clock));
   }
@@ -50,7 +50,7 @@ export class StoreWorld {
 
   async run(name: string, args: ScriptArgs): Promise<string> {
     try {
-      // History is read in turns of the event loop.
+      // History is read over several event-loop iterations.
       if (name === 'events') await this.#clock.settle();
       const lines = (await this.#clock.runUntil(this.#perform(name, args)))!;
       return lines.length === 0 ? 'ok' : lines.join('\n');
@@ -134,7 +134,7 @@ export class StoreWorld {
     }
   }
 
-  /** What the engine holds, by revision. */
+  /** Lists the engine's records, by revision. */
   async #records(): Promise<string[]> {
     const lines: string[] = [];
     await this.#driver.store.records().iterate({ family: 'key' }, (key) => {
@@ -144,7 +144,7 @@ export class StoreWorld {
     return lines;
   }
 
-  /** Replaces the store by one that went on from the same history. */
+  /** Restores a snapshot of a store that has continued from the same history. */
   async #restore(args: ScriptArgs): Promise<void> {
     const other = await StoreDriver.open();
     const { index, chunks } = this.#driver.store.snapshot();

@@ -25,7 +25,7 @@ beforeAll(async () => {
   );
 });
 
-describe('whom a port takes', () => {
+describe('allowed client certificates', () => {
   test.each<[readonly string[], readonly string[], boolean]>([
     [[], [], true],
     [[], ['etcd-0.etcd'], true],
@@ -38,12 +38,12 @@ describe('whom a port takes', () => {
     [[], ['a.members.example'], true],
     [[], ['10.0.0.1'], true],
     [[], ['m1', '10.0.0.2'], false],
-  ])('of names %j and hosts %j: %j', (names, hosts, isTaken) => {
+  ])('with names %j and hosts %j: %j', (names, hosts, isTaken) => {
     expect(isAllowed(certificate, { names, hosts, checksOrigin: false })).toBe(isTaken);
   });
 });
 
-describe('a certificate counts where it belongs', () => {
+describe('the origin check accepts a certificate', () => {
   const hostNames: HostNames = {
     namesOf: async (address) => (address === '10.0.0.3' ? ['x.members.example'] : []),
     addressesOf: async (name) => (name === 'm1.example' ? ['10.0.0.2'] : []),
@@ -57,7 +57,7 @@ describe('a certificate counts where it belongs', () => {
     await requireOrigin(certificate, address, hostNames);
   });
 
-  test('and nowhere else, unless it names no host', async () => {
+  test('from no other address, unless it lists no hosts', async () => {
     const refused = requireOrigin(certificate, '10.0.0.4', hostNames);
     await expect(refused).rejects.toThrow(
       'tls: "10.0.0.4" does not match any of DNSNames ["m1.example" "*.members.example" "*.etcd"]',

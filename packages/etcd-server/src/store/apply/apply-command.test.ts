@@ -4,7 +4,7 @@ import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
 import { keyToString } from '../key-string.js';
 
-test('a lease of very many keys deletes them in their order', async () => {
+test('revoking a lease with very many keys deletes them in key order', async () => {
   const driver = await StoreDriver.open();
   await driver.apply('leaseGrant', { ID: 7n, TTL: 60n });
   const names = Array.from({ length: 12_000 }, (_, place) => `k${String((place * 7_919) % 12_000).padStart(5, '0')}`);

@@ -6,7 +6,7 @@ import { anonymous, StoreDriver } from '../../../test/store-driver.js';
 import type { Command } from '../command.js';
 import type { StoredResponse, StoredTxn } from './stored-response.js';
 
-/** More than any turn of the event loop looks at. */
+/** More keys than one event-loop iteration handles. */
 const count = 12_000;
 const all = { key: bytes('k'), rangeEnd: bytes('l') };
 const nextTurn = (): Promise<void> => new Promise((resolve) => systemClock.nextTurn(resolve));
@@ -16,7 +16,7 @@ type Operation =
   | { readonly kind: 'put'; readonly key: string }
   | { readonly kind: 'delete'; readonly start: string; readonly end: string };
 
-// Bounds that are near each other and far from each other: some ranges take many turns, others none.
+// Both close and distant bounds, so that some ranges yield to the event loop and others do not.
 const name = fc.constantFrom('k', 'k00010', 'k00012', 'k05000', 'k10500', 'l');
 const bounds = { start: name, end: name };
 const operation: fc.Arbitrary<Operation> = fc.oneof(
@@ -25,9 +25,9 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('delete' as const), ...bounds }) },
 );
 
-test('operations of a transaction see what those before them did, however many turns they take', async () => {
+test('operations of a transaction see the earlier ones, even across event-loop iterations', async () => {
   const branch = fc.array(operation, { maxLength: 4 }).map((operations) =>
-    // Services refuse a transaction that puts a key twice, or deletes it too.
+    // The services reject a transaction that puts a key twice, or also deletes it.
     operations.filter(
       (one, at) =>
         one.kind !== 'put' ||
@@ -44,7 +44,7 @@ test('operations of a transaction see what those before them did, however many t
       const values = new Map(Array.from({ length: count }, (_, place) => [keyOf(place), '0']));
       for (const [round, operations] of branches.entries()) {
         const expected = operations.map((one) => expectedOf(values, one, String(round)));
-        // Half of them inside of another transaction.
+        // Every second round is nested in another transaction.
         const success = operations.map((one) => requestOf(one, String(round)));
         const requestTxn = rpc.TxnRequest.fromPartial({ success });
         const nested = { request: { $case: 'requestTxn', requestTxn } } as const;
@@ -56,14 +56,14 @@ test('operations of a transaction see what those before them did, however many t
         const responses = round % 2 === 1 && inner?.kind === 'txn' ? inner.response.responses : answer!.responses;
         expect(responses.map(toldBy)).toEqual(expected);
       }
-      // Who reads nothing writes the same.
+      // The follower skips the reads, but makes the same writes.
       expect(await follower.store.hashKeys(0n)).toEqual(await leader.store.hashKeys(0n));
     }),
     { seed: 20261224, numRuns: process.env['TEST_SOAK'] === '1' ? 15 : 4 },
   );
 });
 
-test('conditions on very many keys are met by all of them, or not', async () => {
+test('a condition on very many keys holds only if it holds for each', async () => {
   const driver = await filled();
   const value = (text: string) =>
     ({ target: rpc.Compare_CompareTarget.VALUE, targetUnion: { $case: 'value', value: bytes(text) } }) as const;
@@ -88,7 +88,7 @@ test('conditions on very many keys are met by all of them, or not', async () => 
   ]);
 });
 
-test('nobody sees a part of a transaction that takes many turns', async () => {
+test('a transaction that takes many event-loop iterations is never partly visible', async () => {
   const driver = await filled();
   for (const ID of [7n, 8n]) await driver.apply('leaseGrant', { ID, TTL: 60n });
   await driver.apply('put', rpc.PutRequest.fromPartial({ key: bytes('moved'), lease: 7n }));
@@ -138,7 +138,7 @@ test('a snapshot has all of a large write, or nothing', async () => {
   expect(new Set(await Promise.all(sizes))).toEqual(new Set([before, await size()]));
 });
 
-test('a transaction that only reads is of one revision, though others write and compact meanwhile', async () => {
+test('a read-only transaction reads one revision, despite concurrent writes and compaction', async () => {
   const driver = await filled();
   let turns = 0;
   const busyTurn = async (): Promise<void> => {
@@ -155,7 +155,7 @@ test('a transaction that only reads is of one revision, though others write and 
   expect([header.revision, ...responses.map(toldBy)]).toEqual([BigInt(count + 2), [], []]);
 });
 
-test('a short range after long conditions is of their revision, though others write and compact meanwhile', async () => {
+test('a short range after long conditions reads their revision, despite concurrent writes and compaction', async () => {
   const driver = await filled();
   const key = bytes('x');
   const write = (): Promise<unknown> => driver.apply('put', rpc.PutRequest.fromPartial({ key }));
@@ -181,15 +181,15 @@ test('a short range after long conditions is of their revision, though others wr
       await driver.apply('compact', { revision: BigInt(driver.store.state.keys.revision), physical: true });
       await driver.store.compacted();
     });
-    // Nobody writes anything else.
+    // Only this key is written, so its mod revision is the store's revision.
     expect(responses.map(revisionsIn)).toEqual([[header.revision]]);
   }
   const next = BigInt(driver.store.state.keys.revision + 1);
   await expect(read(next, async (turn) => void (turn === 1 && (await write())))).rejects.toThrow('future revision');
 });
 
-test('a nested transaction may hold as many puts as a request has room for', async () => {
-  // Thousands of times the limit of one transaction: each nested one has its own.
+test('a nested transaction may hold as many puts as fit in a request', async () => {
+  // Far above the limit of one transaction, which nesting multiplies.
   const many = 130_000;
   const driver = await StoreDriver.open();
   const put = requestOf({ kind: 'put', key: 'k' }, '1');
@@ -228,7 +228,7 @@ function requestOf(one: Operation, value: string): rpc.RequestOp {
   }
 }
 
-/** Does it to a map, and says the keys and values that the answer has. */
+/** Applies an operation to the model, and returns the keys and values that its response should have. */
 function expectedOf(values: Map<string, string>, one: Operation, value: string): string[] {
   if (one.kind === 'put') {
     const before = values.get(one.key);

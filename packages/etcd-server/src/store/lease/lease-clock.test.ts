@@ -4,7 +4,7 @@ import type { Lease } from './lease-table.js';
 
 const lease = (id: bigint, ttl: bigint): Lease => ({ id, ttl, remainingTtl: 0n, keys: new Set() });
 
-test('time in which the process stood still counts for no lease: renewals wait unread (etcd-io/etcd#15247)', () => {
+test('a process pause does not count against leases, whose renewals may be unread (etcd-io/etcd#15247)', () => {
   const clock = new LeaseClock();
   const [short, renewed, silent] = [lease(1n, 2n), lease(2n, 5n), lease(3n, 5n)];
   clock.promote([short, renewed, silent], 0, 0);
@@ -15,7 +15,7 @@ test('time in which the process stood still counts for no lease: renewals wait u
   expect(clock.expired(65_000, 10)).toEqual([3n]);
 });
 
-test('a leader that stands still all the time keeps nobody for ever', () => {
+test('a leader that pauses constantly still expires leases', () => {
   const clock = new LeaseClock();
   const [silent, renewed] = [lease(1n, 5n), lease(2n, 5n)];
   clock.promote([silent, renewed], 0, 0);

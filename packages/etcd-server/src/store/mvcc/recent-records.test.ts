@@ -5,7 +5,7 @@ import { newEngine, StoreDriver } from '../../../test/store-driver.js';
 import { Refusal } from '../etcd-errors.js';
 import { RecentRecords } from './recent-records.js';
 
-/** Counts the ways to the disk. */
+/** Counts the disk reads. */
 class CountedEngine extends AsyncEngine {
   reads = 0;
 
@@ -28,7 +28,7 @@ async function valueOf({ store }: StoreDriver, revision = 0n): Promise<string> {
   return kvs.map(({ value }) => Buffer.from(value).toString()).join();
 }
 
-test('what was written or read lately is not fetched from the disk', async () => {
+test('recently written or read records are not fetched from disk', async () => {
   const memory = newEngine();
   const engine = new CountedEngine(memory);
   const driver = await StoreDriver.open(engine);
@@ -49,7 +49,7 @@ test('what was written or read lately is not fetched from the disk', async () =>
   expect([await valueOf(driver), await valueOf(driver, 2n)]).toEqual(['three', 'one']);
   expect(engine.reads - before).toBe(0);
 
-  // Until then the engine may be behind.
+  // Flush the background writes to the engine.
   await driver.store.persist!(0n);
   const again = new CountedEngine(memory);
   const restarted = await StoreDriver.open(again);
@@ -62,7 +62,7 @@ test('what was written or read lately is not fetched from the disk', async () =>
   expect(fetched).toEqual([1, 0, 0]);
 });
 
-test('a compacted revision is refused, though its record may still be in memory', async () => {
+test('a compacted revision is rejected, even if its record is still cached', async () => {
   const driver = await StoreDriver.open(new CountedEngine(newEngine()));
   await driver.apply('put', put('one'));
   await driver.apply('put', put('two'));
@@ -71,7 +71,7 @@ test('a compacted revision is refused, though its record may still be in memory'
   await expect(valueOf(driver, 2n)).rejects.toThrow(Refusal);
 });
 
-test('after a snapshot a revision has the record of the snapshot', async () => {
+test('restoring a snapshot discards the cached records', async () => {
   const [driver, other] = [await StoreDriver.open(new CountedEngine(newEngine())), await StoreDriver.open()];
   await driver.apply('put', put('of this history'));
   await other.apply('put', put('of another one'));
@@ -81,7 +81,7 @@ test('after a snapshot a revision has the record of the snapshot', async () => {
   expect(await valueOf(driver, 2n)).toBe('of another one');
 });
 
-test('records in use stay, others go, and all take no more than they may', () => {
+test('records in use stay cached, and others are evicted within the budget', () => {
   const records = new RecentRecords(100_000);
   for (let main = 1; main <= 1_000; main += 1) {
     records.add({ main, sub: 0 }, Buffer.alloc(1_000, main));
@@ -94,7 +94,7 @@ test('records in use stay, others go, and all take no more than they may', () =>
   expect(kept.length).toBeLessThan(100);
 });
 
-test('a record is a copy, and its own whatever its place in a write', () => {
+test('records are copied, and keyed by both main and sub revision', () => {
   const records = new RecentRecords();
   const message = new Uint8Array(100_000).fill(7);
   records.add({ main: 5, sub: 1 }, message.subarray(10, 20));

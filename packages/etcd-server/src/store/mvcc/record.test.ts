@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { encodeRecord, readRecordFields, readRecordHead } from './record.js';
 
-test('a record that is cut off has its own fields or is refused', () => {
+test('a truncated record is rejected', () => {
   const record = encodeRecord({
     key: Buffer.from('k'),
     created: 300,

@@ -16,7 +16,7 @@ const compact = (revision: bigint): Command => ({
   caller: anonymous,
 });
 
-test('members that compact an empty store hash alike, also when one of them applies several compactions at once', async () => {
+test('members that compact an empty store have equal hashes, even if one applies several compactions in a batch', async () => {
   const commands = [put, compact(2n), remove, compact(3n), put, compact(4n)];
   const steady = await StoreDriver.open();
   for (const command of commands) {
@@ -28,7 +28,7 @@ test('members that compact an empty store hash alike, also when one of them appl
   expect(await late.store.hashKeys(3n)).toEqual(await steady.store.hashKeys(3n));
 });
 
-test('a hash tells the compaction that the records have behind them, not one that waits', async () => {
+test('a hash reflects the last completed compaction, not a pending one', async () => {
   const history = [put, put, remove, compact(2n)];
   const busy = await StoreDriver.open();
   await busy.applyAll(history);

@@ -5,7 +5,7 @@ import type { Command } from '../command.js';
 import { KeyHistory } from './key-history.js';
 
 const { RangeRequest_SortOrder: Order, RangeRequest_SortTarget: Target } = rpc;
-/** More than any turn of the event loop looks at. */
+/** More keys than one event-loop iteration handles. */
 const count = 12_000;
 let driver: StoreDriver;
 
@@ -53,7 +53,7 @@ test.each([
   { countOnly: true },
   { minModRevision: 5_000n, maxModRevision: 13_000n, limit: 3_000n },
   { minCreateRevision: 100n, maxCreateRevision: 9_000n },
-])('a long range is answered in turns: %o', async (partial) => {
+])('a large range is read in chunks: %o', async (partial) => {
   const request = rpc.RangeRequest.fromPartial({ key: Buffer.from('k'), rangeEnd: Buffer.from('l'), ...partial });
   let turns = 0;
   const found = await driver.store.rangeRecords(request, async () => void (turns += 1));
@@ -69,7 +69,7 @@ test.each([
     .filter(({ created }) => created >= least(request.minCreateRevision) && created <= most(request.maxCreateRevision))
     .filter(({ modified }) => modified >= least(request.minModRevision) && modified <= most(request.maxModRevision))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))
-    // Without an order no more keys are looked at than are asked for, and one to see whether there are more.
+    // Without a sort order, the scan stops one key after the limit.
     .slice(0, request.sortOrder === Order.NONE ? most(request.limit) + 1 : Infinity)
     .toSorted((a, b) => sign * (a[by] < b[by] ? -1 : a[by] > b[by] ? 1 : 0));
   const wanted = request.countOnly ? [] : passing.slice(0, most(request.limit));

@@ -44,7 +44,7 @@ async function watchLargeHistory(): Promise<{
 
 const whole = Array.from({ length: revisions }, (_, round) => Array<number>(keys).fill(round + 2));
 
-test('who reads history of large values gets some megabytes at a time, each revision whole (etcd-io/etcd#19441)', async () => {
+test('history with large values is sent a few megabytes at a time, in whole revisions (etcd-io/etcd#19441)', async () => {
   const { watch } = await watchLargeHistory();
   const batches: (readonly number[])[] = [];
   await new Promise<void>((resolve) => {
@@ -76,7 +76,7 @@ test('a watcher that is slightly behind does not wait for an older one', async (
   expect(order.slice(0, 3)).toEqual(['old', 'new', 'old']);
 });
 
-test('many watchers of one slow client are sent no more than it takes (etcd-io/etcd#16839)', async () => {
+test('many watchers of one slow client are sent only what it reads (etcd-io/etcd#16839)', async () => {
   const { hub, watch } = await watchLargeHistory();
   const batches = new Map<Watcher, (readonly number[])[]>();
   let [waiting, most, behind] = [0, 0, 20];
@@ -107,7 +107,7 @@ test('many watchers of one slow client are sent no more than it takes (etcd-io/e
   expect([...batches.values()]).toEqual(Array.from({ length: 20 }, () => whole));
 });
 
-test('many clients who want much are not all told in one turn', async () => {
+test('large events for many clients are sent over several event-loop iterations', async () => {
   const driver = await StoreDriver.open();
   const { store } = driver;
   const { keys: stored } = store.state;
@@ -169,7 +169,7 @@ test('many clients who want much are not all told in one turn', async () => {
   expect(most).toBeLessThan(20_000_000);
 });
 
-test('who watches from a moment ago is told the same without a way to the engine', async () => {
+test('a watch from a recent revision gets the same events from the cache, without reading the engine', async () => {
   const driver = await StoreDriver.open();
   const { store } = driver;
   const { keys: stored } = store.state;
@@ -210,14 +210,14 @@ test('who watches from a moment ago is told the same without a way to the engine
     });
     return all;
   };
-  /** Ways to the engine for those who begin so many revisions ago. */
+  /** Counts the engine reads of watchers that start these numbers of revisions in the past. */
   const ways = async (ago: readonly number[]): Promise<readonly number[]> => {
     const counts: number[] = [];
     for (const startRevision of ago.map((count) => stored.revision + 1 - count)) {
       iterations = 0;
       const changes = await told(hub, startRevision);
       counts.push(iterations);
-      // A hub that has seen nothing reads it all.
+      // A new hub has an empty cache, and reads everything from the engine.
       expect(changes).toEqual(await told(new WatchHub(deps, stored.revision), startRevision));
     }
     return counts;
@@ -238,7 +238,7 @@ test('who watches from a moment ago is told the same without a way to the engine
   expect(await ways([1, 2, 3])).toEqual([0, 0, 1]);
 });
 
-/** A hub that has heard of every change of its store. `watch` tells of events until it is called off. */
+/** Returns a hub that has observed every change of its store. `watch` resolves when its watcher has caught up. */
 async function listeningHub(puts: number, clock: WatchHubDeps['clock'] = systemClock) {
   const driver = await StoreDriver.open();
   const { store } = driver;
@@ -279,7 +279,7 @@ async function listeningHub(puts: number, clock: WatchHubDeps['clock'] = systemC
   for (let place = 0; place < puts; place += 1) {
     await driver.apply('put', rpc.PutRequest.fromPartial({ key: Buffer.from(`k${place % 7}`) }));
   }
-  /** From so many changes ago. */
+  /** Watches from `ago` revisions in the past. */
   const watch = (ago: number): Promise<void> =>
     new Promise((resolve) => {
       const target: WatchTarget = {
@@ -296,7 +296,7 @@ async function listeningHub(puts: number, clock: WatchHubDeps['clock'] = systemC
   return { watch, reads };
 }
 
-test('who lacks a few changes does not wait for who reads all history', async () => {
+test('a watcher that the cache can serve does not wait for one that reads all history', async () => {
   const { watch, reads } = await listeningHub(1_000);
   const far = watch(1_000);
   await watch(3);
@@ -305,7 +305,7 @@ test('who lacks a few changes does not wait for who reads all history', async ()
   expect(reads.length).toBeGreaterThan(0);
 });
 
-test('who comes while the last one ends is served', async () => {
+test('a watcher that is added while the last pass completes is served', async () => {
   for (let step = 0; step < 14; step += 1) {
     let then: (() => void) | undefined;
     const nextTurn = (action: () => void): void =>
@@ -327,8 +327,8 @@ test('who comes while the last one ends is served', async () => {
   }
 });
 
-// Whoever empties a range and compacts right after left its watchers without the deletions: they heard that these are compacted.
-test('a compaction takes nothing from who is behind since a moment ago, and the next one does', async () => {
+// Deleting a range and compacting right afterwards must not cancel its watchers before they receive the deletions.
+test('a watcher that has just fallen behind survives one compaction, but not the next', async () => {
   const driver = await StoreDriver.open();
   const { store } = driver;
   const { keys: stored } = store.state;
