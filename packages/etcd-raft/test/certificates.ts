@@ -9,7 +9,7 @@ export interface Certificates {
   readonly client: { readonly cert: string; readonly key: string };
 }
 
-/** An authority, and certificates of a member at 127.0.0.1, which is server and client, and of a client. */
+/** Generates a CA, a client certificate, and a member certificate for 127.0.0.1 that is valid as server and client. */
 export async function makeCertificates(): Promise<Certificates> {
   const curve = { keyType: 'ec', algorithm: 'sha256' } as const;
   const authority = await generate([{ name: 'commonName', value: 'an authority' }], {
@@ -40,7 +40,7 @@ export async function makeCertificates(): Promise<Certificates> {
   };
 }
 
-/** What the authority publishes when it has revoked a certificate, as DER. */
+/** Returns a CRL in DER that revokes a certificate. */
 export async function revocationOf(certificate: string, { ca, caKey }: Certificates): Promise<Uint8Array> {
   const curve = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
   const key = await subtle.importKey('pkcs8', PemConverter.decodeFirst(caKey), curve, false, ['sign']);

@@ -8,7 +8,7 @@ import { anonymous, StoreDriver } from '../../etcd-server/test/store-driver.js';
 
 const never = { atStart: false, everyMs: 0, compactionsEveryMs: 0 };
 
-/** Three members with a store each. The first one leads, and applies at once what is proposed to it. */
+/** Three members with a store each. The first is the leader, and proposals are applied immediately. */
 async function threeMembers() {
   const clock = new SimulatedClock();
   const network = new MemoryNetwork({ clock });
@@ -43,7 +43,7 @@ async function threeMembers() {
   return { alarms, checkOf, clock, drivers, put };
 }
 
-test('a member with other data than the rest does not begin to serve, and the others do', async () => {
+test('a member whose data differs fails its initial check, and the others pass', async () => {
   const { checkOf, clock, put } = await threeMembers();
   for (const at of [0, 1, 2]) await put(at, at === 1 ? 'wrong' : 'right');
   const served = (at: number) => clock.runUntil(checkOf(at).beforeServing(), { limitMs: 60_000 });
@@ -52,7 +52,7 @@ test('a member with other data than the rest does not begin to serve, and the ot
   await served(2);
 });
 
-test('the leader finds out whose data is wrong, and all members are told', async () => {
+test('the leader identifies the corrupt member, and raises an alarm for it', async () => {
   const { alarms, checkOf, clock, put } = await threeMembers();
   for (const at of [0, 1, 2]) await put(at, 'right');
   const checks = [0, 1].map(checkOf);
@@ -65,7 +65,7 @@ test('the leader finds out whose data is wrong, and all members are told', async
   for (const check of checks) check.close();
 });
 
-test('what a compaction has left is compared, also when members have gone on since', async () => {
+test('hashes at a compaction are compared, even after members have applied later writes', async () => {
   const { alarms, checkOf, clock, drivers, put } = await threeMembers();
   for (const at of [0, 1, 2]) {
     await put(at, at === 1 ? 'wrong' : 'right');

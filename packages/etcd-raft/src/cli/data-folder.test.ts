@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { makeDataFolder } from './data-folder.js';
 
-test('members that start together make the folders above them together', async () => {
+test('members that start concurrently can create the same parent directories', async () => {
   const root = await mkdtemp(join(tmpdir(), 'data-folder-'));
   onTestFinished(() => rm(root, { recursive: true }));
   for (let round = 0; round < 50; round += 1) {

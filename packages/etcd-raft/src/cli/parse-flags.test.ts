@@ -22,7 +22,7 @@ describe('flags', () => {
     expect(values).toMatchObject({ 'force-new-cluster': 'true', 'strict-reconfig-check': 'false', name: 'a' });
   });
 
-  test('the environment counts where the command line is silent', () => {
+  test('environment variables apply to flags that are not on the command line', () => {
     const { values, warnings } = read(['--name', 'b'], {
       ETCD_NAME: 'a',
       ETCD_MAX_TXN_OPS: '5',
@@ -36,12 +36,12 @@ describe('flags', () => {
     ]);
   });
 
-  test('an empty variable says nothing, as compose files and charts leave them (bitnami/charts#16585)', () => {
+  test('an empty variable counts as unset, as compose files and charts need (bitnami/charts#16585)', () => {
     const environment = { ETCD_INITIAL_CLUSTER_STATE: '', ETCD_INITIAL_CLUSTER_TOKEN: '', ETCD_LISTEN_PEER_URLS: '' };
     expect(read([], environment)).toEqual(read([]));
   });
 
-  test('flags that left their trial have their old names still; idle ones are told', () => {
+  test('experimental- names are still accepted, and flags without effect get a warning', () => {
     const { values, warnings } = read([
       '--experimental-watch-progress-notify-interval=5s',
       '--experimental-enable-distributed-tracing',
@@ -63,11 +63,11 @@ describe('flags', () => {
     [['--max-txn-ops=many'], 'invalid value "many" for flag -max-txn-ops: parse error'],
     [['--snapshot-count=-1'], 'invalid value "-1" for flag -snapshot-count: parse error'],
     [['--force-new-cluster=perhaps'], 'invalid boolean value "perhaps" for -force-new-cluster: parse error'],
-  ])('%j is refused', (args, message) => {
+  ])('%j is rejected', (args, message) => {
     expect(() => read(args)).toThrow(message);
   });
 
-  test('an environment that cannot be read is refused by the name of the variable', () => {
+  test('an invalid environment variable is rejected by name', () => {
     const message = 'invalid value "many" for ETCD_MAX_TXN_OPS: parse error';
     expect(() => read([], { ETCD_MAX_TXN_OPS: 'many' })).toThrow(new FlagError(message));
   });
@@ -90,7 +90,7 @@ describe('flags', () => {
     ['', []],
     ['LeaseCheckpoint=true', ['LeaseCheckpoint']],
     ['AllAlpha=true,LeaseCheckpoint=false', ['InitialCorruptCheck', 'LeaseCheckpointPersist']],
-  ])('of the features on trial, %j turns on %j', (written, names) => {
+  ])('the feature gates %j enable %j', (written, names) => {
     expect([...featureGates(written)]).toEqual(expect.arrayContaining([...names]));
     expect(featureGates(written).has('LeaseCheckpoint')).toBe(names.includes('LeaseCheckpoint'));
   });
@@ -123,7 +123,7 @@ describe('configuration', () => {
     expect(configure('--defer-bdp-ping-acks')).toMatchObject({ inlineWalWrites: false, deferBdpPingAcks: true });
   });
 
-  test('without flags it is a member of its own at the ports of etcd', () => {
+  test('without flags, it is a single member on the default ports of etcd', () => {
     const { dataDir, member } = configure();
     expect(dataDir).toBe('default.etcd');
     expect(member).toMatchObject({
@@ -140,7 +140,7 @@ describe('configuration', () => {
     expect(member.retention).toBeUndefined();
   });
 
-  test('the log tells all settings, but for passwords', () => {
+  test('all settings except passwords are logged', () => {
     const { settings } = configure(
       '--snapshot-catchup-entries=0x1F',
       '--discovery-password=secret',
@@ -159,11 +159,11 @@ describe('configuration', () => {
     [[], { atStart: false, everyMs: 0, compactionsEveryMs: 0 }],
     [['--experimental-initial-corrupt-check=true', '--corrupt-check-time=4h'], { atStart: true, everyMs: 14_400_000 }],
     [['--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true'], { atStart: true, compactionsEveryMs: 60_000 }],
-  ])('%j has members compare their data: %j', (args, checks) => {
+  ])('%j selects the corruption checks %j', (args, checks) => {
     expect(configure(...args).member.corruptionChecks).toMatchObject(checks);
   });
 
-  test('members with several URLs are put together', () => {
+  test('several URLs with one name belong to one member', () => {
     const { member } = configure('--name=b', '--initial-cluster=a=http://a:1,b=http://b:1,b=http://b:2');
     expect(member.initialCluster.members).toEqual([
       { name: 'a', peerUrls: ['http://a:1'] },
@@ -171,7 +171,7 @@ describe('configuration', () => {
     ]);
   });
 
-  test('members that a domain names show certificates for it, unless their authorities are named', () => {
+  test('with SRV discovery, peer certificates must be valid for the domain, unless a CA is given', () => {
     const flags = ['--peer-cert-file=a', '--peer-key-file=b', '--listen-peer-urls=https://localhost:2380'];
     const filesOf = (...more: string[]) => configure(...flags, ...more).peerTls!.files;
     expect(filesOf('--discovery-srv=example.com').serverName).toBe('example.com');
@@ -187,7 +187,7 @@ describe('configuration', () => {
     expect(configure(`--initial-advertise-peer-urls=${urls}`, ...args).localAddress).toBe(address);
   });
 
-  test('sockets in the file system have a path where others have an address', () => {
+  test('Unix sockets have a path instead of an address', () => {
     const urls = ['unix:///run/a.sock', 'unixs://b.sock:1'].join();
     const { clientTls, member } = configure(
       `--listen-client-urls=${urls}`,
@@ -216,7 +216,7 @@ describe('configuration', () => {
       ['--initial-cluster=default=http://a:1', '--initial-advertise-peer-urls=http://b:1'],
       'missing from --initial-advertise-peer-urls',
     ],
-  ])('%j is a mistake only for a member that begins', (args, message) => {
+  ])('%j is an error only when the member bootstraps', (args, message) => {
     expect(configure(...args).member.initialCluster.mistake).toContain(message);
   });
 
@@ -240,7 +240,7 @@ describe('configuration', () => {
     [['--discovery-fallback=proxy'], `--discovery-fallback can't be configured as "proxy"`],
     [['--initial-cluster-state=old'], 'invalid value "old" for flag -initial-cluster-state: invalid value'],
     [['--auto-compaction-mode=never'], 'unknown auto-compaction-mode "never"'],
-  ])('%j is refused', (args, message) => {
+  ])('%j is rejected', (args, message) => {
     expect(() => configure(...args)).toThrow(message);
   });
 });

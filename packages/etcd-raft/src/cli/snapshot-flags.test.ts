@@ -2,7 +2,7 @@ import { UsageError } from '@tikv-client/etcd-server/internal';
 import { expect, test } from 'vitest';
 import { snapshotFlags } from './snapshot-flags.js';
 
-test('flags stand before and after the file, and -w is --write-out', () => {
+test('flags may precede and follow the file, and -w is --write-out', () => {
   const { file, options, given } = snapshotFlags(['-w', 'table', 'snap.db', '--name=one']);
   expect([file, options['write-out'], options.name, ...given]).toEqual([
     'snap.db',
@@ -25,6 +25,6 @@ test.each([
   ['--mark-compacted snap.db --bump-revision=-1', '--bump-revision must be a non-negative integer, got "-1"'],
   ['--name one', 'expected one FILE, got 0'],
   ['one two', 'expected one FILE, got 2'],
-])('%s is refused', (line, message) => {
+])('%s is rejected', (line, message) => {
   expect(() => snapshotFlags(line.split(' '))).toThrow(new UsageError(message));
 });

@@ -2,7 +2,7 @@ import type { HttpRequest, HttpResponse } from '@tikv-client/transport';
 import { expect, test } from 'vitest';
 import { withMemberList } from './members-endpoint.js';
 
-test('members are listed as etcd writes them', async () => {
+test('members are listed in the format of etcd', async () => {
   const replicator = {
     status: { clusterId: 0xcb611ad08a765480n },
     members: [

@@ -7,7 +7,7 @@ import { EtcdEnd } from './etcd-end.js';
 
 const exists = { code: StatusCode.FAILED_PRECONDITION, message: 'etcdserver: lease already exists' };
 
-/** An end whose one member answers with these, of which the last one is repeated, and a call to it. */
+/** Starts a lease grant against a member that fails with these statuses in order, and repeats the last one. */
 function grant(answers: Status[]) {
   const clock = new SimulatedClock();
   const channel = {
@@ -29,17 +29,17 @@ function grant(answers: Status[]) {
 
 test.each<[string, Status[], string]>([
   [
-    'what was carried out and not answered is done',
+    'a retry of a call that was applied without a response succeeds',
     [{ code: StatusCode.UNAVAILABLE, message: 'lost' }, exists],
     'done',
   ],
-  ['what somebody else has made is refused', [exists], exists.message],
+  ['a conflict on the first attempt is an error', [exists], exists.message],
 ])('%s', async (_, answers, expected) => {
   const { clock, outcome } = grant(answers);
   expect(await clock.runUntil(outcome, { limitMs: 10_000 })).toContain(expected);
 });
 
-test('a place that does not answer is named soon, and whoever stops waiting for it hears why', async () => {
+test('an unresponsive cluster is reported early, and an abort includes the last error', async () => {
   const { clock, outcome, stopping, told } = grant([{ code: StatusCode.UNAVAILABLE, message: 'refused' }]);
   await clock.advance(10_000);
   expect(told).toEqual(['1500 ms: no response from http://old:2379 (refused); retrying for up to a minute']);
@@ -51,7 +51,7 @@ test.each([
   'TLS: self-signed certificate',
   'this port may speak plain text, not TLS: TLS: wrong version number',
   'the server requires a client certificate: the connection broke: tlsv13 alert certificate required',
-])('what TLS refuses ends it at once: %s', async (message) => {
+])('a permanent TLS error is not retried: %s', async (message) => {
   const { clock, outcome } = grant([{ code: StatusCode.UNAVAILABLE, message }]);
   expect(await outcome).toBe(`no response from http://old:2379 (${message})`);
   expect(clock.monotonic()).toBe(0);

@@ -1,6 +1,6 @@
 import type { CommandProcess } from '@tikv-client/etcd-server/internal';
 
-/** The command within this process. */
+/** A command that runs in this process. */
 export class Command {
   readonly #lines: string[] = [];
   readonly #waiting = new Set<() => void>();
@@ -39,7 +39,7 @@ export class Command {
   }
 }
 
-/** Where a server that has begun to serve is reached. */
+/** Waits until a server is serving, and returns its address. */
 export async function endpointOf(server: Command): Promise<string> {
   const line = await server.line('serving client traffic');
   return (JSON.parse(line) as { readonly address: string }).address;

@@ -37,7 +37,7 @@ function start(name: string, peerPort: number, flags: readonly string[], resolve
   return server;
 }
 
-/** The names of all members, once each has told its own. */
+/** Returns the names of all members, once each has published its name. */
 async function membersOf(server: Command): Promise<readonly string[]> {
   const channel = createGrpcTransport().open(await endpointOf(server));
   const deadline = systemClock.monotonic() + 20_000;
@@ -50,7 +50,7 @@ async function membersOf(server: Command): Promise<readonly string[]> {
   }
 }
 
-test('members find each other through another etcd; one too many is turned away, and so is one without a size', async () => {
+test('members discover each other through another etcd, which rejects a surplus member and a cluster without a size', async () => {
   const [port = 0, a = 0, b = 0, c = 0, closed = 0] = await freePorts(5);
   const registry = start('registry', port, []);
   const endpoint = await endpointOf(registry);
@@ -76,7 +76,7 @@ test('members find each other through another etcd; one too many is turned away,
   expect(third.lines.join('\n')).toContain('do not reuse discovery token; generate a new one to bootstrap a cluster');
   expect(third.lines.at(-1)).toContain('failed to join discovery cluster (discovery: cluster is full)');
 
-  // Who has been a member does not ask again.
+  // A member with data skips discovery.
   registry.stop();
   await registry.exitCode;
   second.stop();
@@ -84,7 +84,7 @@ test('members find each other through another etcd; one too many is turned away,
   expect(await membersOf(start('second', b, flags))).toEqual(['first', 'second']);
 });
 
-test('a member that looks for others can be stopped', async () => {
+test('a member can be stopped during discovery', async () => {
   const [port = 0, closed = 0] = await freePorts(2);
   const flags = [
     `--discovery-endpoints=127.0.0.1:${closed}`,
@@ -97,7 +97,7 @@ test('a member that looks for others can be stopped', async () => {
   expect(await server.exitCode).toBe(0);
 });
 
-test('members find each other by the records of a domain', async () => {
+test('members discover each other through SRV records', async () => {
   const ports = await freePorts(2);
   const resolver: Resolver = {
     services: (name) =>
@@ -113,7 +113,7 @@ test('members find each other by the records of a domain', async () => {
   expect(await membersOf(second!)).toEqual(['member-0', 'member-1']);
 });
 
-test('a member may be named in --initial-cluster and advertise its address, but not that of another', async () => {
+test('--initial-cluster may use a host name that resolves to the advertised address, but to no other', async () => {
   const [port = 0] = await freePorts(1);
   const known = new Map([
     ['one.example', '127.0.0.1'],

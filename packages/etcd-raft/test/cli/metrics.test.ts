@@ -7,11 +7,11 @@ import { Command, endpointOf } from './command.js';
 
 interface Metric {
   readonly type: string;
-  /** Sorted. Empty also where a metric has no values yet. */
+  /** The label names, sorted. Empty if the metric has no samples yet. */
   readonly labels: readonly string[];
 }
 
-/** Metrics in the form of Prometheus. */
+/** Parses Prometheus's text format. */
 function metricsIn(text: string): ReadonlyMap<string, Metric> {
   const labels = new Map<string, readonly string[]>();
   for (const [, name = '', written = ''] of text.matchAll(/^(\w+?)(?:_bucket|_sum|_count)?(?:\{(.*)\})? \S+$/gm)) {
@@ -33,7 +33,7 @@ async function documentedAsMissing(): Promise<(name: string) => boolean> {
   return (name) => known.test(name);
 }
 
-test('every metric of etcd 3.7.1 is there with its type and labels, or the manual says that it is not', async () => {
+test('every metric of etcd 3.7.1 is exported with its type and labels, or is documented as missing', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-raft-'));
   const server = new Command(
     runServer,

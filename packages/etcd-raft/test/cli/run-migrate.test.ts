@@ -43,7 +43,7 @@ async function run(...more: string[]): Promise<{ readonly code: number; readonly
   return { code, told: `${command.out}${command.lines.join('\n')}` };
 }
 
-test('keys, leases, roles and users go to another cluster, and a second run has nothing to do', async () => {
+test('keys, leases, roles and users are copied to another cluster, and a second run changes nothing', async () => {
   for (let key = 0; key < 120; key += 1) await put(0, `k/${key}`, 'x'.repeat(key * 500));
   await call(0, leaseMethods.LeaseGrant, { ID: 7n, TTL: 500n });
   await put(0, 'lock/b', 'first', 7n);
@@ -59,7 +59,7 @@ test('keys, leases, roles and users go to another cluster, and a second run has 
   expect(first.told).toContain('equal at revision 123: 122 keys');
   expect(first.told).toContain('set those of ann with "etcdctl user passwd NAME"');
   expect(await pairsAt(1)).toEqual(await pairsAt(0));
-  // Who holds a lock is who came first.
+  // The key that was created first holds the lock.
   const options = { key: Buffer.from('lock/'), rangeEnd: Buffer.from('lock0'), limit: 1n };
   const [holder] = (await call(1, kvMethods.Range, { ...options, sortOrder: 1, sortTarget: 2 })).kvs;
   expect(text(holder!.key)).toBe('lock/b');
@@ -76,7 +76,7 @@ test('keys, leases, roles and users go to another cluster, and a second run has 
   expect((await put(1, 'k/1', 'x'.repeat(500))).header!.revision).toBe(revision + 1n);
 });
 
-test('what only the new place has is told, and removed when that is wanted', async () => {
+test('keys that exist only on the destination are reported, and deleted with --delete', async () => {
   await put(0, 'a', '1');
   await put(1, 'a', 'other');
   await put(1, 'b', '1');
@@ -105,7 +105,7 @@ test("transactions are split to fit the destination's limits, and a key that doe
   expect(await run()).toMatchObject({ code: 1, told: expect.stringContaining(told) as string });
 });
 
-test('a user whose password is told has it at the new place; authentication stays off there until it is turned on', async () => {
+test('a known password is set on the destination, where authentication stays disabled', async () => {
   for (const name of ['root', 'ann']) await call(0, authMethods.UserAdd, { name, password: 'secret' });
   await call(0, authMethods.UserGrantRole, { user: 'root', role: 'root' });
   await call(0, authMethods.AuthEnable, {});

@@ -73,7 +73,7 @@ function call<Request, Response>(
   return callMethod(channel, method, method.request.fromPartial(request), { deadline });
 }
 
-test('whoever shows a certificate is the user whom it names', async () => {
+test('a client certificate authenticates the user that it names', async () => {
   const endpoint = await serve('--client-cert-auth');
   const { ca, client, server } = certificates;
   const named = connect(endpoint, { ca, ...client });
@@ -87,7 +87,7 @@ test('whoever shows a certificate is the user whom it names', async () => {
   await expect(call(stranger, kvMethods.Put, { key: Buffer.from('a') })).rejects.toThrow('permission denied');
 });
 
-test('certificates, authorities and lists of revoked ones are read for each connection', async () => {
+test('certificates, CAs and revocation lists are reread for each connection', async () => {
   await writeFile(path('revoked.crl'), await revocationOf(certificates.server.cert, certificates));
   const endpoint = await serve(`--client-crl-file=${path('revoked.crl')}`);
   const put = (tls: ChannelTls) => call(connect(endpoint, tls), kvMethods.Put, { key: Buffer.from('a') });
@@ -102,12 +102,12 @@ test('certificates, authorities and lists of revoked ones are read for each conn
   await write(renewed);
   await expect(put({ ca, ...server })).rejects.toThrow(StatusError);
   await put({ ca: renewed.ca, ...renewed.client });
-  // Without a list nobody can say who is on it.
+  // If the revocation list is missing, all clients are rejected.
   await rm(path('revoked.crl'));
   await expect(put({ ca: renewed.ca, ...renewed.client })).rejects.toThrow(StatusError);
 });
 
-test('a rejected certificate is logged with its cause, in the words of etcd', async () => {
+test('a rejected certificate is logged with its cause, using the message of etcd', async () => {
   const server = run();
   const endpoint = await endpointOf(server);
   const { client } = await makeCertificates();
@@ -129,7 +129,7 @@ test('a certificate without an allowed name is logged with its subject and the a
   });
 });
 
-test('a member warns at its start about a certificate that others will reject', async () => {
+test('a member warns at startup about a certificate that others will reject', async () => {
   const { cert, private: key } = await generate([{ name: 'commonName', value: 'old' }], {
     keyType: 'ec',
     algorithm: 'sha256',
@@ -148,13 +148,13 @@ test('a member warns at its start about a certificate that others will reject', 
   ]);
 });
 
-test('members make certificates for each other, and take no plain text where they do', async () => {
+test('with --peer-auto-tls, members connect over TLS and reject plain text', async () => {
   const { clients, ports } = await serveTwo(['https', 'https'], '--peer-auto-tls');
   await call(clients, kvMethods.Put, { key: Buffer.from('a') });
   await expect(fetch(`http://127.0.0.1:${ports[0]}/version`)).rejects.toThrow('fetch failed');
 });
 
-test('while members go over to TLS one by one they reach each other (etcd-io/website#977)', async () => {
+test('members stay connected while they switch to TLS one by one (etcd-io/website#977)', async () => {
   const { clients } = await serveTwo(
     ['http', 'https'],
     `--peer-cert-file=${path('cert.pem')}`,
@@ -164,7 +164,7 @@ test('while members go over to TLS one by one they reach each other (etcd-io/web
   await call(clients, kvMethods.Put, { key: Buffer.from('a') });
 });
 
-/** Members that reach each other in different ways. */
+/** Starts two members with these peer URL schemes. */
 async function serveTwo(schemes: readonly ['http' | 'https', 'https'], ...flags: string[]) {
   const ports = await freePorts(2);
   const urls = schemes.map((scheme, index) => `${scheme}://127.0.0.1:${ports[index]}`);
@@ -184,7 +184,7 @@ async function serveTwo(schemes: readonly ['http' | 'https', 'https'], ...flags:
   return { ports, clients: connect(first!, { ca, ...client }) };
 }
 
-test('`snapshot save` shows a certificate, and logs in', async () => {
+test('`snapshot save` presents a certificate and authenticates', async () => {
   const endpoint = await serve();
   const { ca, client } = certificates;
   await writeFile(path('client.pem'), client.cert);

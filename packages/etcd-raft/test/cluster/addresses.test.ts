@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { createEtcdCluster } from '../../src/index.js';
 
-test('the ports of a member that is down are given to nobody else', async () => {
+test('the ports of a stopped member stay reserved', async () => {
   await using cluster = await createEtcdCluster({ members: 2, keyApi: true });
   const [{ name, endpoint, keyEndpoint }] = cluster.members as [(typeof cluster.members)[0]];
   const ports = [endpoint, keyEndpoint].map((address) => Number(address?.split(':')[1]));
@@ -22,7 +22,7 @@ test('the ports of a member that is down are given to nobody else', async () => 
   await expectKept([]);
 });
 
-/** Ports of 127.0.0.1 at which a connection begins or ends: the system hands out none of them. Linux alone tells. */
+/** Returns the local ports of established connections on 127.0.0.1, which the system does not reassign. Linux only. */
 async function connectedPorts(): Promise<Set<number>> {
   const rows = (await readFile('/proc/net/tcp', 'utf8')).matchAll(/^ *\d+: 0100007F:(\w{4}) \w+:\w+ 01 /gm);
   return new Set([...rows].map(([, port = '']) => parseInt(port, 16)));

@@ -2,7 +2,7 @@ import { kvMethods, maintenanceMethods } from '@tikv-client/etcd-proto';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { bytes, ServedCluster } from './clients.js';
 
-// In a burst of writes followers get entries in batches. No client may be able to tell.
+// After a burst of writes, followers must show the latest state without delay.
 
 let served: ServedCluster;
 beforeEach(async () => {
@@ -12,7 +12,7 @@ beforeEach(async () => {
 });
 afterEach(() => served.close());
 
-/** Through the leader, a write each millisecond. Gives the revision of the last. */
+/** Writes through the leader once per millisecond. Returns the last revision. */
 async function burst(): Promise<bigint> {
   let revision = 0n;
   for (let at = 1; at <= 100; at += 1) {
@@ -33,7 +33,7 @@ test.each([
       served.call(member, kvMethods.Txn, { success: [{ request: { $case: 'requestRange', requestRange: read } }] }),
   ],
   ['the status', (member: number) => served.call(member, maintenanceMethods.Status, {})],
-])('%s of a follower is of the last write', async (_name, ask) => {
+])('%s of a follower reflects the last write', async (_name, ask) => {
   const revision = await burst();
   for (const member of [1, 2]) {
     const { header } = await served.run<{ readonly header?: { readonly revision: bigint } | undefined }>(ask(member));
@@ -41,7 +41,7 @@ test.each([
   }
 });
 
-test('a watch that begins after a burst is told nothing of it', async () => {
+test('a watch that starts after a burst gets none of its events', async () => {
   await burst();
   const events: string[] = [];
   for (const member of [1, 2]) await served.watch(member, 'key', (event) => events.push(event));
@@ -49,7 +49,7 @@ test('a watch that begins after a burst is told nothing of it', async () => {
   expect(events).toEqual([]);
 });
 
-test('watchers hear of each write of a burst at once, however long they have been silent', async () => {
+test('watchers get each write of a burst immediately, even after a long idle period', async () => {
   let events = 0;
   await served.watch(1, 'key', () => (events += 1));
   await served.clock.advance(5_000);
@@ -57,7 +57,7 @@ test('watchers hear of each write of a burst at once, however long they have bee
   expect(events).toBe(100);
 });
 
-test('watchers hear at once of a write that follows a burst which has changed no key', async () => {
+test('watchers immediately get a write that follows a burst of no-op writes', async () => {
   let events = 0;
   for (const member of [1, 2]) await served.watch(member, 'key', () => (events += 1));
   await served.clock.advance(5_000);

@@ -28,7 +28,7 @@ export class ServedCluster {
     this.cluster = cluster;
   }
 
-  /** `openEngine`: in the place of the engine that `options` names. */
+  /** Starts a cluster. `openEngine` overrides the engine in `options`. */
   static async start(
     options: EtcdClusterOptions,
     openEngine?: (member: string, clock: SimulatedClock) => OrderedEngine,
@@ -49,7 +49,7 @@ export class ServedCluster {
     return this.cluster.members.length;
   }
 
-  /** Lets time pass until the work is done. */
+  /** Advances simulated time until the work is done. */
   async run<T>(work: Promise<T>): Promise<T> {
     return (await this.clock.runUntil(work, { limitMs: 120_000 })) as T;
   }
@@ -72,7 +72,7 @@ export class ServedCluster {
     return this.call(member, kvMethods.DeleteRange, { key: bytes(key) });
   }
 
-  /** All pairs of a prefix, as `key=value`. A read that lost its leader is repeated, as clients do. */
+  /** Reads a prefix as `key=value` strings. Like a real client, it retries after a leader change. */
   async list(member: number, prefix: string, serializable = false): Promise<string[]> {
     const rangeEnd = bytes(prefix);
     rangeEnd[rangeEnd.length - 1]! += 1;
@@ -84,13 +84,13 @@ export class ServedCluster {
     return kvs.map(({ key, value }) => `${text(key)}=${text(value)}`);
   }
 
-  /** What every running member says. */
+  /** Reads a prefix from every running member. */
   async everywhere(prefix: string): Promise<string[][]> {
     const running = this.cluster.members.flatMap(({ isRunning }, at) => (isRunning ? [at] : []));
     return this.run(Promise.all(running.map((member) => this.list(member, prefix))));
   }
 
-  /** Gives each event of a prefix to `onEvent` as it comes; resolves when the watch is there. */
+  /** Watches a prefix, and passes each event to `onEvent`. Resolves when the watch has been created. */
   watch(
     member: number,
     prefix: string,
@@ -125,7 +125,7 @@ export class ServedCluster {
     return (await this.call(member, leaseMethods.LeaseGrant, { TTL })).ID;
   }
 
-  /** Renews a lease once. Resolves with its seconds, or with what the stream ended with instead. */
+  /** Renews a lease once. Resolves with its TTL, or with the error message of the stream. */
   renew(member: number, ID: bigint): Promise<bigint | string> {
     const { path, request, response } = leaseMethods.LeaseKeepAlive;
     return new Promise((resolve) => {
@@ -141,7 +141,7 @@ export class ServedCluster {
     });
   }
 
-  /** Renews leases all at once on one stream; resolves with their ids and seconds as they are answered. */
+  /** Renews leases concurrently on one stream. Resolves with their IDs and TTLs, in response order. */
   renewAll(member: number, ids: readonly bigint[]): Promise<readonly (readonly [id: bigint, ttl: bigint])[]> {
     const { path, request, response } = leaseMethods.LeaseKeepAlive;
     return new Promise((resolve) => {

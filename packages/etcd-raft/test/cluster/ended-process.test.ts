@@ -13,7 +13,7 @@ const program = `
   process.exit(0);
 `;
 
-test('a process that ends without closing its cluster leaves no files behind', async (context) => {
+test('a process that exits without closing its cluster leaves no files behind', async (context) => {
   needEngine('rocksdb', context);
   const folder = await mkdtemp(join(tmpdir(), 'ended-process-'));
   const sources = process.env['TEST_BUILT_PACKAGES'] === '1' ? [] : ['--conditions=source', '--import', 'tsx'];

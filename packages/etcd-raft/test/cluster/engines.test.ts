@@ -7,7 +7,7 @@ import { needEngine } from '../../../etcd-server/test/engines.js';
 
 const key = Buffer.from('key');
 
-test('a cluster on RocksDB needs nothing but its name, and its keys are there after a restart', async (context) => {
+test('a cluster on RocksDB needs only the engine option, and keeps its keys across a restart', async (context) => {
   needEngine('rocksdb', context);
   await using cluster = await createEtcdCluster({ engine: 'rocksdb' });
   const call = <Request, Response>(
@@ -24,7 +24,7 @@ test('a cluster on RocksDB needs nothing but its name, and its keys are there af
   expect(Buffer.from(kvs[0]!.value).toString()).toBe('value');
 });
 
-test('engines that do not exist, or would not last as long as the log, are refused', async () => {
+test('an unknown engine is rejected, and so is RocksDB with createDisk but without openEngine', async () => {
   await expect(createEtcdCluster({ engine: 'leveldb' as never })).rejects.toMatchObject({ field: 'engine' });
   const createDisk = (): MemoryDisk => new MemoryDisk();
   await expect(createEtcdCluster({ engine: 'rocksdb' }, { createDisk })).rejects.toMatchObject({ field: 'openEngine' });

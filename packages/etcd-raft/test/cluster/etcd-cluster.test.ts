@@ -24,7 +24,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     for (const seen of await served.everywhere(prefix)) expect(seen).toEqual(expected);
   }
 
-  test('what one member was given, all have', async () => {
+  test('a write to one member is visible on all', async () => {
     await served.run(served.put(0, 'a', '1'));
     await sameEverywhere('a', ['a=1']);
   });
@@ -35,13 +35,13 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     await sameEverywhere('a', ['a2=1']);
   });
 
-  test('a prefix gives its keys in order, and no others', async () => {
+  test('a prefix read returns only its keys, in order', async () => {
     const keys = ['b', 'a/2', 'a/1', 'a0'];
     await served.run(Promise.all(keys.map((key, number) => served.put(at(number), key, key))));
     await sameEverywhere('a/', ['a/1=a/1', 'a/2=a/2']);
   });
 
-  test('batches of writes through all members at once are all there', async () => {
+  test('concurrent writes through all members are all stored', async () => {
     const keys = Array.from({ length: 60 }, (_, number) => `k${String(number).padStart(2, '0')}`);
     await served.run(Promise.all(keys.map((key, number) => served.put(at(number), key, 'x'))));
     await sameEverywhere(
@@ -50,7 +50,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     );
   });
 
-  test('20 writes one after the other, each through the next member, are seen everywhere', async () => {
+  test('20 sequential writes, each through the next member, are visible everywhere', async () => {
     const keys = Array.from({ length: 20 }, (_, number) => `s${String(number).padStart(2, '0')}`);
     for (const [number, key] of keys.entries()) await served.run(served.put(at(number), key, String(number)));
     await sameEverywhere(
@@ -66,7 +66,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     for (const other of others) expect(other).toEqual(first);
   });
 
-  test('a transaction takes the same branch for everybody', async () => {
+  test('a transaction takes the same branch on every member', async () => {
     await served.run(served.put(0, 't', 'old'));
     const compareAndPut = (value: string) => ({
       compare: [
@@ -89,7 +89,7 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     expect([t, u]).toEqual([[`t=by ${winner}`], [`u=by ${loser}`]]);
   });
 
-  test('puts, gets and deletes at once leave members equal, at one revision', async () => {
+  test('concurrent puts, gets and deletes leave all members equal, at one revision', async () => {
     const work = Array.from({ length: 90 }, (_, number) => {
       const key = `m${number % 7}`;
       if (number % 3 === 0) return served.put(at(number), key, String(number));
@@ -127,14 +127,14 @@ describe.each(sizes)('a cluster of %i on %s', (members, engine) => {
     await sameEverywhere('l', []);
   });
 
-  test('all is there after every member was killed and started again', async () => {
+  test('all data survives killing and restarting every member', async () => {
     await served.run(
       Promise.all(Array.from({ length: 30 }, (_, number) => served.put(at(number), `r${number % 10}`, 'x'))),
     );
     const before = await served.everywhere('r');
     const names = served.cluster.members.map(({ name }) => name);
     for (const name of names) await served.run(served.cluster.killMember(name));
-    // Clients hear that their connections are gone.
+    // Let the clients notice that their connections have closed.
     await served.clock.advance(5);
     for (const name of names) await served.run(served.cluster.startMember(name));
     expect(await served.everywhere('r')).toEqual(before);
@@ -149,7 +149,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
 
   const leaderAt = (): number => served.cluster.members.findIndex(({ isLeader }) => isLeader);
 
-  test('a member that was killed is started by a restart', async () => {
+  test('restartMember starts a killed member', async () => {
     const { cluster } = served;
     await served.run(cluster.killMember('etcd-2'));
     await expect(cluster.stopMember('etcd-2')).rejects.toThrow('etcd-2 is not running: startMember starts it');
@@ -157,7 +157,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(cluster.members.every(({ isRunning }) => isRunning)).toBe(true);
   });
 
-  test('goes on when its leader is killed, and the old one catches up', async () => {
+  test('keeps serving when its leader is killed, and the old leader catches up', async () => {
     const old = leaderAt();
     await served.run(served.cluster.killMember(served.cluster.members[old]!.name));
     await served.run(served.put((old + 1) % 3, 'a', '1'));
@@ -165,7 +165,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(await served.run(served.list(old, 'a'))).toEqual(['a=1']);
   });
 
-  test('hands over in a moment when its leader is stopped', async () => {
+  test('transfers leadership quickly when its leader is stopped', async () => {
     const old = leaderAt();
     const begun = served.clock.monotonic();
     await served.run(served.cluster.stopMember(served.cluster.members[old]!.name));
@@ -173,12 +173,12 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(served.clock.monotonic() - begun).toBeLessThan(500);
   });
 
-  test('a member that is cut off answers only what may be old, and has everything once it is healed', async () => {
+  test('a partitioned member serves only serializable reads, and catches up once it is healed', async () => {
     const away = leaderAt();
     const { name } = served.cluster.members[away]!;
     await served.run(served.put(0, 'a', '1'));
     served.cluster.partitionMember(name);
-    // The others take it for the leader until then.
+    // Wait until the others have elected a new leader.
     await served.clock.runUntil(() => leaderAt() !== away);
     await served.run(served.put((away + 1) % 3, 'a', '2'));
     await expect(served.run(served.list(away, 'a'))).rejects.toThrow('etcdserver: ');
@@ -187,7 +187,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(await served.run(served.list(away, 'a'))).toEqual(['a=2']);
   });
 
-  test('a read that its leader has not confirmed is told of the next one, as by etcd', async () => {
+  test('an unconfirmed read fails with "leader changed" after an election, as in etcd', async () => {
     const old = leaderAt();
     served.cluster.partitionMember(served.cluster.members[old]!.name);
     const read = () => served.run(served.call((old + 1) % 3, kvMethods.Range, { key: bytes('a') }));
@@ -196,7 +196,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
   });
 
   // etcd-io/etcd#13822: such a watch stayed silent.
-  test('a member that missed more than the log holds gets a snapshot; its watch is told that events are gone', async () => {
+  test('a member behind the log gets a snapshot, and its watch is cancelled as compacted', async () => {
     const away = (leaderAt() + 1) % 3;
     const { name } = served.cluster.members[away]!;
     const events: string[] = [];
@@ -219,7 +219,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     const revision = await write(20);
     await served.run(served.call(other, kvMethods.Compact, { revision }));
     await write(100);
-    // Longer than connections last: what was on its way is lost.
+    // Longer than the connection timeout, so that the messages in flight are lost.
     await served.clock.advance(20_000);
     served.cluster.healMember(name);
     expect(await served.run(served.list(away, 'k'))).toEqual(['k=100']);
@@ -228,7 +228,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(canceled.map(({ compactRevision }) => compactRevision)).toEqual([revision]);
   });
 
-  test('keeps leases while there is no majority, and ends them soon after (etcd-io/etcd#10686, #9935)', async () => {
+  test('keeps leases while there is no quorum, and expires them soon afterwards (etcd-io/etcd#10686, #9935)', async () => {
     const [first, ...others] = served.cluster.members.map(({ name }) => name);
     await served.run(served.cluster.transferLeader(first!));
     const lease = await served.run(served.grant(0, 5n));
@@ -249,7 +249,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(header!.revision).toBe(revision + 1n);
   });
 
-  test('a member that is starting when the cluster is closed ends with it, and none starts later', async () => {
+  test('closing the cluster stops a starting member, and no member starts afterwards', async () => {
     const { cluster } = served;
     await served.run(cluster.killMember('etcd-2'));
     const starting = cluster.startMember('etcd-2');
@@ -264,7 +264,7 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     await expect(cluster.startMember('etcd-2')).rejects.toMatchObject({ code: 'CLOSED' });
   });
 
-  test('a member that is cut off starts without waiting for the others, and catches up once it is healed', async () => {
+  test('a partitioned member starts without waiting for the others, and catches up once it is healed', async () => {
     const { cluster } = served;
     await served.run(cluster.killMember('etcd-1'));
     cluster.partitionMember('etcd-1');
@@ -275,11 +275,11 @@ describe.each(everyEngine)('a cluster of 3 with a fault on %s', (engine) => {
     expect(await served.run(served.list(0, 'a'))).toEqual(['a=1']);
   });
 
-  test.each([undefined, '50', -1, Infinity])('a delay of %j is refused', (ms) => {
+  test.each([undefined, '50', -1, Infinity])('a delay of %j is rejected', (ms) => {
     expect(() => served.cluster.slowMember('etcd-1', ms as never)).toThrow('ms: must be a number from 0');
   });
 
-  test('an option that is none is refused by name', async () => {
+  test('an unknown option is rejected by name', async () => {
     await expect(createEtcdCluster({ member: 3 } as never)).rejects.toMatchObject({ code: 'CONFIG', field: 'member' });
   });
 

@@ -10,7 +10,7 @@ afterEach(async () => {
 });
 
 test.for(everyEngine)(
-  'members hash alike on %s: after deletes, at a compaction, behind it, and after a snapshot was sent to one',
+  'members have equal hashes on %s after deletes, a compaction and a snapshot transfer',
   async (engine, context) => {
     needEngine(engine, context);
     served = await ServedCluster.start({ members: 3, engine, snapshotCount: 50, snapshotCatchUpEntries: 5 });

@@ -15,7 +15,7 @@ afterAll(() => cluster.close());
 const post = (path: string, body: object, headers: Record<string, string> = {}): Promise<Response> =>
   fetch(`http://${cluster.endpoints[0]}${path}`, { method: 'POST', body: JSON.stringify(body), headers });
 
-test('a watch tells each change as a line, until the client goes', async () => {
+test('a watch streams one line per change, until the client disconnects', async () => {
   const gone = new AbortController();
   const watch = await fetch(`http://${cluster.endpoints[0]}/v3/watch`, {
     method: 'POST',
@@ -37,7 +37,7 @@ test('a watch tells each change as a line, until the client goes', async () => {
   expect(lines[1]?.result.events).toMatchObject([{ kv: { key: 'd2F0Y2hlZA==', value: 'MQ==', version: '1' } }]);
 });
 
-test('a watch over a WebSocket ends with its member, which does not wait for it', async () => {
+test('a watch over a WebSocket ends when its member stops, and does not delay the shutdown', async () => {
   const own = await createEtcdCluster();
   onTestFinished(() => own.close());
   const client = new WebSocket(`ws://${own.endpoints[0]}/v3/watch`);
@@ -55,7 +55,7 @@ test('a watch over a WebSocket ends with its member, which does not wait for it'
   ]);
 });
 
-test('a token opens what is closed to others', async () => {
+test('with authentication enabled, a request needs a token', async () => {
   await post('/v3/auth/user/add', { name: 'root', password: 'secret' });
   await post('/v3/auth/user/grant', { user: 'root', role: 'root' });
   await post('/v3/auth/enable', {});
@@ -68,7 +68,7 @@ test('a token opens what is closed to others', async () => {
     const answer = await post('/v3/auth/authenticate', { name: 'root', password: 'secret' });
     const { token } = (await answer.json()) as { readonly token: string };
     expect((await post('/v3/kv/range', { key: 'YQ==' }, { authorization: token })).status).toBe(200);
-    // As clients without gRPC learnt to send it (etcd-io/etcd#6643).
+    // HTTP clients also send the token in this header (etcd-io/etcd#6643).
     expect((await post('/v3/kv/range', { key: 'YQ==' }, { 'Grpc-Metadata-Token': token })).status).toBe(200);
     expect((await post('/v3/auth/disable', {}, { authorization: token })).status).toBe(200);
   } finally {
@@ -97,14 +97,14 @@ test.each([
   ['//other/version', 404],
   ['http://other/version', 200],
   ['/health?serializable=true', 200],
-])('%s is answered with %d', async (path, status) => {
+])('%s gets the status %d', async (path, status) => {
   const [host, port] = cluster.endpoints[0]!.split(':');
   const [response] = (await once(get({ host, port, path, agent: false }), 'response')) as [IncomingMessage];
   response.resume();
   expect(response.statusCode).toBe(status);
 });
 
-test('the state of raft is a page', async () => {
+test('/debug/vars reports the Raft status', async () => {
   const answer = await fetch(`http://${cluster.endpoints[0]}/debug/vars`);
   const { 'raft.status': status } = (await answer.json()) as { readonly 'raft.status': { readonly id: string } };
   expect(status).toMatchObject({ lead: status.id, raftState: 'StateLeader' });

@@ -14,7 +14,7 @@ interface Request {
   readonly token?: string;
 }
 
-/** Status and body of a request to one of the members. */
+/** Sends a request to one member, and returns the status and body. */
 async function ask(method: string, path: string, { body, member = 0, token }: Request = {}): Promise<[number, string]> {
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const url = `http://${cluster.members[member]!.keyEndpoint}${path}`;
@@ -22,7 +22,7 @@ async function ask(method: string, path: string, { body, member = 0, token }: Re
   return [answer.status, Buffer.from(await answer.arrayBuffer()).toString('latin1')];
 }
 
-/** A call of etcd's own API, through its JSON gateway. */
+/** Calls etcd's API through the JSON gateway. */
 async function etcd<Answer>(path: string, body: object, token?: string): Promise<Answer> {
   const headers: Record<string, string> = token === undefined ? {} : { authorization: token };
   const url = `http://${cluster.endpoints[1]}/v3/${path}`;
@@ -34,7 +34,7 @@ interface Range {
 }
 
 describe('keys', () => {
-  test("what one member took, every member has at once, and so has etcd's own API", async () => {
+  test('a write to one member is immediately visible on every member and through the etcd API', async () => {
     expect(await ask('PUT', '/my-key', { body: 'hello' })).toEqual([204, '']);
     for (const member of [0, 1, 2]) expect(await ask('GET', '/my-key', { member })).toEqual([200, 'hello']);
     expect((await etcd<Range>('kv/range', { key: base64('my-key') })).kvs).toMatchObject([{ value: base64('hello') }]);
@@ -45,7 +45,7 @@ describe('keys', () => {
     expect(await ask('DELETE', '/my-key')).toEqual([204, '']);
   });
 
-  test('any bytes, as keys and as values, numbers and names of pages too', async () => {
+  test('keys and values may be any bytes, including numbers and route names', async () => {
     const value = Uint8Array.from({ length: 256 }, (_, byte) => byte);
     for (const path of ['/%00%ff%2F%3F%25', '/a/b//c', '/4', '/batch', '/members%2F7']) {
       expect([path, ...(await ask('PUT', path, { body: value }))]).toEqual([path, 204, '']);
@@ -59,7 +59,7 @@ describe('keys', () => {
     expect(await ask('GET', '/empty')).toEqual([200, '']);
   });
 
-  test('a batch is written whole or not at all', async () => {
+  test('a batch is atomic', async () => {
     await ask('PUT', '/old', { body: '1' });
     const put = (key: string) => ({ op: 'put', key: base64(key), value: base64(key) });
     const batch = JSON.stringify([put('one'), put('two'), { op: 'delete', key: base64('old') }]);
@@ -95,12 +95,12 @@ test.each([
   ['POST', '/members/four', 400, '/members/ID requires a numeric member id', 'http://x:1'],
   ['DELETE', '/members/0', 400, '/members/ID requires a numeric member id', undefined],
   ['DELETE', '/members/77', 404, 'etcdserver: member not found', undefined],
-])('%s %s is refused: %i %s', async (method, path, status, text, body) => {
+])('%s %s is rejected: %i %s', async (method, path, status, text, body) => {
   const [code, message] = await ask(method, path, body === undefined ? {} : { body });
   expect([code, message.slice(0, text.length)]).toEqual([status, text]);
 });
 
-test('a page that a browser shows of somebody else writes nothing', async () => {
+test('a cross-origin POST is rejected', async () => {
   const endpoint = cluster.members[0]!.keyEndpoint!;
   const post = async (path: string, body: string, origin: string): Promise<number> =>
     (await fetch(`http://${endpoint}${path}`, { method: 'POST', body, headers: { origin } })).status;
@@ -113,7 +113,7 @@ test('a page that a browser shows of somebody else writes nothing', async () => 
   expect(await post('/batch', batch, `http://${endpoint}`)).toBe(204);
 });
 
-test('members come and go under ids of the caller', async () => {
+test('members are added and removed with IDs that the caller chooses', async () => {
   interface Members {
     readonly members: readonly { readonly ID: string; readonly peerURLs: readonly string[] }[];
   }
@@ -128,7 +128,7 @@ test('members come and go under ids of the caller', async () => {
   expect((await etcd<Members>('cluster/member/list', {})).members).toHaveLength(3);
 });
 
-test('with users, a token says who asks', async () => {
+test('with authentication enabled, a token identifies the caller', async () => {
   const [name, password] = ['root', 'secret'];
   await etcd('auth/user/add', { name, password });
   await etcd('auth/user/grant', { user: name, role: 'root' });

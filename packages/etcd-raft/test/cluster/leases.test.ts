@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { AsyncEngine } from '../../../etcd-server/test/async-engine.js';
 import { bytes, ServedCluster } from './clients.js';
 
-test('a member that applies late says that a lease is gone only once its keys are gone there', async () => {
+test('a lagging member reports a lease as gone only after it has deleted its keys', async () => {
   const served = await ServedCluster.start({ members: 3 }, (member, clock) => {
     const engine = createMemoryEngine({ families: engineFamilies });
     return new AsyncEngine(engine, member === 'etcd-2' ? () => clock.sleep(50) : undefined);
@@ -15,7 +15,7 @@ test('a member that applies late says that a lease is gone only once its keys ar
   await served.run(served.put(0, 'a', '1', ID));
   expect(await served.run(served.list(1, 'a'))).toEqual(['a=1']);
 
-  // While the member writes this, what follows waits.
+  // While the member writes this, later entries wait.
   await served.run(served.put(0, 'b', '1'));
   const revoked = await served.run(served.call(0, leaseMethods.LeaseRevoke, { ID }));
   const { TTL, header } = await served.run(served.call(1, leaseMethods.LeaseTimeToLive, { ID }));
@@ -26,7 +26,7 @@ test('a member that applies late says that a lease is gone only once its keys ar
   await served.close();
 });
 
-test('members that are cut off send a renewal elsewhere before a lease of five seconds has ended', async () => {
+test('a partitioned member fails a renewal early enough to save a 5 s lease on another member', async () => {
   const served = await ServedCluster.start({ members: 3 });
   const { clock, cluster } = served;
   await served.run(cluster.transferLeader('etcd-1'));
@@ -35,7 +35,7 @@ test('members that are cut off send a renewal elsewhere before a lease of five s
     expect(await served.run(served.renew(cut, ID))).toBe(5n);
     const began = clock.monotonic();
     cluster.partitionMember(`etcd-${cut + 1}`);
-    // A leader may believe its last confirmation for so long.
+    // Wait until the leader's last confirmation can no longer be reused.
     await served.run(clock.sleep(310));
     expect(await served.run(served.renew(cut, ID))).toMatch(/^etcdserver: (no leader|request timed out)$/);
     expect(clock.monotonic() - began).toBeLessThan(4_000);
@@ -45,7 +45,7 @@ test('members that are cut off send a renewal elsewhere before a lease of five s
   await served.close();
 });
 
-test('who waits for a lock at a member that stops is sent to another one at once, and leaves no claim behind', async () => {
+test('a lock waiter fails immediately when its member stops, and leaves no key behind', async () => {
   const served = await ServedCluster.start({ members: 3 });
   const { clock, cluster } = served;
   const lock = (member: number) => served.call(member, lockMethods.Lock, { name: bytes('lock') });
@@ -60,7 +60,7 @@ test('who waits for a lock at a member that stops is sent to another one at once
   await served.close();
 });
 
-test('thousands of renewals on one stream wait for the leader together, not in turn (etcd-io/jetcd#749)', async () => {
+test('thousands of renewals on one stream are forwarded to the leader concurrently (etcd-io/jetcd#749)', async () => {
   const served = await ServedCluster.start({ members: 3 });
   await served.run(served.cluster.transferLeader('etcd-1'));
   const ids = Array.from({ length: 1_500 }, (_, place) => BigInt(place + 1));
@@ -68,7 +68,7 @@ test('thousands of renewals on one stream wait for the leader together, not in t
   served.cluster.slowMember('etcd-2', 10);
   const begunAt = served.clock.monotonic();
   const answers = await served.run(served.renewAll(1, ids));
-  // One after the other they would take half a minute, and the last ones would be gone.
+  // Sequential renewals would take half a minute, and the last leases would expire.
   expect(served.clock.monotonic() - begunAt).toBeLessThan(1_000);
   expect(answers).toEqual(ids.map((id) => [id, 20n]));
   await served.close();

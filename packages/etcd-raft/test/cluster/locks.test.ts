@@ -2,7 +2,7 @@ import { kvMethods, lockMethods } from '@tikv-client/etcd-proto';
 import { expect, test } from 'vitest';
 import { bytes, ServedCluster } from './clients.js';
 
-test('who turns to another member with the lease he waits with keeps the lock that he gets there', async () => {
+test('a waiter that fails over to another member with the same lease keeps the lock that it gets there', async () => {
   const served = await ServedCluster.start({ members: 3 });
   const { clock, cluster } = served;
   await served.run(cluster.transferLeader('etcd-1'));

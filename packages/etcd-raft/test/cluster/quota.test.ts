@@ -11,12 +11,12 @@ afterEach(async () => {
   await served?.close();
 });
 
-test.for(everyEngine)('room that was made on %s is there after a restart', async (engine, context) => {
+test.for(everyEngine)('space that was freed on %s is still free after a restart', async (engine, context) => {
   needEngine(engine, context);
   served = await ServedCluster.start({ members: 1, engine, services: { quotaBytes: 81_920 } });
   const { cluster } = served;
   const alarms = async () => (await served!.run(served!.call(0, maintenanceMethods.Alarm, {}))).alarms;
-  // Each of them fits. As many are taken as come before the first is written.
+  // Each put fits by itself. All that arrive before the first is applied are admitted.
   const keys = ['a', 'b', 'c', 'd', 'e'];
   await served.run(Promise.allSettled(keys.map((key) => served!.put(0, key, 'x'.repeat(20_000)))));
   const [raised] = await alarms();

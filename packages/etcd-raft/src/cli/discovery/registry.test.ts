@@ -4,7 +4,7 @@ import type { Entry } from './registry.js';
 
 const entry = (name: string, revision: bigint): Entry => ({ key: name, urls: `${name}=http://${name}:2380`, revision });
 
-test('those who came first are the cluster, whatever order they are listed in', () => {
+test('the first members to register form the cluster, in any listing order', () => {
   const entries = [entry('c', 30n), entry('a', 9n), entry('b', 10n)];
   expect(gather(entries, 2, 'b')).toEqual({ state: 'complete', found: [entry('a', 9n), entry('b', 10n)] });
   expect(gather(entries, 2, 'c')).toEqual({ state: 'full' });
@@ -14,12 +14,12 @@ test('those who came first are the cluster, whatever order they are listed in', 
   });
 });
 
-test('an entry that names nobody does not count', () => {
+test('an entry without a member name is ignored', () => {
   const broken = { ...entry('a', 1n), urls: 'http://a:2380' };
   expect(gather([broken, entry('b', 2n)], 2, 'b')).toEqual({ state: 'waiting', found: [entry('b', 2n)] });
 });
 
-test('keys are where etcd has them', () => {
+test('the registry uses the same keys as etcd', () => {
   expect(registryKeys('8A59')).toEqual({
     size: '/_etcd/registry/8A59/_config/size',
     members: '/_etcd/registry/8A59/members/',

@@ -38,7 +38,7 @@ const find = async (own: InitialCluster, records: Record<string, readonly string
 
 const both = { '_etcd-server._tcp.example.com': ['a.example.com. 2380', 'b.example.com. 2380'] };
 
-test('a member knows itself by the address that its record leads to, and the others by numbers', async () => {
+test('a member finds its own record by address, and numbers the others', async () => {
   expect(await find(member('one', 'http://10.0.0.2:2380'), both)).toBe(
     '0=http://a.example.com:2380,one=http://b.example.com:2380',
   );
@@ -47,21 +47,21 @@ test('a member knows itself by the address that its record leads to, and the oth
   );
 });
 
-test('records of services that speak TLS are asked for too, and by the name of the service', async () => {
+test('TLS records are queried too, with the service name as a suffix', async () => {
   const records = { '_etcd-server-ssl-blue._tcp.example.com': ['a.example.com. 443', 'b.example.com 443'] };
   expect(await find(member('one', 'https://a.example.com:443'), records, 'blue')).toBe(
     'one=https://a.example.com:443,0=https://b.example.com:443',
   );
 });
 
-test('a record that leads nowhere is passed over', async () => {
+test('a record that does not resolve is skipped', async () => {
   const records = { '_etcd-server._tcp.example.com': ['gone.example.com. 2380', 'a.example.com. 2380'] };
   expect(await find(member('one', 'http://a.example.com:2380'), records)).toBe('one=http://a.example.com:2380');
 });
 
 test.each<[string, InitialCluster, Record<string, readonly string[]>, string]>([
   [
-    'nobody has records',
+    'there are no records',
     member('one', 'http://a.example.com:2380'),
     {},
     'error querying DNS SRV records for _etcd-server-ssl lookup _etcd-server-ssl._tcp.example.com: no such host\nerror querying DNS SRV records for _etcd-server lookup',
@@ -78,6 +78,6 @@ test.each<[string, InitialCluster, Record<string, readonly string[]>, string]>([
     { '_etcd-server._tcp.example.com': ['a.example.com. 2380'] },
     'bootstrap at http://a.example.com:2380 from DNS for etcd-server has scheme mismatch with expected peer https://a.example.com:2380',
   ],
-])('a member is refused when %s', async (_, own, records, message) => {
+])('discovery fails when %s', async (_, own, records, message) => {
   await expect(find(own, records)).rejects.toThrow(message);
 });

@@ -6,7 +6,7 @@ import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
 import { measuredPeers } from './measured-peers.js';
 
-/** The ways to members, whose calls the test answers. */
+/** Creates a measured transport whose streams the test controls. */
 function create() {
   const registry = new Registry();
   const calls: { readonly options: RpcOptions; readonly handlers: StreamHandlers }[] = [];
@@ -39,7 +39,7 @@ function create() {
   return { open, valueOf };
 }
 
-test('a member stays connected while one of its streams is, whichever ends first', async () => {
+test('a peer counts as connected while any of its streams is open, whichever ends first', async () => {
   const { open, valueOf } = create();
   const active = () => valueOf('etcd_network_active_peers');
   const first = open(peerPaths.messages);
@@ -57,7 +57,7 @@ test('a member stays connected while one of its streams is, whichever ends first
   expect(await valueOf('etcd_network_peer_sent_failures_total')).toBe('1');
 });
 
-test('snapshots are counted by whether they arrived', async () => {
+test('snapshot transfers are counted as successes or failures', async () => {
   const { open, valueOf } = create();
   const [lost, sent] = [open(peerPaths.snapshot), open(peerPaths.snapshot)];
   expect(await valueOf('etcd_network_snapshot_send_inflights_total')).toBe('2');

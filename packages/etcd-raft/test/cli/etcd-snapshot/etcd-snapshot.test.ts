@@ -15,8 +15,12 @@ import { Command, endpointOf } from '../command.js';
 
 const digestBytes = 32;
 /**
- * What `etcdctl snapshot save` of etcd 3.7.1 wrote: 200 keys `key/…` on several pages; `old`, put, deleted and compacted away; `twice`, which has
- * two values, `long` with one longer than a page, `leased` on a lease; the role `reader` of `ann`, and authentication switched on.
+ * A snapshot from `etcdctl snapshot save` of etcd 3.7.1. It contains:
+ *
+ * - 200 keys `key/…`, on several pages
+ * - `old`, which was put, deleted and compacted
+ * - `twice` with two revisions, `long` with a value larger than a page, and `leased` with a lease
+ * - the user `ann` with the role `reader`, and authentication enabled
  */
 let saved: Buffer;
 let folder: string;
@@ -44,7 +48,7 @@ async function statusOf(bytes: Uint8Array): Promise<{ readonly revision: number;
   return JSON.parse(command.out) as { readonly revision: number; readonly totalKey: number };
 }
 
-test("a snapshot of etcd's brings keys with their revisions, leases, users and their passwords", async () => {
+test('an etcd snapshot restores keys with their revisions, leases, users and passwords', async () => {
   const restored = await restore(saved);
   expect([await restored.exitCode, restored.lines]).toEqual([0, []]);
   const server = new Command(
@@ -87,14 +91,14 @@ test("a snapshot of etcd's brings keys with their revisions, leases, users and t
   const [leased] = (await read('leased')).kvs;
   const lease = await call(leaseMethods.LeaseTimeToLive, { ID: leased!.lease, keys: true });
   expect(lease).toMatchObject({ grantedTTL: 6_000n, keys: [new Uint8Array(Buffer.from('leased'))] });
-  // Clients that have seen the old cluster turn from members whose term is a lower one.
+  // Clients of the old cluster avoid members with a lower term.
   expect(header!.raftTerm).toBeGreaterThan(2n);
   channel.close();
   server.stop();
   expect(await server.exitCode).toBe(0);
 });
 
-test('the database of a stopped etcd has no checksum, and is taken when it is said to be whole', async () => {
+test('the database of a stopped etcd has no checksum, and needs --skip-hash-check', async () => {
   const database = saved.subarray(0, -digestBytes);
   const refused = await restore(database);
   expect(await refused.exitCode).toBe(1);
@@ -103,7 +107,7 @@ test('the database of a stopped etcd has no checksum, and is taken when it is sa
   expect([await taken.exitCode, taken.lines]).toEqual([0, []]);
 });
 
-test('the database of a killed etcd, whose log goes further, is refused where it lies', async () => {
+test('the database of a killed etcd is rejected if the WAL beside it has newer entries', async () => {
   const database = join(folder, 'etcd/member/snap/db');
   for (const name of ['snap', 'wal']) await mkdir(join(folder, 'etcd/member', name), { recursive: true });
   await writeFile(database, saved.subarray(0, -digestBytes));
@@ -122,7 +126,7 @@ test.each([
   ['simple', '9bf32ba2, 17, 203, 74 kB, 3.7.0'],
   ['json', '{"hash":2616404898,"revision":17,"totalKey":203,"totalSize":73728,"version":"3.7.0"}'],
   ['fields', '"Hash" : 2616404898\n"Revision" : 17\n"Keys" : 203\n"Size" : 73728\n"Version" : 3.7.0'],
-])('the status of a snapshot is what etcdutl 3.7.1 prints of the same file (%s)', async (format, told) => {
+])('snapshot status prints the same as etcdutl 3.7.1 (%s)', async (format, told) => {
   const file = join(folder, 'saved.db');
   await writeFile(file, saved);
   const status = new Command(runSnapshot, 'snapshot', 'status', file, '-w', format);
@@ -130,18 +134,18 @@ test.each([
   expect(status.out).toBe(`${told}\n`);
 });
 
-test('a snapshot with another byte in it is refused', async () => {
+test('a snapshot with a flipped bit is rejected', async () => {
   saved[5_000]! ^= 1;
   const refused = await restore(saved);
   expect(await refused.exitCode).toBe(1);
   expect(refused.lines).toEqual(['Error: the snapshot is incomplete or corrupt: its checksum does not match']);
 });
 
-test('a database whose revision was raised has a record of no key', async () => {
-  // What `etcdutl snapshot restore --bump-revision 1000 --mark-compacted` of etcd 3.7.1 made of the other one.
+test('a database with a bumped revision, which has a record without a key, is restored', async () => {
+  // The result of `etcdutl snapshot restore --bump-revision 1000 --mark-compacted` (etcd 3.7.1) on the snapshot above.
   const database = gunzipSync(await readFile(new URL('etcd-3.7.1-bumped.db.gz', import.meta.url)));
   const before = await statusOf(saved);
-  // Etcd's tool counts it as well.
+  // etcdutl counts that record as a key too.
   expect(await statusOf(database)).toMatchObject({ revision: before.revision + 1_000, totalKey: before.totalKey + 1 });
   const restored = await restore(database, '--skip-hash-check');
   expect([await restored.exitCode, restored.lines]).toEqual([0, []]);
