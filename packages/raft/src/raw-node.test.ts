@@ -15,7 +15,7 @@ import type { Message, RaftConfig } from './index.js';
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 
-/** A group whose messages arrive at once and in order. */
+/** A group whose messages are delivered immediately and in order. */
 class Group {
   readonly nodes = new Map<bigint, RawNode>();
   readonly storages = new Map<bigint, MemoryStorage>();
@@ -58,7 +58,7 @@ class Group {
 }
 
 describe('RawNode', () => {
-  it('commits alone', () => {
+  it('commits as a single voter', () => {
     const group = new Group([1n]);
     const node = group.nodes.get(1n)!;
     node.campaign();
@@ -72,7 +72,7 @@ describe('RawNode', () => {
   it.each([
     { earlySingletonReads: false, indexes: [[], [3n]] },
     { earlySingletonReads: true, indexes: [[2n], []] },
-  ])('alone and started again, answers reads before it commits: $earlySingletonReads', (given) => {
+  ])('as a restarted single voter, serves reads before its first commit: $earlySingletonReads', (given) => {
     const group = new Group([1n]);
     group.nodes.get(1n)!.campaign();
     group.settle();
@@ -92,7 +92,7 @@ describe('RawNode', () => {
     expect([before, after].map(({ readStates }) => readStates.map(({ index }) => index))).toEqual(given.indexes);
   });
 
-  it('replicates what a follower was asked to three members', () => {
+  it("replicates a follower's proposal to three members", () => {
     const group = new Group([1n, 2n, 3n]);
     group.nodes.get(2n)!.campaign();
     group.settle();
@@ -104,7 +104,7 @@ describe('RawNode', () => {
     expect(others).toEqual([first, first]);
   });
 
-  it('begins a group from a list of peers, whose contexts come back with their entries', () => {
+  it('bootstraps a group from peers, and returns their contexts in the entries', () => {
     const storage = new MemoryStorage();
     const node = new RawNode({ id: 1n, storage, random: { below: () => 0 } });
     node.bootstrap([{ id: 1n, context: encode('first') }]);
@@ -118,14 +118,14 @@ describe('RawNode', () => {
     expect(() => node.bootstrap([{ id: 1n }])).toThrow("can't bootstrap a nonempty Storage");
   });
 
-  it('does not start when the application is further than the log', () => {
+  it('does not start if the applied index is beyond the log', () => {
     const create = (): RawNode =>
       new RawNode({ id: 1n, storage: new MemoryStorage(), random: { below: () => 0 }, applied: 7n });
     expect(create).toThrow('applied must be in the log or just before it, from 0n to 0n, not 7n');
     expect(create).toThrow(RaftInvariantError);
   });
 
-  it('refuses messages that no member can have sent', () => {
+  it('rejects messages that no member can have sent', () => {
     const node = new Group([1n, 2n]).nodes.get(1n)!;
     const thrown = (message: Message): unknown => {
       try {
@@ -140,7 +140,7 @@ describe('RawNode', () => {
     expect(thrown(createMessage({ type: MessageType.MsgProp, from: 2n }))).toBe('PROPOSAL_DROPPED');
   });
 
-  it('drops a proposal of nothing, wherever it comes from', () => {
+  it('drops a proposal without entries from any sender', () => {
     const group = new Group([1n]);
     const node = group.nodes.get(1n)!;
     node.campaign();
@@ -148,11 +148,11 @@ describe('RawNode', () => {
     expect(() => node.step(createMessage({ type: MessageType.MsgProp, from: 2n }))).toThrow('raft proposal dropped');
   });
 
-  it('saves entries behind the snapshot that they continue', () => {
+  it('saves a snapshot before the entries that follow it', () => {
     const group = new Group([1n, 2n]);
     const storage = group.storages.get(2n)!;
     const entry = (index: bigint, term: bigint) => ({ type: EntryType.EntryNormal, term, index, data: encode('') });
-    // What an earlier leader left behind reaches further than the snapshot.
+    // An earlier leader's entries extend beyond the snapshot.
     storage.append([entry(2n, 1n), entry(3n, 1n), entry(4n, 1n)]);
     const node = new RawNode({ id: 2n, storage, random: { below: () => 0 } });
     const from = { to: 2n, from: 1n, term: 2n };
@@ -167,7 +167,7 @@ describe('RawNode', () => {
     expect(storage.initialState().hardState).toEqual({ term: 2n, vote: 0n, commit: 3n });
   });
 
-  it('takes one Ready at a time, and only the one it gave', () => {
+  it('allows one Ready at a time, and advances only with that one', () => {
     const node = new Group([1n]).nodes.get(1n)!;
     node.campaign();
     const ready = node.ready();
@@ -177,7 +177,7 @@ describe('RawNode', () => {
     expect(() => node.advance(ready)).toThrow('advance must be called exactly once');
   });
 
-  it('what it gave does not change when more happens', () => {
+  it('never changes a Ready that it has returned', () => {
     const node = new Group([1n, 2n]).nodes.get(1n)!;
     node.campaign();
     const ready = node.ready();
@@ -187,7 +187,7 @@ describe('RawNode', () => {
     expect([ready.messages.length, ready.readStates.length, ready.entries.length]).toEqual(before);
   });
 
-  it('once removed, asks the voter that is left before it answers reads', () => {
+  it('once removed, confirms reads with the remaining voter', () => {
     const group = new Group([1n, 2n]);
     const leader = group.nodes.get(1n)!;
     leader.campaign();
@@ -195,7 +195,7 @@ describe('RawNode', () => {
     leader.proposeConfChange({ type: ConfChangeType.ConfChangeRemoveNode, nodeId: 1n });
     group.settle();
     expect(leader.status()).toMatchObject({ raftState: 'StateLeader', confState: { voters: [2n] } });
-    // The other one may lead a newer term already.
+    // The remaining voter may already lead a newer term.
     leader.readIndex(encode('a'));
     const { messages, readStates } = leader.ready();
     expect(readStates).toEqual([]);
@@ -203,9 +203,9 @@ describe('RawNode', () => {
   });
 
   it.each([
-    { what: 'an older commit index', applied: undefined, commit: 1n, first: 3n },
-    { what: 'one from before what the application has on its disk', applied: 4n, commit: 2n, first: 5n },
-  ])('starts again from $what than the disk has', ({ applied, commit, first }) => {
+    { what: 'the snapshot', applied: undefined, commit: 1n, first: 3n },
+    { what: 'the applied index', applied: 4n, commit: 2n, first: 5n },
+  ])('restarts with a stored commit index that is behind $what', ({ applied, commit, first }) => {
     const storage = new MemoryStorage();
     const confState = { voters: [1n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
     storage.applySnapshot({ data: encode(''), metadata: { confState, index: 2n, term: 1n } });
@@ -236,7 +236,7 @@ describe('RawNode', () => {
     [{ maxSizePerMsg: 0 }, 'maxCommittedSizePerReady must be greater than 0'],
     [{ id: 2n ** 64n }, 'id must be a bigint from 0n to 2n ** 64n - 1n, not 18446744073709551616n'],
     [{ prevote: true } as Partial<RaftConfig>, 'unknown option prevote'],
-  ])('refuses %o', (config, message) => {
+  ])('rejects %o', (config, message) => {
     const create = (): RawNode =>
       new RawNode({ id: 1n, storage: new MemoryStorage(), random: { below: () => 0 }, ...config });
     expect(create).toThrow(message);

@@ -13,7 +13,7 @@ import {
   snapshotCodec,
 } from './index.js';
 
-// What programs without types hand over: each of these was taken in silently, or failed somewhere inside.
+// Mistakes of untyped callers. Without validation, each is accepted silently or fails deep inside.
 
 const bytes = Uint8Array.of(1);
 const confState = { voters: [1n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
@@ -66,12 +66,12 @@ it.each<[string, () => unknown]>([
   ['entry.data must be a Uint8Array', () => entryCodec.encode({ type: 0, term: 1n, index: 1n, data: 'text' as never })],
   ['message.to must be a bigint', () => messageCodec.encode({ type: MessageType.MsgApp } as never)],
   ['change.changes[0].nodeId must be a bigint', () => confChangeV2Codec.encode({ changes: [{ type: 0 } as never] })],
-])('refuses: %s', (text, call) => {
+])('rejects: %s', (text, call) => {
   expect(call).toThrow(RaftArgumentError);
   expect(call).toThrow(text);
 });
 
-describe('a member does not begin', () => {
+describe('a node does not start', () => {
   class Odd extends MemoryStorage {
     readonly #state: unknown;
 

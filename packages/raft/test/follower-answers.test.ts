@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { createMessage, EntryType, localAppendThread, MemoryStorage, MessageType, RawNode } from '../src/index.js';
 import type { Entry, Message } from '../src/index.js';
 
-// What a follower may say about its log, where other implementations have said too much or too little.
+// A follower's acknowledgements, in cases where other implementations have acknowledged too much or too little.
 
 const noData = new Uint8Array();
 const confState = { voters: [1n, 2n, 3n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
 const entry = (index: bigint, term: bigint): Entry => ({ type: EntryType.EntryNormal, index, term, data: noData });
 
-/** Member 2, whose log has an entry of each of `terms` behind a snapshot at index 10 and term 1. */
+/** Creates member 2, with a snapshot at index 10 and term 1, followed by one entry for each of `terms`. */
 function follower(terms: readonly bigint[], { term, commit = 10n }: { term: bigint; commit?: bigint }) {
   const storage = new MemoryStorage();
   storage.applySnapshot({ data: noData, metadata: { confState, index: 10n, term: 1n } });
@@ -16,7 +16,7 @@ function follower(terms: readonly bigint[], { term, commit = 10n }: { term: bigi
   storage.setHardState({ term, vote: 0n, commit });
   const random = { below: () => 0 };
   const node = new RawNode({ id: 2n, storage, random, applied: commit, asyncStorageWrites: true });
-  /** What leaves at once, and what waits until everything before it is on disk. */
+  /** Steps a message. Returns the responses that are sent immediately, and those that wait for storage. */
   const hear = (message: Parameters<typeof createMessage>[0]): { now: Message[]; stored: Message[] } => {
     node.step(createMessage({ from: 1n, to: 2n, ...message }));
     const now: Message[] = [];
@@ -34,14 +34,14 @@ function follower(terms: readonly bigint[], { term, commit = 10n }: { term: bigi
 
 const { MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp, MsgSnap } = MessageType;
 
-test('it confirms what a message covers, not what it has beyond (yugabyte/yugabyte-db#32876)', () => {
+test('a follower acknowledges only the entries that an append covers (yugabyte/yugabyte-db#32876)', () => {
   const { hear } = follower([1n, 2n], { term: 2n });
   const entries = [entry(11n, 1n)];
   const { stored } = hear({ type: MsgApp, term: 3n, logTerm: 1n, index: 10n, entries, commit: 10n });
   expect(stored).toMatchObject([{ type: MsgAppResp, reject: false, index: 11n }]);
 });
 
-test('it confirms nothing before it is on disk, whatever it is asked meanwhile (yugabyte/yugabyte-db#32875)', () => {
+test('a follower acknowledges no entry before it is on disk, whatever it receives meanwhile (yugabyte/yugabyte-db#32875)', () => {
   const { hear } = follower([], { term: 2n });
   const place = { term: 2n, logTerm: 1n, index: 10n, commit: 10n };
   expect(hear({ type: MsgApp, ...place, entries: [entry(11n, 2n)] })).toMatchObject({
@@ -54,7 +54,7 @@ test('it confirms nothing before it is on disk, whatever it is asked meanwhile (
   expect(now).toMatchObject([{ type: MsgHeartbeatResp, index: 0n }]);
 });
 
-test('a snapshot replaces a log that parts from it, tail and all (hashicorp/raft#697, scylladb/scylladb#9965)', () => {
+test('a snapshot replaces a diverging log, including its tail (hashicorp/raft#697, scylladb/scylladb#9965)', () => {
   const { node, hear } = follower(
     Array.from({ length: 15 }, () => 2n),
     { term: 3n },
@@ -68,7 +68,7 @@ test('a snapshot replaces a log that parts from it, tail and all (hashicorp/raft
   expect(node.status().commit).toBe(22n);
 });
 
-test('it has what it committed, though the log before it is cut (scylladb/scylladb#9552)', () => {
+test('a follower acknowledges committed entries that it has compacted (scylladb/scylladb#9552)', () => {
   const { storage, hear } = follower([1n], { term: 1n, commit: 11n });
   storage.compact(11n);
   const { stored } = hear({ type: MsgApp, term: 1n, logTerm: 1n, index: 10n, entries: [entry(11n, 1n)], commit: 11n });

@@ -5,7 +5,7 @@ import type { Message, RaftConfig } from '../src/index.js';
 const { MsgHeartbeat, MsgReadIndex, MsgReadIndexResp } = MessageType;
 const context = Uint8Array.of(7);
 
-/** A group that member 1 leads, whose messages arrive when the test says so. */
+/** A group that member 1 leads, whose messages the test delivers explicitly. */
 function group(voters: readonly bigint[], learners: readonly bigint[] = [], lacksOption: readonly bigint[] = []) {
   const confState = { voters, learners, votersOutgoing: [], learnersNext: [], autoLeave: false };
   const members = new Map(
@@ -38,7 +38,7 @@ function group(voters: readonly bigint[], learners: readonly bigint[] = [], lack
     expect(sent?.type).toBe(MsgReadIndex);
     return sent!;
   };
-  /** What member 1 does about a question. */
+  /** Returns the types of the messages that member 1 sends for a read request. */
   const reaction = (message: Message): readonly MessageType[] => {
     node(1n).step(message);
     return [...new Set(sentBy(1n).map(({ type }) => type))];
@@ -48,21 +48,21 @@ function group(voters: readonly bigint[], learners: readonly bigint[] = [], lack
   return { node, settle, question, reaction };
 }
 
-test('of three voters the leader answers a follower at once', () => {
+test("with three voters, the leader responds to a follower's read immediately", () => {
   const { question, reaction } = group([1n, 2n, 3n]);
   expect(reaction(question(2n))).toEqual([MsgReadIndexResp]);
 });
 
 test.each([
-  ['of four voters', group([1n, 2n, 3n, 4n]), 2n],
+  ['four voters', group([1n, 2n, 3n, 4n]), 2n],
   ['a learner', group([1n, 2n, 3n], [4n]), 4n],
   ['a follower without the option', group([1n, 2n, 3n], [], [2n]), 2n],
   ['a leader without the option', group([1n, 2n, 3n], [], [1n]), 2n],
-])('a majority is asked as ever: %s', (_name, { question, reaction }, reader) => {
+])('the leader still confirms with a quorum: %s', (_name, { question, reaction }, reader) => {
   expect(reaction(question(reader))).toEqual([MsgHeartbeat]);
 });
 
-test('a leader that does not know yet of its successor is not confirmed by a follower who does', () => {
+test('a deposed leader is not confirmed by a follower that knows its successor', () => {
   const { node, settle, question, reaction } = group([1n, 2n, 3n]);
   node(3n).campaign();
   settle([2n, 3n]);
@@ -70,7 +70,7 @@ test('a leader that does not know yet of its successor is not confirmed by a fol
   expect(reaction({ ...question(2n), to: 1n })).toEqual([MsgHeartbeat]);
 });
 
-test('who passes on the question of another member does not put its own term to it', () => {
+test("a member that forwards another member's read keeps the original term", () => {
   const { node, settle, question } = group([1n, 2n, 3n]);
   const early = question(2n);
   node(1n).transferLeader(3n);

@@ -8,7 +8,7 @@ import { ProgressTracker } from '../src/tracker/tracker.js';
 import { safetyScenario } from './safety/scenario.js';
 import type { Dangers } from './safety/scenario.js';
 
-/** `RAFT_SEEDS=FROM+COUNT` runs others; a failure prints the one that shows it again. */
+/** `RAFT_SEEDS=FROM+COUNT` selects other seeds. A failure prints the command that replays it. */
 const [from, count] = (process.env['RAFT_SEEDS'] ?? '1+100').split('+').map(Number);
 
 function run(seeds: Pick<RunSeedsOptions, 'from' | 'count'>, dangers?: Partial<Dangers>): Promise<SwarmResult> {
@@ -16,26 +16,26 @@ function run(seeds: Pick<RunSeedsOptions, 'from' | 'count'>, dangers?: Partial<D
   return runSeeds({ ...seeds, replay }, safetyScenario(dangers));
 }
 
-test('a group keeps its promises, whatever becomes of messages and members', { timeout: 900_000 }, async () => {
+test('a group stays safe under message faults, crashes and membership changes', { timeout: 900_000 }, async () => {
   const swarm = await run({ from: from!, count: count! });
   console.log(describeSwarm('raft', swarm));
   expect(swarm.failures.map((failure) => describeSeed(failure))).toEqual([]);
 });
 
-describe('a mistake is found:', () => {
+describe('a seeded bug is detected:', () => {
   afterEach(() => {
     vi.restoreAllMocks();
   });
 
   const broken = /two leaders|lacks the committed entry|conflict with committed|was committed|was told/;
 
-  /** What is noticed first, among the dangers that bring the mistake out most often. */
+  /** Returns the first violation, under the faults that expose the bug most often. */
   async function finding(dangers: Partial<Dangers>): Promise<string> {
     const { failures } = await run({ from: 1, count: 400 }, dangers);
     return String(failures[0]?.error);
   }
 
-  test('entries of earlier terms are committed by counting', async () => {
+  test('entries of earlier terms are committed by counting replicas', async () => {
     vi.spyOn(RaftLog.prototype, 'maybeCommit').mockImplementation(function (this: RaftLog, index) {
       if (index <= this.committed) return false;
       this.commitTo(index);
@@ -51,7 +51,7 @@ describe('a mistake is found:', () => {
     expect(await finding({})).toMatch(broken);
   });
 
-  test('two majorities are taken as one', async () => {
+  test('a joint quorum is treated as one majority', async () => {
     vi.spyOn(ProgressTracker.prototype, 'committed').mockImplementation(function (this: ProgressTracker) {
       return majorityCommittedIndex(jointIds(this.configuration.voters), (id) => this.progress.get(id)?.match);
     });

@@ -2,7 +2,7 @@ import { readScripts } from '@tikv-client/simulator';
 import { describe, test } from 'vitest';
 import { createPerformer } from '../src/rafttest/index.js';
 
-// REWRITE_SCRIPTS=1 writes what the commands print into the scripts. `npm run peers raft` holds them against etcd's raft.
+// REWRITE_SCRIPTS=1 updates the expected output in the scripts. `npm run peers raft` runs them on etcd's Raft.
 const scripts = readScripts(new URL('./scripts/', import.meta.url), {
   rewrite: process.env['REWRITE_SCRIPTS'] === '1',
 });

@@ -57,7 +57,7 @@ const message = (depth: number): fc.Arbitrary<Message> =>
     responses: depth === 0 ? fc.constant([]) : fc.array(message(depth - 1), { maxLength: 2 }),
   });
 
-/** Buffers and other byte arrays of one content are equal. */
+/** Normalizes byte arrays, so that a `Buffer` equals a `Uint8Array` with the same contents. */
 function plain(value: unknown): unknown {
   return JSON.parse(
     JSON.stringify(value, (_, each: unknown) => {
@@ -67,7 +67,7 @@ function plain(value: unknown): unknown {
   );
 }
 
-describe('what is encoded comes back', () => {
+describe('encoding round-trips', () => {
   test('messages', () => {
     fc.assert(
       fc.property(message(2), (each) => {
@@ -77,7 +77,7 @@ describe('what is encoded comes back', () => {
     );
   });
 
-  test('entries, and their size is known without encoding them', () => {
+  test('entries, whose entrySize matches the encoding', () => {
     fc.assert(
       fc.property(entry, (each) => {
         const encoded = entryCodec.encode(each);
@@ -88,11 +88,11 @@ describe('what is encoded comes back', () => {
   });
 });
 
-// As google.golang.org/protobuf encodes what etcd's raft 3.7 sets: every field that was set, zeros too.
+// The bytes that google.golang.org/protobuf writes for etcd's Raft 3.7. Every set field is written, even if zero.
 test.each([
   ['entry', entryCodec.encode({ type: 0, term: 1n, index: 300n, data: Buffer.from('a') }), '100118ac02220161'],
   [
-    'refused change',
+    'rejected change',
     entryCodec.encode({ type: 0, term: 1n, index: 2n, data: Buffer.alloc(0), typeIsWritten: true }),
     '080010011802',
   ],
@@ -112,12 +112,12 @@ it('reads packed lists of ids, which newer writers may send', () => {
   expect(confStateCodec.decode(Buffer.from('0a020102', 'hex')).voters).toEqual([1n, 2n]);
 });
 
-it('takes an entry that older members write, zeros and all', () => {
+it('reads an entry with explicit zeros, as older members write it', () => {
   const read = entryCodec.decode(Buffer.from('080010001800', 'hex'));
   expect(read).toMatchObject({ type: EntryType.EntryNormal, term: 0n, index: 0n });
 });
 
-it('refuses what is cut off or does not fit', () => {
+it('rejects truncated input and out-of-range values', () => {
   const encoded = snapshotCodec.encode({
     data: Buffer.from('state'),
     metadata: {

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 
 afterEach(() => vi.restoreAllMocks());
 
-test('the example of the README runs, as it stands there', async () => {
+test('the README example runs as written', async () => {
   const readme = await readFile(new URL('../../README.md', import.meta.url), 'utf8');
   const source = await readFile(new URL('hello.ts', import.meta.url), 'utf8');
   expect(readme).toContain(source.replace('../../src/index.js', '@tikv-client/raft'));

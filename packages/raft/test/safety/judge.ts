@@ -3,20 +3,23 @@ import type { Entry, Snapshot } from '../../src/index.js';
 interface Committed {
   readonly term: bigint;
   readonly data: string;
-  /** The lowest term in which a member knew of it. */
+  /** The lowest term in which a member knew that it was committed. */
   knownIn: bigint;
 }
 
-/** Raft's promises (figure 3 of the paper), held against everything that members write and apply. */
+/** Checks Raft's safety properties (figure 3 of the paper) against everything that members write and apply. */
 export class Judge {
   readonly #leaders = new Map<bigint, bigint>();
   readonly #entries = new Map<string, string>();
   readonly #committed = new Map<bigint, Committed>();
   readonly #states = new Map<bigint, number>();
-  /** The highest index that is known to be committed; groups begin with one entry. */
+  /** The highest index known to be committed. Groups start with one entry. */
   lastCommitted = 1n;
 
-  /** Election safety, and leader completeness: `termAt` gives the terms of the new leader's log, undefined where it is compacted. */
+  /**
+   * Checks election safety and leader completeness. `termAt` returns a term in the new leader's log, or `undefined` if
+   * compacted.
+   */
   leads(member: bigint, term: bigint, termAt: (index: bigint) => bigint | undefined): void {
     const other = this.#leaders.get(term) ?? member;
     if (other !== member) throw new Error(`two leaders in term ${term}: ${other} and ${member}`);
@@ -30,7 +33,7 @@ export class Judge {
     }
   }
 
-  /** Log matching: an entry of one index and term is the same everywhere, and so is all before it. */
+  /** Checks log matching: logs with the same index and term have the same entries up to there. */
   appends(member: bigint, entries: readonly Entry[], termBefore: bigint): void {
     let before = termBefore;
     for (const { term, index, data } of entries) {
@@ -43,7 +46,7 @@ export class Judge {
     }
   }
 
-  /** State machine safety: nothing else is ever applied at an index. */
+  /** Checks state machine safety: all members apply the same entry at an index. */
   commits(member: bigint, entries: readonly Entry[], knownIn: bigint): void {
     for (const { term, index, data } of entries) {
       const known = this.#committed.get(index);
@@ -55,14 +58,14 @@ export class Judge {
     }
   }
 
-  /** The application's state after an index is the same everywhere, however it came about. */
+  /** Checks that the application state at an index is the same on all members, whether applied or restored. */
   holds(member: bigint, index: bigint, state: number): void {
     const known = this.#states.get(index) ?? state;
     if (known !== state) throw new Error(`${member} has another state than others at ${index}`);
     this.#states.set(index, state);
   }
 
-  /** A read sees everything that was committed when it was asked for. */
+  /** Checks that a read sees everything that was committed before it was requested. */
   reads(member: bigint, index: bigint, committedBefore: bigint): void {
     if (index < committedBefore) {
       throw new Error(`a read on ${member} was told ${index} when ${committedBefore} was committed`);
@@ -78,7 +81,7 @@ function textOf(data: Uint8Array): string {
   return Buffer.from(data.buffer, data.byteOffset, data.length).toString('latin1');
 }
 
-/** A state that depends on every entry and their order. */
+/** Folds an entry into a hash that depends on every entry and on their order. */
 export function fold(state: number, { index, data }: Entry): number {
   let next = Math.imul(state ^ Number(index), 0x01000193);
   for (const byte of data) next = Math.imul(next ^ byte, 0x01000193);

@@ -3,7 +3,7 @@ import type { ConfState, Entry, HardState, Message, RaftConfig, Ready, Snapshot 
 import { fold, stateOf } from './judge.js';
 import type { Judge } from './judge.js';
 
-/** Thrown where a process dies; what it had not written is lost. */
+/** Thrown to simulate a crash, which loses all unsynced writes. */
 export class Crash extends Error {}
 
 export interface Surroundings {
@@ -14,7 +14,9 @@ export interface Surroundings {
   send(messages: readonly Message[]): void;
 }
 
-/** Gives others the present state: an older one may not know of them yet, and then they refuse it. */
+/**
+ * A storage that snapshots the current state on demand. A follower ignores an older snapshot whose membership lacks it.
+ */
 class SnapshotOnDemand extends MemoryStorage {
   readonly #make: () => Snapshot;
 
@@ -34,26 +36,28 @@ class SnapshotOnDemand extends MemoryStorage {
 
 export type MemberConfig = Omit<RaftConfig, 'id' | 'storage' | 'random' | 'applied'>;
 
-/** A member as applications build one: storage that can lose what was not synced, and a state that snapshots keep. */
+/**
+ * A simulated application around a node, with storage that loses unsynced writes and a state that snapshots preserve.
+ */
 export class Member {
   readonly id: bigint;
   readonly #config: MemberConfig;
   readonly #storage = new SnapshotOnDemand(() => this.#snapshot());
   readonly #around: Surroundings;
   #node: RawNode;
-  /** What the disk has for certain. */
+  /** The hard state as of the last sync. */
   #synced: HardState = { term: 0n, vote: 0n, commit: 0n };
   #state = 0;
   #applied = 0n;
   #confState: ConfState;
   #term = 0n;
-  /** Leads since the last write, which holds what the log was then. */
+  /** Whether it has become leader since the last write. The next write stores the log as it was at the election. */
   #elected = false;
-  /** In asynchronous mode: work of the storage threads, and their answers on the way to the node. */
+  /** In asynchronous mode, the queues of the storage threads and of their responses. */
   #appendWork: Message[] = [];
   #applyWork: Message[] = [];
   #inbox: Message[] = [];
-  /** What was committed when a read was asked for, by its context. */
+  /** The highest committed index when each read was requested, by context. */
   readonly #reads = new Map<string, bigint>();
   #nextRead = 0;
 
@@ -93,7 +97,7 @@ export class Member {
     if (this.#applied > 0n) this.#around.judge.holds(this.id, this.#applied, this.#state);
   }
 
-  /** Dies and starts again. */
+  /** Simulates a crash and a restart. */
   restart(): void {
     this.#storage.setHardState(this.#synced);
     this.#elected = false;
@@ -128,7 +132,7 @@ export class Member {
     this.#node.readIndex(Buffer.from(context));
   }
 
-  /** Does some of the work that there is. False when there is none. */
+  /** Does some of the pending work. Returns false if there is none. */
   work(): boolean {
     const node = this.#node;
     if (this.#config.asyncStorageWrites !== true) {
@@ -221,7 +225,7 @@ export class Member {
     this.#synced = this.#storage.initialState().hardState;
   }
 
-  /** 0 where the log ends before. */
+  /** Returns 0 beyond the end of the log, and `undefined` for a compacted entry. */
   #termAt(index: bigint): bigint | undefined {
     if (index > this.#storage.lastIndex()) return 0n;
     return index < this.#storage.firstIndex() - 1n ? undefined : this.#storage.term(index);
@@ -231,7 +235,7 @@ export class Member {
     const { judge } = this.#around;
     judge.commits(this.id, entries, this.#term);
     for (const entry of entries) {
-      // In asynchronous mode a snapshot can overtake what was given out for applying.
+      // In asynchronous mode, a snapshot can overtake entries that were handed out for applying.
       if (entry.index <= this.#applied) continue;
       if (entry.index !== this.#applied + 1n)
         throw new Error(`${this.id} skips from ${this.#applied} to ${entry.index}`);
@@ -259,15 +263,15 @@ export class Member {
     return { data, metadata: { confState: this.#confState, index: this.#applied, term } };
   }
 
-  /** Keeps the state and forgets the log before it, but for some entries. */
+  /** Takes a snapshot, and compacts the log except for the last `keep` entries. */
   compact(keep: bigint): void {
     if (this.#applied <= this.#storage.stored().metadata.index) return;
     this.#storage.createSnapshot(this.#applied, this.#confState, this.#snapshot().data);
-    // The stored commit index must not lie before the snapshot.
+    // The stored commit index must not be behind the snapshot.
     const { hardState } = this.#storage.initialState();
     if (hardState.commit < this.#applied) this.#storage.setHardState({ ...hardState, commit: this.#applied });
     this.#sync();
-    // Raft itself may not have heard yet how far the application is.
+    // Raft's applied index may lag behind the application's.
     const upTo = this.#node.status().applied - keep;
     if (upTo >= this.#storage.firstIndex()) this.#storage.compact(upTo);
   }

@@ -8,24 +8,28 @@ import type { MemberConfig } from './member.js';
 const steps = 1_000;
 const everybody = [1n, 2n, 3n, 4n, 5n];
 
-/** What a seed draws for itself: what hides one mistake brings out another. */
+/**
+ * The fault rates and options of a run. Each seed picks its own, because a setting that hides one bug exposes another.
+ */
 export interface Dangers extends MemberConfig {
   readonly voters: number;
-  /** Messages that arrive in a step, at most. */
+  /** The maximum number of messages delivered per step. */
   readonly deliveries: number;
-  /** One message in so many is lost. */
+  /** One in this many messages is lost. */
   readonly loss: number;
-  /** One in so many chances to die is taken. */
+  /** One in this many crash points causes a crash. */
   readonly crashes: number;
-  /** Steps of a thousand: a member campaigns, members are changed, the network is cut or healed. */
+  /**
+   * Steps per thousand in which a member campaigns, the membership changes, or the network is partitioned or healed.
+   */
   readonly elections: number;
   readonly changes: number;
   readonly cuts: number;
 }
 
 /**
- * A group whose messages are lost, doubled, late and out of order, whose members crash and come and go, for 1,000 steps; then it heals.
- * `dangers` fixes what is otherwise drawn.
+ * Runs a group for 1,000 steps with lost, duplicated, delayed and reordered messages, crashes and membership changes,
+ * and then heals it. `faults` overrides the values that the seed picks.
  */
 export function safetyScenario(dangers: Partial<Dangers> = {}): Scenario {
   return {
@@ -60,7 +64,7 @@ function drawDangers(random: World['random']): Dangers {
   };
 }
 
-/** What of the dangers is the scenario's own, and no option of a member. */
+/** The keys of `FaultProfile` that are not options of a member. */
 const ownDangers = new Set(['voters', 'deliveries', 'loss', 'crashes', 'elections', 'changes', 'cuts']);
 
 function configOf(dangers: Dangers): MemberConfig {
@@ -124,7 +128,7 @@ class Group {
     for (let count = 1 + this.#below(this.#dangers.deliveries); count > 0; count--) this.#deliver();
   }
 
-  /** Steps of a thousand each; the others deliver messages. */
+  /** The actions, weighted in steps per thousand. The remaining steps deliver messages. */
   #weights({ elections, changes, cuts }: Dangers): readonly (readonly [number, () => void])[] {
     return [
       [elections, () => this.#member().node.campaign()],
@@ -134,13 +138,13 @@ class Group {
       [20, () => this.#member().read()],
       [20, () => this.#member().compact(BigInt(this.#below(4)))],
       [20, () => this.#disturb(this.#member())],
-      // Clocks and machines are not equally fast: not everybody ticks or works.
+      // Clocks and machines run at different speeds, so only some members tick or work.
       [50, () => this.#some(4, ({ node }) => node.tick())],
       [330, () => this.#some(2, (member) => this.#work(member))],
     ];
   }
 
-  /** Acts on each member with a chance of `of` in five. */
+  /** Acts on each member with a probability of `of` / 5. */
   #some(of: number, act: (member: Member) => void): void {
     for (const member of this.#members.values()) if (this.#below(5) < of) act(member);
   }
@@ -178,7 +182,7 @@ class Group {
     member.propose((node) => node.propose(data));
   }
 
-  /** Every member gets a role by chance, and the changes that lead there are proposed together; or a joint configuration is left. */
+  /** Assigns every member a random role and proposes the changes together, or leaves a joint configuration. */
   #changeMembers(): void {
     const leader = this.#leader();
     if (leader === undefined) return;
@@ -209,7 +213,7 @@ class Group {
     return newest;
   }
 
-  /** What happens to leaders matters most. */
+  /** Prefers a leader as the target, because faults on leaders matter most. */
   #leaderOr(member: Member): Member {
     return this.#chance(3) ? member : (this.#leader() ?? member);
   }
@@ -234,7 +238,7 @@ class Group {
     acts[this.#below(acts.length)]!();
   }
 
-  /** Without faults the group gets something done, and everybody in it learns of it. */
+  /** Checks liveness: without faults, the group commits an entry and every member applies it. */
   heal(): void {
     this.#calm = true;
     this.#cut.clear();
@@ -247,12 +251,12 @@ class Group {
       for (const message of this.#network.splice(0)) this.#members.get(message.to)?.receive(message);
       const leader = this.#leader();
       if (leader === undefined) continue;
-      // Who sends snapshots must say when one has not arrived.
+      // The driver must report a snapshot that did not arrive.
       for (const [id, { pendingSnapshot }] of leader.node.status().progress) {
         if (pendingSnapshot > 0n && round % 20 === 0) leader.node.reportSnapshot(id, 'failure');
       }
       const { voters, learners } = leader.node.status().confState;
-      // A leader that was removed has to hand over: if it just went, others might miss its vote.
+      // A removed leader must transfer leadership. If it just stopped, the others might need its vote.
       if (!voters.includes(leader.id)) leader.node.transferLeader(voters[round % voters.length]!);
       if (goal === undefined || round % 100 === 0) {
         const before = this.judge.lastCommitted;
@@ -260,8 +264,8 @@ class Group {
       }
       if (goal !== undefined && [...voters, ...learners].every((id) => this.#members.get(id)!.applied >= goal!)) return;
     }
-    // After a change of members Raft does not promise it: who has yet to learn that the change is committed may need the vote of a
-    // removed member, which refuses it when its own log is longer.
+    // Raft does not guarantee liveness after a membership change. A member that has not learned of the commit may need
+    // the vote of a removed member, which rejects it if its own log is longer.
     if (this.#dangers.changes > 0) return;
     throw new Error('the group does not heal');
   }
