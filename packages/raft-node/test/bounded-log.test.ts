@@ -46,7 +46,7 @@ test('a follower behind a log that was truncated in memory needs one snapshot, a
     snapshotCount: 10,
     snapshotCatchUpEntries: 2,
   });
-  // A state above 4 MiB is written again only after entries of its own size. It comes in one chunk.
+  // A state above 4 MiB is rewritten only after entries of the same total size. It comes in one chunk.
   vi.spyOn(leader.ledger, 'snapshot').mockImplementation(() => {
     const { index } = Ledger.prototype.snapshot.call(leader.ledger);
     const state = JSON.stringify({ lines: leader.ledger.lines, index: String(index) });

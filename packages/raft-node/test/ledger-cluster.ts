@@ -23,14 +23,14 @@ export interface LedgerMember {
 export class LedgerCluster {
   readonly clock = new SimulatedClock();
   readonly random: SeededRandom;
-  /** Names of members (`m1`) that no packet reaches or leaves. */
+  /** The names, such as `m1`, of the members that are partitioned. */
   readonly cutOff = new Set<string>();
   /** The one-way latency. */
   linkMs = 1;
   /** The bandwidth of each connection. */
   bytesPerSecond = Infinity;
   readonly network: MemoryNetwork;
-  /** What members have warned of, and how often. */
+  /** The number of times that members have logged each warning. */
   readonly warnings = new Map<string, number>();
   /** The same warnings with their fields, as `member: message {fields}`. */
   readonly log: string[] = [];
@@ -59,7 +59,7 @@ export class LedgerCluster {
     this.members = Array.from({ length: count }, (_, at) => this.#member(`m${at + 1}`));
   }
 
-  /** Lets time pass until a promise is settled. */
+  /** Advances simulated time until a promise settles. */
   async run<T>(work: Promise<T>, limitMs = 60_000): Promise<T> {
     return (await this.clock.runUntil(work, { limitMs })) as T;
   }
@@ -72,14 +72,14 @@ export class LedgerCluster {
     for (const member of this.members) await this.run(this.startMember(member));
   }
 
-  /** A member that is not there yet. */
+  /** Prepares a member without starting it. */
   prepareMember(name: string): LedgerMember {
     const member = this.#member(name);
     this.members.push(member);
     return member;
   }
 
-  /** The world as a member sees it. */
+  /** Returns one member's view of the network and the clock. */
   reach(name: string) {
     return { transport: this.network.from(name), clock: this.clock };
   }

@@ -1,6 +1,6 @@
 import type { CommittedEntry, StateMachine, StateMachineSnapshot } from '@tikv-client/replication';
 
-/** A state machine that remembers every line it was given, in order. The result of a line is how many there are. */
+/** A state machine that records lines in order. The result of each line is the number of lines so far. */
 export class Ledger implements StateMachine<number> {
   readonly appliedIndex = 0n;
   lines: string[] = [];

@@ -14,7 +14,7 @@ async function join(cluster: LedgerCluster, name: string): Promise<LedgerMember>
   return joining;
 }
 
-test('a learner is added, catches up, is promoted through a follower, and counts from then on', async () => {
+test('a learner is added, catches up, is promoted through a follower, and then counts towards the quorum', async () => {
   const cluster = new LedgerCluster(1);
   await cluster.start();
   const [first] = cluster.members;
@@ -42,13 +42,13 @@ test('a learner is added, catches up, is promoted through a follower, and counts
   await expect(cluster.run(first!.node!.promoteMember(member.id))).rejects.toMatchObject({
     code: 'member-not-learner',
   });
-  // Both are needed now.
+  // The quorum now needs both members.
   cluster.cutOff.add('m2');
   await expect(cluster.run(first!.node!.propose(bytes('b')))).rejects.toMatchObject({ name: 'ReplicationError' });
   await cluster.close();
 });
 
-test('a member that is added after the log was cut gets a snapshot that knows it', async () => {
+test('a member that is added after the log was truncated gets a snapshot that includes it', async () => {
   const cluster = new LedgerCluster(1, { snapshotCount: 20, snapshotCatchUpEntries: 2 });
   await cluster.start();
   const [first] = cluster.members;
@@ -78,7 +78,7 @@ test('a member that was down while another one joined follows it as its leader',
   await cluster.close();
 });
 
-test('a snapshot that cannot be read keeps a member out until it can, and the leader says so', async () => {
+test('an unreadable snapshot delays a new member until it is readable, and the leader logs the error', async () => {
   let isBroken = true;
   const cluster = new LedgerCluster(1, { snapshotCount: 20, snapshotCatchUpEntries: 2 }, () => ({
     before: (step, path) => {
@@ -98,7 +98,7 @@ test('a snapshot that cannot be read keeps a member out until it can, and the le
   await cluster.close();
 });
 
-// etcd-io/raft#354: raft drops the second one in silence.
+// etcd-io/raft#354: Raft silently drops the second change.
 test('concurrent membership changes are all applied', async () => {
   const cluster = new LedgerCluster(3, { maxLearners: 3 });
   await cluster.start();
@@ -199,8 +199,8 @@ test('invalid membership changes are rejected with their code', async () => {
   await cluster.close();
 });
 
-// etcd-io/etcd#8298: added by addresses, started by names.
-test('a member joins by whatever name its address has, and never as another one', async () => {
+// etcd-io/etcd#8298: the member is added by IP address, but started with host names.
+test('a member joins under any host name that resolves to its address, and never as another member', async () => {
   const cluster = new LedgerCluster(2);
   await cluster.start();
   const { node } = cluster.members[0]!;
@@ -217,7 +217,7 @@ test('a member joins by whatever name its address has, and never as another one'
   await cluster.close();
 });
 
-// Operators look members up by name, to replace one that has never come.
+// Operators look members up by name, to replace one that has never started.
 test('members of a new cluster have their names before they start, and may still start', async () => {
   const cluster = new LedgerCluster(3);
   const members = cluster.members.map(({ member }) => member);
@@ -231,8 +231,8 @@ test('members of a new cluster have their names before they start, and may still
   await cluster.close();
 });
 
-// etcd-io/etcd#21178, etcd-io/raft#25: the others count on what it had confirmed.
-test('a member whose data is gone does not come back under its old name', async () => {
+// etcd-io/etcd#21178, etcd-io/raft#25: the others rely on what it has acknowledged.
+test('a member that has lost its data cannot rejoin with its old identity', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   for (const { member, node } of cluster.members) await cluster.run(node!.publish([`http://${member.name}:2379`]));
@@ -275,14 +275,14 @@ test('a learner that moves before it starts stays a learner, and can be promoted
   });
   const joined = await join(cluster, 'm2');
   await cluster.run(joined.node!.publish([]));
-  // Until the leader has heard of it.
+  // Wait until the leader has received the learner's progress.
   await cluster.clock.advance(10);
   expect((await cluster.run(node!.promoteMember(member.id))).map(({ isLearner }) => isLearner)).toEqual([false, false]);
   await cluster.close();
 });
 
-// A machine or a pod often comes back with another address. etcd's members take part then, as theirs are connections both ways.
-test('a member that restarts at another address takes part', async () => {
+// A machine or pod often restarts with another address. That works in etcd, whose peer connections are bidirectional.
+test('a member that restarts at another address rejoins', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const [first, second, third] = cluster.members;
@@ -293,7 +293,7 @@ test('a member that restarts at another address takes part', async () => {
   await cluster.run(first!.node!.propose(bytes('b')));
   await cluster.run(second!.node!.linearize());
   expect(second!.ledger.lines).toEqual(['a', 'b']);
-  // Both the old and the new place are tried, whichever it comes back to.
+  // Peers try both the old and the new address.
   await cluster.kill(second!);
   await cluster.run(cluster.startMember(second!));
   await cluster.run(second!.node!.propose(bytes('c')));
@@ -301,7 +301,7 @@ test('a member that restarts at another address takes part', async () => {
   await cluster.close();
 });
 
-// etcd-io/etcd#16002: one wrong record in the DNS stopped the whole cluster.
+// etcd-io/etcd#16002: one wrong DNS record stopped the whole cluster.
 test('a member whose host name resolves to another member does no harm', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
@@ -320,7 +320,7 @@ test('a member whose host name resolves to another member does no harm', async (
     expect(ledger.lines).toEqual(['a']);
     expect(node!.status.failure).toBeUndefined();
   }
-  // Once by each process that asked there, however long it goes on.
+  // Logged once by each process that connected there, however long the fault lasts.
   expect(cluster.warnings.get('a peer rejected this member')).toBe(5);
   await cluster.run(misled.close());
   await cluster.close();

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { peerPaths } from '../src/peers/peer-protocol.js';
 import { LedgerCluster } from './ledger-cluster.js';
 
-/** Ports take 256 MiB, which would take long here. */
+/** A lower message limit than the real 256 MiB, which would make the test slow. */
 const longestTaken = 4 * 1024 * 1024;
 
-test('a member that missed more than fits into a message gets it in several', async () => {
+test('a member that is behind by more than the message limit catches up in several messages', async () => {
   const cluster = new LedgerCluster(3);
   let refused = 0;
   cluster.peerPort = (handlers) => {

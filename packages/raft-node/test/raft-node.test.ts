@@ -5,7 +5,7 @@ import { asEarlierVersion } from './other-peer-ports.js';
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-test('one member confirms what it has applied, and has it after a power failure', async () => {
+test('a single member acknowledges applied writes, and keeps them across a power failure', async () => {
   const cluster = new LedgerCluster(1);
   await cluster.start();
   const [only] = cluster.members;
@@ -18,7 +18,7 @@ test('one member confirms what it has applied, and has it after a power failure'
   await cluster.close();
 });
 
-test('one member that died and comes back reads all that it confirmed, however slow its disk is', async () => {
+test('a single member that restarts after a crash reads all acknowledged writes, however slow its disk is', async () => {
   const cluster: LedgerCluster = new LedgerCluster(1, {}, () => ({
     before: (step) => (step === 'append' || step === 'sync' ? cluster.clock.sleep(5) : undefined),
   }));
@@ -33,7 +33,7 @@ test('one member that died and comes back reads all that it confirmed, however s
   await cluster.close();
 });
 
-test('three members agree, whichever member takes the writes', async () => {
+test('three members agree, whichever member receives the writes', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const lines = Array.from({ length: 30 }, (_, at) => `line ${at}`);
@@ -61,7 +61,7 @@ test('members that have just started elect a leader at once, or after a whole el
   expect(Math.min(...(await firstElections(false)))).toBeGreaterThanOrEqual(900);
 });
 
-test('a dead leader is replaced, and comes back with what it missed', async () => {
+test('a crashed leader is replaced, and catches up after a restart', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const first = await leaderOf(cluster);
@@ -93,7 +93,7 @@ test('a leader without a quorum acknowledges no write and serves no linearizable
   await cluster.close();
 });
 
-// tikv/tikv#7101, etcd-io/etcd#9566: raft forgets the reads that its leader had not answered.
+// tikv/tikv#7101, etcd-io/etcd#9566: Raft drops pending reads when the leader changes.
 test.each([
   ['reads at a follower outlive their leader, and see what was confirmed before they began', false],
   ['follower reads with endsWithLeader fail when the leader changes, and later reads succeed', true],
@@ -123,7 +123,7 @@ test.each([
 
 test.each([
   ['a proposal that got lost with its leader goes to the next one', false],
-  ['a proposal that an earlier version lost ends soon after the next leader begins, as it may still count', true],
+  ['a proposal that an earlier version lost fails soon after the next term starts, because it may still be applied', true],
 ])('%s', async (_, isEarlier) => {
   const cluster = new LedgerCluster(3, { electionMs: 1_000 });
   if (isEarlier) cluster.peerPort = asEarlierVersion;
@@ -144,7 +144,7 @@ test.each([
   await cluster.close();
 });
 
-test('what is written while the leader dies and comes back at once goes to the next one', async () => {
+test("writes during a leader's crash and immediate restart go to the next leader", async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const old = await leaderOf(cluster);
@@ -157,7 +157,7 @@ test('what is written while the leader dies and comes back at once goes to the n
   };
   write();
   await cluster.run(cluster.startMember(old));
-  // The follower takes it for the leader still, and has no connection yet.
+  // The follower still considers it the leader, and has not reconnected yet.
   for (let at = 0; at < 20; at += 1) {
     write();
     await cluster.clock.advance(20);
@@ -167,7 +167,7 @@ test('what is written while the leader dies and comes back at once goes to the n
   await cluster.close();
 });
 
-test('while leadership goes round under load no write fails, none counts twice, and none waits for long', async () => {
+test('during repeated leadership transfers under load, no write fails, is duplicated or waits long', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   await leaderOf(cluster);
@@ -199,7 +199,7 @@ test('while leadership goes round under load no write fails, none counts twice, 
   await cluster.close();
 });
 
-// etcd passes Go's own error on then, and clients read from it that nothing was written.
+// In that case etcd returns Go's context error, from which clients infer that nothing was written.
 test('a timeout reports whether a leader had the proposal', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
@@ -236,7 +236,7 @@ test('a proposal waits for a leader instead of failing', async () => {
   await cluster.close();
 });
 
-test('the log is cut behind snapshots; a member that missed more than is left gets one, and survives a restart', async () => {
+test('the log is truncated after snapshots, and a member behind it gets one and survives a restart', async () => {
   const cluster = new LedgerCluster(3, { snapshotCount: 20, snapshotCatchUpEntries: 5 });
   await cluster.start();
   const leader = await leaderOf(cluster);
@@ -256,7 +256,7 @@ test('the log is cut behind snapshots; a member that missed more than is left ge
   await cluster.close();
 });
 
-test('a member that gets one snapshot after the other keeps the last', async () => {
+test('a member that receives several snapshots keeps only the last', async () => {
   const cluster = new LedgerCluster(3, { snapshotCount: 20, snapshotCatchUpEntries: 0 });
   await cluster.start();
   const leader = await leaderOf(cluster);
@@ -271,7 +271,7 @@ test('a member that gets one snapshot after the other keeps the last', async () 
   await cluster.close();
 });
 
-test('a member whose disk fails confirms nothing more, says why, and the others go on', async () => {
+test('a member whose disk fails stops acknowledging and reports the cause, and the others continue', async () => {
   const full = { path: '' };
   const cluster = new LedgerCluster(3, {}, (name) => ({
     before: (step) => {
@@ -301,7 +301,7 @@ test('a member whose disk fails confirms nothing more, says why, and the others 
   await cluster.close();
 });
 
-test('a member whose data is put back from an older copy takes no part, and says what to do (etcd-io/etcd#13509)', async () => {
+test('a member that is restored from an older copy of its data fails with a remedy (etcd-io/etcd#13509)', async () => {
   const cluster = new LedgerCluster(3);
   await cluster.start();
   const leader = await leaderOf(cluster);
@@ -332,7 +332,7 @@ test('leader listeners are notified of a disk failure even while there is no lea
   const follower = cluster.members.find((one) => one !== leader)!;
   const told: unknown[] = [];
   follower.node!.onLeaderChange((lead) => told.push([lead, follower.node!.status.failure !== undefined]));
-  // The first that it writes then is its vote for the next leader.
+  // Its next write is its vote for the next leader.
   full.path = follower.member.name;
   await cluster.kill(leader);
   await cluster.until(() => follower.node!.status.failure !== undefined);
@@ -367,7 +367,7 @@ test('the uncommitted log is bounded while the disks of a quorum are stalled', a
 });
 
 // CurvineIO/curvine#1551: the first start works, all later ones fail.
-test('a member that loses its power at any step of installing a snapshot comes back', async () => {
+test('a member recovers from a power failure at any step of installing a snapshot', async () => {
   let isWhole = false;
   let diesAt = 0;
   while (!isWhole) {

@@ -6,7 +6,7 @@ import { Ledger } from './ledger.js';
 const folder = 'ledger';
 const path = `${folder}/lines`;
 
-/** A ledger that keeps itself on disk, where a power failure takes what was written since `persist`. */
+/** A ledger that is stored on disk. A power failure loses what was written since `persist`. */
 export class StoredLedger implements StateMachine<number> {
   readonly #disk: Disk;
   readonly #forgetsToSync: boolean;
@@ -27,7 +27,7 @@ export class StoredLedger implements StateMachine<number> {
     const text = Buffer.from(await file.read(0, await file.size())).toString('latin1');
     const ledger = new StoredLedger(disk, file, forgetsToSync);
     let end = 0;
-    // What follows the last line break is no whole row, even if only that is missing.
+    // Text after the last line break is an incomplete row, even if it lacks only the line break.
     for (const row of text.split('\n').slice(0, -1)) {
       const [index = '', line = '', sum] = row.split(' ');
       if (sum !== String(crc32(`${index} ${line}`))) break;
@@ -35,7 +35,7 @@ export class StoredLedger implements StateMachine<number> {
       ledger.#index = BigInt(index);
       if (line !== '') ledger.lines.push(line);
     }
-    // Whatever follows was being written when the power went.
+    // Truncate the torn write.
     await file.truncate(end);
     await file.sync();
     await disk.syncFolder(folder);

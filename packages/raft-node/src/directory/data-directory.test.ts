@@ -33,7 +33,7 @@ test.each([
   ['{"format":9}', 'newer-format', 'format 9 of a later version'],
   ['{"form', 'corrupt', 'member.json cannot be read'],
   ['{"format":1,"clusterId":"1","memberIe":"2","introducedBy":[],"brc":7}', 'corrupt', 'member.json cannot be read'],
-])('%s is refused as %s', async (text, code, message) => {
+])('%s is rejected as %s', async (text, code, message) => {
   const disk = new MemoryDisk();
   await write(disk, 'member.json', text);
   await expect(openDataDirectory(disk)).rejects.toMatchObject({

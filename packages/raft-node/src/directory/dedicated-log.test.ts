@@ -76,7 +76,7 @@ describe('a log on a separate disk', () => {
     expect(Math.min(...Object.values(seen))).toBeGreaterThan(10);
   });
 
-  test('its name is durable before the data directory counts, also where no journal keeps the order', async () => {
+  test('its name is durable before the data directory is committed, even without an ordering journal', async () => {
     const steps: string[] = [];
     const diskOf = (disk: string) =>
       new MemoryDisk({ before: (step, path) => void steps.push(`${disk}: ${step} ${path}`.trimEnd()) });
@@ -85,7 +85,7 @@ describe('a log on a separate disk', () => {
     expect(steps.filter((step) => decisive.includes(step))).toEqual(decisive);
   });
 
-  test('a member whose log is missing, or is that of another, does not start', async () => {
+  test('a member does not start if its log is missing or belongs to another member', async () => {
     const [one, two] = [0, 1].map(() => ({ data: new MemoryDisk(), log: new MemoryDisk() })) as [Disks, Disks];
     await begin(one);
     await begin(two, { ...identity, memberId: 6n });

@@ -25,7 +25,9 @@ function entriesFrom(index: bigint, term: bigint, count: number, bytes: number):
   }));
 }
 
-/** Batches as raft gives them: entries go on from the last one, or replace some; now and then a snapshot replaces everything. */
+/**
+ * Generates batches like Raft's. Entries continue the log or overwrite its tail, and a snapshot sometimes replaces it.
+ */
 const script = fc.array(
   fc.record({
     kind: fc.constantFrom('append', 'append', 'append', 'replace', 'install', 'hardState' as const),
@@ -65,8 +67,8 @@ const viewOf = ({ base, entries, hardState }: RecoveredLog) => ({
   entries: entries.map(({ index, term, data }) => `${index}/${term} ${Buffer.from(data).toString('hex')}`),
 });
 
-describe('log on disk', () => {
-  test('after a power failure at any step it has all that was confirmed, and nothing that was never written', async () => {
+describe('write-ahead log', () => {
+  test('after a power failure at any step, it has all acknowledged writes and nothing that was never written', async () => {
     await fc.assert(
       fc.asyncProperty(script, fc.integer({ min: 0, max: 120 }), fc.nat(), async (steps, diesAt, seed) => {
         const batches = batchesOf(steps);
@@ -100,7 +102,7 @@ describe('log on disk', () => {
         const possible = [confirmed, confirmed + 1].filter((count) => count <= batches.length);
         const states = possible.map((count) => viewOf(stateAfter(batches.slice(0, count))));
         expect(states).toContainEqual(viewOf(recovered));
-        // It goes on from there, and can be read again.
+        // The log accepts further appends, and can be read again.
         const next = entriesFrom((recovered.entries.at(-1)?.index ?? recovered.base!.index) + 1n, 99n, 3, 10);
         await log.append([{ entries: next }]);
         await log.close();
@@ -114,7 +116,7 @@ describe('log on disk', () => {
     );
   });
 
-  test('any changed byte in what was confirmed is found, with its file and where', async () => {
+  test('any corrupt byte in acknowledged data is detected, with its file and offset', async () => {
     await fc.assert(
       fc.asyncProperty(script, fc.nat(), fc.integer({ min: 1, max: 255 }), async (steps, where, change) => {
         const disk = new MemoryDisk();
@@ -157,7 +159,7 @@ describe('log on disk', () => {
     await expect(RaftLog.open(depsOf(copy))).rejects.toMatchObject({ code: 'corrupt', file: `log/${first}` });
   });
 
-  test('files that a snapshot holds are removed, and what follows is still read', async () => {
+  test('segments that a snapshot covers are removed, and later ones are still read', async () => {
     const disk = new MemoryDisk();
     const log = await RaftLog.create(beginning, depsOf(disk), options);
     for (let index = 1n; index <= 40n; index++) await log.append([{ entries: entriesFrom(index, 1n, 1, 300) }]);
@@ -174,7 +176,7 @@ describe('log on disk', () => {
     expect(recovered.after({ index: 2n, term: 1n })).toBeUndefined();
   });
 
-  test('term and vote outlive the file that they were written to', async () => {
+  test('the term and vote survive the removal of their segment', async () => {
     const disk = new MemoryDisk();
     const hardState = { term: 7n, vote: 3n, commit: 0n };
     const log = await RaftLog.create({ ...beginning, hardState }, depsOf(disk), options);
@@ -196,7 +198,7 @@ describe('log on disk', () => {
     });
   });
 
-  test('a value that looks like a frame is not taken for one after a torn write', () => {
+  test('a value that looks like a frame is not mistaken for one after a torn write', () => {
     const frame = new Uint8Array(20 + frameOverheadBytes);
     sealFrame(frame, 0, 5);
     const around = new Uint8Array(frame.length + 40 + frameOverheadBytes);
@@ -207,7 +209,7 @@ describe('log on disk', () => {
     expect(scanFrames(around, 0, 5)).toMatchObject({ end: 0, how: 'torn' });
   });
 
-  test('what it finds when it is opened is as durable as what it is given', async () => {
+  test('data that is read on opening is made as durable as new appends', async () => {
     for (let seed = 1; seed <= 10; seed++) {
       const first = new MemoryDisk();
       const careless = await RaftLog.create(beginning, depsOf(first), { fsync: false });

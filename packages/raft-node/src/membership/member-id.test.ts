@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clusterId, memberId } from './member-id.js';
 
-test('an etcd started without flags has these ids', () => {
+test('the IDs match those of an etcd that is started without flags', () => {
   const id = memberId(['http://localhost:2380'], 'etcd-cluster');
   expect(id.toString(16)).toBe('8e9e05c52164694d');
   expect(clusterId([id]).toString(16)).toBe('cdf818194e3a8c32');

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { PeerLink } from './peer-link.js';
 import { decodeMessages } from './peer-protocol.js';
 
-/** A link whose other side does what the test says. */
+/** Opens a link whose peer the test controls. */
 function openLink(takesMore = true) {
   const left: Message[] = [];
   const events: string[] = [];
@@ -49,7 +49,7 @@ const entries = [{ type: EntryType.EntryNormal, term: 0n, index: 0n, data: Uint8
 const proposal = createMessage({ type: MessageType.MsgProp, to: 2n, from: 1n, entries });
 const vote = createMessage({ type: MessageType.MsgVote, to: 2n, from: 1n, term: 3n });
 
-// They would be proposed again, and the first ones may have arrived: the response of the peer was lost.
+// Otherwise, if the peer's response were lost, they would be proposed again although they may have arrived.
 test('proposals are held back until the peer accepts the stream', () => {
   const { link, left, events, answer, breakOff } = openLink();
   expect(link.send([proposal, vote])).toBe(false);
@@ -67,7 +67,7 @@ test('the queue of a blocked connection is bounded', () => {
   answer();
   const large = [{ ...entries[0]!, data: new Uint8Array(1024 * 1024) }];
   const messages = Array.from({ length: 50 }, () => ({ ...proposal, entries: large }));
-  // One has left.
+  // One of them has been sent, and is not in the queue.
   expect(messages.filter((message) => link.send([message]))).toHaveLength(3);
   expect(link.send([vote]), 'others are not held up by proposals').toBe(true);
   drain();

@@ -46,7 +46,7 @@ function create(member: Member) {
     call.promise.catch((error: ReplicationError) => failed.push(`${letter}: ${error.code}, ${error.outcome}`));
     proposals.add('state-machine', Buffer.from(letter), call);
   };
-  /** Another member's proposal for the leader of a term; 0: from an earlier version, which names none. */
+  /** Forwards another member's proposal for the leader of a term. An earlier version names no term, and sends 0. */
   const forward = (letter: string, logTerm = 0n): void => {
     const entry = new Session(new SeededRandom(2)).encode('state-machine', 1, Buffer.from(letter));
     proposals.addForwarded(createMessage({ type: MessageType.MsgProp, logTerm, entries: [entry] }));
@@ -123,7 +123,7 @@ test('proposals wait during a leadership transfer, and forwarded ones are valid 
   forward('b', 1n);
   await clock.advance(0);
   expect(given).toEqual([]);
-  // The attempt is over, and it still leads.
+  // The transfer has failed, and this member is still the leader.
   member.isTransferring = false;
   proposals.flush();
   expect(given).toEqual(['ba']);

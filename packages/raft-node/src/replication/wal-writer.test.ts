@@ -9,7 +9,7 @@ const entry = (index: bigint) => ({ type: EntryType.EntryNormal, term: 1n, index
 const response = (index: bigint) => createMessage({ type: MessageType.MsgStorageAppendResp, index });
 const settled = () => new Promise<void>((resolve) => systemClock.nextTurn(resolve));
 
-/** A writer whose disk keeps what it was given, once `append` resolves. */
+/** Creates a writer whose log records each batch once `append` resolves. */
 function create(append: () => Promise<void> = () => Promise.resolve()) {
   const written: LogBatch[][] = [];
   const delivered: bigint[] = [];
@@ -59,7 +59,7 @@ test('a commit index is acknowledged without a write, but not before earlier app
   expect(delivered, 'a vote must be synced first').toEqual([1n, 2n]);
 });
 
-test('a commit index goes along with the next write, or is written when none comes', async () => {
+test('a commit index is written with the next write, or on an idle tick', async () => {
   const { writer, push, written } = create();
   push({ term: 1n, vote: 1n, commit: 0n, entries: [entry(1n)] });
   await settled();
@@ -78,7 +78,7 @@ test('a commit index goes along with the next write, or is written when none com
   expect(commits()).toEqual([0n, 1n, 2n]);
 });
 
-test('a commit index that comes while something is written is on disk after drain', async () => {
+test('a commit index that arrives during a write is on disk after drain', async () => {
   const { writer, push, written } = create();
   push({ term: 1n, vote: 1n, commit: 0n, entries: [entry(1n)] });
   push({ term: 1n, vote: 1n, commit: 1n });

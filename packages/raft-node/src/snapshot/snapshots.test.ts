@@ -50,7 +50,7 @@ async function prepare(
   return { storage, snapshots };
 }
 
-test('what follows a snapshot stays until the last member has it', async () => {
+test('the log after a snapshot is retained until the last installing member releases it', async () => {
   const { storage, snapshots } = await prepare({ count: 10, catchUp: 0, bytes: Infinity });
   const save = async (index: bigint): Promise<void> => {
     snapshots.take(index, confState, new Membership());
@@ -98,7 +98,7 @@ test('large entries count by their bytes, and a large state is not written for a
     snapshots.onApplied({ index: BigInt(index), bytes: 100 }, confState, new Membership());
     await snapshots.drain();
     if (snapshots.savedIndex > before) taken.push(index);
-    // Of those before a snapshot as many stay as the limit allows.
+    // The entries before a snapshot are kept up to the byte limit.
     if (taken.at(-1) === index) expect(storage.firstIndex()).toBe(BigInt(Math.max(1, index - 4)));
   }
   // The size of the state is unknown at first.

@@ -1,6 +1,6 @@
 /** One call of a session. Without a response, its outcome is undetermined. */
 export interface LedgerOperation {
-  /** What was written; undefined for a read. */
+  /** The line that was written, or `undefined` for a read. */
   readonly line: string | undefined;
   readonly began: number;
   ended: number;
@@ -14,8 +14,9 @@ export class LedgerViolation extends Error {
 }
 
 /**
- * Members must have the same lines in the end, each once, and every acknowledged one at its reported position. A response counts all lines that
- * were confirmed before its call began, and none that was only begun after it ended.
+ * Checks that all members end with the same lines, each once, and with every acknowledged line at its reported
+ * position. A response must count every line that was acknowledged before its call began, and none whose write began
+ * after it ended.
  */
 export function checkLedgers(operations: readonly LedgerOperation[], ledgers: readonly (readonly string[])[]): void {
   const [lines] = ledgers;
@@ -44,7 +45,7 @@ export function checkLedgers(operations: readonly LedgerOperation[], ledgers: re
         `${line ?? 'a read'} was answered ${count}, and ${before} was answered before it began`,
       );
   }
-  // A read sees no line that was begun after it ended.
+  // A read sees no line whose write began after the read ended.
   for (const { line, began } of operations) {
     const place = line === undefined ? undefined : places.get(line);
     if (place === undefined) continue;

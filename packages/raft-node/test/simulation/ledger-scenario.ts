@@ -15,10 +15,10 @@ import type { LedgerOperation } from './check-ledgers.js';
 
 /** Seeded bugs that the scenario must find. */
 export type LedgerBug = 'read-without-asking' | 'sync-forgotten' | 'state-not-synced' | 'repeated-though-appended';
-/** Where the state machine is: the log is cut behind a snapshot of one in memory, and behind what one on disk has synced. */
+/** Where the state machine keeps its state. The log is truncated after a snapshot (memory) or after a sync (disk). */
 export type LedgerPlace = 'memory' | 'disk';
 
-/** Eight sessions that call now and then, or one that writes as fast as it can around each fault. */
+/** The load: eight sessions with occasional calls, or one that writes as fast as it can around each fault. */
 export type LedgerPace = 'steady' | 'bursts';
 
 const faultsWithinMs = 20_000;
@@ -32,9 +32,9 @@ interface Running {
 }
 
 /**
- * 3 to 5 members replicate a ledger while they hand over, restart, crash, lose their power, are cut off, and their disks fail. Sessions write lines and read
- * how many there are. In the end all members have the same lines, the acknowledged ones at their reported positions, and no response was older
- * than an earlier one.
+ * Runs 3 to 5 members that replicate a ledger under leadership transfers, restarts, crashes, power failures, partitions
+ * and disk failures. Sessions write lines and read their count. At the end, all members must have the same lines, with
+ * the acknowledged ones at their reported positions, and no response may be stale.
  */
 export function ledgerScenario(place: LedgerPlace = 'memory', bug?: LedgerBug, pace: LedgerPace = 'steady'): Scenario {
   return { name: 'ledger', limitMs: 1_200_000, run: (world) => new LedgerRun(world, place, bug).run(pace) };
@@ -47,7 +47,7 @@ class LedgerRun implements MachineProgram {
   readonly #random: SeededRandom;
   readonly #names: readonly string[];
   readonly #running = new Map<string, Running>();
-  /** Whose disk failed before they ran. */
+  /** The members whose disk failed during startup. */
   readonly #stillborn = new Set<string>();
   readonly #faults: MachineFaults;
   readonly #operations: LedgerOperation[] = [];
@@ -95,7 +95,7 @@ class LedgerRun implements MachineProgram {
     try {
       await this.#boot(machine);
     } catch (error) {
-      // Its process ends at once, and is started again.
+      // The process exits immediately, and is restarted.
       if ((error as NodeJS.ErrnoException).code !== 'EIO') throw error;
       this.#stillborn.add(machine.name);
     }
@@ -154,7 +154,7 @@ class LedgerRun implements MachineProgram {
     }
   }
 
-  /** Each goes on until a little after one of the moments, and ends with a read. */
+  /** Writes in bursts. Each lasts until shortly after one of the moments, and ends with a read. */
   async #bursts(moments: readonly number[]): Promise<void> {
     const { clock } = this.#world;
     const random = this.#random.fork('bursts');
@@ -171,7 +171,7 @@ class LedgerRun implements MachineProgram {
     }
   }
 
-  /** Writes a line through any member, or reads where there is none. */
+  /** Writes the next line through a random member, or reads if `nextLine` returns none. */
   async #call(name: string, random: SeededRandom, nextLine: () => string | undefined): Promise<void> {
     const { clock } = this.#world;
     const running = Array.from(this.#running.values());

@@ -9,7 +9,7 @@ const seeds = 6;
 const correctSeeds = process.env['TEST_SOAK'] === '1' ? seeds : 2;
 
 test.each(['memory', 'disk'] as const)(
-  'members of a ledger (%s) agree and lose nothing, whatever happens to them',
+  'members of a ledger (%s) agree and lose nothing under random faults',
   { timeout: 600_000 },
   async (place) => {
     let [operations, faults] = [0, 0];
@@ -33,12 +33,12 @@ test('members agree and lose nothing when faults hit bursts of writes', { timeou
   }
 });
 
-test('a member that reads without asking the leader is detected', { timeout: 600_000 }, async () => {
+test('a member that reads without ReadIndex is detected', { timeout: 600_000 }, async () => {
   const { error } = await runSeed(0, ledgerScenario('memory', 'read-without-asking'));
   expect(error).toBeInstanceOf(LedgerViolation);
 });
 
-test('a log that is cut behind what the state machine has not synced is detected', { timeout: 600_000 }, async () => {
+test('truncating the log beyond what the state machine has synced is detected', { timeout: 600_000 }, async () => {
   for (let seed = 0; seed < seeds; seed += 1) {
     if (!(await runSeed(seed, ledgerScenario('disk', 'state-not-synced'))).ok) return;
   }
@@ -60,7 +60,7 @@ test(
 );
 
 test('a log that does not wait for the disk is detected', { timeout: 600_000 }, async () => {
-  // By one seed in four.
+  // About one seed in four detects it.
   for (let seed = 0; seed < 5 * seeds; seed += 1)
     if (!(await runSeed(seed, ledgerScenario('memory', 'sync-forgotten'))).ok) return;
   expect.fail('no seed finds it');
