@@ -13,7 +13,7 @@ describe('etcd messages', () => {
     expect(reply.header).toEqual(etcdserverpb.ResponseHeader.fromPartial({ clusterId: 7n, revision: 3n }));
   });
 
-  test('a transaction inside a transaction comes back, one too deep is refused', () => {
+  test('a nested transaction round-trips, and excessive nesting is rejected', () => {
     const nest = (depth: number): etcdserverpb.TxnRequest =>
       etcdserverpb.TxnRequest.fromPartial(
         depth === 0 ? {} : { success: [{ request: { $case: 'requestTxn', requestTxn: nest(depth - 1) } }] },
@@ -25,7 +25,7 @@ describe('etcd messages', () => {
     );
   });
 
-  test('a watch request says which of its kinds it is, an event keeps its type', () => {
+  test('a watch request keeps its oneof case, and an event its type', () => {
     const { request, response } = watchMethods.Watch;
     const create = request.fromPartial({ requestUnion: { $case: 'createRequest', createRequest: { watchId: 7n } } });
     expect(request.encode(create)).toEqual(bytes('0a02 3807'));
